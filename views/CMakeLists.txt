@@ -20,8 +20,8 @@ lightcone_add_pch(views HEADERS ${LIGHTCONE_VIEWS_HEADERS} HOUSE ${LIGHTCONE_VIE
 set(lessons theme run topology timeline lesson start/path_card.cpp start/start_page.cpp
             start/way_button.cpp)
 set(shell lesson/lesson_paths lesson/lesson_shelf lesson/lesson_stage lesson/lesson_window
-          lesson/narration lesson/stage_footer library_item parts/magnifier parts/notice
-          parts/portal_settings parts/space_key parts/translators parts/transport settings
+          lesson/narration lesson/stage_footer library_item parts/build_failure parts/magnifier
+          parts/notice parts/portal_settings parts/space_key parts/translators parts/transport settings
           stage/overlay stage/pane stage/stage)
 list(TRANSFORM lessons PREPEND views/)
 list(TRANSFORM shell REPLACE ".+" "views/window/\\0.cpp")

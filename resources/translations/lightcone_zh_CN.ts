@@ -7470,6 +7470,10 @@
         <translation>你自己的节点</translation>
     </message>
     <message>
+        <source>A part of Lightcone could not be built; see build/programs.log.</source>
+        <translation>Lightcone 的一部分构建失败；请查看 build/programs.log。</translation>
+    </message>
+    <message>
         <source>Not built yet: %1. Each appears by itself when installer/run has built it.</source>
         <translation>尚未构建：%1。installer/run 构建完成后，它们会自动出现。</translation>
     </message>

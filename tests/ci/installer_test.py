@@ -79,6 +79,16 @@ class WithoutApt(unittest.TestCase):
         self.assertNotIn("lessons", self.start("run", self.tree / LESSON, status=1))
         self.assertIn("lightcone was not built", self.said)
 
+    def test_the_window_learns_that_the_build_behind_it_has_failed(self):
+        ninja = (self.bin / "ninja").read_text()
+        self.stand_in(self.bin / "ninja", f'case "$*" in *" programs") exit 1 ;; esac\n{ninja}')
+        self.stand_in(self.tree / "build/release/bin/lightcone", 'flock build/programs.lock true\n'
+                      '[ ! -e "$LIGHTCONE_BUILD_FAILED" ] || echo failure seen >> "$CALLS"')
+        self.assertIn("failure seen", self.start("run", status=1))
+        self.assertIn("could not be built; see build/programs.log", self.said)
+        self.stand_in(self.bin / "ninja", ninja)
+        self.assertNotIn("failure seen", self.start("run", status=0))
+
     def test_test_builds_though_a_tool_of_some_tests_is_missing(self):
         self.hide_programs("etcdctl")
         self.assertRegex(self.start("test", status=0),

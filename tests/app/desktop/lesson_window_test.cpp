@@ -85,6 +85,18 @@ TEST_F(FirstWindow, InterruptsNoLessonWhenTheBuildEnds)
     EXPECT_EQ(wanted, (QStringList{firstLesson, "next.scenario", ""}));
 }
 
+TEST_F(FirstWindow, SaysThatTheBuildHasFailed)
+{
+    QFile mark(folder.filePath("failed"));
+    qputenv("LIGHTCONE_BUILD_FAILED", QFile::encodeName(mark.fileName()));
+    const auto* progress = window->findChild<QLabel*>("buildProgress");
+    window->open(firstLesson);
+    EXPECT_TRUE(progress->text().contains("being built"));
+    ASSERT_TRUE(mark.open(QIODevice::WriteOnly));
+    EXPECT_TRUE(waitUntil([&] { return progress->text().contains("could not be built"); }));
+    qunsetenv("LIGHTCONE_BUILD_FAILED");
+}
+
 TEST_F(FirstWindow, BecomesTheFullProgram)
 {
     const auto built = QFileInfo(LIGHTCONE_DESKTOP_PATH).dir();

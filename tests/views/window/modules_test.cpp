@@ -4,6 +4,7 @@
 #include "tests/views/window/real_window.h"
 
 #include <QMessageBox>
+#include <QTemporaryFile>
 
 namespace lightcone::window {
 namespace {
@@ -45,6 +46,22 @@ TEST_F(GrowingWindow, SaysWhatIsNotBuiltUntilItIsThere)
     EXPECT_TRUE(testing_support::waitUntil([paths] { return paths->isHidden(); }));
     EXPECT_TRUE(window().findChild<QLabel*>("missing")->isHidden());
     EXPECT_TRUE(answerTo("connect").isEmpty());
+}
+
+TEST_F(GrowingWindow, PromisesNothingAfterTheBuildHasFailed)
+{
+    if (!PartialBuild::begin()) {
+        return;
+    }
+    window().startPage().show();
+    const auto* paths = window().findChild<QLabel*>("missingPaths");
+    QTemporaryFile mark;
+    ASSERT_TRUE(mark.open());
+    qputenv("LIGHTCONE_BUILD_FAILED", QFile::encodeName(mark.fileName()));
+    EXPECT_TRUE(testing_support::waitUntil(
+        [paths] { return paths->text().contains("could not be built"); }));
+    EXPECT_TRUE(answerTo("connect").contains("could not be built"));
+    qunsetenv("LIGHTCONE_BUILD_FAILED");
 }
 
 } // namespace

@@ -1,6 +1,7 @@
 #include "views/window/lesson/lesson_window.h"
 
 #include "views/theme/text.h"
+#include "views/window/parts/build_failure.h"
 #include "views/window/parts/first_size.h"
 #include "views/window/parts/space_key.h"
 
@@ -71,6 +72,7 @@ void LessonWindow::buildBar()
     m_home->setShortcut(Qt::ALT | Qt::Key_Home);
     m_play = addButton({}, [this] { m_shared.transport.playPause(); });
     m_progress = new QLabel(bar);
+    m_progress->setObjectName(QStringLiteral("buildProgress"));
     m_progress->setProperty("kind", "muted");
     m_progress->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     row->addWidget(m_progress, 1);
@@ -153,8 +155,13 @@ void LessonWindow::refresh()
     m_play->setVisible(inLesson && !lesson().isNarrating());
     m_play->setText(m_shared.transport.isPlaying() ? tr("Pause") : tr("Play"));
     m_full->setVisible(inLesson && built);
-    m_progress->setText(built ? tr("The full window is ready. The next lesson opens there.")
-                              : tr("The full window and the other protocols are being built."));
+    if (built) {
+        m_progress->setText(tr("The full window is ready. The next lesson opens there."));
+    } else if (const auto failure = buildFailure(); !failure.isEmpty()) {
+        m_progress->setText(failure);
+    } else {
+        m_progress->setText(tr("The full window and the other protocols are being built."));
+    }
     if (built && !inLesson) {
         handOver({});
     }

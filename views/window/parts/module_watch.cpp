@@ -2,6 +2,7 @@
 
 #include "engine/modules/modules.h"
 #include "views/theme/text.h"
+#include "views/window/parts/build_failure.h"
 
 #include <QStringList>
 
@@ -33,8 +34,10 @@ ModuleWatch::ModuleWatch(QObject* parent)
     m_missing = modules::missing();
     connect(&m_timer, &QTimer::timeout, this, [this] {
         modules::refresh();
-        if (auto now = modules::missing(); now != m_missing) {
+        const bool failed = !buildFailure().isEmpty();
+        if (auto now = modules::missing(); now != m_missing || failed != m_failed) {
             m_missing = std::move(now);
+            m_failed = failed;
             emit changed();
         }
         if (m_missing.empty()) {
@@ -52,21 +55,31 @@ QString ModuleWatch::missingText()
     for (const auto& name : modules::missing()) {
         titles << titleOfModule(name);
     }
-    return titles.isEmpty()
-        ? QString()
-        : tr("Not built yet: %1. Each appears by itself when installer/run has built it.")
-              .arg(titles.join(QStringLiteral(", ")));
+    if (titles.isEmpty()) {
+        return {};
+    }
+    if (const auto failure = buildFailure(); !failure.isEmpty()) {
+        return failure;
+    }
+    return tr("Not built yet: %1. Each appears by itself when installer/run has built it.")
+        .arg(titles.join(QStringLiteral(", ")));
 }
 
 QString ModuleWatch::whyNot(const char* module)
 {
     const auto loaded = modules::load(module, "lightconeModule");
-    return loaded ? QString()
-        : std::ranges::count(modules::missing(), module) > 0
-        ? tr("This needs a part that is not built yet: %1. Try again when installer/run has built "
-             "it.")
-              .arg(titleOfModule(module))
-        : q(loaded.error().text());
+    if (loaded) {
+        return {};
+    }
+    if (std::ranges::count(modules::missing(), module) == 0) {
+        return q(loaded.error().text());
+    }
+    if (const auto failure = buildFailure(); !failure.isEmpty()) {
+        return failure;
+    }
+    return tr("This needs a part that is not built yet: %1. Try again when installer/run has built "
+              "it.")
+        .arg(titleOfModule(module));
 }
 
 } // namespace lightcone::window

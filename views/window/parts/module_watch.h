@@ -29,6 +29,7 @@ signals:
 
 private:
     std::vector<std::string> m_missing;
+    bool m_failed = false;
     QTimer m_timer;
 };
 

@@ -110,8 +110,9 @@ void PathCard::paintEvent(QPaintEvent* /*event*/)
          m_path.title);
     painter.setFont(m_theme.font(Typeface::Ui, Type::small));
     painter.setPen(m_theme.colour(Ink::Muted));
-    painter.drawText(QRect(room.left(), room.bottom() - 61, room.width(), 34), Qt::TextWordWrap,
-                     m_path.summary);
+    const int summaryHeight = m_path.ofExperiments ? 46 : 34; // experiments have no progress bar
+    painter.drawText(QRect(room.left(), room.bottom() - 61, room.width(), summaryHeight),
+                     Qt::TextWordWrap, m_path.summary);
 
     const auto count = static_cast<int>(m_path.core().size());
     if (m_path.ofExperiments) {

@@ -152,9 +152,12 @@ QWidget* StartPage::makeCourse()
     m_lessons->header()->setSectionResizeMode(2, QHeaderView::Stretch);
     connect(m_lessons, &QTreeWidget::itemClicked, this, &StartPage::openLesson);
     m_lessons->installEventFilter(this);
-    column->addWidget(m_lessons, 1);
     makeTopics();
-    column->addWidget(m_topics, 1);
+    // The scroll area adds up size hints. That of a layout includes the list's minimum height.
+    auto* lists = new QVBoxLayout;
+    lists->addWidget(m_lessons);
+    lists->addWidget(m_topics);
+    column->addLayout(lists, 1);
     return course;
 }
 

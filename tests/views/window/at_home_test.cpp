@@ -170,6 +170,7 @@ TEST_F(OnADesktop, TheStartPageKeepsItsCardsAndTheFocusOnASmallScreen)
     start::Path path{"Title", "Summary", {}, {}};
     path.lessons.emplace_back();
     page->setPaths(std::vector(12, path));
+    page->setMissing(QStringLiteral("This text takes several lines. ").repeated(12));
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
     QObject::connect(qApp, &QApplication::focusChanged, page, [this](QWidget*, const QWidget* now) {
         EXPECT_FALSE(window().centralWidget()->isAncestorOf(now));

@@ -37,6 +37,15 @@ at 3s crash n3 for 6.5s
 at 6.5s partition {n1 n2 n3} {n4 n5} for 5.5s
 at 20s stop
 """
+# Lessons, each with the index of the text at which its board is shown.
+BOARDS = {
+    "paxos/backing_off": -1,
+    "two_phase_commit/a_no_vote": 2,
+    "saga/the_card_is_declined": 3,
+    "partitioning/where_is_a_key": 3,
+    "replication/a_slow_backup": 3,
+    "load_balancer/the_herd": 2,
+}
 CALM_RUN = "cluster raft seed=1 clients=3\nrequest campaign to n1\nload rate=20/s\nrun 2s\n"
 
 
@@ -223,11 +232,28 @@ def started_etcd() -> None:
         shoot("etcd")
 
 
+def event_of_text(recording: object, text: int) -> str:
+    texts = call(PROGRAMS / "lightcone-cli", "show", recording, "--where", "kind == say")
+    return texts.splitlines()[text].split()[0].lstrip("#")
+
+
 def recorded_lesson(system: str, lesson: str, text: int) -> None:
     recording = ROOT / f"resources/scenarios/{system}/recordings/{lesson}.lightcone"
-    texts = call(PROGRAMS / "lightcone-cli", "show", recording, "--where", "kind == say")
-    with window("--at", texts.splitlines()[text].split()[0].lstrip("#"), recording):
+    with window("--at", event_of_text(recording, text), recording):
         shoot(system)
+
+
+def boards() -> None:
+    """The README's picture of six boards."""
+    for number, (lesson, text) in enumerate(BOARDS.items()):
+        cli("run", ROOT / f"resources/scenarios/{lesson}.scenario", "--record", "board.lightcone")
+        call(PROGRAMS / "lightcone", "--picture", f"{number}.png", "--theme", "light",
+             "--language", "en", "--size", "1280x900",
+             "--at", event_of_text("board.lightcone", text), "board.lightcone")
+    call("montage", *(f"{number}.png[{BOARD}]" for number in range(len(BOARDS))),
+         "-tile", "3x2", "-geometry", "+0+0", "boards.bmp")
+    call("convert", "boards.bmp", "-strip", "+dither", "-colors", 255,
+         f"PNG8:{ROOT}/resources/boards.png")
 
 
 def haproxy() -> None:
@@ -311,9 +337,12 @@ WHAT_IF = (225, 533)
 SECOND_FAULT = (790, 737)
 OVERVIEW = (1012, 396)
 
+# In a picture of 1280 by 900 pixels, which has twice as many in each direction.
+BOARD = "960x680+1586+186"
+
 SCENES: list[Callable[[], None]] = [
     lessons, tour, own_run, checks, programs, real_nodes, started_etcd, watched_etcd, haproxy,
-    postgres, experiment, film,
+    postgres, experiment, boards, film,
 ]
 
 

@@ -20,7 +20,7 @@ class Compilers(unittest.TestCase):
         (self.root / name).write_text("".join(f"{line}\n" for line in lines))
 
     def machine(self, gigabytes, groups=(), mounts=()):
-        self.write("proc/meminfo", "MemTotal:       48000000 kB", "MemFree:          1000 kB",
+        self.write("proc/meminfo", "MemTotal:       60000000 kB", "MemFree:          1000 kB",
                    f"MemAvailable:   {int(gigabytes * GB) // 1024 + 1} kB")
         self.write("proc/self/cgroup", *groups)
         self.write("proc/self/mountinfo", *mounts)
@@ -43,21 +43,21 @@ class Compilers(unittest.TestCase):
         self.assertEqual((self.count(threads=2), self.remark), (2, ""))
 
     def test_free_memory_bounds_them(self):
-        for gigabytes, count in (2.4, 1), (4.2, 1), (4.3, 2), (7, 3), (30.9, 16):
+        for gigabytes, count in (3.9, 1), (7.2, 1), (7.3, 2), (11, 3), (54.9, 16):
             self.machine(gigabytes)
             self.assertEqual(self.count(), count, gigabytes)
-        self.machine(7)
+        self.machine(11)
         self.count()
-        self.assertEqual(self.remark, "compilers: 7.0 GB of memory are free, "
+        self.assertEqual(self.remark, "compilers: 11.0 GB of memory are free, "
                                       "so the build uses 3 of 16 threads\n")
 
     def test_one_is_tried_where_none_fits(self):
         self.machine(0.3)
         self.assertEqual(self.count(), 1)
-        self.assertIn("0.3 GB of memory are free, but the build may need 2.4 GB", self.remark)
+        self.assertIn("0.3 GB of memory are free, but the build may need 3.9 GB", self.remark)
 
     def test_a_large_heap_makes_a_compiler_larger(self):
-        self.machine(8)
+        self.machine(11)
         self.assertEqual((self.has_large_heap(16), self.count(16)), (False, 3))
         self.assertEqual((self.has_large_heap(8), self.count(8)), (True, 2))
 
@@ -71,34 +71,34 @@ class Compilers(unittest.TestCase):
         self.assertEqual((self.count(), self.remark), (16, ""))
 
     def test_the_tightest_group_counts_and_its_cached_files_are_free(self):
-        self.machine(40, ["0::/user.slice/a b.scope"], [VERSION_2])
+        self.machine(60, ["0::/user.slice/a b.scope"], [VERSION_2])
         self.write("sys/fs/cgroup/user.slice/a b.scope/memory.max", "max")
         self.assertEqual(self.count(), 16)
-        self.write("sys/fs/cgroup/user.slice/memory.max", 12 * GB)
+        self.write("sys/fs/cgroup/user.slice/memory.max", 16 * GB)
         self.write("sys/fs/cgroup/user.slice/memory.stat", f"anon {3 * GB}", f"file {9 * GB}",
                    f"shmem {2 * GB}", f"anon_thp {GB}")
         self.assertEqual(self.count(), 3)
-        self.write("sys/fs/cgroup/user.slice/a b.scope/memory.high", 5 * GB)
+        self.write("sys/fs/cgroup/user.slice/a b.scope/memory.high", 8 * GB)
         self.assertEqual(self.count(), 2)
 
     def test_a_group_above_its_limit_leaves_nothing(self):
-        self.machine(40, ["0::/"], [VERSION_2])
+        self.machine(60, ["0::/"], [VERSION_2])
         self.write("sys/fs/cgroup/memory.high", 4 * GB)
         self.write("sys/fs/cgroup/memory.stat", f"anon {5 * GB}")
         self.assertEqual(self.count(), 1)
         self.assertIn(" 0.0 GB ", self.remark)
 
     def test_a_container_of_version_1_sees_only_its_own_part(self):
-        self.machine(40, ["5:cpu,cpuacct:/other", "4:memory:/docker/1/job", "0::/"],
+        self.machine(60, ["5:cpu,cpuacct:/other", "4:memory:/docker/1/job", "0::/"],
                      ["8 7 0:3 /other /groups/cpu rw - cgroup cgroup rw,cpu,cpuacct",
                       "9 7 0:4 /docker/1 /groups/memory rw - cgroup cgroup rw,memory"])
         for no_limit in 9223372036854771712, 18446744073709551615:
             self.write("groups/memory/memory.limit_in_bytes", no_limit)
             self.assertEqual(self.count(), 16)
-        self.write("groups/memory/memory.stat", f"hierarchical_memory_limit {12 * GB}",
+        self.write("groups/memory/memory.stat", f"hierarchical_memory_limit {18 * GB}",
                    f"shmem {2 * GB}", f"total_rss {GB}", f"total_shmem {2 * GB}")
         self.assertEqual(self.count(), 4)
-        self.write("groups/memory/job/memory.limit_in_bytes", 5 * GB)
+        self.write("groups/memory/job/memory.limit_in_bytes", 8 * GB)
         self.assertEqual(self.count(), 2)
 
 

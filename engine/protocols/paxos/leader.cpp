@@ -128,13 +128,15 @@ void Paxos::propose(const Moment& moment, Slot first, Slots entries, Out& out)
         m_tallies[slot] = Tally{m_ballot, {}, {}};
     }
     Accepted own{m_ballot, first, last, {}};
-    m_pace.send(moment.now, last + 1, sendAccept(acceptorsThatKeepUp(), first, entries, out));
+    const bool tellsAll = accepts() && parameters().learning == Learning::Everyone;
+    m_pace.send(moment.now, last + 1,
+                sendAccept(acceptorsThatKeepUp(), tellsAll ? otherLearners() : NodeSet(), first,
+                           entries, out));
     if (!accepts()) {
         return;
     }
-    if (parameters().learning == Learning::Everyone) {
+    if (tellsAll) {
         own.entries = std::move(entries);
-        out.broadcast(otherLearners(), own);
     }
     count(moment, self(), own, out);
 }
@@ -150,7 +152,7 @@ void Paxos::resendOpen(const Moment& moment, Slot upTo, Out& out)
         const auto flush = [&] {
             if (!batch.empty()) {
                 out.applies("repeatsProposal", acceptor, begin);
-                sendAccept({acceptor}, begin, std::exchange(batch, {}), out);
+                sendAccept({acceptor}, {}, begin, std::exchange(batch, {}), out);
             }
         };
         for (const auto& [slot, tally] : m_tallies) {

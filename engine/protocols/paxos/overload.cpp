@@ -12,12 +12,19 @@ bool Paxos::recovers() const
     return node::recoversFromOverload(parameters().release);
 }
 
-/// Returns the bytes of the entries' keys and values.
-std::uint64_t Paxos::sendAccept(const NodeSet& to, Slot first, const Slots& entries, Out& out) const
+/// `learners` get this node's own acceptance after each part: it has the entries too, and is no
+/// sign of a leader. Returns the bytes of the entries' keys and values.
+std::uint64_t Paxos::sendAccept(const NodeSet& to, const NodeSet& learners, Slot first,
+                                const Slots& entries, Out& out) const
 {
     const auto sendPart = [&](std::size_t offset, std::size_t length) {
-        out.broadcast(
-            to, Accept{m_ballot, first + offset, entries.slice(offset, length), m_chosenIndex});
+        const auto begin = first + offset;
+        out.broadcast(to, Accept{m_ballot, begin, entries.slice(offset, length), m_chosenIndex});
+        if (!learners.empty()) {
+            out.broadcast(
+                learners,
+                Accepted{m_ballot, begin, begin + length - 1, entries.slice(offset, length)});
+        }
     };
     if (!recovers()) {
         sendPart(0, entries.size());

@@ -153,7 +153,8 @@ private:
 
     // overload.cpp
     [[nodiscard]] bool recovers() const;
-    std::uint64_t sendAccept(const NodeSet& to, Slot first, const Slots& entries, Out&) const;
+    std::uint64_t sendAccept(const NodeSet& to, const NodeSet& learners, Slot first,
+                             const Slots& entries, Out&) const;
     [[nodiscard]] bool lacks(NodeId acceptor, Slot, const Tally&) const;
     [[nodiscard]] Slot admitRepeats(const Moment&, NodeId acceptor, Slot upTo);
     [[nodiscard]] bool lags(const Peer&) const;

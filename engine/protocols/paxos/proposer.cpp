@@ -79,6 +79,10 @@ void Paxos::onMessage(const Moment& moment, NodeId from, const Promise& message,
         if (!m_leader) {
             countLargeBallot(bytesIn(message.entries));
         }
+        if (!m_leader && m_largeBallots > 1) {
+            // Newer answers wait behind this one. Another ballot would only lengthen their queue.
+            armElection(moment, out);
+        }
         return;
     }
     if (m_role != Role::Preparing) {

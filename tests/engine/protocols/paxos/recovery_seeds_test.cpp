@@ -60,6 +60,34 @@ expect max(lastApplied) > 700
     EXPECT_THAT(replies.failures, testing::IsEmpty());
 }
 
+TEST(PaxosOverload, AProposerThatIsBehindLetsTheQueueOfPromisesDrain)
+{
+    const auto replies = test::usefulRepliesOf(R"(
+cluster paxos bandwidth=100kB/s nodes=4 quorums=grid columns=2 clients=64 seed=15
+at 500ms load loop=open arrivals=even rate=25/s mix=put:1 keys=20 length=2000
+at 1.118s isolate n1
+at 1.515s load loop=open arrivals=even rate=100/s mix=put:1 keys=20 length=2000
+at 2.502s heal n1
+at 3.337s load loop=open arrivals=even rate=25/s mix=put:1 keys=20 length=2000
+at 11s stop
+)");
+    EXPECT_GE(replies.perSecond(std::chrono::seconds(9), std::chrono::seconds(11)), 23);
+}
+
+TEST(PaxosOverload, ANewLeaderIsHeardWhileItTellsEveryoneALargeBatch)
+{
+    const auto replies = test::usefulRepliesOf(R"(
+cluster paxos bandwidth=100kB/s nodes=3 learning=everyone clients=64 seed=55
+at 500ms load loop=open arrivals=even rate=12.2/s mix=put:1 keys=20 length=2000
+at 1.137s load loop=open arrivals=even rate=49/s mix=put:1 keys=20 length=2000
+at 1.802s isolate n1
+at 2.527s load loop=open arrivals=even rate=12.2/s mix=put:1 keys=20 length=2000
+at 3.532s heal n1
+at 11s stop
+)");
+    EXPECT_GE(replies.perSecond(std::chrono::seconds(9), std::chrono::seconds(11)), 11);
+}
+
 TEST(PaxosOverload, AFullLinkCarriesEachLargeCommandOnce)
 {
     const auto replies = test::usefulRepliesOf(R"(

@@ -183,6 +183,9 @@ private:
             pick(*menu);
         } else if (auto* popup = QApplication::activePopupWidget()) {
             popup->close();
+        } else if (auto* palette = window().findChild<CommandPalette*>();
+                   palette != nullptr && palette->isVisible()) {
+            palette->close();
         } else if (auto* modal = qobject_cast<QDialog*>(QApplication::activeModalWidget())) {
             answer(*modal);
         } else if (!waits // otherwise the window takes no input

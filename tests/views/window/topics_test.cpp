@@ -145,6 +145,7 @@ TEST_F(Topics, ALessonOfTwoPathsLeadsOnInThePathThatWasChosen)
 TEST_F(Topics, ThePaletteSaysWhenItFindsNothing)
 {
     MainWindow window({theme, cursor, run, transport, settings, services});
+    window.show();
     window.actions()["palette"]->trigger();
     auto* palette = window.findChild<CommandPalette*>();
     const auto* nothing = palette->findChild<QLabel*>("nothing");

@@ -3,7 +3,6 @@
 #include "views/run/lesson_search.h"
 
 #include <QAccessible>
-#include <QGuiApplication>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPainter>
@@ -73,12 +72,6 @@ public:
 private:
     const theme::Theme& m_theme;
 };
-
-/// A Wayland compositor closes a popup at once if the key that opened it was released meanwhile.
-Qt::WindowType paletteWindowType()
-{
-    return QGuiApplication::platformName().startsWith(u"wayland") ? Qt::Dialog : Qt::Popup;
-}
 
 /// The best first.
 enum class Match : std::uint8_t { WholeName, Topic, PartOfName, Lesson, Letters, Mention };
@@ -199,21 +192,24 @@ QVariant CommandModel::data(const QModelIndex& index, int role) const
 
 CommandPalette::CommandPalette(const theme::Theme& theme, std::vector<Command> commands,
                                QWidget* parent)
-    : QDialog(parent, paletteWindowType() | Qt::FramelessWindowHint)
+    : QWidget(parent)
+    , m_previousFocus(parent->focusWidget())
+    , m_panel(new QFrame(this))
     , m_model(std::move(commands))
-    , m_field(new QLineEdit(this))
-    , m_list(new QListView(this))
+    , m_field(new QLineEdit(m_panel))
+    , m_list(new QListView(m_panel))
 {
     setAttribute(Qt::WA_DeleteOnClose);
-    setObjectName(QStringLiteral("palette"));
-    auto* layout = new QVBoxLayout(this);
+    m_panel->setObjectName(QStringLiteral("palette"));
+    m_panel->setAttribute(Qt::WA_NoMousePropagation);
+    auto* layout = new QVBoxLayout(m_panel);
     layout->setContentsMargins(Space::small, Space::small, Space::small, Space::small);
     layout->setSpacing(Space::small);
     m_field->setPlaceholderText(tr("Do anything…"));
     m_field->setAccessibleName(tr("Command"));
     m_field->installEventFilter(this);
     layout->addWidget(m_field);
-    auto* nothing = new QLabel(this);
+    auto* nothing = new QLabel(m_panel);
     nothing->setObjectName(QStringLiteral("nothing"));
     nothing->setProperty("kind", "muted");
     nothing->setTextFormat(Qt::PlainText);
@@ -227,9 +223,8 @@ CommandPalette::CommandPalette(const theme::Theme& theme, std::vector<Command> c
     m_list->setFocusPolicy(Qt::NoFocus);
     m_list->setAccessibleName(tr("Commands"));
     layout->addWidget(m_list);
-    const int width = std::min(620, parent->width() - 80);
-    resize(width, std::min(460, parent->height() - 120));
-    move(parent->mapToGlobal(QPoint((parent->width() - width) / 2, 64)));
+    parent->installEventFilter(this);
+    coverParent();
     connect(m_field, &QLineEdit::textChanged, this, [this, nothing](const QString& text) {
         m_model.narrow(text);
         nothing->setText(tr("No command and no lesson matches “%1”.").arg(text.trimmed()));
@@ -240,33 +235,74 @@ CommandPalette::CommandPalette(const theme::Theme& theme, std::vector<Command> c
         }
         m_list->setCurrentIndex(m_model.index(0));
     });
-    connect(m_field, &QLineEdit::returnPressed, this, &CommandPalette::run);
     connect(m_list, &QListView::clicked, this, &CommandPalette::run);
     m_list->setCurrentIndex(m_model.index(0));
+    show();
     m_field->setFocus();
+}
+
+void CommandPalette::coverParent()
+{
+    setGeometry(parentWidget()->rect());
+    const int panelWidth = std::min(620, width() - 80);
+    m_panel->setGeometry((width() - panelWidth) / 2, 64, panelWidth, std::min(460, height() - 120));
 }
 
 bool CommandPalette::eventFilter(QObject* watched, QEvent* event)
 {
-    if (event->type() == QEvent::WindowDeactivate && windowType() == Qt::Dialog) {
-        close();
-    }
-    if (watched == m_field && event->type() == QEvent::KeyPress) {
-        const int key = static_cast<QKeyEvent*>(event)->key();
-        const int row = m_list->currentIndex().row();
-        const int page = std::max(1, m_list->height() / rowHeight - 1);
-        const int step = key == Qt::Key_Down ? 1
-            : key == Qt::Key_Up              ? -1
-            : key == Qt::Key_PageDown        ? page
-            : key == Qt::Key_PageUp          ? -page
-                                             : 0;
-        if (step != 0 && m_model.rowCount() > 0) {
-            m_list->setCurrentIndex(
-                m_model.index(std::clamp(row + step, 0, m_model.rowCount() - 1)));
-            return true;
+    if (watched != m_field) {
+        if (event->type() == QEvent::Resize) {
+            coverParent();
         }
+        return false;
     }
-    return QDialog::eventFilter(watched, event);
+    switch (event->type()) {
+    case QEvent::ShortcutOverride: // no key reaches the window's commands
+        event->accept();
+        return true;
+    case QEvent::KeyPress:
+        return takeKey(static_cast<QKeyEvent*>(event)->key());
+    case QEvent::FocusOut: // a lesson that goes on below can take the focus
+        QTimer::singleShot(0, this, [this] {
+            if (isVisible()) {
+                m_field->setFocus();
+            }
+        });
+        return false;
+    default:
+        return false;
+    }
+}
+
+bool CommandPalette::takeKey(int key)
+{
+    const int page = std::max(1, m_list->height() / rowHeight - 1);
+    const int step = key == Qt::Key_Down ? 1
+        : key == Qt::Key_Up              ? -1
+        : key == Qt::Key_PageDown        ? page
+        : key == Qt::Key_PageUp          ? -page
+                                         : 0;
+    if (key == Qt::Key_Escape) {
+        close();
+    } else if (key == Qt::Key_Return || key == Qt::Key_Enter) {
+        run();
+    } else if (step == 0) {
+        return false;
+    } else if (m_model.rowCount() > 0) {
+        const int row = m_list->currentIndex().row();
+        m_list->setCurrentIndex(m_model.index(std::clamp(row + step, 0, m_model.rowCount() - 1)));
+    }
+    return true;
+}
+
+void CommandPalette::mousePressEvent(QMouseEvent* /*event*/)
+{
+    close();
+}
+
+void CommandPalette::closeEvent(QCloseEvent* /*event*/)
+{
+    (m_previousFocus ? m_previousFocus.data() : parentWidget())->setFocus();
 }
 
 void CommandPalette::run()

@@ -3,9 +3,9 @@
 #include "views/theme/theme.h"
 
 #include <QAbstractListModel>
-#include <QDialog>
 #include <QLineEdit>
 #include <QListView>
+#include <QPointer>
 #include <QString>
 
 #include <functional>
@@ -50,8 +50,9 @@ private:
     std::vector<std::size_t> m_shown;
 };
 
-/// Finds every command of the window by a few letters.
-class CommandPalette final : public QDialog
+/// Finds every command of the window by a few letters. It lies over its parent, and is no window:
+/// Wayland closes a popup after a brief key press, and puts a dialog anywhere.
+class CommandPalette final : public QWidget
 {
     Q_OBJECT
 
@@ -60,10 +61,17 @@ public:
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void closeEvent(QCloseEvent* event) override;
+    bool focusNextPrevChild(bool /*next*/) override { return true; }
 
 private:
+    void coverParent();
+    bool takeKey(int key);
     void run();
 
+    QPointer<QWidget> m_previousFocus;
+    QFrame* m_panel;
     CommandModel m_model;
     QLineEdit* m_field;
     QListView* m_list;

@@ -330,8 +330,7 @@ void MainWindow::addRunCommands(std::vector<Command>& commands)
 
 void MainWindow::showPalette()
 {
-    auto* palette = new CommandPalette(m_shared.theme, commands(), this);
-    palette->show();
+    new CommandPalette(m_shared.theme, commands(), this);
 }
 
 void MainWindow::showKeys()

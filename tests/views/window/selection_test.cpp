@@ -320,7 +320,8 @@ TEST_F(CalmWindow, HasFewerThanFortyControlsAndTheOthersComeOnDemand)
          {std::pair("lamportClocks", "Clocks"), {"flights", "In flight"}, {"request", "Send"}}) {
         EXPECT_FALSE(showsControl(control)) << control;
         window().actions()[action]->trigger();
-        EXPECT_TRUE(showsControl(control)) << control;
+        // The layouts make room for a new button in later rounds of the event loop.
+        EXPECT_TRUE(waitUntil([&, name = control] { return showsControl(name); })) << control;
     }
     QTest::keyClick(window().focusWidget(), Qt::Key_Escape);
     EXPECT_FALSE(showsControl("Send"));

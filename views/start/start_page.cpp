@@ -252,7 +252,7 @@ void StartPage::setPaths(std::vector<Path> paths)
         const auto place = static_cast<int>(m_cards.size());
         connect(card, &QAbstractButton::clicked, this, [this, place] {
             choose(place);
-            findChildren<QScrollArea*>().back()->ensureWidgetVisible(m_lessons, 0, 0);
+            scrollToLessons();
         });
         m_cards.push_back(card);
         card->show();
@@ -260,6 +260,12 @@ void StartPage::setPaths(std::vector<Path> paths)
     placeCards();
     listTopics();
     choose(std::clamp(m_chosen, 0, std::max(static_cast<int>(m_paths.size()) - 1, 0)));
+}
+
+/// Qt scrolls to the current row of the list.
+void StartPage::scrollToLessons()
+{
+    findChildren<QScrollArea*>().back()->ensureWidgetVisible(m_lessons, 0, Space::small);
 }
 
 void StartPage::placeCards()
@@ -466,6 +472,10 @@ bool StartPage::eventFilter(QObject* watched, QEvent* event)
     if (watched == m_search && (key->key() == Qt::Key_Down || key->key() == Qt::Key_Up)) {
         QCoreApplication::sendEvent(m_lessons, event);
         return true;
+    }
+    if (watched == m_lessons && key->key() >= Qt::Key_Home && key->key() <= Qt::Key_PageDown) {
+        // On a small screen, the row that the list selects next can be below the page's edge.
+        QTimer::singleShot(0, this, &StartPage::scrollToLessons);
     }
     if (watched == m_lessons && !key->text().isEmpty() && key->text().front().isLetterOrNumber()
         && !(key->modifiers() & (Qt::ControlModifier | Qt::AltModifier))) {

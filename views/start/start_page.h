@@ -68,6 +68,7 @@ private:
     QWidget* makeSide(const std::vector<Way>& ways);
     QWidget* makeCourse();
     void placeCards();
+    void scrollToLessons();
     QLayout* makeSearch();
     void makeTopics();
     void listTopics();

@@ -57,8 +57,11 @@ private:
     void place()
     {
         // They are moved away, not hidden, so that their layout still tells of changes.
-        m_buttons->setGeometry(
-            QRect(QPoint(width() >= sizeHint().width() ? 0 : width(), 0), sizeHint()));
+        const bool fits = width() >= sizeHint().width();
+        m_buttons->setGeometry(QRect(QPoint(fits ? 0 : width(), 0), sizeHint()));
+        for (auto* button : m_buttons->findChildren<QToolButton*>()) {
+            button->setFocusPolicy(fits ? Qt::TabFocus : Qt::NoFocus);
+        }
     }
 
     QWidget* m_buttons;

@@ -39,6 +39,22 @@ using run::Wording;
 namespace {
 
 constexpr double zoomStep = 1.25; ///< for a key, and for a notch of the wheel
+constexpr int buttonSize = 22;
+constexpr int buttonMargin = 12;
+
+/// Below the legend's button. In a flat picture a node is there, so it takes the lower corner.
+QPoint partitionButtonPosition(const picture::TopologyLayout& layout, const picture::Rect& area)
+{
+    const auto isFree = [&](int y) {
+        const picture::Rect button{buttonMargin, static_cast<double>(y), buttonSize, buttonSize};
+        const auto covers = [&](const auto& card) { return card.second.overlaps(button); };
+        return std::ranges::none_of(layout.nodes, covers)
+            && std::ranges::none_of(layout.clients, covers) && !layout.crowd.overlaps(button);
+    };
+    const int upper = buttonMargin + buttonSize + 2;
+    const int lower = static_cast<int>(area.height) - buttonMargin - buttonSize;
+    return {buttonMargin, !isFree(upper) && isFree(lower) ? lower : upper};
+}
 
 QPointF toQt(picture::Point point)
 {
@@ -81,18 +97,18 @@ Topology::Topology(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
                                 "the next node, Return opens its menu, Delete crashes it."));
     m_legend->setWindowFlag(Qt::Popup);
     m_legendButton->setText(QStringLiteral("?"));
-    const auto corner = [](QToolButton* button, const QString& name, int y) {
+    const auto corner = [](QToolButton* button, const QString& name) {
         button->setProperty("quiet", true);
-        button->setFixedSize(22, 22);
-        button->move(12, y);
+        button->setFixedSize(buttonSize, buttonSize);
+        button->move(buttonMargin, buttonMargin);
         button->setFocusPolicy(Qt::TabFocus);
         button->setCursor(Qt::ArrowCursor);
         button->setToolTip(name);
         button->setAccessibleName(name);
         button->hide();
     };
-    corner(m_legendButton, tr("What the marks mean"), 12);
-    corner(m_partitionButton, tr("Split the network"), 36);
+    corner(m_legendButton, tr("What the marks mean"));
+    corner(m_partitionButton, tr("Split the network"));
     m_partitionButton->setCheckable(true);
     connect(m_partitionButton, &QToolButton::toggled, this, &Topology::showPartitionHint);
     connect(m_legendButton, &QToolButton::clicked, this, [this] { showLegend(true); });
@@ -247,6 +263,7 @@ void Topology::refresh()
         picture::topology(about, *drawn, m_board->shownTrace().get(), wanted, *m_measure));
     m_legendButton->show();
     placeNodeBar();
+    m_partitionButton->move(partitionButtonPosition(*m_layout, m_area));
     m_partitionButton->setVisible(offersFaults());
     // The placeholder and the hint for partitions are not in the drawing.
     const bool isPlain = !before.items.empty() && !m_partitionButton->isChecked();
@@ -511,7 +528,9 @@ bool Topology::event(QEvent* event)
 
 bool Topology::focusNextPrevChild(bool next)
 {
-    if (m_layout->nodes.empty() || m_board->hasFocus()) {
+    // The board and the buttons on the picture pass their Tab on to this function.
+    const auto* focused = window()->focusWidget();
+    if (m_layout->nodes.empty() || (focused != this && isAncestorOf(focused))) {
         return QWidget::focusNextPrevChild(next);
     }
     std::vector<NodeId> nodes;

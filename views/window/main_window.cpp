@@ -18,6 +18,7 @@
 #include "views/window/dialogs/screen_fit.h"
 #include "views/window/lesson/narration.h"
 #include "views/window/parts/first_size.h"
+#include "views/window/parts/focus_scroller.h"
 #include "views/window/parts/log_panels.h"
 #include "views/window/parts/space_key.h"
 #include "views/window/programs/program_panels.h"
@@ -59,6 +60,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     connectFilter();
     connectTopology();
     new SpaceKey(this);
+    new FocusScroller(this);
     new ScreenFit(this);
 
     takeFirstSize(*this, m_shared.settings.geometry());

@@ -3,6 +3,8 @@
 #include "tests/views/window/real_window.h"
 #include "views/start/start_page.h"
 #include "views/topology/board_view.h"
+#include "views/topology/topology.h"
+#include "views/window/commands/command_palette.h"
 #include "views/window/parts/first_size.h"
 
 #include <QAccessible>
@@ -184,6 +186,85 @@ TEST_F(OnADesktop, TheStartPageKeepsItsCardsAndTheFocusOnASmallScreen)
     for (const auto* card : page->findChildren<start::PathCard*>()) {
         EXPECT_EQ(card->height(), card->sizeHint().height());
     }
+}
+
+TEST_F(OnADesktop, TheStartPageShowsTheSelectedLessonOnASmallScreen)
+{
+    window().showNormal();
+    window().resize(960, 540);
+    window().startPage().show();
+    auto* page = window().findChild<start::StartPage*>();
+    start::Path path{"Title", "Summary", {}, {}};
+    path.lessons.resize(20);
+    page->setPaths(std::vector(12, path));
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
+    auto& list = page->lessons();
+    for (const auto key : {Qt::Key_Down, Qt::Key_End}) {
+        QTest::keyClick(&list, key);
+        QApplication::processEvents();
+        const auto row = list.visualItemRect(list.currentItem());
+        EXPECT_TRUE(list.viewport()->visibleRegion().contains(row.center()));
+    }
+}
+
+TEST_F(OnADesktop, ARunOnASmallScreenHidesNeitherTheFocusNorANode)
+{
+    window().showNormal();
+    window().resize(960, 540);
+    run().open(session::openScenario("cluster raft nodes=5\nrequest put x 7\n").value());
+    runFor(std::chrono::milliseconds(500));
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
+    ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
+    auto* nodes = window().findChild<topology::Topology*>();
+    for (const auto* button : nodes->findChildren<QToolButton*>()) {
+        if (button->accessibleName() == "Split the network") {
+            QTest::mouseClick(nodes, Qt::LeftButton, {}, button->geometry().topRight());
+            EXPECT_FALSE(run().cursor().node());
+        }
+    }
+    for (int stop = 0; stop < 60; ++stop) {
+        const auto selected = run().cursor().node();
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        QApplication::processEvents();
+        const auto* focused = QApplication::focusWidget();
+        EXPECT_FALSE(focused->visibleRegion().isEmpty())
+            << focused->metaObject()->className() << qPrintable(focused->accessibleName());
+        EXPECT_TRUE(run().cursor().node() == selected || focused == nodes);
+    }
+}
+
+TEST_F(OnADesktop, ThePaletteLiesInTheWindowAndKeepsItsKeys)
+{
+    openRun();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
+    auto* nodes = window().findChild<topology::Topology*>();
+    const auto open = [&] {
+        nodes->setFocus();
+        QTest::keyClick(window().windowHandle(), Qt::Key_K, Qt::ControlModifier);
+        return QPointer(window().findChild<CommandPalette*>());
+    };
+    const auto isClosed = [&](const QPointer<CommandPalette>& palette) {
+        return waitUntil([&] { return palette.isNull(); }) && nodes->hasFocus();
+    };
+    auto palette = open();
+    ASSERT_TRUE(palette && !palette->isWindow());
+    auto* field = palette->findChild<QLineEdit*>();
+    nodes->setFocus();
+    EXPECT_TRUE(waitUntil([&] { return field->hasFocus(); }));
+    bool triggered = false;
+    QObject::connect(window().actions()["fill"], &QAction::triggered, palette.data(),
+                     [&] { triggered = true; });
+    for (const auto key : {Qt::Key_O, Qt::Key_Tab, Qt::Key_F9, Qt::Key_Space}) {
+        QTest::keyClick(window().windowHandle(), key);
+    }
+    EXPECT_EQ(field->text(), "o ");
+    EXPECT_FALSE(triggered);
+    QTest::keyClick(window().windowHandle(), Qt::Key_Escape);
+    EXPECT_TRUE(isClosed(palette));
+
+    palette = open();
+    QTest::mouseClick(window().windowHandle(), Qt::LeftButton, {}, {20, 400});
+    EXPECT_TRUE(isClosed(palette));
 }
 
 } // namespace

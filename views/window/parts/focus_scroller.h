@@ -1,0 +1,17 @@
+#pragma once
+
+#include <QObject>
+
+namespace lightcone::window {
+
+/// Scrolls to the widget that Tab reaches. Qt does so only if the focus was in that area before.
+class FocusScroller final : public QObject
+{
+public:
+    explicit FocusScroller(QObject* parent);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+};
+
+} // namespace lightcone::window

@@ -17,6 +17,23 @@ void Topology::partitionAlong(QPointF from, QPointF to)
     }
 }
 
+/// Below the legend's button. In a flat picture a node is there, so it takes the lower corner.
+void Topology::placePartitionButton()
+{
+    const auto above = m_legendButton->geometry();
+    const auto isFree = [&](int y) {
+        const QRectF place(QPoint(above.x(), y), above.size());
+        const picture::Rect button{place.x(), place.y(), place.width(), place.height()};
+        const auto covers = [&](const auto& card) { return card.second.overlaps(button); };
+        return std::ranges::none_of(m_layout->nodes, covers)
+            && std::ranges::none_of(m_layout->clients, covers) && !m_layout->crowd.overlaps(button);
+    };
+    const int upper = above.y() + above.height() + 2;
+    const int lower = static_cast<int>(m_area.height) - above.y() - above.height();
+    m_partitionButton->move(above.x(), !isFree(upper) && isFree(lower) ? lower : upper);
+    m_partitionButton->setVisible(offersFaults());
+}
+
 void Topology::showPartitionHint(bool shown)
 {
     setCursor(shown ? Qt::CrossCursor : Qt::ArrowCursor);

@@ -39,22 +39,6 @@ using run::Wording;
 namespace {
 
 constexpr double zoomStep = 1.25; ///< for a key, and for a notch of the wheel
-constexpr int buttonSize = 22;
-constexpr int buttonMargin = 12;
-
-/// Below the legend's button. In a flat picture a node is there, so it takes the lower corner.
-QPoint partitionButtonPosition(const picture::TopologyLayout& layout, const picture::Rect& area)
-{
-    const auto isFree = [&](int y) {
-        const picture::Rect button{buttonMargin, static_cast<double>(y), buttonSize, buttonSize};
-        const auto covers = [&](const auto& card) { return card.second.overlaps(button); };
-        return std::ranges::none_of(layout.nodes, covers)
-            && std::ranges::none_of(layout.clients, covers) && !layout.crowd.overlaps(button);
-    };
-    const int upper = buttonMargin + buttonSize + 2;
-    const int lower = static_cast<int>(area.height) - buttonMargin - buttonSize;
-    return {buttonMargin, !isFree(upper) && isFree(lower) ? lower : upper};
-}
 
 QPointF toQt(picture::Point point)
 {
@@ -99,8 +83,8 @@ Topology::Topology(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
     m_legendButton->setText(QStringLiteral("?"));
     const auto corner = [](QToolButton* button, const QString& name) {
         button->setProperty("quiet", true);
-        button->setFixedSize(buttonSize, buttonSize);
-        button->move(buttonMargin, buttonMargin);
+        button->setFixedSize(22, 22);
+        button->move(12, 12);
         button->setFocusPolicy(Qt::TabFocus);
         button->setCursor(Qt::ArrowCursor);
         button->setToolTip(name);
@@ -263,8 +247,7 @@ void Topology::refresh()
         picture::topology(about, *drawn, m_board->shownTrace().get(), wanted, *m_measure));
     m_legendButton->show();
     placeNodeBar();
-    m_partitionButton->move(partitionButtonPosition(*m_layout, m_area));
-    m_partitionButton->setVisible(offersFaults());
+    placePartitionButton();
     // The placeholder and the hint for partitions are not in the drawing.
     const bool isPlain = !before.items.empty() && !m_partitionButton->isChecked();
     update((isPlain ? theme::damageBetween(before, *m_drawing) : rect()) - m_board->geometry());

@@ -118,6 +118,7 @@ private:
     [[nodiscard]] bool offersFaults() const;
     void makeNodeBar();
     void placeNodeBar();
+    void placePartitionButton();
     void act(const std::string& line);
     void zoomAround(QPointF at, double by);
     [[nodiscard]] QPointF whole(QPointF seen) const;

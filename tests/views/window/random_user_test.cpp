@@ -181,11 +181,8 @@ private:
         }
         if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
             pick(*menu);
-        } else if (auto* popup = QApplication::activePopupWidget()) {
+        } else if (auto* popup = openPopup()) {
             popup->close();
-        } else if (auto* palette = window().findChild<CommandPalette*>();
-                   palette != nullptr && palette->isVisible()) {
-            palette->close();
         } else if (auto* modal = qobject_cast<QDialog*>(QApplication::activeModalWidget())) {
             answer(*modal);
         } else if (!waits // otherwise the window takes no input

@@ -54,6 +54,14 @@ protected:
     [[nodiscard]] run::RunView& run() const { return desktop->runView(); }
     [[nodiscard]] FileCommands& files() const { return *window().findChild<FileCommands*>(); }
 
+    /// The palette counts as a popup.
+    [[nodiscard]] QWidget* openPopup() const
+    {
+        auto* palette = window().findChild<CommandPalette*>();
+        return palette != nullptr && palette->isVisible() ? palette
+                                                          : QApplication::activePopupWidget();
+    }
+
     QString write(const QString& name, const std::string& text) const
     {
         auto path = folder.filePath(name);

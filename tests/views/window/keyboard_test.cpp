@@ -75,6 +75,7 @@ TEST_F(Opened, TabVisitsAllVisibleWidgets)
         for (int i = 0; i < 100; ++i) {
             QTest::keyClick(QApplication::focusWidget(), key);
             auto* stop = QApplication::focusWidget();
+            EXPECT_TRUE(stop->isVisible()) << stop->accessibleName().toStdString();
             if (stops.size() > 1 && stop == stops.front()) {
                 break;
             }
@@ -97,7 +98,6 @@ TEST_F(Opened, TabVisitsAllVisibleWidgets)
     QStringList names;
     for (auto* stop : there) {
         names << stop->accessibleName();
-        EXPECT_TRUE(stop->isVisible()) << names.back().toStdString();
     }
     for (const auto* wanted : {"Topology", "Timeline", "Filter of the events", "Events",
                                "State of the node", "A client's request"}) {

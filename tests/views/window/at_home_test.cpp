@@ -233,6 +233,22 @@ TEST_F(OnADesktop, ARunOnASmallScreenHidesNeitherTheFocusNorANode)
     }
 }
 
+TEST_F(OnADesktop, TheScenarioIsATabOnASmallScreen)
+{
+    openRun();
+    window().showNormal();
+    auto& stage = window().stage();
+    const auto* text = stage.panel(PanelId::Scenario).content;
+    stage.reveal(PanelId::Scenario);
+    for (const int width : {960, 1280, 960}) {
+        window().resize(width, 540);
+        ASSERT_TRUE(waitUntil([&] { return stage.width() == width; }));
+        EXPECT_TRUE(stage.isShown(PanelId::Scenario));
+        EXPECT_EQ(stage.isShown(PanelId::Timeline), width == 1280);
+        EXPECT_TRUE(waitUntil([&] { return text->width() > 300; })) << text->width();
+    }
+}
+
 TEST_F(OnADesktop, ThePaletteLiesInTheWindowAndKeepsItsKeys)
 {
     openRun();

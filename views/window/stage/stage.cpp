@@ -188,7 +188,7 @@ Stage::Place Stage::placeOf(PanelId id) const
         return id < PanelId::Cluster ? Place::Column : Place::Upper;
     }
     // Beside the scenario, the timeline has no room for the tabs of the lists.
-    const bool isBeside = isSplit() || panel(PanelId::Scenario).offered;
+    const bool isBeside = isSplit() || (panel(PanelId::Scenario).offered && !m_narrow);
     return id != PanelId::Timeline && isBeside ? Place::Side : Place::Lower;
 }
 
@@ -468,7 +468,10 @@ void Stage::takeOver(const Stage& old)
 void Stage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    if (const bool wide = width() >= wideFrom; std::exchange(m_wide, wide) != wide) {
+    const auto before = std::pair(m_narrow, m_wide);
+    m_narrow = width() < narrowBelow;
+    m_wide = width() >= wideFrom;
+    if (before != std::pair(m_narrow, m_wide)) {
         arrange();
     } else {
         applySizes();

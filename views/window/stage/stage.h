@@ -18,6 +18,8 @@ class Stage final : public QWidget
 public:
     /// From this width, the details have a pane of their own.
     static constexpr int wideFrom = 1760;
+    /// Below this width, the scenario has no room beside the timeline, and becomes a tab.
+    static constexpr int narrowBelow = 1120;
 
     Stage(const theme::Theme& theme, QWidget* parent);
 
@@ -154,6 +156,7 @@ private:
     bool m_split = false;
     bool m_splitForRun = false;
     bool m_narrated = false;
+    bool m_narrow = false;
     bool m_wide = false;
     bool m_lesson = false;
     bool m_lessonUpper = true;

@@ -94,6 +94,9 @@ void MainWindow::takeOver(MainWindow& old, bool isRescaled)
     refreshActions();
     show();
     m_lesson->takeOver(*old.m_lesson);
+    if (old.m_timeline->canvas().showsOverview()) {
+        m_timeline->canvas().showOverview();
+    }
     findChild<ScenarioCommands*>()->takeOver(*old.findChild<ScenarioCommands*>());
     m_experiments->takeOver(*old.m_experiments);
     if (old.startPage().isShown()) {
@@ -126,6 +129,9 @@ void MainWindow::addCommands()
     addRunActions();
     m_faults = new FaultCommands(m_shared, m_actions, *this);
     connect(m_faults, &FaultCommands::told, this, &MainWindow::tell);
+    // Queued, because the same change of the run withdraws the sentence of the undo before.
+    connect(m_faults, &FaultCommands::undone, this, &MainWindow::tellUntilChanged,
+            Qt::QueuedConnection);
     addTimelineActions();
     connect(new TimelineCommands(m_shared, m_actions, m_timeline->canvas()),
             &TimelineCommands::told, this, &MainWindow::tell);

@@ -50,11 +50,16 @@ TEST_F(RealWindow, UndoShowsTheShorterRunWithItsOwnState)
     run().trace()->annotations().put({EventId(9'000), {}, "late"});
     window().actions()["undo"]->trigger();
     ASSERT_TRUE(waitUntil([&] { return run().events() == before; }));
-    const auto told = window().findChild<Notice*>()->findChild<QLabel*>()->text();
+    const auto* notice = window().findChild<Notice*>();
+    ASSERT_TRUE(waitUntil([&] { return notice->isVisible(); }));
+    const auto told = notice->findChild<QLabel*>()->text();
     EXPECT_TRUE(told.contains("and 1 of your notes")) << told.toStdString();
     EXPECT_EQ(run().cursor().event().value, before);
     ASSERT_TRUE(waitUntil([&] { return run().state() != nullptr; }));
     EXPECT_EQ(run().state()->event.value, before);
+    window().actions()["redo"]->trigger();
+    ASSERT_TRUE(waitUntil([&] { return run().events() > before; }));
+    EXPECT_FALSE(notice->isVisible());
 }
 
 TEST_F(RealWindow, ALanguageWaitsUntilADialogIsClosed)

@@ -177,12 +177,13 @@ void FaultCommands::tellUndone()
     const auto count = before->events - kept.value;
     const auto events =
         count == 1 ? tr("1 event") : tr("%1 events").arg(run::Wording::count(count));
-    emit told(lost > 0 ? tr("Your last action is undone, with %1 and %2 of your notes. Redo brings "
-                            "them back, until you act again.")
-                             .arg(events, run::Wording::count(lost))
-                  : count == 1
-                  ? tr("Your last action is undone. Redo brings it back.")
-                  : tr("Your last action is undone, with %1. Redo brings them back.").arg(events));
+    emit undone(
+        lost > 0 ? tr("Your last action is undone, with %1 and %2 of your notes. Redo brings "
+                      "them back, until you act again.")
+                       .arg(events, run::Wording::count(lost))
+            : count == 1
+            ? tr("Your last action is undone. Redo brings it back.")
+            : tr("Your last action is undone, with %1. Redo brings them back.").arg(events));
 }
 
 QString FaultCommands::translated(const std::string& reason) const

@@ -48,6 +48,7 @@ public:
 
 signals:
     void told(const QString& sentence);
+    void undone(const QString& sentence);
 
 private:
     bool hasTraffic();

@@ -8,10 +8,12 @@
 #include "views/run/local_time.h"
 #include "views/run/selection.h"
 #include "views/run/wording.h"
+#include "views/theme/painter.h"
 #include "views/theme/text.h"
 
 #include <QKeyEvent>
 #include <QLabel>
+#include <QPainter>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QStyle>
@@ -190,6 +192,12 @@ void EpisodeList::invalidate()
         refresh();
         m_rest.start();
     }
+}
+
+void EpisodeList::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    theme::paintFocusFrame(painter, *this, m_theme);
 }
 
 void EpisodeList::showEvent(QShowEvent*)

@@ -84,6 +84,17 @@ QRect PathCard::clusterRoom() const
     return {Space::medium, Space::medium, 100, height() - 2 * Space::medium - 88};
 }
 
+std::optional<double> PathCard::titleSize() const
+{
+    for (const auto size : {Type::large, Type::body, Type::small}) {
+        const QFontMetricsF metrics(m_theme.font(Typeface::UiBold, size));
+        if (metrics.horizontalAdvance(m_path.title) <= width() - 2 * Space::medium) {
+            return size;
+        }
+    }
+    return std::nullopt;
+}
+
 void PathCard::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
@@ -103,10 +114,7 @@ void PathCard::paintEvent(QPaintEvent* /*event*/)
                          painter.fontMetrics().elidedText(text, Qt::ElideRight, place.width()));
     };
     paintCluster(painter, clusterRoom());
-    const bool fits =
-        QFontMetrics(m_theme.font(Typeface::UiBold, Type::large)).horizontalAdvance(m_path.title)
-        <= room.width();
-    line(84, 22, Typeface::UiBold, fits ? Type::large : Type::body, Ink::Text, Qt::AlignLeft,
+    line(84, 22, Typeface::UiBold, titleSize().value_or(Type::small), Ink::Text, Qt::AlignLeft,
          m_path.title);
     painter.setFont(m_theme.font(Typeface::Ui, Type::small));
     painter.setPen(m_theme.colour(Ink::Muted));

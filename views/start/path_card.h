@@ -6,6 +6,8 @@
 #include <QAbstractButton>
 #include <QTimer>
 
+#include <optional>
+
 namespace lightcone::start {
 
 /// A path on the start page: a picture of its cluster, its name, and how far the person has come.
@@ -18,6 +20,9 @@ public:
     PathCard(const theme::Theme& theme, Path path, QWidget* parent = nullptr);
 
     [[nodiscard]] QSize sizeHint() const override { return {142, 160}; }
+
+    /// The largest font size in which the whole title fits; nothing if it is cut.
+    [[nodiscard]] std::optional<double> titleSize() const;
 
 protected:
     void paintEvent(QPaintEvent* event) override;

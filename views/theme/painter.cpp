@@ -9,6 +9,7 @@
 #include <QSemaphore>
 #include <QThread>
 #include <QThreadPool>
+#include <QWidget>
 
 #include <algorithm>
 #include <cmath>
@@ -434,6 +435,17 @@ void Painter::paint(QPainter& painter, const MarkItem& mark, double opacity)
     }
     const auto whole = [&](double place) { return std::round(place * ratio) / ratio; };
     painter.drawImage(QPointF(whole(mark.centre.x - extent), whole(mark.centre.y - extent)), image);
+}
+
+void paintFocusFrame(QPainter& painter, const QWidget& widget, const Theme& theme)
+{
+    if (!widget.hasFocus()) {
+        return;
+    }
+    const bool usesTab = widget.window()->testAttribute(Qt::WA_KeyboardFocusChange);
+    painter.setPen(QPen(theme.colour(usesTab ? Ink::Calm : Ink::Selected), 1));
+    painter.setBrush(Qt::NoBrush);
+    painter.drawRect(QRectF(widget.rect()).adjusted(0.5, 0.5, -0.5, -0.5));
 }
 
 } // namespace lightcone::theme

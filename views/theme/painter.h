@@ -13,6 +13,7 @@
 #include <tuple>
 
 class QPainter;
+class QWidget;
 
 namespace lightcone::theme {
 
@@ -72,5 +73,8 @@ private:
     std::map<DiscLook, QImage> m_discs;
     std::map<MarkLook, QImage> m_marks;
 };
+
+/// Frames a widget that has the focus. The frame is faint until somebody uses Tab in its window.
+void paintFocusFrame(QPainter& painter, const QWidget& widget, const Theme& theme);
 
 } // namespace lightcone::theme

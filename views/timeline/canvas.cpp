@@ -5,6 +5,7 @@
 #include "engine/trace/capabilities.h"
 #include "views/run/selection.h"
 #include "views/run/wording.h"
+#include "views/theme/painter.h"
 
 #include <QPainter>
 #include <QResizeEvent>
@@ -517,11 +518,7 @@ void Canvas::paintEvent(QPaintEvent*)
             painter, picture::timelineCursor(*m_run.trace(), m_run.events(), m_scale, shown));
         painter.restore();
     }
-    if (hasFocus()) {
-        painter.setPen(QPen(m_theme.colour(picture::Ink::Selected), 1));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5));
-    }
+    theme::paintFocusFrame(painter, *this, m_theme);
 }
 
 /// Keeps the displayed part visible when there is less room.

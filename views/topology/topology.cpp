@@ -274,11 +274,7 @@ void Topology::paintEvent(QPaintEvent* event)
     } else if (m_partitionButton->isChecked()) {
         paintPartitionHint(painter);
     }
-    if (hasFocus()) {
-        painter.setPen(QPen(m_theme.colour(picture::Ink::Selected), 1));
-        painter.setBrush(Qt::NoBrush);
-        painter.drawRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5));
-    }
+    theme::paintFocusFrame(painter, *this, m_theme);
 }
 
 void Topology::resizeEvent(QResizeEvent*)

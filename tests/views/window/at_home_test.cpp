@@ -169,7 +169,7 @@ TEST_F(OnADesktop, TheStartPageKeepsItsCardsAndTheFocusOnASmallScreen)
     window().resize(960, 540);
     window().startPage().show();
     auto* page = window().findChild<start::StartPage*>();
-    start::Path path{"Title", "Summary", {}, {}};
+    start::Path path{"Two-phase commit", "Summary", {}, {}};
     path.lessons.emplace_back();
     page->setPaths(std::vector(12, path));
     page->setMissing(QStringLiteral("This text takes several lines. ").repeated(12));
@@ -185,6 +185,7 @@ TEST_F(OnADesktop, TheStartPageKeepsItsCardsAndTheFocusOnASmallScreen)
     EXPECT_EQ(window().size(), QSize(960, 540));
     for (const auto* card : page->findChildren<start::PathCard*>()) {
         EXPECT_EQ(card->height(), card->sizeHint().height());
+        EXPECT_TRUE(card->titleSize());
     }
 }
 
@@ -246,6 +247,47 @@ TEST_F(OnADesktop, TheScenarioIsATabOnASmallScreen)
         EXPECT_TRUE(stage.isShown(PanelId::Scenario));
         EXPECT_EQ(stage.isShown(PanelId::Timeline), width == 1280);
         EXPECT_TRUE(waitUntil([&] { return text->width() > 300; })) << text->width();
+    }
+}
+
+TEST_F(OnADesktop, TabMarksThePanesThatDrawThemselves)
+{
+    openRun();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
+    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+    for (auto* pane : std::array<QWidget*, 3>{window().stage().panel(PanelId::Happened).content,
+                                              window().findChild<topology::Topology*>(),
+                                              window().findChild<timeline::Canvas*>()}) {
+        const auto hasColouredEdge = [&] {
+            return pane->grab().toImage().pixelColor(0, pane->height() / 2).hsvSaturation() > 128;
+        };
+        pane->setFocus();
+        EXPECT_TRUE(hasColouredEdge()) << pane->metaObject()->className();
+        pane->clearFocus();
+        EXPECT_FALSE(hasColouredEdge()) << pane->metaObject()->className();
+    }
+}
+
+TEST_F(OnADesktop, ANewWindowKeepsTheOverview)
+{
+    openRun();
+    window().findChild<timeline::Timeline*>()->showOverview();
+    const QPointer old = &window();
+    window().actions()["chinese"]->trigger(); // replaces the window, as another text size does
+    ASSERT_TRUE(waitUntil([&] { return !old && window().settled(); }));
+    EXPECT_TRUE(window().findChild<timeline::Canvas*>()->showsOverview());
+}
+
+TEST_F(OnADesktop, ThePaletteLiesAboveTheStartPage)
+{
+    window().showNormal();
+    window().startPage().show();
+    window().actions()["palette"]->trigger();
+    const auto* field = window().findChild<CommandPalette*>()->findChild<QLineEdit*>();
+    for (const int width : {1280, 960}) {
+        window().resize(width, 540);
+        QApplication::processEvents();
+        EXPECT_EQ(window().childAt(field->mapTo(&window(), field->rect().center())), field);
     }
 }
 

@@ -147,12 +147,11 @@ void StartCommands::place()
     m_page->setGeometry(0, top, m_window.width(), m_window.height() - top);
 }
 
-/// Keeps the page over all panels.
+/// Keeps the page as large as the window.
 bool StartCommands::eventFilter(QObject* watched, QEvent* event)
 {
     if (m_shown && (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)) {
         place();
-        m_page->raise();
     }
     return QObject::eventFilter(watched, event);
 }

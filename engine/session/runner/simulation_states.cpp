@@ -120,8 +120,10 @@ public:
         const auto sights = run.world().sights();
         const auto last = std::min(run.last(), EventId(m_trace->size()));
         std::set<NodeId> touched;
-        trace::forEach(*m_trace, EventId(m_known.value + 1), last,
-                       [&](EventId, const trace::Event& event) { touched.insert(event.node); });
+        if (!m_sights.empty()) { // the first call reports all members, and reads no event
+            trace::forEach(*m_trace, EventId(m_known.value + 1), last,
+                           [&](EventId, const trace::Event& event) { touched.insert(event.node); });
+        }
         m_changed.clear();
         for (const auto& sight : sights) {
             if (m_sights.empty() || touched.contains(sight.id)) {

@@ -5580,10 +5580,6 @@
         <translation>视图(&amp;V)</translation>
     </message>
     <message>
-        <source>Text si&amp;ze</source>
-        <translation>文字大小(&amp;Z)</translation>
-    </message>
-    <message>
         <source>&amp;Theme</source>
         <translation>主题(&amp;T)</translation>
     </message>

@@ -227,8 +227,6 @@ void MainWindow::buildMenus()
     connect(recent, &QMenu::aboutToShow, this, [this, recent] { m_files->fillRecent(*recent); });
     fillMenu(*(m_submenus["themes"] = new QMenu(tr("&Theme"), this)),
              {"lookSystem", "lookDark", "lookLight", "", "reducedMotion"});
-    fillMenu(*(m_submenus["textSizes"] = new QMenu(tr("Text si&ze"), this)),
-             {"largerText", "smallerText", "systemText"});
     fillMenu(*(m_submenus["languages"] = new QMenu(tr("&Language"), this)), {"english", "chinese"});
 
     // The menus have what most people need. The palette has every command.
@@ -248,7 +246,7 @@ void MainWindow::buildMenus()
              "traffic?", "request", "line"});
     addMenu(tr("&View"),
             {"library", "scenarioText", "", "flights", "lamportClocks", "vectorClocks", "",
-             "beside", "present", "resetLayout", "", "themes", "textSizes", "languages"});
+             "beside", "present", "resetLayout", "", "themes", "languages"});
     addMenu(tr("&Help"), {"contents", "keys", "", "firstNode", "newLesson", "", "about"});
 
     auto* anything = new QToolButton(this);

@@ -388,7 +388,7 @@ void Stage::setLesson(bool lesson)
     at(PanelId::Scenario).offered &= !lesson; // the text has the answers
     m_filled.reset();
     at(PanelId::Cluster).raised = ++m_raises;
-    bringForward(PanelId::Timeline);
+    bringForward(isInFront(PanelId::Scenario) ? PanelId::Scenario : PanelId::Timeline);
 }
 
 void Stage::setNarrated(bool narrated)
@@ -419,8 +419,12 @@ void Stage::startOver()
     m_splitForRun = false;
     m_suggestedShare = 0;
     m_filled.reset();
+    const bool edits = isInFront(PanelId::Scenario);
     for (const auto id : {PanelId::Happened, PanelId::Cluster, PanelId::Timeline}) {
         at(id).raised = ++m_raises;
+    }
+    if (edits) { // typing opens runs, and must not hide the text
+        at(PanelId::Scenario).raised = ++m_raises;
     }
     arrange();
 }

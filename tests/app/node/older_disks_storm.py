@@ -113,18 +113,22 @@ class Cluster:
             assert self.processes[name].returncode == 2, f"{name} has failed:\n{self.log(name)}"
         return ended
 
-    def copy(self, name):
-        """As a snapshot of the machine's disk, which no process notices."""
-        target = pathlib.Path(tempfile.mkdtemp(dir=self.folder)) / "data"
-        process = self.processes[name] if self.runs(name) else None
-        if process:
+    def copies(self, names):
+        """As snapshots of the machines' disks at one moment, which no process notices."""
+        processes = [self.processes[name] for name in names if self.runs(name)]
+        for process in processes:
             process.send_signal(signal.SIGSTOP)
             with contextlib.suppress(ChildProcessError):
                 os.waitid(os.P_PID, process.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
-        shutil.copytree(self.data(name), target, ignore=shutil.ignore_patterns("spare*"))
-        if process:
+        targets = {name: pathlib.Path(tempfile.mkdtemp(dir=self.folder)) / "data" for name in names}
+        for name, target in targets.items():
+            shutil.copytree(self.data(name), target, ignore=shutil.ignore_patterns("spare*"))
+        for process in processes:
             process.send_signal(signal.SIGCONT)
-        return target
+        return targets
+
+    def copy(self, name):
+        return self.copies([name])[name]
 
     def keys_of(self, name):
         copy = self.copy(name)
@@ -300,7 +304,8 @@ def refuse_copies_without_ancestries(programs):
         restored = ["n2", "n3"]
         cluster.start(cluster.names)
         assert cluster.write("key001", PATIENCE)
-        copies = {name: cluster.copy(name) for name in restored}
+        # A later copy could know more records of the earlier one, and would refuse it at once.
+        copies = cluster.copies(restored)
         for number in range(2, 12):
             assert cluster.write(f"key{number:03}", PATIENCE)
         # Each node reports its records before the hash that this waits for.

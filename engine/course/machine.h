@@ -68,6 +68,8 @@ struct Trial
     std::string problem{}; ///< why the task cannot be judged
     std::vector<std::size_t> chosen{}; ///< for each control
     std::optional<Comparison> comparison{};
+    /// Controls and their choices that wait until the engine has executed all commands.
+    std::vector<std::pair<std::size_t, std::size_t>> deferred{};
 };
 
 /// The course of a lesson: its stops, questions, tries, tasks and controls. It has no thread, clock

@@ -153,7 +153,17 @@ bool LessonMachine::isOffered(std::size_t control) const
 
 void LessonMachine::choose(std::size_t control, std::size_t choice)
 {
-    if (!isOffered(control) || choice == m_trial.chosen[control] || isReturning()) {
+    if (!isOffered(control) || isReturning()) {
+        return;
+    }
+    // A choice before the last one has run takes the place of that one.
+    const bool replaces = m_variant != Awaited::Nothing && m_trial.comparison;
+    // Otherwise it continues the current branch, which the engine may be about to leave.
+    if (m_phase == Phase::Trying && m_waits && !replaces) {
+        m_trial.deferred.emplace_back(control, choice);
+        return;
+    }
+    if (choice == m_trial.chosen[control]) {
         return;
     }
     holdStill();
@@ -166,8 +176,7 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
         }
     }
     const auto& which = offers().controls[control];
-    // A choice before the last one has run takes the place of that one.
-    if (m_variant == Awaited::Nothing || !m_trial.comparison) {
+    if (!replaces) {
         const bool isWhole = m_way && m_phase == Phase::Trying;
         m_compared = variationIn(*m_lesson, storyEnd(), *branch().trace,
                                  isWhole ? EventId(branch().events) : m_cursor.event,

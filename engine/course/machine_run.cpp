@@ -173,6 +173,9 @@ void LessonMachine::engineReported(bool hasExecutedAll)
         followStory();
     }
     skipOn();
+    for (const auto& [control, choice] : std::exchange(m_trial.deferred, {})) {
+        choose(control, choice);
+    }
     judge();
     hurry();
 }

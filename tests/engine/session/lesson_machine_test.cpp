@@ -284,6 +284,29 @@ TEST(LessonTasks, AChoiceDoesNotShowTheLessonAgain)
     EXPECT_FALSE(machine.isOnItsWay());
 }
 
+TEST(LessonTasks, AChoiceDoesNotContinueTheBranchThatTheEngineHasNotLeftYet)
+{
+    course::LessonDriver driver(machinePlanOf(
+        "# T\n# task: Stop one.\n#   goal: count(up) == 2\n#   solution: crash n1; run 1ms\n"
+        "# control: C\n#   set: latency\n#   slider: 1ms | 5ms | 9ms\n"
+        "cluster raft nodes=3 seed=1 latency=1ms\nrun 1s\nsay \"Done.\"\n"));
+    driver.finish();
+    auto& machine = driver.machine();
+    machine.startTask(0);
+    driver.settle();
+    machine.showSolution();
+    driver.settle();
+    machine.startTask(0);
+    machine.choose(0, 1);
+    machine.choose(0, 2);
+    driver.settle();
+    EXPECT_THAT(machine.trial().chosen, testing::ElementsAre(2));
+    EXPECT_TRUE(machine.trial().counts);
+    EXPECT_EQ(machine.trial().status.state, TaskState::Open);
+    ASSERT_TRUE(driver.act("crash n2"));
+    EXPECT_TRUE(machine.isSolved(0));
+}
+
 course::Figures figuresOfOtherChoice(const std::string& lines)
 {
     course::LessonDriver driver(

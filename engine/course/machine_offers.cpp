@@ -156,9 +156,9 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
     if (!isOffered(control) || isReturning()) {
         return;
     }
-    // A choice before the last one has run takes the place of that one.
+    // If the previous choice has not run yet, this one replaces it.
     const bool replaces = m_variant != Awaited::Nothing && m_trial.comparison;
-    // Otherwise it continues the current branch, which the engine may be about to leave.
+    // Any other choice continues the current branch. A pending command may switch that branch.
     if (m_phase == Phase::Trying && m_waits && !replaces) {
         m_trial.deferred.emplace_back(control, choice);
         return;

@@ -47,6 +47,14 @@ constexpr ReleasedProtocol releasedProtocols[] = {
     {"replication", 14, 37, "untoldViews"},
     {"saga", 2, 13, "accepted"},
     {"two_phase_commit", 4, 17, "forgettable"},
+    // Release 0.6. The parameter `release` is not counted, because it is only encoded if it is set.
+    {"load_balancer", 4, 46, "openLimit"},
+    {"partitioning", 7, 24, "probes"},
+    {"paxos", 11, 27, "waiting"},
+    {"raft", 10, 20, "pace"},
+    {"replication", 16, 37, "congestedAt"},
+    {"saga", 3, 13, "repeats"},
+    {"two_phase_commit", 5, 17, "repeats"},
 };
 
 using Undo = node::StepChange::Undo;

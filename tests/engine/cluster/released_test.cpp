@@ -229,6 +229,36 @@ TEST(ReleasedSteps, OfRelease05AreRepeatedToo)
     }
 }
 
+TEST(ReleasedSteps, OfRelease06AreRepeatedToo)
+{
+    const std::vector<std::tuple<std::string, std::size_t, std::uint64_t>> announcements{
+        {"load_balancer", 46, 0x4C2D73838C46F6FB},
+        {"partitioning", 24, 0xBCF6E8778118B9C9},
+        {"paxos", 27, 0x1D34F17C510793DA},
+        {"raft", 20, 0xAD1F379BA4856231},
+        {"replication", 37, 0x8FE83B6218DBC1AD},
+        {"saga", 13, 0x257CC4DC3FB457F5},
+        {"two_phase_commit", 17, 0x868DF08692C8E853},
+    };
+    for (const auto& [id, count, announced] : announcements) {
+        const auto& protocol = *node::findProtocol(id);
+        ASSERT_TRUE(hasOurTypes(protocol.card(), announced)) << id;
+        const auto repeat = [&, shapes = announced](const describe::Value& parameters,
+                                                    std::size_t encoded) {
+            Bytes bytes;
+            for (std::size_t i = 0; i < encoded; ++i) {
+                describe::encode(parameters.children()[i], bytes);
+            }
+            return repetitionOf(protocol, shapes, bytes).value();
+        };
+        EXPECT_TRUE(repeat(parametersOf(id, ""), count).exact) << id;
+
+        // A node of 0.6 can itself take the steps of an earlier release.
+        const auto older = parametersOf(id, "release=0.3");
+        EXPECT_TRUE(repeat(older, count + 1).parameters == older) << id;
+    }
+}
+
 TEST(ReleasedSteps, OfAQuorumStoreDifferFromRelease05)
 {
     const auto& protocol = *node::findProtocol("replication");

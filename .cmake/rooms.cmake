@@ -82,9 +82,7 @@ function(lightcone_compile_as target profile)
         set(profile warm) # one precompiled header is enough
     endif()
     target_compile_options(${target} PRIVATE ${LIGHTCONE_OPTIONS_${profile}})
-    # A precompiled header pays from about four batches on. The first window has fewer in each profile.
-    set(first "^lightcone.(engine|loops|simulation|questions|session|protocol_raft|views_lessons|lessons_objects)$")
-    if(TARGET lightcone_${profile}_pch AND NOT (CMAKE_UNITY_BUILD AND target MATCHES "${first}"))
+    if(TARGET lightcone_${profile}_pch)
         target_precompile_headers(${target} REUSE_FROM lightcone_${profile}_pch)
     endif()
     get_target_property(sources ${target} SOURCES)

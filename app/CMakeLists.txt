@@ -32,7 +32,4 @@ lightcone_program(NAME lightcone-node FOLDERS app/node app/output PROFILE cold
 if(LIGHTCONE_WINDOW)
     lightcone_program(NAME lightcone FOLDERS app/desktop app/output app/shell PROFILE views
                       LIBRARIES lightcone_views_window LINKS lightcone_resources lightcone_version)
-    # The first window of installer/run. It is not installed.
-    lightcone_program(NAME lightcone-lessons FOLDERS app/lessons app/shell PROFILE views
-                      LIBRARIES lightcone_views_lessons LINKS lightcone_resources)
 endif()

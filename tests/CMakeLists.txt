@@ -73,7 +73,6 @@ if(LIGHTCONE_WINDOW)
                    LIBRARIES ${window} lightcone_programs lightcone_systems)
     lightcone_test(NAME test_desktop FOLDER tests/app/desktop LABEL view SIDE views
                    PROGRAM lightcone DEFINE LIGHTCONE_DESKTOP_PATH LIBRARIES ${window})
-    add_dependencies(test_desktop lightcone-lessons)
 endif()
 
 # The plan of the build, and the scripts of CI.

@@ -16,19 +16,7 @@ lightcone_add_pch(views HEADERS ${LIGHTCONE_VIEWS_HEADERS} HOUSE ${LIGHTCONE_VIE
                   LIBRARIES ${LIGHTCONE_BASICS} Qt6::Widgets Qt6::Svg)
 
 # The engine lays the pictures out and Qt paints them, so little time is spent here.
-# The first window waits only for what the start page and the lessons need.
-set(lessons theme run topology timeline lesson start/path_card.cpp start/start_page.cpp
-            start/way_button.cpp)
-set(shell lesson/lesson_paths lesson/lesson_shelf lesson/lesson_stage lesson/lesson_window
-          lesson/narration lesson/stage_footer library_item parts/build_failure parts/magnifier
-          parts/notice parts/portal_settings parts/space_key parts/translators parts/transport settings
-          stage/overlay stage/pane stage/stage)
-list(TRANSFORM lessons PREPEND views/)
-list(TRANSFORM shell REPLACE ".+" "views/window/\\0.cpp")
-lightcone_unit(NAME lightcone_views_lessons TYPE STATIC PROFILE views FOLDERS ${lessons} ${shell}
-               LIBRARIES lightcone_lessons Qt6::Widgets Qt6::Svg Qt6::DBus)
-lightcone_unit(NAME lightcone_views_panels TYPE STATIC PROFILE views FOLDERS views
-               WITHOUT ${lessons} views/window
-               LIBRARIES lightcone_views_lessons lightcone_runs Qt6::Charts)
+lightcone_unit(NAME lightcone_views_panels TYPE STATIC PROFILE views FOLDERS views WITHOUT views/window
+               LIBRARIES lightcone_runs Qt6::Widgets Qt6::Svg Qt6::Charts)
 lightcone_unit(NAME lightcone_views_window TYPE STATIC PROFILE views FOLDERS views/window
-               WITHOUT ${shell} LIBRARIES lightcone_views_panels)
+               LIBRARIES lightcone_views_panels Qt6::DBus)

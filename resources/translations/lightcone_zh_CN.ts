@@ -7616,43 +7616,4 @@
         <translation>可对此节点做的全部操作</translation>
     </message>
 </context>
-<context>
-    <name>lightcone::window::LessonWindow</name>
-    <message>
-        <source>Topology</source>
-        <translation>拓扑图</translation>
-    </message>
-    <message>
-        <source>Timeline</source>
-        <translation>时间线</translation>
-    </message>
-    <message>
-        <source>Start page</source>
-        <translation>起始页</translation>
-    </message>
-    <message>
-        <source>Restart this lesson there</source>
-        <translation>在其中重新开始本课</translation>
-    </message>
-    <message>
-        <source>Pause</source>
-        <translation>暂停</translation>
-    </message>
-    <message>
-        <source>Play</source>
-        <translation>播放</translation>
-    </message>
-    <message>
-        <source>The full window is ready. The next lesson opens there.</source>
-        <translation>完整窗口已就绪，下一课将在其中打开。</translation>
-    </message>
-    <message>
-        <source>The full window and the other protocols are being built.</source>
-        <translation>完整窗口和其他协议正在构建。</translation>
-    </message>
-    <message>
-        <source>This needs the full window.</source>
-        <translation>此功能需要完整窗口。</translation>
-    </message>
-</context>
 </TS>

@@ -67,17 +67,6 @@ class PlainBuild(unittest.TestCase):
                 for source in re.findall('#include "(.*)"', pathlib.Path(unit).read_text())
                 if not source.startswith(self.folder)]
 
-    def test_bounds_the_source_before_the_first_window_and_before_the_full_one(self):
-        for program, limit in ("lightcone-lessons", 96_000), ("lightcone", 137_000):
-            lines = sum(pathlib.Path(source).read_text().count("\n")
-                        for source in self.sources_of(program))
-            self.assertLess(lines, limit, f"{program}: see engine/modules/README.md")
-            self.assertGreater(lines, limit * 0.9, f"{program}: lower the limit")
-
-    def test_the_first_window_waits_for_no_precompiled_header(self):
-        self.assertNotIn("cmake_pch", output_of("ninja", "-C", self.folder, "-t", "commands",
-                                                "lightcone-lessons", "module_protocol_raft"))
-
     def test_builds_no_paths_before_the_full_window(self):
         sources = "\n".join(self.sources_of("lightcone"))
         self.assertIn("analysis/model.cpp", sources)

@@ -66,18 +66,8 @@ class WithoutApt(unittest.TestCase):
         calls = self.start("run", status=0)
         self.assertRegex(calls, "cmake --preset release .*-DLIGHTCONE_COMPILERS=3\n")
         self.assertEqual(re.findall(r"ninja .* -j (\d+) (\w+)", calls),
-                         [("4", "lightcone"), ("4", "lightcone"), ("4", "programs")])
+                         [("4", "lightcone"), ("4", "programs")])
         self.assertIn("\nlightcone \n", calls)
-
-    def test_the_first_run_opens_the_lessons_and_then_builds_the_full_window(self):
-        full = self.tree / "build/release/bin/lightcone"
-        full.rename(full.with_name("lightcone-lessons"))
-        calls = self.start("run", status=0)
-        self.assertEqual(re.findall(r"ninja .* -j 4 (\S+)", calls),
-                         ["lightcone-lessons", "lightcone", "programs"])
-        self.assertIn("\nlightcone-lessons \n", calls)
-        self.assertNotIn("lessons", self.start("run", self.tree / LESSON, status=1))
-        self.assertIn("lightcone was not built", self.said)
 
     def test_the_window_learns_that_the_build_behind_it_has_failed(self):
         ninja = (self.bin / "ninja").read_text()

@@ -2,8 +2,8 @@
 
 #include "engine/modules/modules.h"
 #include "views/theme/text.h"
-#include "views/window/parts/build_failure.h"
 
+#include <QFileInfo>
 #include <QStringList>
 
 #include <algorithm>
@@ -23,6 +23,16 @@ QString titleOfModule(const std::string& name)
         : name == "incidents"  ? ModuleWatch::tr("what happened")
         : name == "systems"    ? ModuleWatch::tr("real systems")
                                : q(name).remove(QStringLiteral("protocol_")).replace(u'_', u' ');
+}
+
+/// Returns one sentence if the build that installer/run does behind the window has failed, and
+/// otherwise nothing. That script then creates the file that LIGHTCONE_BUILD_FAILED names.
+QString buildFailure()
+{
+    const auto file = qEnvironmentVariable("LIGHTCONE_BUILD_FAILED");
+    return file.isEmpty() || !QFileInfo::exists(file)
+        ? QString()
+        : ModuleWatch::tr("A part of Lightcone could not be built; see build/programs.log.");
 }
 
 } // namespace

@@ -197,7 +197,7 @@ target_sources(lightcone_systems PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/system_lis
 
 add_library(lightcone_modules INTERFACE)
 target_link_libraries(lightcone_modules INTERFACE lightcone_catalog)
-foreach(name incidents find experiment web import programs systems cluster)
+foreach(name find experiment web import programs systems cluster)
     lightcone_publish(${name})
     add_dependencies(lightcone_modules module_${name})
     # These modules have no mark that says whether they fit, so they go when their ground changes.

@@ -41,7 +41,8 @@ foreach(room node modules acts analysis query history sim picture measure episod
     lightcone_test(NAME test_${room} FOLDER tests/engine/${room} LIBRARIES ${protocols})
 endforeach()
 lightcone_test(NAME test_judge FOLDER tests/engine/judge LIBRARIES ${protocols} lightcone_judges)
-foreach(module incidents find experiment web import programs systems cluster)
+lightcone_test(NAME test_incidents FOLDER tests/engine/incidents LIBRARIES ${protocols} lightcone_incidents)
+foreach(module find experiment web import programs systems cluster)
     lightcone_test(NAME test_${module} FOLDER tests/engine/${module}
                    LIBRARIES ${protocols} lightcone_${module})
     add_dependencies(test_${module} module_${module})

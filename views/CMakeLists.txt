@@ -17,6 +17,6 @@ lightcone_add_pch(views HEADERS ${LIGHTCONE_VIEWS_HEADERS} HOUSE ${LIGHTCONE_VIE
 
 # The engine lays the pictures out and Qt paints them, so little time is spent here.
 lightcone_unit(NAME lightcone_views_panels TYPE STATIC PROFILE views FOLDERS views WITHOUT views/window
-               LIBRARIES lightcone_runs Qt6::Widgets Qt6::Svg Qt6::Charts)
+               LIBRARIES lightcone_incidents Qt6::Widgets Qt6::Svg Qt6::Charts)
 lightcone_unit(NAME lightcone_views_window TYPE STATIC PROFILE views FOLDERS views/window
                LIBRARIES lightcone_views_panels Qt6::DBus)

@@ -38,7 +38,7 @@ install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 set(libraryFolder lib/lightcone)
 set_target_properties(${programs} PROPERTIES INSTALL_RPATH "$ORIGIN/../${libraryFolder}")
 list(APPEND libraries lightcone_lessons lightcone_runs lightcone_paths lightcone_asio lightcone_judges
-                      lightcone_hosting)
+                      lightcone_hosting lightcone_incidents)
 set_target_properties(${libraries} PROPERTIES INSTALL_RPATH "$ORIGIN")
 install(TARGETS ${libraries} LIBRARY DESTINATION ${libraryFolder})
 install(FILES ${links} "${LIGHTCONE_MODULE_FOLDER}/list.txt" DESTINATION ${libraryFolder}/modules)

@@ -7458,10 +7458,6 @@
         <translation>真实节点</translation>
     </message>
     <message>
-        <source>what happened</source>
-        <translation>发生了什么</translation>
-    </message>
-    <message>
         <source>real systems</source>
         <translation>真实系统</translation>
     </message>
@@ -7556,10 +7552,6 @@
     <message>
         <source>Nothing but routine.</source>
         <translation>只有例行事件。</translation>
-    </message>
-    <message>
-        <source>This list appears when installer/run has built it.</source>
-        <translation>installer/run 构建完成后，这个列表就会出现。</translation>
     </message>
     <message>
         <source>Reading the run…</source>

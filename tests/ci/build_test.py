@@ -60,18 +60,6 @@ class PlainBuild(unittest.TestCase):
             commands = pathlib.Path(folder, "compile_commands.json").read_text()
         self.assertEqual(set(re.findall(r" -O\w", commands)), {" -O2"})
 
-    def sources_of(self, program):
-        commands = output_of("ninja", "-C", self.folder, "-t", "commands", program,
-                             "module_protocol_raft")
-        return [source for unit in re.findall(r" -c (\S+/Unity/\S+)", commands)
-                for source in re.findall('#include "(.*)"', pathlib.Path(unit).read_text())
-                if not source.startswith(self.folder)]
-
-    def test_builds_no_paths_before_the_full_window(self):
-        sources = "\n".join(self.sources_of("lightcone"))
-        self.assertIn("analysis/model.cpp", sources)
-        self.assertNotRegex(sources, r"analysis/walk\.cpp|episodes/finder\.cpp|engine/incidents/")
-
     def test_lets_no_source_of_a_program_wait_for_a_library(self):
         objects = [re.search(r" -o (\S+)", unit["command"])[1] for unit in self.units
                    if "/tests/CMakeFiles/" not in unit["file"]]

@@ -1,7 +1,5 @@
 #include "views/episodes/cost_worker.h"
 
-#include "engine/modules/modules.h"
-
 namespace lightcone::episodes {
 
 CostWorker::CostWorker()
@@ -39,8 +37,8 @@ bool CostWorker::work(const Order& order)
     };
     Progress progress;
     progress.cancelled = [this] { return m_worker.isStale(); };
-    publish(modules::loaded<incidents::Module>().costTableOf(session::RunSoFar::of(order.branch),
-                                                             order.incident, progress, publish));
+    publish(incidents::costTableOf(session::RunSoFar::of(order.branch), order.incident, progress,
+                                   publish));
     return false;
 }
 

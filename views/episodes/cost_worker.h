@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/incidents/module.h"
+#include "engine/incidents/cost_table.h"
 #include "views/run/worker.h"
 
 namespace lightcone::episodes {

@@ -1,7 +1,6 @@
 #include "views/episodes/episode_list.h"
 
 #include "engine/episodes/focus.h"
-#include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
 #include "views/episodes/cost_worker.h"
 #include "views/episodes/episode_row.h"
@@ -53,7 +52,7 @@ void presentEntry(EpisodeRow& row, const incidents::Outline::Entry& entry,
                            timeOfRow(trace, episode->from));
     }
     const auto& incident = std::get<incidents::Incident>(entry);
-    auto text = modules::loaded<incidents::Module>().incidentText(incident, trace.about(), words);
+    auto text = incidents::textOf(incident, trace.about(), words);
     for (std::size_t i = 0; i < text.lines.size(); ++i) {
         auto& time = text.lines[i].time;
         time = time.empty() ? time : timeOfRow(trace, incident.lines[i].at).toStdString();
@@ -312,10 +311,9 @@ void EpisodeList::showTable(const picture::Words& words)
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         m_rows[i]->offerRemedies(i == row && incident != nullptr && incident->isSimulated
                                  && !snapshot.question);
-        m_rows[i]->presentTable(isMeasured && i == row
-                                    ? std::optional(modules::loaded<incidents::Module>().tableText(
-                                        *incident, m_costs->table(), m_run.trace()->about(), words))
-                                    : std::nullopt);
+        m_rows[i]->presentTable(isMeasured && i == row ? std::optional(incidents::textOf(
+                                    *incident, m_costs->table(), m_run.trace()->about(), words))
+                                                       : std::nullopt);
     }
 }
 
@@ -348,9 +346,7 @@ void EpisodeList::refresh()
     m_empty->setText(!trace                    ? tr("Start a new run, or drop a file here.")
                          : m_run.events() == 0 ? tr("Nothing has happened yet.")
                          : story               ? tr("Nothing but routine.")
-                         : modules::load<incidents::Module>()
-                         ? tr("Reading the run…")
-                         : tr("This list appears when installer/run has built it."));
+                                               : tr("Reading the run…"));
     m_empty->setVisible(all.empty());
     markCurrent();
     showPresent(story.get(), words);

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/incidents/module.h"
+#include "engine/incidents/wording.h"
 #include "engine/picture/drawing/words.h"
 #include "views/run/of_trace.h"
 #include "views/theme/theme.h"

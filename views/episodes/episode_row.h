@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/incidents/module.h"
+#include "engine/incidents/wording.h"
 #include "views/theme/theme.h"
 
 #include <QFrame>

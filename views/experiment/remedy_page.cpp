@@ -1,7 +1,6 @@
 #include "views/experiment/remedy_page.h"
 
-#include "engine/incidents/module.h"
-#include "engine/modules/modules.h"
+#include "engine/incidents/wording.h"
 #include "views/experiment/memory_watch.h"
 
 #include <QGridLayout>
@@ -65,8 +64,7 @@ RemedyPage::RemedyPage(Context context, std::shared_ptr<RemedyStudy> study)
     head->addWidget(plainLabel("lessonTitle", tr("What would have helped?")), 1);
     head->addWidget(back);
     const auto& about = m_study->branch.trace->about();
-    const auto incident = modules::loaded<incidents::Module>().incidentText(
-        m_study->incident, about, m_context.say.protocol);
+    const auto incident = incidents::textOf(m_study->incident, about, m_context.say.protocol);
     auto* sheet = new QFrame;
     sheet->setProperty("kind", "sheet");
     auto* rows = new QVBoxLayout(sheet);

@@ -1,9 +1,8 @@
 #include "views/experiment/run_story.h"
 
 #include "engine/analysis/model.h"
+#include "engine/episodes/finder.h"
 #include "engine/episodes/overview.h"
-#include "engine/incidents/module.h"
-#include "engine/modules/modules.h"
 #include "views/experiment/memory_watch.h"
 #include "views/theme/painter.h"
 
@@ -53,7 +52,6 @@ bool RunStory::simulate(const std::string& text)
     const auto made = plan ? session::recordScenario(
                           *plan, {.cancelled = [&] { return m_worker.isStale() || memory.poll(); }})
                            : plan.error();
-    const auto module = modules::load<incidents::Module>();
     if (memory.isFull()) {
         QMetaObject::invokeMethod(this, [this, text] {
             if (text == m_scenario) {
@@ -62,13 +60,13 @@ bool RunStory::simulate(const std::string& text)
             }
         });
     }
-    if (!made || !module) {
+    if (!made) {
         return false;
     }
     const auto index = std::make_shared<picture::OverviewIndex>(made->trace);
     index->grow();
     const auto story =
-        (*module)->storyOf(made->trace, made->states, made->run->last(), made->run->now());
+        episodes::storyOf(made->trace, made->states, made->run->last(), made->run->now());
     QMetaObject::invokeMethod(this, [this, text, index, story, events = made->trace] {
         if (text == m_scenario) {
             m_trace = events;

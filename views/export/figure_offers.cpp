@@ -1,7 +1,6 @@
 // The offers of requests and episodes.
 
-#include "engine/incidents/module.h"
-#include "engine/modules/modules.h"
+#include "engine/episodes/figure/figure.h"
 #include "engine/session/saving/imprint.h"
 #include "engine/trace/formats/writers.h"
 #include "views/export/offers.h"
@@ -26,9 +25,9 @@ struct KeptRun
         run::Wording::translate(words, trace->about().card.id);
     }
 
-    [[nodiscard]] auto read(const incidents::Module& module, const Progress& progress) const
+    [[nodiscard]] episodes::Figures read(const Progress& progress) const
     {
-        return module.readFigures(trace, states, last, now, words, progress);
+        return {trace, states, last, now, words, progress};
     }
 
     trace::TracePtr trace;
@@ -40,16 +39,14 @@ struct KeptRun
     picture::Words words;
 };
 
-using FindFigures =
-    std::function<Result<FigureList>(const incidents::Module&, const KeptRun&, const Progress&)>;
+using FindFigures = std::function<Result<FigureList>(const KeptRun&, const Progress&)>;
 
 Job figureJob(const theme::Theme& theme, const KeptRun& run, const Format& format,
               const FindFigures& find)
 {
     return [=, measure = std::make_shared<theme::FontMeasure>(theme)](
                const Progress& progress) -> Result<Product> {
-        const auto module = modules::load<incidents::Module>();
-        const auto figures = module ? find(**module, run, progress) : module.error();
+        const auto figures = find(run, progress);
         if (progress.cancelled()) {
             return fail("cancelled");
         }
@@ -91,24 +88,21 @@ std::optional<Offer> Offers::selection() const
     const auto request = m_run.selection().request();
     if (const auto* shown = m_run.selection().figure();
         shown != nullptr && (request || m_run.selection().isAlone())) {
-        find = [figure = *shown](const incidents::Module&, const KeptRun&, const Progress&) {
-            return FigureList{figure};
-        };
+        find = [figure = *shown](const KeptRun&, const Progress&) { return FigureList{figure}; };
     } else if (const auto& selected = m_run.selection().episode()) {
-        find = [episode = *selected](const incidents::Module& module, KeptRun run,
-                                     const Progress& progress) {
+        find = [episode = *selected](KeptRun run, const Progress& progress) {
             run.states = nullptr; // they only serve to find episodes, and are slow to read
-            return FigureList{std::invoke(module.figureOf, run.read(module, progress), episode)};
+            return FigureList{run.read(progress).of(episode)};
         };
     } else if (const auto* incident = m_run.selection().incident();
                incident != nullptr && !incident->episodes.empty()) {
-        find = [story = m_run.story(), indices = incident->episodes](
-                   const incidents::Module& module, KeptRun run, const Progress& progress) {
+        find = [story = m_run.story(), indices = incident->episodes](KeptRun run,
+                                                                     const Progress& progress) {
             run.states = nullptr;
-            const auto figures = run.read(module, progress);
+            const auto figures = run.read(progress);
             FigureList all;
             for (std::size_t i = 0; i < indices.size() && !progress.cancelled(); ++i) {
-                all.push_back(std::invoke(module.figureOf, figures, story->episodes[indices[i]]));
+                all.push_back(figures.of(story->episodes[indices[i]]));
             }
             return all;
         };
@@ -137,21 +131,20 @@ Offer Offers::allEpisodes() const
         KeptRun kept(m_run);
         kept.now = choice.last < kept.last ? m_run.timeOf(choice.last) : kept.now;
         kept.last = choice.last;
-        return figureJob(
-            m_theme, kept, choice.format,
-            [first = choice.first](const incidents::Module& module, const KeptRun& run,
-                                   const Progress& progress) {
-                const auto figures = run.read(module, progress);
-                FigureList all;
-                for (const auto& each : std::invoke(module.episodesFrom, figures, first)) {
-                    if (progress.cancelled()) {
-                        break;
-                    }
-                    all.push_back(std::invoke(module.figureOf, figures, each));
-                }
-                return all.empty() ? fail(tr("There is no episode in this range.").toStdString())
-                                   : Result<FigureList>(std::move(all));
-            });
+        return figureJob(m_theme, kept, choice.format,
+                         [first = choice.first](const KeptRun& run, const Progress& progress) {
+                             const auto figures = run.read(progress);
+                             FigureList all;
+                             for (const auto& each : figures.episodesFrom(first)) {
+                                 if (progress.cancelled()) {
+                                     break;
+                                 }
+                                 all.push_back(figures.of(each));
+                             }
+                             return all.empty()
+                                 ? fail(tr("There is no episode in this range.").toStdString())
+                                 : Result<FigureList>(std::move(all));
+                         });
     };
     return offer;
 }
@@ -159,10 +152,8 @@ Offer Offers::allEpisodes() const
 Job Offers::named(const std::string& request, const std::string& episode) const
 {
     return figureJob(m_theme, KeptRun(m_run), {},
-                     [request, episode](const incidents::Module& module, const KeptRun& run,
-                                        const Progress& progress) {
-                         return std::invoke(module.figuresNamed, run.read(module, progress),
-                                            request, episode);
+                     [request, episode](const KeptRun& run, const Progress& progress) {
+                         return run.read(progress).named(request, episode);
                      });
 }
 

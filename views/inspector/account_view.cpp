@@ -1,7 +1,6 @@
 #include "views/inspector/account_view.h"
 
-#include "engine/incidents/module.h"
-#include "engine/modules/modules.h"
+#include "engine/episodes/step_ground.h"
 #include "views/run/local_time.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
@@ -80,15 +79,13 @@ void AccountView::order()
 void AccountView::work(const Order& order)
 {
     picture::AccountSource source{*order.trace, order.states.get(), order.last, order.words};
-    if (const auto loaded = modules::load<incidents::Module>()) {
-        if (m_analysed != order.trace) {
-            m_analysis = (*loaded)->makeAnalysis(*order.trace);
-            m_analysed = order.trace;
-        }
-        source.groundOf = [&, module = *loaded](EventId step) {
-            return module->groundOfStep(*m_analysis, step, order.last, order.words);
-        };
+    if (m_analysed != order.trace) {
+        m_analysis = std::make_shared<analysis::Analysis>(*order.trace);
+        m_analysed = order.trace;
     }
+    source.groundOf = [&](EventId step) {
+        return episodes::groundOfStep(*m_analysis, step, order.last, order.words);
+    };
     const auto& topic = order.topic;
     auto account = topic.message ? accountOfMessage(source, topic.message)
         : topic.node             ? accountOfNode(source, topic.node, topic.step, topic.now)

@@ -1,8 +1,6 @@
 #include "views/operations/operation_model.h"
 
 #include "engine/episodes/wording.h"
-#include "engine/incidents/module.h"
-#include "engine/modules/modules.h"
 #include "views/theme/text.h"
 
 #include <algorithm>
@@ -101,28 +99,24 @@ OperationModel::Table OperationModel::find(const Order& order)
         m_indexed = wanted.trace;
     }
     Table table{order.first, wanted.trace};
-    const auto loaded = modules::load<incidents::Module>();
-    if (!wanted.trace || !loaded) {
-        table.problem = wanted.trace ? loaded.error().message : "";
+    if (!wanted.trace) {
         return table;
     }
-    const auto& module = **loaded;
     if (!m_requests) {
-        m_requests = module.makeRequestTable(*wanted.trace);
+        m_requests = std::make_shared<measure::RequestTable>(*wanted.trace);
     }
-    std::invoke(module.grow, m_requests, wanted.last, Instant{});
-    auto& rows = table.rows = std::invoke(module.rows, m_requests);
+    m_requests->grow(wanted.last, Instant{});
+    auto& rows = table.rows = m_requests->rows();
     table.total = rows.size();
     if (wanted.where) {
         query::EventFilter filter(*wanted.where, wanted.trace);
-        std::invoke(module.keepFitting, m_requests, rows,
-                    [&](EventId, const trace::Event&) { return filter.next(); });
+        m_requests->keepFitting(rows, [&](EventId, const trace::Event&) { return filter.next(); });
         table.problem = filter.problem() ? filter.problem()->message : "";
     }
     if (wanted.unanswered) {
         std::erase_if(rows, [](const RequestRow& row) { return row.request.isAnswered(); });
     }
-    module.keepSlowest(rows, wanted.percentile);
+    measure::keepSlowest(rows, wanted.percentile);
     const int sign = wanted.order == Qt::AscendingOrder ? 1 : -1;
     std::ranges::stable_sort(
         rows, {}, [&](const RequestRow& row) { return sign * sortKey(row, wanted.column); });

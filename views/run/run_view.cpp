@@ -1,6 +1,5 @@
 #include "views/run/run_view.h"
 
-#include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/counterpart.h"
 #include "views/run/selection.h"
@@ -320,7 +319,7 @@ bool RunView::judged() const
     if (!m_desk) {
         return true;
     }
-    const bool isTold = !m_shown.trace || !modules::load<incidents::Module>()
+    const bool isTold = !m_shown.trace
         || (m_storyWorker->settled() && m_shown.happened
             && m_shown.happened == m_storyWorker->newest().story);
     return isTold && m_desk->settled() && m_shown.linearizability == m_desk->newest();

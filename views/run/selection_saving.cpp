@@ -1,7 +1,7 @@
 // The selection in a saved session.
 
 #include "engine/analysis/requests.h"
-#include "engine/incidents/module.h"
+#include "engine/incidents/incident.h"
 #include "views/run/run_view.h"
 #include "views/run/selection.h"
 

@@ -1,6 +1,5 @@
 #include "views/run/story_worker.h"
 
-#include "engine/modules/modules.h"
 #include "views/run/wording.h"
 
 namespace lightcone::run {
@@ -14,8 +13,7 @@ void StoryWorker::look(const session::Branch& branch)
 {
     if (branch.trace
         && (branch.trace != m_asked.branch.trace || branch.events != m_asked.branch.events
-            || branch.now != m_asked.branch.now)
-        && modules::load<incidents::Module>()) {
+            || branch.now != m_asked.branch.now)) {
         m_asked.branch = branch;
         m_worker.order(m_asked);
     }
@@ -44,19 +42,18 @@ void StoryWorker::tell(Question& question, const trace::Trace& trace, Instant no
     if (question.answer && !(known && known->request.isOpen())) {
         return;
     }
-    const auto& module = modules::loaded<incidents::Module>();
     Answer told;
     if (const auto* pick = std::get_if<episodes::RequestPick>(&question.topic)) {
-        told.request = std::invoke(module.requestStory, m_reader,
-                                   known ? episodes::RequestPick{known->request.begin} : *pick);
+        told.request =
+            m_reader.requestStory(known ? episodes::RequestPick{known->request.begin} : *pick);
         if (told.request) {
             told.figure = std::make_shared<episodes::Figure>(
-                module.requestFigure(*told.request, trace, question.words));
+                episodes::figureOf(*told.request, trace, question.words));
         }
     } else {
         told.figure = std::make_shared<episodes::Figure>(
-            module.episodeFigure(std::get<episodes::Episode>(question.topic), m_reader->finder(),
-                                 trace, now, question.words));
+            episodes::figureOf(std::get<episodes::Episode>(question.topic), m_reader.finder(),
+                               trace, now, question.words));
     }
     const std::scoped_lock lock(m_mutex);
     question.answer = std::move(told);
@@ -65,17 +62,13 @@ void StoryWorker::tell(Question& question, const trace::Trace& trace, Instant no
 bool StoryWorker::work(const Order& order)
 {
     const auto& branch = order.branch;
-    const auto& module = modules::loaded<incidents::Module>();
-    if (!m_reader) {
-        m_reader = module.makeReader();
-    }
-    const bool isDone = std::invoke(module.read, m_reader, branch);
-    auto story = std::make_shared<const episodes::Story>(std::invoke(module.story, m_reader));
+    const bool isDone = m_reader.read(branch);
+    auto story = std::make_shared<const episodes::Story>(m_reader.story());
     if (order.question && story->last.value >= order.question->events) {
         tell(*order.question, *branch.trace, story->now);
     }
     auto outline =
-        std::make_shared<const incidents::Outline>(module.outlineOf(m_reader->finder(), *story));
+        std::make_shared<const incidents::Outline>(incidents::outlineOf(m_reader.finder(), *story));
     const std::scoped_lock lock(m_mutex);
     m_trace = branch.trace;
     m_told = {std::move(story), std::move(outline)};

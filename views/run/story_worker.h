@@ -1,6 +1,8 @@
 #pragma once
 
-#include "engine/incidents/module.h"
+#include "engine/episodes/figure/figure.h"
+#include "engine/incidents/incident.h"
+#include "engine/session/story_reader.h"
 #include "views/run/worker.h"
 
 #include <memory>
@@ -16,8 +18,7 @@ class StoryWorker
 public:
     StoryWorker();
 
-    /// The branch has the events and the time that are shown. Nothing is found until the module of
-    /// incidents is built.
+    /// The branch has the events and the time that are shown.
     void look(const session::Branch& branch);
 
     struct Told
@@ -61,7 +62,7 @@ private:
     void tell(Question& question, const trace::Trace& trace, Instant now);
 
     Order m_asked; ///< for the window's thread
-    std::shared_ptr<session::StoryReader> m_reader; ///< for the worker's thread
+    session::StoryReader m_reader; ///< for the worker's thread
     mutable std::mutex m_mutex; ///< guards the next two members
     trace::TracePtr m_trace;
     Told m_told;

@@ -1,6 +1,5 @@
 #include "views/strip/fault_editor.h"
 
-#include "engine/modules/modules.h"
 #include "views/run/selection.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
@@ -57,12 +56,12 @@ struct FaultEditor::Job
     [[nodiscard]] std::string changeTo(const incidents::Impact& impact) const
     {
         constexpr int maxFigures = 3;
-        const auto figureText = modules::loaded<incidents::Module>().figureText;
         std::string text;
         int count = 0;
         for (const auto column : incidents::allColumns) {
-            const auto before = figureText(cost.impact, column, branch.trace->about(), words);
-            const auto after = figureText(impact, column, branch.trace->about(), words);
+            const auto before =
+                incidents::figureText(cost.impact, column, branch.trace->about(), words);
+            const auto after = incidents::figureText(impact, column, branch.trace->about(), words);
             if (before != after && count++ < maxFigures) {
                 text += (text.empty() ? "" : " · ") + before.first + " " + before.second + " → "
                     + after.second;
@@ -73,7 +72,6 @@ struct FaultEditor::Job
 
     DraftResult simulate(const FaultDraft& draft, bool isFinal, const Progress& progress)
     {
-        const auto runCostOf = modules::loaded<incidents::Module>().runCostOf;
         if (!editor) {
             const auto run = session::RunSoFar::of(branch);
             auto made = session::RunEditor::of(
@@ -82,7 +80,7 @@ struct FaultEditor::Job
                 return {.draft = draft, .error = made.error().message};
             }
             editor = std::move(*made);
-            cost = runCostOf(run.trace(), run.end, std::nullopt);
+            cost = incidents::runCostOf(run.trace(), run.end, std::nullopt);
         }
         auto edited = isFinal ? editor->apply(editOf(draft), progress)
                               : editor->preview(editOf(draft), progress);
@@ -90,7 +88,8 @@ struct FaultEditor::Job
             return {.draft = draft, .error = edited.error().message};
         }
         DraftResult result{draft, std::move(*edited)};
-        result.cost = runCostOf(result.edited.run.trace(), result.edited.run.end, cost.slowAfter);
+        result.cost =
+            incidents::runCostOf(result.edited.run.trace(), result.edited.run.end, cost.slowAfter);
         result.costChange = changeTo(result.cost.impact);
         auto state = result.edited.states->at(trace::eventAt(result.edited.run.trace(), cursor));
         state.now = cursor;
@@ -122,8 +121,7 @@ FaultEditor::~FaultEditor()
 
 bool FaultEditor::canEdit() const
 {
-    return m_run.trace() && m_run.events() > 0 && session::isEditable(m_run.snapshot().branch())
-        && modules::load<incidents::Module>();
+    return m_run.trace() && m_run.events() > 0 && session::isEditable(m_run.snapshot().branch());
 }
 
 bool FaultEditor::begin(const picture::ActBar& bar)

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "engine/incidents/module.h"
+#include "engine/incidents/range_summary.h"
+#include "engine/incidents/wording.h"
 #include "engine/session/editing/run_editor.h"
 #include "views/run/run_view.h"
 #include "views/run/worker.h"

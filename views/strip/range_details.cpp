@@ -1,6 +1,6 @@
 #include "views/strip/range_details.h"
 
-#include "engine/modules/modules.h"
+#include "engine/incidents/wording.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
 
@@ -57,7 +57,7 @@ void RangeDetails::refresh()
 {
     const auto range = m_run.selection().range();
     const bool shows = range && m_run.selection().path().size() == 1 && !m_run.cursor().node()
-        && !m_run.cursor().message() && modules::load<incidents::Module>();
+        && !m_run.cursor().message();
     m_others.setVisible(!shows);
     m_scroll->setVisible(shows);
     if (shows && isVisible() && range != m_shown->range) {
@@ -83,13 +83,12 @@ bool RangeDetails::work(const Order& order)
     if (!order.trace) {
         return false;
     }
-    const auto& module = modules::loaded<incidents::Module>();
     if (!m_analysis) {
-        m_analysis = module.makeAnalysis(*order.trace);
+        m_analysis = std::make_shared<analysis::Analysis>(*order.trace);
     }
-    const auto summary =
-        module.summarizeRange(*m_analysis, order.last, order.now, order.range.from, order.range.to,
-                              order.words, {.cancelled = [this] { return m_worker.isStale(); }});
+    const auto summary = incidents::summarizeRange(
+        *m_analysis, order.last, order.now, order.range.from, order.range.to, order.words,
+        {.cancelled = [this] { return m_worker.isStale(); }});
     if (!m_worker.isStale()) {
         QMetaObject::invokeMethod(
             this,
@@ -120,8 +119,7 @@ void RangeDetails::showText()
     }
     auto html = QStringLiteral("<h4>%1</h4><table width='100%'>").arg(tr("Figures of the range"));
     for (const auto column : incidents::allColumns) {
-        const auto [label, value] =
-            modules::loaded<incidents::Module>().figureText(summary->impact, column, about, words);
+        const auto [label, value] = incidents::figureText(summary->impact, column, about, words);
         if (column == incidents::Column::Successes || (value != "0" && !value.empty())) {
             html += QStringLiteral("<tr><td>%1</td><td align='right'><b>%2</b></td></tr>")
                         .arg(q(label), q(value));

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/incidents/module.h"
+#include "engine/incidents/range_summary.h"
 #include "views/run/of_trace.h"
 #include "views/run/selection.h"
 #include "views/run/worker.h"

@@ -64,7 +64,7 @@ unit(pictures picture WITHOUT "picture/(drawing|timeline)/")
 unit(episodes episodes WITHOUT "stored/|figure/")
 unit(sessions session
      WITHOUT "runner/|editing/|watching/|what_if/|recorded/|opening|session/(open|branching_session|memory_limit|state_worker|thread_pool)\\.")
-unit(incidents incidents session/what_if WITHOUT "module|aligned_runs|episode_pairs|run_comparison")
+unit(incidents incidents session/what_if WITHOUT "aligned_runs|episode_pairs|run_comparison")
 unit(course course WITHOUT "lesson_schedule|search")
 unit(stored history/jepsen episodes/stored WITHOUT "jepsen_")
 unit(player web WITHOUT "web/(wasm/|film|html|module|page|playable|reel|report|site|slides|story)")

@@ -1,7 +1,5 @@
 #include "views/window/compare/compared.h"
 
-#include "engine/incidents/module.h"
-#include "engine/modules/modules.h"
 #include "engine/session/sources/recorded/recorded_source.h"
 
 #include <algorithm>
@@ -12,15 +10,11 @@ namespace lightcone::window {
 Result<void> Compared::read(session::RunSoFar first, session::RunSoFar second,
                             const Progress& progress)
 {
-    const auto module = modules::load<incidents::Module>();
-    if (!module) {
-        return module.error();
-    }
     const session::ComparisonOptions options{
         .expectations = whatIf ? measure::Expectations::Ignored : measure::Expectations::Compared};
     auto aligned = session::alignRuns(std::move(first), std::move(second), progress);
     auto result =
-        aligned ? (*module)->compareRuns(std::move(*aligned), options, progress) : aligned.error();
+        aligned ? session::compareRuns(std::move(*aligned), options, progress) : aligned.error();
     if (!result) {
         return result.error();
     }

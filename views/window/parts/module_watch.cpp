@@ -20,7 +20,6 @@ QString titleOfModule(const std::string& name)
         : name == "web"        ? ModuleWatch::tr("web pages and slides")
         : name == "import"     ? ModuleWatch::tr("reading logs")
         : name == "programs"   ? ModuleWatch::tr("your own nodes")
-        : name == "incidents"  ? ModuleWatch::tr("what happened")
         : name == "systems"    ? ModuleWatch::tr("real systems")
                                : q(name).remove(QStringLiteral("protocol_")).replace(u'_', u' ');
 }

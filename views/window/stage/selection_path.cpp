@@ -2,7 +2,7 @@
 
 #include "engine/analysis/requests.h"
 #include "engine/episodes/wording.h"
-#include "engine/incidents/module.h"
+#include "engine/incidents/wording.h"
 #include "views/run/local_time.h"
 #include "views/run/run_view.h"
 #include "views/run/wording.h"

@@ -1,6 +1,7 @@
 // How the window adapts to a desktop.
 
 #include "tests/views/window/real_window.h"
+#include "views/export/ask_where.h"
 #include "views/start/start_page.h"
 #include "views/topology/board_view.h"
 #include "views/topology/topology.h"
@@ -130,7 +131,8 @@ TEST_F(OnADesktop, AsksBeforeAnAddedSuffixReplacesAFile)
             }
         });
         person.start(10);
-        return askWhere(&window(), "Save", folder.filePath("run"), "Runs (*.csv);;Chart (*.svg)");
+        return exporting::askWhere(&window(), "Save", folder.filePath("run"),
+                                   "Runs (*.csv);;Chart (*.svg)");
     };
     EXPECT_EQ(pathFor("new", QMessageBox::No), folder.filePath("new.csv"));
     EXPECT_EQ(pathFor("old", QMessageBox::No), "");

@@ -4,6 +4,7 @@
 #include "engine/session/saving/saved_marks.h"
 #include "views/experiment/experiment_page.h"
 #include "views/experiment/remedy_page.h"
+#include "views/export/ask_where.h"
 #include "views/run/selection.h"
 #include "views/run/wording.h"
 #include "views/window/dialogs/progress_task.h"
@@ -280,12 +281,12 @@ void ExperimentCommands::enter(const QString& scenario, const QString& name, boo
 
 void ExperimentCommands::askFile(bool ofResult)
 {
-    const auto path =
-        askWhere(&m_window, ofResult ? tr("Export the result") : tr("Save the experiment"),
-                 QFileInfo(suggestedFile(m_files.path())).dir().filePath("experiment"),
-                 ofResult ? tr("Report (*.html);;Chart (*.svg);;Chart (*.png);;Chart "
-                               "(*.pdf);;Runs (*.csv);;Runs (*.json)")
-                          : tr("Scenarios (*.scenario)"));
+    const auto path = exporting::askWhere(
+        &m_window, ofResult ? tr("Export the result") : tr("Save the experiment"),
+        QFileInfo(suggestedFile(m_files.path())).dir().filePath("experiment"),
+        ofResult ? tr("Report (*.html);;Chart (*.svg);;Chart (*.png);;Chart "
+                      "(*.pdf);;Runs (*.csv);;Runs (*.json)")
+                 : tr("Scenarios (*.scenario)"));
     if (const auto* page = qobject_cast<ExperimentPage*>(m_page);
         !path.isEmpty() && page != nullptr) {
         complain(page->write(path));

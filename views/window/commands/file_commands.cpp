@@ -7,6 +7,7 @@
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/trace/formats/lightcone_file.h"
+#include "views/export/ask_where.h"
 #include "views/export/export_dialog.h"
 #include "views/run/file_set.h"
 #include "views/run/selection.h"
@@ -67,24 +68,6 @@ bool hasChangedOnDisk(const SessionFile& file)
 QString checksumOf(QByteArrayView bytes)
 {
     return QString::fromLatin1(QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex());
-}
-
-QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
-                 const QString& filter)
-{
-    const QFileInfo file(QDir::home(), suggested);
-    QFileDialog dialog(parent, title, file.path(), filter);
-    dialog.setAcceptMode(QFileDialog::AcceptSave);
-    dialog.selectFile(file.filePath());
-    auto path = dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().value(0) : QString();
-    if (path.isEmpty() || !QFileInfo(path).suffix().isEmpty()) {
-        return path;
-    }
-    // Qt would add its default suffix only after the desktop's dialog has looked for such a file.
-    const auto chosen = dialog.selectedNameFilter();
-    const auto kind = chosen.contains(u"*.") ? chosen : dialog.nameFilters().constFirst();
-    path += u'.' + kind.section(u'.', -1).chopped(1);
-    return exporting::ExportDialog::mayReplace(parent, title, path) ? path : QString();
 }
 
 QString suggestedFile(const QString& path)
@@ -380,7 +363,7 @@ QString FileCommands::chooseSessionPath(bool askName)
         }
         suggested = file.dir().filePath(file.completeBaseName() + "-copy.scenario");
     }
-    return askWhere(&m_window, title, suggested, tr("Scenarios (*.scenario)"));
+    return exporting::askWhere(&m_window, title, suggested, tr("Scenarios (*.scenario)"));
 }
 
 bool FileCommands::saveSession(bool askName)
@@ -429,8 +412,8 @@ bool FileCommands::saveBranch(const session::Branch& branch)
     const bool isCurrent = branch.id == run.snapshot().current;
     const auto name = suggestedFile(m_path)
         + (isCurrent ? QString() : QStringLiteral("-%1").arg(branch.id.value));
-    const auto path =
-        askWhere(&m_window, title, name + ".lightcone", tr("Recorded runs (*.lightcone)"));
+    const auto path = exporting::askWhere(&m_window, title, name + ".lightcone",
+                                          tr("Recorded runs (*.lightcone)"));
     if (path.isEmpty()) {
         return false;
     }

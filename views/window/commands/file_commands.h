@@ -26,11 +26,6 @@ QString suggestedFile(const QString& path);
 /// SHA-256, in hexadecimal digits.
 QString checksumOf(QByteArrayView bytes);
 
-/// Asks for a file name; empty if the user cancels. Adds a missing extension before asking whether
-/// to overwrite.
-QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
-                 const QString& filter);
-
 /// Where Save writes without asking, as long as nobody else has changed that file.
 struct SessionFile
 {

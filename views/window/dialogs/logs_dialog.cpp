@@ -2,9 +2,9 @@
 
 #include "engine/core/output_file.h"
 #include "engine/modules/modules.h"
+#include "views/export/ask_where.h"
 #include "views/run/glossary.h"
 #include "views/theme/text.h"
-#include "views/window/commands/file_commands.h"
 #include "views/window/dialogs/program_dialogs.h"
 
 #include <QBoxLayout>
@@ -100,8 +100,9 @@ void LogsDialog::validate()
 
 void LogsDialog::save()
 {
-    const auto path = askWhere(this, windowTitle(), m_folder + QStringLiteral("/logs.follow"),
-                               tr("Lists of logs (*.follow)"));
+    const auto path =
+        exporting::askWhere(this, windowTitle(), m_folder + QStringLiteral("/logs.follow"),
+                            tr("Lists of logs (*.follow)"));
     if (!path.isEmpty()) {
         const auto written = writeFile(path.toStdString(), list().toStdString() + '\n');
         m_problem->setText(written ? QString() : q(written.error().text()));

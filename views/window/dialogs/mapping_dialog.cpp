@@ -2,10 +2,10 @@
 
 #include "engine/core/output_file.h"
 #include "engine/session/sources/recorded/recorded_source.h"
+#include "views/export/ask_where.h"
 #include "views/run/glossary.h"
 #include "views/run/wording.h"
 #include "views/theme/text.h"
-#include "views/window/commands/file_commands.h"
 
 #include <QFileDialog>
 #include <QHBoxLayout>
@@ -457,7 +457,8 @@ void MappingDialog::load()
 
 void MappingDialog::save()
 {
-    const auto path = askWhere(this, tr("Save the mapping"), m_file, tr("Mappings (*.mapping)"));
+    const auto path =
+        exporting::askWhere(this, tr("Save the mapping"), m_file, tr("Mappings (*.mapping)"));
     if (path.isEmpty()) {
         return;
     }

@@ -5,6 +5,7 @@
 #include "engine/session/saving/saved_branches.h"
 #include "engine/session/sources/recorded/recorded_source.h"
 #include "engine/session/sources/simulated/simulated_source.h"
+#include "views/export/ask_where.h"
 #include "views/theme/text.h"
 #include "views/theme/theme.h"
 
@@ -210,9 +211,10 @@ void RecoveryDialog::saveAs()
     const auto& content = chosen()->content;
     const auto name = suggestedFile(content.path) + "-recovered";
     const auto path = content.recorded
-        ? askWhere(this, tr("Save the recorded run"), name + ".lightcone",
-                   tr("Recorded runs (*.lightcone)"))
-        : askWhere(this, tr("Save the session"), name + ".scenario", tr("Scenarios (*.scenario)"));
+        ? exporting::askWhere(this, tr("Save the recorded run"), name + ".lightcone",
+                              tr("Recorded runs (*.lightcone)"))
+        : exporting::askWhere(this, tr("Save the session"), name + ".scenario",
+                              tr("Scenarios (*.scenario)"));
     if (path.isEmpty()) {
         return;
     }

@@ -1,0 +1,14 @@
+#pragma once
+
+#include <QString>
+
+class QWidget;
+
+namespace lightcone::exporting {
+
+/// Asks for a file name; empty if the user cancels. Adds a missing extension before asking whether
+/// to overwrite.
+QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
+                 const QString& filter);
+
+} // namespace lightcone::exporting

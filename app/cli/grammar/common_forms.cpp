@@ -1,7 +1,7 @@
 #include "app/cli/grammar/common_forms.h"
 
 #include "app/cli/grammar/standard_streams.h"
-#include "app/cli/nodes/load.h"
+#include "app/cli/run_options.h"
 #include "app/output/passwords.h"
 #include "engine/scenario/reading/hints.h"
 #include "engine/session/library/library.h"

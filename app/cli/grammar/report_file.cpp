@@ -1,6 +1,7 @@
 #include "app/cli/grammar/report_file.h"
 
-#include "app/cli/nodes/load.h"
+#include "app/cli/open_run.h"
+#include "app/cli/run_options.h"
 #include "engine/core/ascii.h"
 
 #include <algorithm>

@@ -4,6 +4,7 @@
 #include "app/cli/histories/check_workload.h"
 #include "app/cli/json_text.h"
 #include "app/cli/logs/logs.h"
+#include "app/cli/open_run.h"
 #include "engine/judge/linearizability/outside_writes.h"
 #include "engine/session/memory_limit.h"
 #include "engine/trace/parsed_number.h"

@@ -34,16 +34,4 @@ std::vector<NumberedRun> runsOfLogs(std::span<const importing::Input>, const Opt
 /// The first of these. Says on stderr if there are others, or lines that were not understood.
 importing::Run chosenRun(std::span<const importing::Input>, const Options&);
 
-/// The run in the bytes of a .lightcone file that came through a pipe.
-session::Recording recordingIn(std::string bytes, const std::string& name);
-
-/// Opens a recording, or runs a scenario.
-session::Recording openOwnRun(const std::string& path);
-
-/// The run that several logs or folders tell together.
-session::Recording joinLogs(const Words& paths, const Options&);
-
-/// Opens a .lightcone file, runs a scenario, or imports a log or a folder.
-session::Recording openAnyRun(const std::string& path, const Options&, const Overrides&);
-
 } // namespace lightcone::cli

@@ -1,8 +1,8 @@
 #include "app/cli/programs/challenge.h"
 
 #include "app/cli/json_text.h"
-#include "app/cli/nodes/load.h"
 #include "app/cli/programs/host.h"
+#include "app/cli/run_options.h"
 #include "engine/programs/challenges/program_watch.h"
 #include "engine/programs/challenges/result.h"
 #include "engine/programs/search/recipe.h"

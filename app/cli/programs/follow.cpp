@@ -1,6 +1,7 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
-#include "app/cli/nodes/load.h"
+#include "app/cli/open_run.h"
+#include "app/cli/run_options.h"
 #include "engine/programs/follow/story.h"
 
 #include <array>

@@ -1,7 +1,7 @@
 #include "app/cli/scenarios/grades.h"
 
 #include "app/cli/json_text.h"
-#include "app/cli/nodes/load.h"
+#include "app/cli/run_options.h"
 #include "engine/core/output_file.h"
 #include "engine/course/offer_checks.h"
 #include "engine/course/tasks/grading.h"

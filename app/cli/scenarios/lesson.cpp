@@ -1,6 +1,6 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
-#include "app/cli/nodes/load.h"
+#include "app/cli/run_options.h"
 #include "app/cli/scenarios/grades.h"
 #include "engine/course/lesson_schedule.h"
 #include "engine/course/offer_checks.h"

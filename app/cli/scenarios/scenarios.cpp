@@ -1,6 +1,6 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
-#include "app/cli/nodes/load.h"
+#include "app/cli/run_options.h"
 #include "engine/node/catalog.h"
 #include "engine/scenario/real_systems.h"
 #include "engine/session/library/library.h"

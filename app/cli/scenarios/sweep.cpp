@@ -3,8 +3,8 @@
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
 #include "app/cli/nodes/cluster.h"
-#include "app/cli/nodes/load.h"
 #include "app/cli/numbers.h"
+#include "app/cli/run_options.h"
 #include "app/cli/scenarios/line_output.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "app/cli/search/find_programs.h"
 
 #include "app/cli/json_text.h"
-#include "app/cli/nodes/load.h"
+#include "app/cli/run_options.h"
 #include "engine/core/output_file.h"
 #include "engine/hosting/saving.h"
 #include "engine/programs/host.h"

@@ -1,7 +1,8 @@
 #include "app/cli/traces/export.h"
 
 #include "app/cli/logs/logs.h"
-#include "app/cli/nodes/load.h"
+#include "app/cli/open_run.h"
+#include "app/cli/run_options.h"
 #include "app/cli/scenarios/grades.h"
 #include "app/version.h"
 #include "engine/core/ascii.h"

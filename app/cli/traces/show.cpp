@@ -1,7 +1,8 @@
 #include "app/cli/arguments.h"
 #include "app/cli/grammar/report_file.h"
 #include "app/cli/logs/logs.h"
-#include "app/cli/nodes/load.h"
+#include "app/cli/open_run.h"
+#include "app/cli/run_options.h"
 #include "engine/trace/formats/event_line.h"
 #include "engine/trace/formats/format.h"
 

@@ -1,17 +1,14 @@
-#include "app/cli/nodes/load.h"
+#include "app/cli/run_options.h"
 
-#include "app/cli/logs/logs.h"
 #include "engine/analysis/requests.h"
 #include "engine/episodes/finder.h"
 #include "engine/episodes/request/request_story.h"
 #include "engine/query/query.h"
 #include "engine/session/library/resources.h"
+#include "engine/trace/parsed_number.h"
 
 // Uses the standard library's file system, so that Boost's is not linked.
 #define BOOST_DLL_USE_STD_FS
-#include "engine/session/saving/late_clock.h"
-#include "engine/trace/parsed_number.h"
-
 #include <boost/dll/runtime_symbol_info.hpp>
 
 #include <cstdint>
@@ -48,46 +45,6 @@ std::vector<scenario::Setting> overridesOf(const Options& options)
         overrides.push_back({"seed", std::to_string(*seed)});
     }
     return overrides;
-}
-
-session::Recording loadOne(const Options& options)
-{
-    if (const auto files = options.list("file"); files.size() > 1) {
-        return joinLogs(files, options);
-    }
-    const auto file = options.only(
-        "file", "expected one file (a .lightcone trace, a .scenario, a log or a folder of logs)");
-    auto recording = openAnyRun(file, options, overridesOf(options));
-    warnOfFile(file, recording.damage);
-    warnOfFile(file, recording.run ? recording.run->plan().notice : "");
-    return recording;
-}
-
-session::Recording withRightClocks(session::Recording recording, const Options& options)
-{
-    if (const auto note = session::correctLateClocks(recording); !note.empty()) {
-        options.warn(note);
-    }
-    return recording;
-}
-
-Words filesBehind(const std::string& file)
-{
-    Words files{file};
-    if (std::error_code ignored; std::filesystem::is_directory(file, ignored)) {
-        const auto logs = importing::filesBelow(file);
-        files.insert(files.end(), logs.begin(), logs.end());
-    }
-    if (file.ends_with(".flight")) {
-        std::error_code ignored;
-        const auto folder = std::filesystem::absolute(file, ignored).parent_path();
-        for (const auto& entry : std::filesystem::directory_iterator(folder, ignored)) {
-            if (entry.path().extension() == ".flight") {
-                files.push_back(entry.path().string());
-            }
-        }
-    }
-    return files;
 }
 
 Where whereOf(const Options& options, const trace::TracePtr& trace)
@@ -170,11 +127,6 @@ std::string requestNameOf(const Options& given, const session::Recording& record
     const auto slowest = finder.requestStory({.to = Instant::max()},
                                              recording.run ? recording.run->now() : Instant{});
     return slowest ? analysis::nameOf(slowest->request.id, recording.trace->about()) : name;
-}
-
-int statusOf(const session::Recording& recording)
-{
-    return recording.damage ? wrong : fine;
 }
 
 } // namespace lightcone::cli

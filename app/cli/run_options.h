@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+/// The values of the options that set up a run, or that select a part of it.
 namespace lightcone::cli {
 
 /// The folder with scenarios and the theme.
@@ -19,16 +20,6 @@ std::vector<scenario::Setting> settingsOf(const Options&, const std::string& opt
 
 /// The settings from --set and --seed.
 std::vector<scenario::Setting> overridesOf(const Options&);
-
-/// Opens the verb's file, or joins its logs. Reports damaged parts on stderr.
-session::Recording loadOne(const Options&);
-
-/// Corrects the clocks of an old recording before it is measured, and says so on stderr.
-session::Recording withRightClocks(session::Recording, const Options&);
-
-/// The files that opening this one may read: a flight recording continues its other parts, and a
-/// folder stands for its logs.
-Words filesBehind(const std::string& file);
 
 /// The condition of --where; call it for all events in order. An empty function if the option is
 /// missing.
@@ -47,8 +38,5 @@ std::optional<NodeId> nodeNamedIn(const Options&, const trace::About&);
 
 /// The word of --request, with the request's name in place of "slowest". Empty without it.
 std::string requestNameOf(const Options&, const session::Recording&);
-
-/// The exit status of a verb that has shown everything. A damaged file counts as wrong input.
-int statusOf(const session::Recording&);
 
 } // namespace lightcone::cli

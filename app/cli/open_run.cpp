@@ -1,0 +1,166 @@
+#include "app/cli/open_run.h"
+
+#include "app/cli/grammar/standard_streams.h"
+#include "app/cli/logs/logs.h"
+#include "app/cli/long_work.h"
+#include "app/cli/run_options.h"
+#include "engine/session/saving/late_clock.h"
+#include "engine/trace/formats/blocks.h"
+#include "engine/trace/formats/lightcone_file.h"
+
+#include <filesystem>
+#include <fstream>
+#include <variant>
+
+namespace lightcone::cli {
+namespace {
+
+bool isNamedAsOurs(const std::string& path)
+{
+    return hasExtension(path, ".scenario") || path.ends_with(".flight")
+        || hasExtension(path, ".lightcone");
+}
+
+/// A pipe can be read only once, so its first byte decides.
+std::variant<std::vector<importing::Input>, session::Recording> logsOrRun(const std::string& path)
+{
+    std::error_code ignored;
+    if (std::filesystem::is_directory(path, ignored)) {
+        return required(importing::readInputs({path}, ShownWork(path).work()));
+    }
+    std::ifstream in(path, std::ios::binary);
+    const auto mark = trace::formats::fileMark;
+    std::string bytes(mark.size(), '\0');
+    bytes.resize(static_cast<std::size_t>(in.read(bytes.data(), std::ssize(bytes)).gcount()));
+    const bool isOurs = mark.starts_with(bytes);
+    const bool isFile = !in.is_open() || std::filesystem::is_regular_file(path, ignored);
+    if (isFile && !isOurs) {
+        return required(importing::readInputs({path}, ShownWork(path).work()));
+    }
+    if (isFile) {
+        return required(session::openRecording(path, ShownWork(path).work()));
+    }
+    for (std::string piece(1 << 16, '\0');
+         in && (isOurs || bytes.size() <= importing::limits::bytes);) {
+        bytes.append(piece, 0,
+                     static_cast<std::size_t>(in.read(piece.data(), std::ssize(piece)).gcount()));
+    }
+    if (isOurs) {
+        return recordingIn(std::move(bytes), path);
+    }
+    return std::vector{required(importing::inputOf(path, std::move(bytes)))};
+}
+
+} // namespace
+
+session::Recording recordingIn(std::string bytes, const std::string& name)
+{
+    const auto opened = required(trace::formats::readLightcone(std::move(bytes), name));
+    return {opened.trace, opened.states, {}, opened.hash, opened.damage};
+}
+
+session::Recording openOwnRun(const std::string& path)
+{
+    const ShownWork shown(path);
+    return required(path == standardInputPath && hasExtension(path, ".scenario")
+                        ? session::recordScenario(required(session::planOf(path)), shown.work())
+                        : session::openRecording(path, shown.work()));
+}
+
+session::Recording joinLogs(const Words& paths, const Options& given)
+{
+    if (const auto own = std::ranges::find_if(paths, isNamedAsOurs); own != paths.end()) {
+        refuse("is a whole run: expected it alone, or only logs", *own);
+    }
+    if (!overridesOf(given).empty()) {
+        refuse("expected --set and --seed only with a scenario, found logs");
+    }
+    const auto inputs = required(importing::readInputs(paths, ShownWork("reading").work()));
+    const auto run = chosenRun(inputs, given);
+    return {run.trace, run.states};
+}
+
+session::Recording openAnyRun(const std::string& path, const Options& given,
+                              const Overrides& overrides)
+{
+    noteInput(path);
+    const auto noLog = Error{"is no log: expected it without --mapping, --format and --run", path};
+    const bool isProtocol = namesProtocol(path);
+    const bool isScenario = isProtocol || hasExtension(path, ".scenario");
+    if (!isScenario && !overrides.empty()) {
+        refuse("is no scenario: expected --set and --seed only with one", path);
+    }
+    if ((isProtocol || isNamedAsOurs(path)) && asksForLogs(given)) {
+        refuse(noLog);
+    }
+    if (isProtocol || !overrides.empty()) {
+        return required(
+            session::recordScenario(planFor(given, path, overrides), ShownWork(path).work()));
+    }
+    if (isNamedAsOurs(path)) {
+        try {
+            return openOwnRun(path);
+        } catch (const WrongInput& refused) {
+            if (isScenario) {
+                refuseScenario(given, path, refused.error, {});
+            }
+            throw;
+        }
+    }
+    auto opened = logsOrRun(path);
+    if (const auto* inputs = std::get_if<std::vector<importing::Input>>(&opened)) {
+        const auto run = chosenRun(*inputs, given);
+        return {run.trace, run.states};
+    }
+    if (asksForLogs(given)) {
+        refuse(noLog);
+    }
+    return std::get<session::Recording>(std::move(opened));
+}
+
+session::Recording loadOne(const Options& options)
+{
+    if (const auto files = options.list("file"); files.size() > 1) {
+        return joinLogs(files, options);
+    }
+    const auto file = options.only(
+        "file", "expected one file (a .lightcone trace, a .scenario, a log or a folder of logs)");
+    auto recording = openAnyRun(file, options, overridesOf(options));
+    warnOfFile(file, recording.damage);
+    warnOfFile(file, recording.run ? recording.run->plan().notice : "");
+    return recording;
+}
+
+session::Recording withRightClocks(session::Recording recording, const Options& options)
+{
+    if (const auto note = session::correctLateClocks(recording); !note.empty()) {
+        options.warn(note);
+    }
+    return recording;
+}
+
+Words filesBehind(const std::string& file)
+{
+    Words files{file};
+    if (std::error_code ignored; std::filesystem::is_directory(file, ignored)) {
+        const auto logs = importing::filesBelow(file);
+        files.insert(files.end(), logs.begin(), logs.end());
+    }
+    if (file.ends_with(".flight")) {
+        std::error_code ignored;
+        const auto folder = std::filesystem::absolute(file, ignored).parent_path();
+        for (const auto& entry : std::filesystem::directory_iterator(folder, ignored)) {
+            if (entry.path().extension() == ".flight") {
+                files.push_back(entry.path().string());
+            }
+        }
+    }
+    return files;
+}
+
+int statusOf(const session::Recording& recording)
+{
+    return recording.damage ? wrong : fine;
+}
+
+} // namespace lightcone::cli

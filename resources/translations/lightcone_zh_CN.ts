@@ -2730,6 +2730,9 @@
         <source>Open a run from the library</source>
         <translation>从资料库中打开一次运行</translation>
     </message>
+</context>
+<context>
+    <name>lightcone::timeline::DiagramDescriber</name>
     <message>
         <source>sent %1</source>
         <translation>发送于 %1</translation>

@@ -1,19 +1,32 @@
 #pragma once
 
 #include "engine/picture/timeline/timeline_svg.h"
-#include "views/run/of_trace.h"
 #include "views/run/run_view.h"
 #include "views/theme/cursor.h"
 #include "views/theme/theme.h"
-#include "views/timeline/glide.h"
+#include "views/timeline/cursor_follower.h"
+#include "views/timeline/diagram_content.h"
+#include "views/timeline/diagram_describer.h"
+#include "views/timeline/event_selector.h"
+#include "views/timeline/folding.h"
+#include "views/timeline/hit_tester.h"
+#include "views/timeline/input_handler.h"
+#include "views/timeline/mode_selector.h"
+#include "views/timeline/navigator.h"
+#include "views/timeline/picture_store.h"
+#include "views/timeline/step_viewport.h"
 #include "views/timeline/timeline_renderer.h"
+#include "views/timeline/viewport.h"
 
 #include <QWidget>
 
+#include <utility>
+
 namespace lightcone::timeline {
 
-/// The space-time diagram as a widget. TimelineRenderer creates its pictures; this class shows and
-/// scrolls them and handles the mouse.
+/// The space-time diagram as a widget. It requests pictures from TimelineRenderer, paints them, and
+/// connects the run and the cursor to the classes that hold the state of the view. Most public
+/// methods forward to one of these classes.
 class Canvas final : public QWidget
 {
     Q_OBJECT
@@ -27,95 +40,90 @@ public:
 
     /// Chooses the axis. Steps give way to time while a long stretch is shown, and come back for a
     /// short one; time stays.
-    void chooseSteps(bool steps);
-    [[nodiscard]] bool showsSteps() const { return m_steps; }
+    void chooseSteps(bool steps) { m_navigator.chooseSteps(steps); }
+    [[nodiscard]] bool showsSteps() const { return m_mode.showsSteps(); }
 
     /// Stamps the events with a clock. That needs their room, so it chooses the axis "Steps".
     void chooseClocks(picture::Clocks clocks);
-    [[nodiscard]] picture::Clocks clocks() const { return m_clocks; }
+    [[nodiscard]] picture::Clocks clocks() const { return m_content.clocks(); }
 
     /// Shows the whole run without arrows, and keeps all of it in view while it grows.
-    void showOverview();
+    void showOverview() { m_navigator.showOverview(); }
 
     /// All of that time: its messages if they are few enough to read, or else its overview.
-    void showRange(Instant from, Instant to);
-    [[nodiscard]] bool showsOverview() const { return m_overview; }
+    void showRange(Instant from, Instant to) { m_navigator.showRange(from, to); }
+    [[nodiscard]] bool showsOverview() const { return m_mode.showsOverview(); }
 
     /// Leaves the faults and answers out of the overview of the whole run.
     void setAboveStrip(bool above);
-    [[nodiscard]] bool isAboveStrip() const { return m_isAboveStrip; }
+    [[nodiscard]] bool isAboveStrip() const { return m_content.isAboveStrip(); }
 
     /// The overview draws this run in place of the current branch; nullptr ends that.
     void showPreview(trace::TracePtr trace, std::shared_ptr<const episodes::Story> story);
 
     /// The button that is down will neither click nor pan.
-    void cancelPress() { m_drag = Drag::None; }
+    void cancelPress() { m_input.cancelDrag(); }
 
     /// Shows the messages around the cursor.
-    void showMessages();
+    void showMessages() { m_navigator.showMessages(); }
 
     /// Shows the messages of that time, or its first ones if they are too many to be read.
-    void showMessages(Instant from, Instant to);
+    void showMessages(Instant from, Instant to) { m_navigator.showMessages(from, to); }
 
     /// In a lesson the picture ends where the lesson is, and has no narration.
     void setLesson(bool lesson);
     void setLit(const picture::Lit& lit);
 
-    void zoom(double x, double factor);
-    void pan(double pixels);
-    void fit(); ///< shows the whole run
+    void zoom(double x, double factor) { m_navigator.zoom(x, factor); }
+    void pan(double pixels) { m_navigator.pan(pixels); }
+    void fit() { m_navigator.fit(); } ///< shows the whole run
     /// Chooses the initial view: all of a recording, otherwise the part around the cursor, where
     /// single messages are visible.
-    void frame();
-    void show(Instant first, Instant last);
-    void centreOn(Instant instant);
+    void frame() { m_navigator.resetView(); }
+    void show(Instant first, Instant last) { m_navigator.show(first, last); }
+    void centreOn(Instant instant) { m_navigator.centreOn(instant); }
 
     /// Shows what led to the event and what followed, with room for their words.
-    void showStepsAround(EventId event);
+    void showStepsAround(EventId event) { m_navigator.showStepsAround(event); }
 
-    /// Moves the cursor by that many events, on the given node or on any.
-    void stepEvents(int by, NodeId on);
-    void goToStart();
-    void goToEnd();
+    void goToStart() { m_selector.goToStart(); }
+    void goToEnd() { m_selector.goToEnd(); }
 
-    /// Switches between one lane per client and a shared lane.
-    void turnClients();
-
-    [[nodiscard]] const picture::MessageTypes& hidden() const { return m_hidden; }
+    [[nodiscard]] const picture::MessageTypes& hidden() const { return m_folding.hiddenTypes(); }
     void hideTypes(picture::MessageTypes types);
 
     /// Gives these members one lane; they leave the groups that they were in.
     void foldNodes(std::vector<NodeId> members);
-    void foldTime(std::vector<picture::Fold> folds);
+    void foldTime(std::vector<picture::Fold> folds) { m_navigator.foldTime(std::move(folds)); }
 
     /// Whether anything is hidden or folded.
     [[nodiscard]] bool isReduced() const;
     void showEverything();
 
     /// Draws again, after the run's notes or arrows have changed.
-    void redraw() { order(); }
+    void redraw() { requestPicture(); }
 
     /// The next click on an event is reported by picked() and selects nothing. Esc cancels.
-    void pick();
+    void pick() { m_input.startPicking(); }
 
     /// What an exported picture takes over from this one.
-    [[nodiscard]] picture::SvgOptions pictureOptions() const;
-    [[nodiscard]] picture::Subject subjectAt(QPointF at) const;
+    [[nodiscard]] picture::SvgOptions pictureOptions() const { return m_content.svgOptions(); }
+    [[nodiscard]] picture::Subject subjectAt(QPointF at) const { return m_hitTester.subjectAt(at); }
 
     /// The event under a point; of a message, the nearer end. None if there is none.
-    [[nodiscard]] EventId eventAt(QPointF at) const;
+    [[nodiscard]] EventId eventAt(QPointF at) const { return m_hitTester.eventAt(at); }
 
-    [[nodiscard]] const picture::Scale& scale() const { return m_scale; }
+    [[nodiscard]] const picture::Scale& scale() const { return m_viewport.scale(); }
 
     /// The newest picture; nullptr before the first. A picture of another trace stays until the
     /// next one is ready, but without the parts that name events.
-    [[nodiscard]] const RenderedTimelinePtr& prepared() const
-    {
-        return *m_prepared ? *m_prepared : m_pixels;
-    }
+    [[nodiscard]] const RenderedTimelinePtr& prepared() const { return m_pictures.shown(); }
 
     /// The tooltip for an element; empty for nothing.
-    [[nodiscard]] QString describe(const picture::Subject& subject) const;
+    [[nodiscard]] QString describe(const picture::Subject& subject) const
+    {
+        return m_describer.tooltip(subject);
+    }
 
     /// Whether the picture is up to date.
     [[nodiscard]] bool settled() const;
@@ -124,7 +132,7 @@ public:
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 120}; }
 
     /// How far the lanes are scrolled, in pixels.
-    [[nodiscard]] int laneScroll() const { return static_cast<int>(m_scroll); }
+    [[nodiscard]] int laneScroll() const { return static_cast<int>(m_viewport.laneScroll()); }
     void scrollLanes(int pixels);
 
 signals:
@@ -138,104 +146,51 @@ protected:
     bool event(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
-    void wheelEvent(QWheelEvent* event) override;
-    void mousePressEvent(QMouseEvent* event) override;
-    void mouseMoveEvent(QMouseEvent* event) override;
-    void mouseReleaseEvent(QMouseEvent* event) override;
-    void mouseDoubleClickEvent(QMouseEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override { m_input.wheel(*event); }
+    void mousePressEvent(QMouseEvent* event) override { m_input.mousePress(*event); }
+    void mouseMoveEvent(QMouseEvent* event) override { m_input.mouseMove(*event); }
+    void mouseReleaseEvent(QMouseEvent* event) override { m_input.mouseRelease(*event); }
+    void mouseDoubleClickEvent(QMouseEvent* event) override { m_input.mouseDoubleClick(*event); }
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    static constexpr double rulerHeight = 34;
-    enum class Drag { None, Pressed, Pan, Scrub };
+    enum class Transition { Jump, Glide };
 
-    void begin();
-    void restart();
-    void repaintAll();
-    void order();
-    void orderNow(bool glides);
-    void chooseFirstView();
-    [[nodiscard]] bool hasTimes() const;
-    void setSteps(bool steps);
-    void setOverview(bool overview);
-    [[nodiscard]] bool opensOnOverview() const;
-    [[nodiscard]] bool isCrowded(Instant first, Instant last) const;
-    [[nodiscard]] std::uint64_t eventsBetween(Instant first, Instant last) const;
-    [[nodiscard]] picture::Scale wholeRun() const;
-    [[nodiscard]] picture::OverviewOptions overviewOptions() const;
-    void zoomOverview(double x, double factor);
-    [[nodiscard]] double messageScale() const;
-    [[nodiscard]] picture::TimelineOptions shownOptions() const;
-    void anchorAt(EventId event, double share);
-    void holdSteps();
-    void followSteps(bool moved);
-    void receiveSteps(const RenderedTimelinePtr& before);
-    void zoomSteps(double x, double factor);
-    [[nodiscard]] bool isShort(Instant first, Instant last) const;
-    [[nodiscard]] double cursorX() const { return m_scale.x(m_cursor.event(), m_cursor.instant()); }
-    void announceSelection();
-    [[nodiscard]] EventId reasonedStep(EventId send, EventId end) const;
-    [[nodiscard]] QString describeReason(EventId event) const;
-    [[nodiscard]] EventId lastAt(double x) const;
-    void follow();
+    void connectParts();
+    void applyTheme();
+    void beginRun();
+    void beginBranch();
+    void handleCursorChange();
+    [[nodiscard]] CursorFollower::Interaction interaction() const;
     void revealSelection();
-    void putCursorAt(double share);
-    void takeSize();
-    void receive(const RenderedTimelinePtr& picture);
-    void setScale(picture::Scale scale);
-    void scrub(double x);
-    void click(const picture::Subject& subject, QPointF at);
-    void pickRequest(const picture::Subject& subject, double x);
-    bool unfold(const picture::Subject& subject, QPointF at);
-    void look(EventId event, bool selectNode = true);
-    [[nodiscard]] EventId tellingEnd(EventId request) const;
-    [[nodiscard]] EventId lastAtOrBefore(Instant instant) const;
-    [[nodiscard]] picture::TimelineOptions options() const;
-    [[nodiscard]] QString describeOperation(EventId request) const;
-    [[nodiscard]] QString describeMessage(EventId send, EventId end) const;
+    void announceSelection();
+    void requestPicture();
+    void requestPictureNow(Transition transition);
+    void receivePicture(const RenderedTimelinePtr& rendered);
+    void paintPicture(QPainter& painter) const;
 
     const theme::Theme& m_theme;
     theme::Cursor& m_cursor;
     run::RunView& m_run;
-    TimelineRenderer m_preparer;
-    run::OfTrace<RenderedTimelinePtr> m_prepared{m_run};
-    RenderedTimelinePtr m_pixels; ///< of the newest picture
+    TimelineRenderer m_renderer;
     std::shared_ptr<theme::Painter> m_painter; ///< used by the renderer's thread
     std::unique_ptr<theme::Painter> m_ownPainter; ///< used by the window's thread
     std::shared_ptr<const picture::TextMeasure> m_measure;
-    picture::Scale m_scale{};
-    bool m_steps = true; ///< the axis that is shown
-    bool m_prefersSteps = true;
-    bool m_overview = false; ///< on the axis of time
-    run::OfTrace<picture::StepAxisView> m_view{m_run};
-    double m_room = 1; ///< stretches the arrows of steps
-    Glide m_glide;
-    bool m_lesson = false;
-    run::OfTrace<picture::Lit> m_lit{m_run};
-    bool m_selecting = false; ///< the cursor is moved by this widget
-    bool m_whole = false; ///< keeps all of the run in view, until the user moves
-    double m_scroll = 0;
-    NodeId m_lastNode{};
-    picture::MessageTypes m_hidden;
-    std::vector<std::vector<NodeId>> m_groups;
-    bool m_foldsEqual = true; ///< until the user unfolds them
-    bool m_picking = false;
-    picture::Clients m_clients = picture::Clients::Together;
-    picture::Clocks m_clocks = picture::Clocks::None;
-    bool m_showsLive = false; ///< the scale of a live run is too coarse for the next run
-    bool m_fitted = false; ///< whether the initial view was chosen
-    std::optional<query::Query> m_question;
-    std::uint64_t m_questionVersion = 0;
-    std::uint64_t m_version = 1;
-    std::uint64_t m_serial = 0;
-    EventId m_lastCursor{};
-    Instant m_lastInstant{};
-    Drag m_drag = Drag::None;
-    QPointF m_pressed;
-    QPointF m_dragged;
-    bool m_isAboveStrip = false;
-    trace::TracePtr m_previewTrace;
-    std::shared_ptr<const episodes::Story> m_previewStory;
+
+    // Each part refers only to parts that are declared before it.
+    Viewport m_viewport;
+    Folding m_folding;
+    PictureStore m_pictures{m_run};
+    StepViewport m_stepViewport{m_run, m_viewport};
+    ModeSelector m_mode{m_cursor, m_run, m_viewport, m_stepViewport};
+    DiagramContent m_content{m_cursor, m_run,     m_viewport, m_stepViewport,
+                             m_mode,   m_folding, m_pictures};
+    DiagramDescriber m_describer{m_run, m_mode, m_pictures, m_content};
+    HitTester m_hitTester{m_run, m_viewport, m_stepViewport.glide(), m_mode, m_pictures};
+    Navigator m_navigator{*this, m_cursor, m_run, m_viewport, m_stepViewport, m_mode};
+    CursorFollower m_follower{m_cursor, m_run, m_viewport, m_stepViewport, m_mode, m_navigator};
+    EventSelector m_selector{m_cursor, m_run, m_viewport, m_mode, m_hitTester};
+    InputHandler m_input;
 };
 
 } // namespace lightcone::timeline

@@ -1,3 +1,5 @@
+#include "views/timeline/diagram_describer.h"
+
 #include "engine/describe/text.h"
 #include "engine/picture/drawing/label.h"
 #include "engine/picture/drawing/staging.h"
@@ -7,9 +9,7 @@
 #include "views/run/evidence.h"
 #include "views/run/local_time.h"
 #include "views/run/wording.h"
-#include "views/timeline/canvas.h"
 
-/// The timeline's tooltips.
 namespace lightcone::timeline {
 
 using picture::Subject;
@@ -41,8 +41,31 @@ std::string nodeInTip(const run::RunView& run, NodeId node)
 
 } // namespace
 
+DiagramDescriber::DiagramDescriber(const run::RunView& run, const ModeSelector& mode,
+                                   const PictureStore& pictures, const DiagramContent& content)
+    : m_run(run)
+    , m_mode(mode)
+    , m_pictures(pictures)
+    , m_content(content)
+{
+}
+
+QString DiagramDescriber::describePosition(EventId event) const
+{
+    const auto& trace = *m_run.trace();
+    return tr("event %1 at %2")
+        .arg(Wording::count(event.value), run::timeIn(trace, trace[event].at));
+}
+
+QString DiagramDescriber::describeEvent(EventId event) const
+{
+    return QStringLiteral("%1<br>%2")
+        .arg(eventInTip(*m_run.trace(), event, m_content.words()).toHtmlEscaped(),
+             describePosition(event));
+}
+
 /// A line that says why the step, or the step behind a message, refused or ignored something.
-QString Canvas::describeReason(EventId event) const
+QString DiagramDescriber::describeReason(EventId event) const
 {
     const auto& trace = *m_run.trace();
     auto reason = picture::reasonOf(trace, event);
@@ -52,39 +75,26 @@ QString Canvas::describeReason(EventId event) const
          effect = EventId(effect.value + 1)) {
         reason = picture::reasonOf(trace, effect);
     }
-    if (!reason || !picture::stagingOf(options().words).shows("reasons")) {
+    if (!reason || !picture::stagingOf(m_content.words()).shows("reasons")) {
         return {};
     }
     const auto text =
-        nodeInTip(m_run, trace[event].node) + " · " + picture::textOf(*reason, options().words);
+        nodeInTip(m_run, trace[event].node) + " · " + picture::textOf(*reason, m_content.words());
     return QStringLiteral("<br><b>%1</b>").arg(QString::fromStdString(text).toHtmlEscaped());
 }
 
-/// A screen reader speaks the name of the widget that has the focus, whenever it changes. While
-/// time passes there is nothing to say.
-void Canvas::announceSelection()
+QString DiagramDescriber::spokenText(EventId event) const
 {
-    const auto event = m_cursor.event();
-    auto name = tr("Timeline");
-    if (event && m_run.trace() && event.value <= m_run.events()
-        && (m_selecting || !m_cursor.followsEnd())
-        && (*m_run.trace())[event].at == m_cursor.instant()) {
-        const auto& trace = *m_run.trace();
-        name +=
-            QStringLiteral(": %1, %2")
-                .arg(eventInTip(trace, event, options().words),
-                     tr("event %1 at %2")
-                         .arg(Wording::count(event.value), run::timeIn(trace, trace[event].at)));
-        if (const auto reason = picture::reasonOf(trace, event)) {
-            name += QString::fromStdString(", " + picture::textOf(*reason, options().words));
-        }
+    const auto& trace = *m_run.trace();
+    auto text = QStringLiteral("%1, %2").arg(eventInTip(trace, event, m_content.words()),
+                                             describePosition(event));
+    if (const auto reason = picture::reasonOf(trace, event)) {
+        text += QString::fromStdString(", " + picture::textOf(*reason, m_content.words()));
     }
-    if (name != accessibleName()) {
-        setAccessibleName(name);
-    }
+    return text;
 }
 
-QString Canvas::describeMessage(EventId send, EventId end) const
+QString DiagramDescriber::describeMessage(EventId send, EventId end) const
 {
     const auto& trace = *m_run.trace();
     const auto& about = trace.about();
@@ -99,7 +109,7 @@ QString Canvas::describeMessage(EventId send, EventId end) const
                  QString::fromStdString(about.nameOf(sent.peer)).toHtmlEscaped());
     // Types and fields would say what a lesson has left out or renamed.
     if (m_run.staging()) {
-        text = eventInTip(trace, send, options().words).toHtmlEscaped();
+        text = eventInTip(trace, send, m_content.words()).toHtmlEscaped();
     } else if (sent.payload) {
         auto value =
             QString::fromStdString(describe::toText(sent.payload->describe(), about.names()));
@@ -127,14 +137,10 @@ QString Canvas::describeMessage(EventId send, EventId end) const
         + (end && end.value <= m_run.events() ? describeReason(end) : QString());
 }
 
-QString Canvas::describeOperation(EventId request) const
+QString DiagramDescriber::describeOperation(EventId request) const
 {
     const auto& trace = *m_run.trace();
-    auto text =
-        QStringLiteral("%1<br>%2")
-            .arg(eventInTip(trace, request, options().words).toHtmlEscaped(),
-                 tr("event %1 at %2")
-                     .arg(Wording::count(request.value), run::timeIn(trace, trace[request].at)));
+    auto text = describeEvent(request);
     const auto& linearizability = m_run.linearizability();
     if (!linearizability || !linearizability->places) {
         return text;
@@ -151,30 +157,74 @@ QString Canvas::describeOperation(EventId request) const
     return text;
 }
 
-QString Canvas::describe(const Subject& subject) const
+QString DiagramDescriber::nameOf(NodeId node) const
+{
+    if (node == picture::clientsLane) {
+        return tr("clients");
+    }
+    return QString::fromStdString(nodeInTip(m_run, node)).toHtmlEscaped();
+}
+
+QString DiagramDescriber::describeBundle(const Subject& subject) const
+{
+    const auto& trace = *m_run.trace();
+    const auto count = Wording::count(subject.count);
+    const auto where = !subject.node ? QString()
+        : subject.peer && subject.peer != subject.node
+        ? QStringLiteral("%1 → %2").arg(nameOf(subject.node), nameOf(subject.peer))
+        : nameOf(subject.node);
+    auto text = where.isEmpty()                        ? tr("%1 events").arg(count)
+        : subject.peer && subject.peer != subject.node ? tr("%1 messages %2").arg(count, where)
+                                                       : tr("%1 events on %2").arg(count, where);
+    if (subject.event && subject.last) {
+        text += QStringLiteral("<br>")
+            + tr("%1 to %2; double-click to zoom in")
+                  .arg(run::timeIn(trace, trace[subject.event].at),
+                       run::timeIn(trace, trace[subject.last].at));
+    }
+    return text;
+}
+
+QString DiagramDescriber::describeLane(NodeId lane) const
+{
+    if (lane == picture::clientsLane) {
+        return tr("Click to switch between one lane per client and one shared lane (G)");
+    }
+    const auto shown = m_content.shownOptions();
+    if (const auto* group = shown.groupOf(lane)) {
+        QStringList names;
+        for (const auto node : *group) {
+            names << nameOf(node);
+        }
+        return QStringLiteral("<b>%1</b><br>%2")
+            .arg(names.join(QStringLiteral(", ")), tr("Click the name to unfold"));
+    }
+    return QStringLiteral("<b>%1</b>").arg(nameOf(lane));
+}
+
+QString DiagramDescriber::describeOverview(const Subject& subject) const
+{
+    const auto& tips = m_pictures.shown()->tips;
+    if (subject.kind == Subject::Kind::None || subject.count >= tips.size()) {
+        return {};
+    }
+    const auto tip = QString::fromStdString(tips[subject.count])
+                         .toHtmlEscaped()
+                         .replace(QLatin1Char('\n'), QStringLiteral("<br>"));
+    return subject.kind == Subject::Kind::Lane
+        ? QStringLiteral("<b>%1</b>").arg(tip)
+        : QStringLiteral("%1<br><i>%2</i>").arg(tip, tr("Double-click to see its messages"));
+}
+
+QString DiagramDescriber::tooltip(const Subject& subject) const
 {
     if (!m_run.isOpen() || subject.event.value > m_run.events()) {
         return {};
     }
-    if (prepared() && prepared()->isOverview) {
-        const auto& tips = prepared()->tips;
-        if (subject.kind == Subject::Kind::None || subject.count >= tips.size()) {
-            return {};
-        }
-        const auto tip = QString::fromStdString(tips[subject.count])
-                             .toHtmlEscaped()
-                             .replace(QLatin1Char('\n'), QStringLiteral("<br>"));
-        return subject.kind == Subject::Kind::Lane
-            ? QStringLiteral("<b>%1</b>").arg(tip)
-            : QStringLiteral("%1<br><i>%2</i>").arg(tip, tr("Double-click to see its messages"));
+    if (m_pictures.shown() && m_pictures.shown()->isOverview) {
+        return describeOverview(subject);
     }
     const auto& trace = *m_run.trace();
-    const auto nameOf = [&](NodeId node) {
-        if (node == picture::clientsLane) {
-            return tr("clients");
-        }
-        return QString::fromStdString(nodeInTip(m_run, node)).toHtmlEscaped();
-    };
     switch (subject.kind) {
     case Subject::Kind::Message:
         return describeMessage(subject.event, subject.last)
@@ -184,33 +234,14 @@ QString Canvas::describe(const Subject& subject) const
         return describeOperation(subject.event) + evidenceInTip(trace, subject.event);
     case Subject::Kind::Event:
     case Subject::Kind::Fault:
-        return QStringLiteral("%1<br>%2")
-                   .arg(eventInTip(trace, subject.event, options().words).toHtmlEscaped(),
-                        tr("event %1 at %2")
-                            .arg(Wording::count(subject.event.value),
-                                 run::timeIn(trace, trace[subject.event].at)))
-            + describeReason(subject.event) + evidenceInTip(trace, subject.event);
-    case Subject::Kind::Bundle: {
-        const auto count = Wording::count(subject.count);
-        const auto where = !subject.node ? QString()
-            : subject.peer && subject.peer != subject.node
-            ? QStringLiteral("%1 → %2").arg(nameOf(subject.node), nameOf(subject.peer))
-            : nameOf(subject.node);
-        auto text = where.isEmpty() ? tr("%1 events").arg(count)
-            : subject.peer && subject.peer != subject.node
-            ? tr("%1 messages %2").arg(count, where)
-            : tr("%1 events on %2").arg(count, where);
-        if (subject.event && subject.last) {
-            text += QStringLiteral("<br>")
-                + tr("%1 to %2; double-click to zoom in")
-                      .arg(run::timeIn(trace, trace[subject.event].at),
-                           run::timeIn(trace, trace[subject.last].at));
-        }
-        return text;
-    }
+        return describeEvent(subject.event) + describeReason(subject.event)
+            + evidenceInTip(trace, subject.event);
+    case Subject::Kind::Bundle:
+        return describeBundle(subject);
     case Subject::Kind::Fold:
-        return m_steps && subject.count == 0 ? tr("Time passes, and nothing happens")
-                                             : tr("Only routine messages here. Click to unfold");
+        return m_mode.showsSteps() && subject.count == 0
+            ? tr("Time passes, and nothing happens")
+            : tr("Only routine messages here. Click to unfold");
     case Subject::Kind::Annotation:
         for (const auto& each : trace.annotations().upTo(EventId(m_run.events()))) {
             if (each.event == subject.event && each.to == subject.last) {
@@ -220,21 +251,8 @@ QString Canvas::describe(const Subject& subject) const
             }
         }
         return {};
-    case Subject::Kind::Lane: {
-        if (subject.node == picture::clientsLane) {
-            return tr("Click to switch between one lane per client and one shared lane (G)");
-        }
-        const auto shown = shownOptions();
-        if (const auto* group = shown.groupOf(subject.node)) {
-            QStringList names;
-            for (const auto node : *group) {
-                names << nameOf(node);
-            }
-            return QStringLiteral("<b>%1</b><br>%2")
-                .arg(names.join(QStringLiteral(", ")), tr("Click the name to unfold"));
-        }
-        return QStringLiteral("<b>%1</b>").arg(nameOf(subject.node));
-    }
+    case Subject::Kind::Lane:
+        return describeLane(subject.node);
     default:
         return {};
     }

@@ -1,0 +1,13 @@
+#pragma once
+
+namespace lightcone::timeline {
+
+/// What the left mouse button is doing in the diagram.
+enum class Drag {
+    None,
+    Pressed, ///< a click, unless the pointer moves
+    Pan,
+    Scrub, ///< moves the cursor along the ruler
+};
+
+} // namespace lightcone::timeline

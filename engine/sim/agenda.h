@@ -8,7 +8,8 @@
 
 namespace lightcone::sim {
 
-/// The kind of a due event. `where` is its index in the world's list for that kind.
+/// The kind of a due event. `where` is the slot of its member or client, or the index of its
+/// message, timer or open loop.
 enum class DueKind : std::uint8_t { Boot, Message, Timer, Sync, Client, Arrival, Cpu };
 
 /// An entry of the agenda. It is valid only while the thing itself has the same order number. Moved

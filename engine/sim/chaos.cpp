@@ -201,7 +201,7 @@ std::vector<std::vector<NodeId>> Chaos::anyGroups(const World& world)
     for (const auto& member : world.setup()->members) {
         groups[m_dice.below(groups.size())].push_back(member.id);
     }
-    for (const auto client : world.clients()) {
+    for (const auto client : world.clients().ids()) {
         if (m_dice.chance(0.5)) {
             groups[m_dice.below(groups.size())].push_back(client);
         }

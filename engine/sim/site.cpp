@@ -16,7 +16,7 @@ Site::Site(const World& world, Slot place)
     : m_place(place)
 {
     if (!world.isMember(place)) {
-        m_caller = world.m_callers[place - world.m_machines.size()];
+        m_client = world.m_clients.at(place);
         return;
     }
     m_machine = world.m_machines[place];
@@ -39,8 +39,8 @@ node::Sight Site::sight() const
 std::vector<Site::Wake> Site::wakes() const
 {
     std::vector<Wake> wakes;
-    if (m_caller && m_caller->alarm.armed()) {
-        wakes.push_back({m_caller->alarm.due, WakeClient{m_caller->client.self(), When::Due}});
+    if (m_client && m_client->alarm.armed()) {
+        wakes.push_back({m_client->alarm.due, WakeClient{m_client->client.self(), When::Due}});
     }
     if (!m_machine || life() != trace::Life::Up) {
         return wakes;
@@ -59,7 +59,7 @@ std::vector<Site::Wake> Site::wakes() const
 std::uint64_t Site::fingerprint() const
 {
     if (!m_machine) {
-        return node::fingerprintOf(m_place, m_caller->client);
+        return node::fingerprintOf(m_place, m_client->client);
     }
     const auto& machine = *m_machine;
     Hasher hasher;
@@ -113,7 +113,7 @@ void SiteRunner::install(const Site& site, Instant now)
     if (site.m_machine) {
         m_world.m_machines[site.m_place] = *site.m_machine;
     } else {
-        m_world.m_callers[site.m_place - m_world.m_machines.size()] = *site.m_caller;
+        m_world.m_clients.install(site.m_place, *site.m_client);
     }
 }
 

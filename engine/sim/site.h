@@ -25,7 +25,7 @@ public:
     Site(const World&, Slot);
 
     [[nodiscard]] trace::Life life() const { return m_machine ? m_machine->life : trace::Life::Up; }
-    [[nodiscard]] bool isIdleClient() const { return m_caller && m_caller->client.open() == 0; }
+    [[nodiscard]] bool isIdleClient() const { return m_client && m_client->client.open() == 0; }
 
     /// The member as invariants see it. Empty for a client.
     [[nodiscard]] node::Sight sight() const;
@@ -42,7 +42,7 @@ private:
     Slot m_place;
     std::optional<World::Machine> m_machine; ///< its timers are indexes in m_timers
     std::vector<World::Timer> m_timers;
-    std::optional<World::Caller> m_caller;
+    std::optional<SimulatedClient> m_client;
 };
 
 /// Lets a site make one step, by the same code as in a whole world.

@@ -3,6 +3,7 @@
 #include "engine/acts/regions.h"
 #include "engine/core/check.h"
 #include "engine/sim/backups.h"
+#include "engine/sim/client_port.h"
 
 #include <algorithm>
 
@@ -56,17 +57,6 @@ std::vector<NodeId> endsOf(const node::Setup& setup, std::uint32_t clients)
     return ends;
 }
 
-/// How many of the first servers have the same fixed role, as routers do. Where steps take time,
-/// clients spread over them; otherwise the first one would limit the whole cluster.
-std::ptrdiff_t equalServerCount(const node::Setup& setup, const std::vector<NodeId>& servers)
-{
-    const auto& role = setup.member(servers.front())->role;
-    const auto differs = [&](NodeId id) {
-        return role.empty() || setup.member(id)->role != role || setup.member(id)->spare;
-    };
-    return std::find_if(servers.begin() + 1, servers.end(), differs) - servers.begin();
-}
-
 std::vector<trace::Region> checkedRegions(const node::Setup& setup, const Settings& settings)
 {
     auto regions = acts::regionsOf(settings.geography, setup.members, settings.clients);
@@ -80,11 +70,11 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
     : m_plan(std::make_shared<const Plan>(Plan{&protocol, setup, settings, placesOf(setup->members),
                                                unstartedNodes(protocol, setup),
                                                checkedRegions(*setup, settings)}))
+    , m_clients(protocol, *setup, settings)
     , m_network(endsOf(*setup, settings.clients), settings.link(),
                 diceFor(settings, Purpose::Network))
 {
     m_network.place(m_plan->regions);
-    std::vector<NodeId> servers;
     for (const auto& member : setup->members) {
         const auto number = member.id.value;
         m_machines.push_back(
@@ -93,9 +83,6 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
              {},
              Storage(protocol.makeDisk(), diceFor(settings, Purpose::Disk, number)),
              diceFor(settings, Purpose::Node, number)});
-        if (member.takesRequests) {
-            servers.push_back(member.id);
-        }
     }
     for (Slot place = 0; place < m_machines.size(); ++place) {
         m_sights.push_back(
@@ -106,12 +93,6 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
     }
     if (settings.hasLimits()) {
         addProcessors();
-    }
-    check(!servers.empty(), "a cluster in which somebody takes requests");
-    const auto equals = settings.cpuTime > Duration::zero() ? equalServerCount(*setup, servers) : 1;
-    for (std::uint32_t number = 1; number <= settings.clients; ++number) {
-        m_callers.push_back({node::Client(clientId(number), servers, settings.client(), protocol)});
-        std::rotate(servers.begin(), servers.begin() + 1, servers.begin() + equals);
     }
 }
 
@@ -161,28 +142,13 @@ const Backups* World::backups() const
 /// The new dice are forks of those that the run began with, so that no seed repeats its beginning.
 void World::reseed(std::uint64_t seed)
 {
-    m_newSeed = seed;
     m_network.reseed(diceFor(settings(), Purpose::Network).fork(0).fork(seed));
     for (auto& machine : m_machines) {
         machine.dice = diceFor(settings(), Purpose::Node, machine.id.value).fork(seed);
         machine.storage.reseed(diceFor(settings(), Purpose::Disk, machine.id.value).fork(seed));
     }
-    for (auto& caller : m_callers) {
-        caller.drive.dice = caller.drive.dice.fork(seed);
-    }
-    for (auto& stream : m_streams) {
-        stream.dice = stream.dice.fork(seed);
-    }
-}
-
-std::vector<NodeId> World::clients() const
-{
-    std::vector<NodeId> ids;
-    ids.reserve(m_callers.size());
-    for (const auto& caller : m_callers) {
-        ids.push_back(caller.client.self());
-    }
-    return ids;
+    m_clients.reseed(seed);
+    m_loads.reseed(seed);
 }
 
 trace::About World::about() const
@@ -190,7 +156,7 @@ trace::About World::about() const
     trace::About about;
     about.card = m_plan->protocol->card();
     about.members = m_plan->setup->members;
-    for (std::size_t i = 1; i <= m_callers.size(); ++i) {
+    for (std::size_t i = 1; i <= m_clients.size(); ++i) {
         about.clients.push_back("c" + std::to_string(i));
     }
     about.parameters = m_plan->setup->parameters;
@@ -270,12 +236,10 @@ void World::perform(const Due& due, trace::Sink* sink)
         finishSync(due.where, sink);
         return;
     case DueKind::Client:
-        m_callers[due.where].alarm.lineOrder = 0;
-        wakeClient(due.where, sink);
+        m_clients.onAlarm({*this, sink}, due.where);
         return;
     case DueKind::Arrival:
-        m_streams[due.where].alarm.lineOrder = 0;
-        arrive(due.where, sink);
+        m_loads.onAlarm({*this, sink}, m_clients, due.where);
         return;
     }
 }
@@ -316,9 +280,9 @@ bool World::confirmTop()
     case DueKind::Cpu:
         return confirmCpu();
     case DueKind::Client:
-        return m_agenda.confirmTop(m_callers[top.where].alarm);
+        return m_clients.confirmTop(m_agenda, top.where);
     case DueKind::Arrival:
-        return m_agenda.confirmTop(m_streams[top.where].alarm);
+        return m_loads.confirmTop(m_agenda, top.where);
     }
     if (!inForce) {
         m_agenda.pop();
@@ -351,35 +315,13 @@ std::optional<node::Observation> World::observation() const
 
 std::size_t World::openRequests() const
 {
-    std::size_t open = 0;
-    for (const auto& caller : m_callers) {
-        open += caller.client.open();
-    }
-    for (const auto& stream : m_streams) {
-        open += stream.waiting.size();
-    }
-    return open;
-}
-
-bool World::wasDone(RequestId request) const
-{
-    const auto asker = isClient(request.client) ? findAsker(request.client) : std::nullopt;
-    if (!asker) {
-        return false;
-    }
-    const auto& done = m_callers[*asker - m_machines.size()].done;
-    const auto series = std::ranges::partition_point(
-        done, [&](const auto& each) { return each.second < request.sequence; });
-    return series != done.end() && series->first <= request.sequence;
+    return m_clients.openRequests() + m_loads.queuedOperations();
 }
 
 std::optional<Slot> World::findPlace(NodeId id) const
 {
     if (isClient(id)) {
-        const auto number = id.value - firstClient;
-        return number >= 1 && number <= m_callers.size()
-            ? std::optional(static_cast<Slot>(m_machines.size() + number - 1))
-            : std::nullopt;
+        return m_clients.find(id);
     }
     const auto& places = m_plan->places;
     return id.value < places.size() && places[id.value] != nowhere ? std::optional(places[id.value])
@@ -397,22 +339,14 @@ Slot World::placeOf(NodeId id) const
     return *place;
 }
 
-std::optional<Slot> World::findAsker(NodeId knownAs) const
-{
-    const auto place = findPlace(clientId((knownAs.value - firstClient) % node::Client::idStride));
-    const bool hadIt = place && knownAs <= m_callers[*place - m_machines.size()].client.knownAs();
-    return hadIt ? place : std::nullopt;
-}
-
 NodeId World::idOf(Slot place) const
 {
-    return isMember(place) ? m_machines[place].id
-                           : m_callers[place - m_machines.size()].client.self();
+    return isMember(place) ? m_machines[place].id : m_clients.idOf(place);
 }
 
 Slot World::placeCount() const
 {
-    return static_cast<Slot>(m_machines.size() + m_callers.size());
+    return static_cast<Slot>(m_machines.size() + m_clients.size());
 }
 
 } // namespace lightcone::sim

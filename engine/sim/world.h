@@ -5,14 +5,15 @@
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
 #include "engine/faults/network.h"
-#include "engine/node/client.h"
 #include "engine/node/invariant.h"
 #include "engine/node/protocol.h"
 #include "engine/sim/actions.h"
 #include "engine/sim/agenda.h"
+#include "engine/sim/clients.h"
 #include "engine/sim/comeback.h"
 #include "engine/sim/faults.h"
 #include "engine/sim/limits.h"
+#include "engine/sim/loads.h"
 #include "engine/sim/packet.h"
 #include "engine/sim/settings.h"
 #include "engine/sim/shared.h"
@@ -21,10 +22,7 @@
 #include "engine/trace/state.h"
 #include "engine/trace/trace.h"
 
-#include <boost/container/small_vector.hpp>
-
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
@@ -87,7 +85,7 @@ public:
     [[nodiscard]] const node::Protocol& protocol() const { return *m_plan->protocol; }
     [[nodiscard]] const node::SetupPtr& setup() const { return m_plan->setup; }
     [[nodiscard]] const Settings& settings() const { return m_plan->settings; }
-    [[nodiscard]] std::vector<NodeId> clients() const;
+    [[nodiscard]] const Clients& clients() const { return m_clients; }
 
     /// The description for a trace of this world. The caller adds scenario and origin.
     [[nodiscard]] trace::About about() const;
@@ -169,9 +167,6 @@ public:
     /// The saved disks, and the guard against them. nullptr until a disk is saved.
     [[nodiscard]] const Backups* backups() const;
 
-    /// Whether a client has been told that this operation is done. The id is as the nodes know it.
-    [[nodiscard]] bool wasDone(RequestId) const;
-
     /// Encodes the state of a member or client and returns its shape; nullptr if it never started.
     describe::ShapePtr encodeState(NodeId, Bytes& out) const;
 
@@ -189,6 +184,7 @@ public:
 
 private:
     friend class Backups;
+    friend class ClientPort;
     friend class Site;
     friend class SiteRunner;
 
@@ -255,65 +251,6 @@ private:
         EventId bootCause{}; ///< it boots next, because this act restarted its region
     };
 
-    /// The requests of a load: `first` in turn or, with a workload, then what it creates.
-    struct Bodies
-    {
-        std::shared_ptr<const std::vector<node::PayloadPtr>> first{}; ///< nullptr: none
-        node::WorkloadPtr beyond{};
-
-        [[nodiscard]] node::PayloadPtr at(std::size_t number) const
-        {
-            return number < first->size() || !beyond ? (*first)[number % first->size()]
-                                                     : beyond->body(number - first->size());
-        }
-    };
-
-    /// The load of one client.
-    struct Drive
-    {
-        Bodies bodies{}; ///< without bodies the client is idle
-        std::size_t next = 0; ///< advances by `stride`
-        std::size_t stride = 1;
-        Duration interval{};
-        Instant until{};
-        EventId origin{};
-        Instant from{}; ///< the earliest start of the next operation
-        LatencyModel think{};
-        Dice dice{};
-    };
-
-    /// An open loop: operations begin at given times, each at the first free client.
-    struct Stream
-    {
-        struct Waiting
-        {
-            node::PayloadPtr body;
-            EventId note; ///< the Note that says that it is queued
-        };
-        std::vector<std::size_t> callers{};
-        Bodies bodies{};
-        std::size_t next = 0;
-        Duration interval{};
-        bool poisson = false;
-        Dice dice{};
-        Instant until{};
-        EventId origin{};
-        Alarm alarm{}; ///< the next operation; off: the loop has ended
-        std::deque<Waiting> waiting{};
-    };
-
-    struct Caller
-    {
-        node::Client client;
-        Alarm alarm{};
-        EventId request{}; ///< the event that began the operation
-        EventId cause{}; ///< the cause of the client's next event
-        EventId lastSend{};
-        Drive drive{};
-        boost::container::small_vector<std::pair<std::uint32_t, std::uint32_t>, 2>
-            done{}; ///< the first and last of each series of operations that ended as done
-    };
-
     template <class Make>
     EventId record(trace::Sink* sink, Make make)
     {
@@ -374,7 +311,7 @@ private:
     void showToRules(Slot, NodeId from, const node::Payload&);
     bool holdTimer(Slot, node::TimerId, EventId cause, trace::Sink*);
 
-    // Messages and clients: world_messages.cpp
+    // Messages: world_messages.cpp
     EventId leave(Packet, EventId cause, trace::Sink*);
     void launch(Packet);
     void schedule(std::uint32_t slot, Instant due);
@@ -383,15 +320,6 @@ private:
     void duplicate(const Packet&, trace::Sink*);
     Packet take(std::uint32_t slot);
     void release(std::uint32_t rule);
-    void wakeClient(std::size_t caller, trace::Sink*);
-    void performClient(std::size_t caller, trace::Sink*);
-    void performClientEffects(std::size_t caller, trace::Sink*);
-    std::optional<Instant> driveClient(Caller&);
-    bool serveWaiting(std::size_t caller);
-    void planArrival(std::size_t stream, Instant since);
-    void arrive(std::size_t stream, trace::Sink*);
-    [[nodiscard]] std::optional<std::size_t> freeCaller(const Stream&) const;
-    [[nodiscard]] std::optional<std::size_t> findStream(NodeId client) const;
     [[nodiscard]] std::optional<std::uint32_t> findPacket(EventId name) const;
 
     // Queues and connections: world_links.cpp
@@ -427,9 +355,6 @@ private:
     [[nodiscard]] trace::NodeState conditionOf(const Machine&) const;
     [[nodiscard]] std::optional<Slot> findPlace(NodeId) const;
     [[nodiscard]] Slot placeOf(NodeId) const;
-
-    /// The client that the nodes know or knew by this id; nothing for a client of real nodes.
-    [[nodiscard]] std::optional<Slot> findAsker(NodeId knownAs) const;
     [[nodiscard]] NodeId idOf(Slot) const;
     [[nodiscard]] bool isMember(Slot place) const { return place < m_machines.size(); }
     [[nodiscard]] Slot placeCount() const;
@@ -440,8 +365,8 @@ private:
     std::uint64_t m_order = 0;
     Agenda m_agenda;
     std::vector<Machine> m_machines;
-    std::vector<Caller> m_callers;
-    std::vector<Stream> m_streams;
+    Clients m_clients;
+    Loads m_loads;
     faults::Network m_network;
     std::vector<Packet> m_packets;
     std::vector<std::uint32_t> m_freePackets;
@@ -451,7 +376,6 @@ private:
     std::vector<NodeId> m_replaced; ///< see node::Observation; includes all that have a Comeback
     bool m_hasDiskNews = false;
     Shared<Backups> m_backups;
-    std::optional<std::uint64_t> m_newSeed; ///< of the last Reseed, for later loads
     std::vector<Processor> m_processors; ///< by member; empty if they have never had limits
     std::map<std::pair<Slot, Slot>, BusyTime> m_busyLinks; ///< equal ends: that member's uplink
     Instant m_nextReport = Instant::max(); ///< of utilisation
@@ -468,7 +392,6 @@ private:
     std::optional<Step> m_step;
     std::optional<trace::QueueWait> m_cpuWait; ///< only during a step that a processor has served
     node::Effects m_effects;
-    node::Client::Effects m_clientEffects;
 };
 
 } // namespace lightcone::sim

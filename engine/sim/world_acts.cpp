@@ -2,6 +2,7 @@
 
 #include "engine/core/check.h"
 #include "engine/sim/backups.h"
+#include "engine/sim/client_port.h"
 
 #include <algorithm>
 #include <string>
@@ -58,67 +59,18 @@ void World::ActionHandler::tell(Kind kind, const T& payload, NodeId node, NodeId
 
 void World::ActionHandler::operator()(const Request& request) const
 {
-    const auto which = world.placeOf(request.client) - world.m_machines.size();
-    world.m_callers[which].client.submit(world.m_instant, request.body, request.to, act,
-                                         world.m_clientEffects);
-    world.performClient(which, sink);
-}
-
-/// A client has one load at a time. Operations that an older one has queued are still done.
-void World::ActionHandler::endStreamsOf(const std::vector<std::size_t>& callers) const
-{
-    for (auto& stream : world.m_streams) {
-        const auto shared = [&](std::size_t caller) {
-            return std::ranges::find(callers, caller) != callers.end();
-        };
-        if (std::ranges::any_of(stream.callers, shared)) {
-            stream.alarm.disarm();
-        }
-    }
+    world.m_clients.submit({world, sink}, world.placeOf(request.client), request.body, request.to,
+                           act);
 }
 
 void World::ActionHandler::operator()(const Load& load) const
 {
-    const Bodies bodies{std::make_shared<const std::vector<node::PayloadPtr>>(load.bodies),
-                        load.workload};
-    const auto now = world.m_instant;
-    const auto until = load.lasts == Duration::zero() ? Instant::max() : now + load.lasts;
-    std::vector<std::size_t> callers;
-    for (const auto client : load.clients) {
-        callers.push_back(world.placeOf(client) - world.m_machines.size());
-    }
-    endStreamsOf(callers);
-    const auto dice = world.m_newSeed ? load.dice.fork(*world.m_newSeed) : load.dice;
-    if (load.loop != Loop::Closed) {
-        for (const auto which : callers) {
-            world.m_callers[which].drive = {};
-            world.performClient(which, sink);
-        }
-        world.m_streams.push_back(
-            {callers, bodies, 0, load.interval, load.loop == Loop::Poisson, dice, until, act});
-        world.planArrival(world.m_streams.size() - 1, now);
-        return;
-    }
-    std::size_t turn = 0;
-    for (const auto which : callers) {
-        auto& drive = world.m_callers[which].drive;
-        drive = {bodies, turn, callers.size(), load.interval,  until,
-                 act,    now,  load.think,     dice.fork(turn)};
-        drive.from += drive.think.draw(drive.dice);
-        ++turn;
-        world.performClient(which, sink);
-    }
+    world.m_loads.start({world, sink}, world.m_clients, load, act);
 }
 
 void World::ActionHandler::operator()(const StopLoad&) const
 {
-    for (auto& stream : world.m_streams) {
-        stream.alarm.disarm();
-    }
-    for (std::size_t which = 0; which < world.m_callers.size(); ++which) {
-        world.m_callers[which].drive = {};
-        world.performClient(which, sink);
-    }
+    world.m_loads.stopAll({world, sink}, world.m_clients);
 }
 
 void World::ActionHandler::operator()(const Crash& crash) const
@@ -285,16 +237,16 @@ void World::ActionHandler::operator()(const FinishSync& finish) const
 
 void World::ActionHandler::operator()(const WakeClient& wake) const
 {
-    const auto which = world.placeOf(wake.client) - world.m_machines.size();
-    come(wake.when, world.m_callers[which].alarm.due);
-    world.wakeClient(which, sink);
+    const auto client = world.placeOf(wake.client);
+    come(wake.when, world.m_clients.at(client).alarm.due);
+    world.m_clients.wake({world, sink}, client);
 }
 
 void World::ActionHandler::operator()(const Arrive& arrive) const
 {
-    const auto stream = *world.findStream(arrive.client);
-    come(arrive.when, world.m_streams[stream].alarm.due);
-    world.arrive(stream, sink);
+    const auto loop = *world.m_loads.findOpenLoop(world.placeOf(arrive.client));
+    come(arrive.when, world.m_loads.nextArrival(loop).due);
+    world.m_loads.arrive({world, sink}, world.m_clients, loop);
 }
 
 void World::ActionHandler::operator()(const Annotation& remark) const

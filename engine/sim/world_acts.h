@@ -105,7 +105,6 @@ struct World::ActionHandler
 
 private:
     friend class World;
-    void endStreamsOf(const std::vector<std::size_t>& callers) const;
     void come(When, Instant due) const;
     template <class T>
     void tell(trace::Kind, const T& payload, NodeId node, NodeId peer, std::uint8_t detail) const;

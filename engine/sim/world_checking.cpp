@@ -57,7 +57,7 @@ Reason World::Checking::place(NodeId node) const
     }
     return isClient(node)
         ? fmt::format("there is no client {}: this run has {} (clients={})", world.nameOf(node),
-                      world.m_callers.size(), world.m_callers.size())
+                      world.m_clients.size(), world.m_clients.size())
         : member(node);
 }
 
@@ -413,8 +413,7 @@ Reason World::Checking::operator()(const WakeClient& act) const
     if (auto reason = client(act.client)) {
         return reason;
     }
-    const auto which = world.placeOf(act.client) - world.m_machines.size();
-    return world.m_callers[which].alarm.armed()
+    return world.m_clients.at(world.placeOf(act.client)).alarm.armed()
         ? std::nullopt
         : Reason(world.nameOf(act.client) + " waits for nothing");
 }
@@ -424,7 +423,7 @@ Reason World::Checking::operator()(const Arrive& act) const
     if (auto reason = client(act.client)) {
         return reason;
     }
-    return world.findStream(act.client)
+    return world.m_loads.findOpenLoop(world.placeOf(act.client))
         ? std::nullopt
         : Reason(world.nameOf(act.client) + " takes part in no open loop");
 }

@@ -145,7 +145,7 @@ void World::performEffects(Slot place, EventId step, trace::Sink* sink)
             }
             wrote = true;
         } else if (const auto* reply = std::get_if<node::Reply>(&effect)) {
-            const auto asker = findAsker(reply->request.client);
+            const auto asker = m_clients.findKnownAs(reply->request.client);
             if (!asker) {
                 continue; // it asked the real nodes that this simulation continues
             }

@@ -50,9 +50,9 @@ describe::ShapePtr World::encodeState(NodeId id, Bytes& out) const
             return protocol().card().state;
         }
     }
-    for (const auto& caller : m_callers) {
-        if (caller.client.self() == id) {
-            const auto state = caller.client.state();
+    for (const auto& each : m_clients.all()) {
+        if (each.client.self() == id) {
+            const auto state = each.client.state();
             out += describe::toBytes(state);
             return describe::shapeOf<node::ClientState>();
         }
@@ -69,10 +69,10 @@ ClusterState World::state() const
             node.state = machine.node->describe();
         }
     }
-    for (const auto& caller : m_callers) {
-        NodeState client{caller.client.self()};
+    for (const auto& each : m_clients.all()) {
+        NodeState client{each.client.self()};
         client.life = Life::Up;
-        client.state = describe::toValue(caller.client.state());
+        client.state = describe::toValue(each.client.state());
         state.nodes.push_back(std::move(client));
     }
     return state;
@@ -151,17 +151,15 @@ std::vector<Pending> World::pending() const
             add({Pending::What::Boot, m_instant, {}, machine.id}, machine.comeback->order);
         }
     }
-    for (const auto& caller : m_callers) {
-        if (caller.alarm.armed()) {
-            add({Pending::What::Client, caller.alarm.due, {}, caller.client.self()},
-                caller.alarm.order);
+    for (const auto& each : m_clients.all()) {
+        if (each.alarm.armed()) {
+            add({Pending::What::Client, each.alarm.due, {}, each.client.self()}, each.alarm.order);
         }
     }
-    for (const auto& stream : m_streams) {
-        if (stream.alarm.armed()) {
-            const auto caller = freeCaller(stream).value_or(stream.callers.front());
-            add({Pending::What::Arrival, stream.alarm.due, {}, m_callers[caller].client.self()},
-                stream.alarm.order);
+    for (std::size_t loop = 0; loop < m_loads.openLoopCount(); ++loop) {
+        if (const auto& alarm = m_loads.nextArrival(loop); alarm.armed()) {
+            const auto client = m_loads.representativeOf(loop, m_clients, m_plan->regions);
+            add({Pending::What::Arrival, alarm.due, {}, idOf(client)}, alarm.order);
         }
     }
     std::sort(rows.begin(), rows.end(), [](const Row& a, const Row& b) {
@@ -185,17 +183,13 @@ std::vector<Packet> World::packets() const
 
 std::size_t World::bytesBesideMembers() const
 {
-    return m_callers.size() * sizeof(Caller) + m_packets.size() * sizeof(Packet)
+    return m_clients.size() * sizeof(SimulatedClient) + m_packets.size() * sizeof(Packet)
         + m_network.bytes();
 }
 
 bool World::hasLoad() const
 {
-    return std::ranges::any_of(
-               m_callers, [](const Caller& each) { return each.drive.bodies.first != nullptr; })
-        || std::ranges::any_of(m_streams, [](const Stream& each) {
-               return each.alarm.armed() || !each.waiting.empty();
-           });
+    return m_clients.hasClosedLoop() || m_loads.hasOpenLoop();
 }
 
 } // namespace lightcone::sim

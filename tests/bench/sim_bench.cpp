@@ -84,7 +84,7 @@ World loadedWorld(trace::Sink* sink, std::uint32_t clients = 16)
     World world(*made.protocol, made.setup, settings);
     world.advanceTo(at(1s), sink);
     Load load;
-    load.clients = world.clients();
+    load.clients = world.clients().ids();
     load.bodies = made.bodies;
     const auto done = world.apply(load, "load", sink);
     check(done.has_value(), "a load");

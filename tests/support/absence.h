@@ -97,7 +97,8 @@ public:
         const sim::LinkChange narrow{.latency = sim::LatencyModel::constant(m_plan.latency),
                                      .bandwidth = m_plan.bandwidth};
         act(sim::ChangeLink{m_sender, m_away, trace::Direction::Both, narrow});
-        act(sim::Load{m_world.clients(), {put("load", smallValue)}, m_plan.writeEvery * clients});
+        act(sim::Load{
+            m_world.clients().ids(), {put("load", smallValue)}, m_plan.writeEvery * clients});
         m_isBack = true;
         act(sim::Restart{m_away});
     }

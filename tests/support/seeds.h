@@ -174,7 +174,7 @@ private:
 
     [[nodiscard]] std::vector<NodeId> loadedClients() const
     {
-        auto clients = m_world.clients();
+        auto clients = m_world.clients().ids();
         clients.resize(clients.size() - m_plan.operators);
         return clients;
     }

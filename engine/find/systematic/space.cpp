@@ -116,7 +116,8 @@ void offerRequests(Space& space)
     for (std::size_t kind = 0; kind < requests.size(); ++kind) {
         for (const auto number : {1U, 2U}) {
             const auto body = requests.body(kind, number, dice);
-            for (const auto client : body ? space.start.world.clients() : std::vector<NodeId>{}) {
+            for (const auto client :
+                 body ? space.start.world.clients().ids() : std::vector<NodeId>{}) {
                 offer(space, sim::Request{client, body}, &Budget::requests);
             }
         }

@@ -43,7 +43,7 @@ void addIfAcknowledged(const node::Loss& loss, const std::function<bool(RequestI
 
 LostWrites lostWritesOf(const judge::Monitor& monitor, const sim::World& world)
 {
-    const auto wasDone = [&](RequestId request) { return world.wasDone(request); };
+    const auto wasDone = [&](RequestId request) { return world.clients().wasDone(request); };
     LostWrites found{{}, judge::Verdict::holds(monitor.steps(), "no step was observed")};
     for (std::size_t i = 0; i < monitor.invariants().size(); ++i) {
         const auto* witness = dynamic_cast<const node::LossWitness*>(monitor.invariants()[i].get());

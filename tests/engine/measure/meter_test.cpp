@@ -173,7 +173,7 @@ TEST(Meter, GrowsWithItsTraceToTheSameNumbers)
     settings.loss = 0.05;
     sim::World world(test::ringProtocol(), test::ringSetup(), settings);
     const auto trace = std::make_shared<trace::Trace>(world.about());
-    sim::Load load{world.clients(), {test::ringRequest(test::Add{1})}, 10ms, {}};
+    sim::Load load{world.clients().ids(), {test::ringRequest(test::Add{1})}, 10ms, {}};
     ASSERT_TRUE(world.apply(load, "load", trace.get()));
     Meter grown(trace);
     for (int i = 1; i <= 40; ++i) {

@@ -101,7 +101,7 @@ const Meter& ringMeter()
         settings.clients = 2;
         sim::World world(test::ringProtocol(), test::ringSetup(), settings);
         const auto trace = std::make_shared<trace::Trace>(world.about());
-        sim::Load load{world.clients(), {test::ringRequest(test::Add{1})}, 10ms, {}};
+        sim::Load load{world.clients().ids(), {test::ringRequest(test::Add{1})}, 10ms, {}};
         EXPECT_TRUE(world.apply(load, "load", trace.get()));
         world.advanceTo(at(20s), trace.get());
         Meter made(trace);

@@ -86,7 +86,7 @@ struct Driver
 
     void begin(trace::Sink* sink)
     {
-        const Load load{world.clients(), samples(world), 20ms, {}};
+        const Load load{world.clients().ids(), samples(world), 20ms, {}};
         ASSERT_TRUE(frames.apply(world, load, "load", sink));
     }
 

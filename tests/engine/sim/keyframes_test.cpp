@@ -34,7 +34,7 @@ struct Recorded
         , frames(world, every, most)
     {
         note();
-        Load load{world.clients(), {test::ringRequest(test::Add{1})}, 10ms, {}};
+        Load load{world.clients().ids(), {test::ringRequest(test::Add{1})}, 10ms, {}};
         act(load);
         Chaos chaos({}, Dice(3), {});
         while (world.instant() < at(time)) {

@@ -119,7 +119,7 @@ TEST(Limits, aSingleQueueAgreesWithMD1)
     };
     for (const auto interval : {4000us, 2000us, 1250us}) {
         LimitedRun run({{"cpuTime", "1ms"}});
-        run.act(Load{.clients = run.world.clients(),
+        run.act(Load{.clients = run.world.clients().ids(),
                      .bodies = {test::ringRequest(test::Look{})},
                      .interval = interval,
                      .lasts = 200s,
@@ -227,7 +227,7 @@ TEST(Limits, holdUnderRandomFaultsWhetherOrNotTheRunIsRecorded)
                                                   {"clientTimeout", "30ms"}});
         settings.seed = seed;
         RingRun run(settings);
-        run.act(Load{run.world.clients(), {test::ringRequest(test::Add{})}});
+        run.act(Load{run.world.clients().ids(), {test::ringRequest(test::Add{})}});
         auto unrecorded = run.world;
         Chaos chaos({.gap = 30ms, .bandwidths = true, .closes = true}, Dice(seed), {});
         while (chaos.due() < at(3s)) {

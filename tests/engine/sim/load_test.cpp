@@ -22,7 +22,7 @@ Settings clients(std::uint32_t count)
 /// Reads the ring's total: an answer takes two trips over the link, 2 ms.
 Load looking(const RingRun& run, Loop loop, Duration interval)
 {
-    Load load{run.world.clients(), {test::ringRequest(test::Look{})}, interval, 200ms};
+    Load load{run.world.clients().ids(), {test::ringRequest(test::Look{})}, interval, 200ms};
     load.loop = loop;
     return load;
 }

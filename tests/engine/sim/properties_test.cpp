@@ -37,7 +37,7 @@ struct RingDriver
     void begin(trace::Sink* sink)
     {
         Load load;
-        load.clients = world.clients();
+        load.clients = world.clients().ids();
         load.interval = 10ms;
         for (int amount = 1; amount < 9; ++amount) {
             load.bodies.push_back(test::ringRequest(test::Add{amount}));

@@ -64,7 +64,7 @@ std::optional<std::string> whyNotRecovered(World world, const test::History& his
     if (member && isLastOfView(world, member)) {
         return std::nullopt;
     }
-    for (const auto client : world.clients()) {
+    for (const auto client : world.clients().ids()) {
         if (std::ranges::none_of(history, [&](const test::Operation& each) {
                 return each.id.client == client && each.begun >= healed
                     && each.answer == node::Answer::Done;
@@ -107,7 +107,7 @@ void runWithReplacements(const std::string& cluster, Judged judged, std::uint64_
     // The load is an act of this test, because the test also judges which runs must make progress.
     plan.extraAct = [&](const World& world, Dice& own) -> std::optional<Action> {
         if (!world.hasLoad()) {
-            return Load{world.clients(), bodies, 30ms};
+            return Load{world.clients().ids(), bodies, 30ms};
         }
         auto act = anyReplacement(world, own);
         replaced += act && !world.whyNot(*act) ? 1 : 0;

@@ -35,7 +35,7 @@ std::optional<sim::Action> askALeader(const sim::World& world, Dice& dice)
     if (dice.chance(0.05)) {
         return sim::Isolate{leader};
     }
-    const auto clients = world.clients();
+    const auto clients = world.clients().ids();
     const auto number = 5000 + static_cast<std::uint32_t>(dice.below(1'000'000));
     return sim::Request{clients[dice.below(clients.size())], readOrWrite(dice, number), leader};
 }

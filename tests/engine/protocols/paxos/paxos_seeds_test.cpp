@@ -44,7 +44,7 @@ node::PayloadPtr anyProposal(Dice& dice, std::uint32_t number)
 std::optional<sim::Action> anyOwnAct(const sim::World& world, Dice& dice)
 {
     const auto& members = world.setup()->members;
-    const auto clients = world.clients();
+    const auto clients = world.clients().ids();
     sim::Request ask;
     ask.client = clients[dice.below(clients.size())];
     ask.to = members[dice.below(members.size())].id;

@@ -22,7 +22,7 @@ NodeId anyMemberOf(const sim::World& world, Dice& dice)
 /// One of the last clients sends the request, because the others have a load.
 sim::Request asks(const sim::World& world, Dice& dice, Request request, NodeId to = {})
 {
-    const auto clients = world.clients();
+    const auto clients = world.clients().ids();
     sim::Request action;
     action.client = clients[clients.size() - 1 - dice.below(operators)];
     action.body = node::makePayload<Request>(std::move(request));

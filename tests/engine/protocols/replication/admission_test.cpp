@@ -26,7 +26,7 @@ public:
         cluster.crash(3);
         cluster.run(600ms);
         sim::Load load;
-        load.clients = cluster.world().clients();
+        load.clients = cluster.world().clients().ids();
         load.bodies = {node::makePayload<Request>(kv::Put{"x", "1"})};
         load.interval = 20ms;
         load.think = sim::LatencyModel::uniform(0ms, 20ms);

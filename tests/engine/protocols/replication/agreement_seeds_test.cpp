@@ -38,7 +38,7 @@ node::PayloadPtr anyOperation(Dice& dice, std::uint32_t number)
 std::optional<sim::Action> readAnywhere(const sim::World& world, Dice& dice)
 {
     const std::string key(1, static_cast<char>('a' + dice.below(3)));
-    const auto clients = world.clients();
+    const auto clients = world.clients().ids();
     sim::Request ask;
     ask.client = clients[dice.below(clients.size())];
     ask.body = node::makePayload<Request>(kv::Get{key});

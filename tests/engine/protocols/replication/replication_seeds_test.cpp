@@ -203,7 +203,7 @@ const Replication& anyMachine(const sim::World& world, Dice& dice)
 sim::Request from(const sim::World& world, Dice& dice, Request request)
 {
     sim::Request ask;
-    const auto clients = world.clients();
+    const auto clients = world.clients().ids();
     ask.client = clients[dice.below(clients.size())];
     ask.body = node::makePayload<Request>(std::move(request));
     return ask;

@@ -114,7 +114,7 @@ std::optional<sim::Action> anyOwnAct(const sim::World& world, Dice& dice)
     const auto place = dice.below(world.sights().size());
     const auto& machine = machineAt(world, place);
     sim::Request ask;
-    const auto clients = world.clients();
+    const auto clients = world.clients().ids();
     ask.client = clients[dice.below(clients.size())];
     ask.to = machine.self();
     for (const auto& [id, branch] : machine.branches()) {
@@ -203,7 +203,7 @@ std::optional<sim::Action> anyGuess(const sim::World& world, Dice& dice)
         if (world.sights()[place].up && !machine.coordinates()
             && machine.phase() == Phase::InDoubt) {
             sim::Request ask;
-            ask.client = world.clients().back();
+            ask.client = world.clients().ids().back();
             ask.body = node::makePayload<Request>(
                 Heuristic{0, dice.chance(0.5) ? Outcome::Committed : Outcome::Aborted});
             ask.to = machine.self();

@@ -2,6 +2,7 @@
 
 #include "engine/node/releases.h"
 #include "engine/node/rescue.h"
+#include "engine/sim/recovery_port.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -14,31 +15,31 @@ namespace {
 /// As between real nodes.
 constexpr Duration betweenReports = std::chrono::milliseconds(250);
 
-bool comparesCounts(const World& world)
+bool comparesCounts(const MemberView& view)
 {
-    if (!node::hasReleases(world.protocol().card())) {
+    if (!node::hasReleases(view.protocol().card())) {
         return false;
     }
     const auto releases = node::knownReleases();
     const auto end = std::next(std::ranges::find(releases, "0.5"));
-    const auto& release = world.setup()->parameters.find(node::releaseParameter)->asText();
+    const auto& release = view.setup()->parameters.find(node::releaseParameter)->asText();
     return std::find(releases.begin(), end, release) != end;
 }
 
 } // namespace
 
-Backups::Backups(const World& world)
-    : m_comparesCounts(comparesCounts(world))
-    , m_nextReports(world.instant())
+Backups::Backups(const MemberView& view)
+    : m_comparesCounts(comparesCounts(view))
+    , m_nextReports(view.now())
 {
-    const auto count = static_cast<Slot>(world.m_machines.size());
+    const auto count = view.memberCount();
     for (Slot member = 0; member < count; ++member) {
-        m_members.push_back({{ancestry::Guard(world.idOf(member))}, std::vector<Link>(count)});
-        boot(world, member, 0);
+        m_members.push_back({{ancestry::Guard(view.idOf(member))}, std::vector<Link>(count)});
+        boot(view, member, 0);
     }
     for (Slot from = 0; from < count; ++from) {
         for (Slot to = 0; to < count; ++to) {
-            learn(world, from, to);
+            learn(view, from, to);
         }
     }
 }
@@ -50,17 +51,18 @@ std::unique_ptr<Backups> Backups::clone() const
 
 bool Backups::wouldRaiseAlarm(const World& world) const
 {
+    const MemberView view(world);
     auto trial = *this;
     for (Slot member = 0; member < m_members.size(); ++member) {
         if (!markOf(member).empty()) {
             return true;
         }
-        trial.boot(world, member, m_members[member].stored.guard.own().disk);
+        trial.boot(view, member, m_members[member].stored.guard.own().disk);
     }
     for (Slot from = 0; from < m_members.size(); ++from) {
         for (Slot to = 0; to < m_members.size(); ++to) {
-            if (!trial.refusalOf(world, from, to).empty()
-                || (from != to && trial.learn(world, from, to))) {
+            if (!trial.refusalOf(view, from, to).empty()
+                || (from != to && trial.learn(view, from, to))) {
                 return true;
             }
         }
@@ -68,13 +70,13 @@ bool Backups::wouldRaiseAlarm(const World& world) const
     return false;
 }
 
-void Backups::keepDiscarded(const World& world, Slot slot)
+void Backups::keepDiscarded(const MemberView& view, Slot slot)
 {
-    const auto* discarding = node::discardingOf(world.protocol());
+    const auto* discarding = node::discardingOf(view.protocol());
     if (discarding == nullptr || m_comparesCounts) {
         return;
     }
-    const auto& storage = world.m_machines[slot].storage;
+    const auto& storage = view.storageOf(slot);
     const auto disk = storage.disk().clone();
     auto& kept = m_members[slot].stored.discarded;
     for (const auto& record : storage.recordsOfSync()) {
@@ -84,141 +86,125 @@ void Backups::keepDiscarded(const World& world, Slot slot)
     }
 }
 
-void Backups::save(World& world, Slot slot, EventId act, trace::Sink* sink)
+void Backups::save(const RecoveryPort& port, Slot slot, EventId act, RecoveryState recovery)
 {
-    const auto& machine = world.m_machines[slot];
     auto& member = m_members[slot];
     member.copy = Copy{act,
-                       world.instant(),
-                       Shared<node::Disk>(machine.storage.disk().clone()),
-                       recordsOf(world, slot),
+                       port.now(),
+                       Shared<node::Disk>(port.storageOf(slot).disk().clone()),
+                       recordsOf(port, slot),
                        member.stored,
-                       machine.comeback,
-                       machine.news};
-    world.noteOf(slot, act, "a copy of its disk is saved", sink);
+                       std::move(recovery)};
+    port.note(slot, act, "a copy of its disk is saved");
 }
 
-void Backups::restore(World& world, Slot slot, EventId act, trace::Sink* sink)
+RecoveryState Backups::restore(const RecoveryPort& port, Slot slot, EventId act)
 {
-    auto& machine = world.m_machines[slot];
     auto& member = m_members[slot];
     const auto& copy = *member.copy;
-    world.noteOf(slot, act,
-                 fmt::format("gets its disk back as it was at {}", lightcone::toText(copy.at)),
-                 sink);
-    swap(world, slot, act, copy.act, copy.disk, sink);
-    machine.storage.install(copy.disk->clone());
-    world.m_sights[slot].disk = &machine.storage.disk();
-    machine.news = copy.news;
-    machine.comeback = copy.comeback;
-    if (machine.comeback) {
-        machine.comeback.own().stage = Comeback::Stage::Stopped;
-    }
-    if (std::ranges::count(world.m_replaced, machine.id) == 0) {
-        world.m_replaced.push_back(machine.id);
-    }
+    port.note(slot, act,
+              fmt::format("gets its disk back as it was at {}", lightcone::toText(copy.at)));
+    swap(port, slot, act, copy.act, copy.disk);
+    port.installDisk(slot, copy.disk->clone());
     member.stored = copy.stored;
-    member.skipped = machine.storage.durable() - copy.records;
+    member.skipped = port.storageOf(slot).durable() - copy.records;
+    return copy.recovery;
 }
 
-void Backups::replace(World& world, Slot slot, EventId act, trace::Sink* sink)
+void Backups::replace(const RecoveryPort& port, Slot slot, EventId act)
 {
-    swap(world, slot, act, {}, Shared<node::Disk>(world.protocol().makeDisk()), sink);
+    swap(port, slot, act, {}, Shared<node::Disk>(port.protocol().makeDisk()));
     auto& member = m_members[slot];
-    member.stored = {ancestry::Guard(world.idOf(slot))};
-    member.skipped = world.m_machines[slot].storage.durable();
-    boot(world, slot, static_cast<std::int64_t>(++m_lastNumber));
+    member.stored = {ancestry::Guard(port.idOf(slot))};
+    member.skipped = port.storageOf(slot).durable();
+    boot(port, slot, static_cast<std::int64_t>(++m_lastNumber));
 }
 
 /// Messages of the old disk are lost, as on closed connections. They would pass for the new one's.
-void Backups::swap(World& world, Slot slot, EventId act, EventId saved, Shared<node::Disk> next,
-                   trace::Sink* sink)
+void Backups::swap(const RecoveryPort& port, Slot slot, EventId act, EventId saved,
+                   Shared<node::Disk> next)
 {
-    for (const auto& packet : world.packets()) {
-        if (packet.channel == trace::Channel::Message && packet.from == slot) {
-            world.drop(*world.findPacket(packet.name), trace::DropReason::Down, sink);
-        }
-    }
+    port.dropMessagesIf([&](const Packet& packet) { return packet.from == slot; });
     Swap swap{act, slot, saved};
-    for (const auto& machine : world.m_machines) {
-        swap.after.emplace_back(machine.storage.disk().clone());
+    for (Slot member = 0; member < m_members.size(); ++member) {
+        swap.after.emplace_back(port.storageOf(member).disk().clone());
     }
     swap.lost = std::exchange(swap.after[slot], std::move(next));
     m_swaps.push_back(std::move(swap));
 }
 
-void Backups::boot(const World& world, Slot slot, std::int64_t disk)
+void Backups::boot(const MemberView& view, Slot slot, std::int64_t disk)
 {
     auto& member = m_members[slot];
     member.version = ++m_lastNumber;
-    member.stored.guard.boot(disk, {m_lastNumber, recordsOf(world, slot)});
+    member.stored.guard.boot(disk, {m_lastNumber, recordsOf(view, slot)});
     std::ranges::fill(member.links, Link{});
     m_hasNews = true;
 }
 
-bool Backups::start(World& world, Slot slot, trace::Sink* sink)
+bool Backups::start(const RecoveryPort& port, Slot slot)
 {
-    boot(world, slot, m_members[slot].stored.guard.own().disk);
+    boot(port, slot, m_members[slot].stored.guard.own().disk);
     for (Slot peer = 0; peer < m_members.size(); ++peer) {
-        if (runs(world, peer) && areConnected(world, slot, peer)) {
-            if (auto why = refusalOf(world, slot, peer); !why.empty()) {
-                stop(world, slot, std::move(why), sink);
+        if (port.processRuns(peer) && areConnected(port, slot, peer)) {
+            if (auto why = refusalOf(port, slot, peer); !why.empty()) {
+                stop(port, slot, std::move(why));
                 return false;
             }
-            greet(world, slot, peer, sink);
-            greet(world, peer, slot, sink);
+            greet(port, slot, peer);
+            greet(port, peer, slot);
         }
     }
     return true;
 }
 
-bool Backups::admits(World& world, const Packet& packet, trace::Sink* sink)
+bool Backups::admits(const RecoveryPort& port, const Packet& packet)
 {
-    greet(world, packet.from, packet.to, sink);
+    greet(port, packet.from, packet.to);
     if (ignores(packet.to, packet.from)) {
         return false;
     }
-    hearRecords(world, packet.from, packet.to);
+    hearRecords(port, packet.from, packet.to);
     if (std::ranges::none_of(m_swaps, [](const Swap& each) { return each.saved != EventId{}; })) {
         return true; // The contradiction would be the protocol's own, which people want to watch.
     }
-    const auto index = node::rescueOf(world.protocol())
-                           .contradicted(*world.m_machines[packet.to].node, *packet.payload);
+    const auto index =
+        node::rescueOf(port.protocol()).contradicted(port.nodeOf(packet.to), *packet.payload);
     if (index != 0) {
-        stop(world, packet.to,
+        stop(port, packet.to,
              fmt::format("it is ahead of its leader {}, which lacks the committed entry {}",
-                         world.nameOf(world.idOf(packet.from)), index),
-             sink);
+                         port.nameOf(port.idOf(packet.from)), index));
     }
     return index == 0;
 }
 
-void Backups::report(const World& world)
+void Backups::report(const MemberView& view)
 {
-    if (world.instant() < m_nextReports) {
+    if (view.now() < m_nextReports) {
         return;
     }
-    m_nextReports = world.instant() + betweenReports;
+    m_nextReports = view.now() + betweenReports;
     for (Slot from = 0; from < m_members.size(); ++from) {
         for (Slot to = 0; to < m_members.size(); ++to) {
-            if (runs(world, from) && runs(world, to) && areConnected(world, from, to)
+            if (view.processRuns(from) && view.processRuns(to) && areConnected(view, from, to)
                 && !ignores(to, from)) {
-                hearRecords(world, from, to);
+                hearRecords(view, from, to);
             }
         }
     }
 }
 
-void Backups::connect(World& world, bool afterAct, trace::Sink* sink)
+void Backups::connect(const RecoveryPort& port, bool afterAct)
 {
     m_hasNews = m_hasNews || afterAct;
     while (std::exchange(m_hasNews, false)) {
         for (Slot from = 0; from < m_members.size(); ++from) {
             for (Slot to = 0; to < m_members.size(); ++to) {
-                if (runs(world, from) && runs(world, to) && areConnected(world, from, to)) {
-                    greet(world, from, to, sink);
-                } else if (world.m_machines[from].life != trace::Life::Paused
-                           && world.m_machines[to].life != trace::Life::Paused) {
+                if (port.processRuns(from) && port.processRuns(to)
+                    && areConnected(port, from, to)) {
+                    greet(port, from, to);
+                } else if (port.lifeOf(from) != trace::Life::Paused
+                           && port.lifeOf(to) != trace::Life::Paused) {
                     disconnect(from, to);
                 }
             }
@@ -236,31 +222,30 @@ void Backups::disconnect(Slot from, Slot to)
 }
 
 /// The greeting of a connection and its first report, or a report with news.
-void Backups::greet(World& world, Slot from, Slot to, trace::Sink* sink)
+void Backups::greet(const RecoveryPort& port, Slot from, Slot to)
 {
     auto& link = m_members[to].links[from];
     if (link.heard == m_members[from].version) {
         return;
     }
-    if (auto why = refusalOf(world, from, to); !why.empty()) {
+    if (auto why = refusalOf(port, from, to); !why.empty()) {
         link.isIgnored = true;
-        if (runs(world, from)) {
-            stop(world, from, std::move(why), sink);
+        if (port.processRuns(from)) {
+            stop(port, from, std::move(why));
         }
         return;
     }
     link.heard = m_members[from].version;
-    const auto forked = learn(world, from, to);
+    const auto forked = learn(port, from, to);
     if (!std::exchange(link.isIgnored, forked != NodeId{}) && forked) {
-        world.noteOf(to, causeFor(world.placeOf(forked)),
-                     fmt::format("ignores {}, which has worked with another copy of the disk of {}",
-                                 world.nameOf(world.idOf(from)), world.nameOf(forked)),
-                     sink);
+        port.note(to, causeFor(port.slotOf(forked)),
+                  fmt::format("ignores {}, which has worked with another copy of the disk of {}",
+                              port.nameOf(port.idOf(from)), port.nameOf(forked)));
     }
 }
 
 /// Returns the member of whose disk the two know different histories.
-NodeId Backups::learn(const World& world, Slot from, Slot to)
+NodeId Backups::learn(const MemberView& view, Slot from, Slot to)
 {
     auto& receiver = m_members[to];
     if (m_comparesCounts) {
@@ -270,7 +255,7 @@ NodeId Backups::learn(const World& world, Slot from, Slot to)
         return {};
     }
     auto& sender = m_members[from].stored.guard;
-    sender.advance(world.idOf(from), sender.own().boots.back().id, recordsOf(world, from));
+    sender.advance(view.idOf(from), sender.own().boots.back().id, recordsOf(view, from));
     const auto heard = receiver.stored.guard.hear(sender.knowledge());
     if (heard.hasNewBoots) {
         receiver.version = ++m_lastNumber;
@@ -279,44 +264,37 @@ NodeId Backups::learn(const World& world, Slot from, Slot to)
     return heard.forked;
 }
 
-void Backups::hearRecords(const World& world, Slot from, Slot to)
+void Backups::hearRecords(const MemberView& view, Slot from, Slot to)
 {
     const auto boot = m_members[from].stored.guard.own().boots.back().id;
     auto& stored = m_members[to].stored;
     if (!m_comparesCounts) {
-        stored.guard.advance(world.idOf(from), boot, recordsOf(world, from));
+        stored.guard.advance(view.idOf(from), boot, recordsOf(view, from));
     } else if (auto& known = stored.counts[from]; known.boot == boot) {
-        known.records = recordsOf(world, from);
+        known.records = recordsOf(view, from);
     }
 }
 
 /// The member marks its disk, and its process ends.
-void Backups::stop(World& world, Slot slot, std::string why, trace::Sink* sink)
+void Backups::stop(const RecoveryPort& port, Slot slot, std::string why)
 {
-    auto& machine = world.m_machines[slot];
-    const auto note = world.noteOf(slot, causeFor(slot), "marks its disk, and stops: " + why, sink);
+    const auto note = port.note(slot, causeFor(slot), "marks its disk, and stops: " + why);
     m_members[slot].stored.mark = std::move(why);
-    machine.bootCause = {};
-    if (machine.life == trace::Life::Up) {
-        world.crash(slot, trace::CrashReason::Stopped, note, sink);
-    } else if (machine.comeback) {
-        machine.comeback.own().stage = Comeback::Stage::Stopped;
-    }
+    port.exitProcess(slot, note);
 }
 
 /// Empty if `to` accepts the disk of `from`.
-std::string Backups::refusalOf(const World& world, Slot from, Slot to) const
+std::string Backups::refusalOf(const MemberView& view, Slot from, Slot to) const
 {
-    const auto name = world.nameOf(world.idOf(from));
+    const auto name = view.nameOf(view.idOf(from));
     const auto& judge = m_members[to].stored;
     const auto known = judge.counts.find(from);
     const auto why = !m_comparesCounts
-        ? judge.guard.whyRefused(name, world.idOf(from), m_members[from].stored.guard.own())
+        ? judge.guard.whyRefused(name, view.idOf(from), m_members[from].stored.guard.own())
         : known != judge.counts.end() ? ancestry::whyOutdated(name, known->second, countsOf(from))
                                       : std::string();
-    return why.empty()
-        ? why
-        : fmt::format("{} does not accept it: {}", world.nameOf(world.idOf(to)), why);
+    return why.empty() ? why
+                       : fmt::format("{} does not accept it: {}", view.nameOf(view.idOf(to)), why);
 }
 
 /// The newest act that has swapped this member's disk, or else any disk.
@@ -334,22 +312,14 @@ ancestry::Counts Backups::countsOf(Slot member) const
             own.boots.back().records};
 }
 
-std::uint64_t Backups::recordsOf(const World& world, Slot member) const
+std::uint64_t Backups::recordsOf(const MemberView& view, Slot member) const
 {
-    return world.m_machines[member].storage.durable() - m_members[member].skipped;
+    return view.storageOf(member).durable() - m_members[member].skipped;
 }
 
-bool Backups::runs(const World& world, Slot member)
+bool Backups::areConnected(const MemberView& view, Slot one, Slot other)
 {
-    const auto& machine = world.m_machines[member];
-    return machine.life == trace::Life::Up || World::waitsToBoot(machine);
-}
-
-bool Backups::areConnected(const World& world, Slot one, Slot other)
-{
-    const auto a = world.idOf(one);
-    const auto b = world.idOf(other);
-    return a != b && !world.m_network.isCut(a, b) && !world.m_network.isCut(b, a);
+    return one != other && !view.isCut(one, other) && !view.isCut(other, one);
 }
 
 } // namespace lightcone::sim

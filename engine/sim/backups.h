@@ -2,7 +2,10 @@
 
 #include "engine/ancestry/guard.h"
 #include "engine/node/discarding.h"
-#include "engine/sim/world.h"
+#include "engine/node/node.h"
+#include "engine/sim/packet.h"
+#include "engine/sim/recovery_state.h"
+#include "engine/sim/shared.h"
 
 #include <cstdint>
 #include <map>
@@ -13,12 +16,16 @@
 
 namespace lightcone::sim {
 
-/// Part of World: the saved copies of disks, and each member's guard against them. It begins with
-/// the first copy, because no earlier moment can come back.
+class MemberView;
+class RecoveryPort;
+class World;
+
+/// Part of DiskRecovery: the saved copies of disks, and each member's guard against them. It begins
+/// with the first copy, because no earlier moment can come back.
 class Backups
 {
 public:
-    explicit Backups(const World&);
+    explicit Backups(const MemberView&);
     [[nodiscard]] std::unique_ptr<Backups> clone() const;
 
     /// A disk was restored or replaced.
@@ -54,25 +61,28 @@ public:
     [[nodiscard]] bool wouldRaiseAlarm(const World&) const;
 
     /// Precedes the end of a sync.
-    void keepDiscarded(const World&, Slot);
+    void keepDiscarded(const MemberView&, Slot);
 
-    void save(World&, Slot, EventId act, trace::Sink*);
+    /// The copy includes the member's recovery state.
+    void save(const RecoveryPort&, Slot, EventId act, RecoveryState);
 
-    /// Both require a crashed member. The caller installs the empty disk after replace().
-    void restore(World&, Slot, EventId act, trace::Sink*);
-    void replace(World&, Slot, EventId act, trace::Sink*);
+    /// Requires a crashed member. Installs the copy, and returns the recovery state saved with it.
+    [[nodiscard]] RecoveryState restore(const RecoveryPort&, Slot, EventId act);
+
+    /// Requires a crashed member. The caller installs the empty disk afterwards.
+    void replace(const RecoveryPort&, Slot, EventId act);
 
     /// The member's process starts. False if a peer refuses it at once; it then stays crashed.
-    bool start(World&, Slot, trace::Sink*);
+    bool start(const RecoveryPort&, Slot);
 
     /// Whether this message between two members counts. Its sender or receiver may be stopped.
-    bool admits(World&, const Packet&, trace::Sink*);
+    bool admits(const RecoveryPort&, const Packet&);
 
     /// Precedes each step and act: the regular reports, if they are due.
-    void report(const World&);
+    void report(const MemberView&);
 
     /// Follows each step and act: members that can reach each other tell their news.
-    void connect(World&, bool afterAct, trace::Sink*);
+    void connect(const RecoveryPort&, bool afterAct);
 
 private:
     /// What a data directory has beside the protocol's data.
@@ -91,8 +101,7 @@ private:
         Shared<node::Disk> disk;
         std::uint64_t records;
         Stored stored;
-        Shared<Comeback> comeback;
-        std::vector<World::DiskNews> news;
+        RecoveryState recovery;
     };
 
     /// From a peer to a member.
@@ -111,20 +120,19 @@ private:
         std::optional<Copy> copy{};
     };
 
-    [[nodiscard]] static bool runs(const World&, Slot);
-    [[nodiscard]] static bool areConnected(const World&, Slot, Slot);
-    [[nodiscard]] std::uint64_t recordsOf(const World&, Slot) const;
+    [[nodiscard]] static bool areConnected(const MemberView&, Slot, Slot);
+    [[nodiscard]] std::uint64_t recordsOf(const MemberView&, Slot) const;
     [[nodiscard]] ancestry::Counts countsOf(Slot) const;
-    [[nodiscard]] std::string refusalOf(const World&, Slot from, Slot to) const;
+    [[nodiscard]] std::string refusalOf(const MemberView&, Slot from, Slot to) const;
     [[nodiscard]] EventId causeFor(Slot) const;
 
-    void boot(const World&, Slot, std::int64_t disk);
-    void swap(World&, Slot, EventId act, EventId saved, Shared<node::Disk>, trace::Sink*);
-    void greet(World&, Slot from, Slot to, trace::Sink*);
+    void boot(const MemberView&, Slot, std::int64_t disk);
+    void swap(const RecoveryPort&, Slot, EventId act, EventId saved, Shared<node::Disk>);
+    void greet(const RecoveryPort&, Slot from, Slot to);
     void disconnect(Slot from, Slot to);
-    NodeId learn(const World&, Slot from, Slot to);
-    void hearRecords(const World&, Slot from, Slot to);
-    void stop(World&, Slot, std::string why, trace::Sink*);
+    NodeId learn(const MemberView&, Slot from, Slot to);
+    void hearRecords(const MemberView&, Slot from, Slot to);
+    void stop(const RecoveryPort&, Slot, std::string why);
 
     bool m_comparesCounts;
     std::vector<Member> m_members;

@@ -21,6 +21,7 @@ Site::Site(const World& world, Slot place)
     }
     m_machine = world.m_machines[place];
     m_machine->parked.clear();
+    m_recovery = world.m_recovery.stateOf(place);
     for (auto& [id, slot] : m_machine->timers) {
         m_timers.push_back(world.m_timers[slot]);
         slot = static_cast<std::uint32_t>(m_timers.size() - 1);
@@ -112,6 +113,7 @@ void SiteRunner::install(const Site& site, Instant now)
     m_world.m_freeTimers.clear();
     if (site.m_machine) {
         m_world.m_machines[site.m_place] = *site.m_machine;
+        m_world.m_recovery.install(site.m_place, site.m_recovery);
     } else {
         m_world.m_clients.install(site.m_place, *site.m_client);
     }

@@ -42,6 +42,7 @@ private:
     Slot m_place;
     std::optional<World::Machine> m_machine; ///< its timers are indexes in m_timers
     std::vector<World::Timer> m_timers;
+    RecoveryState m_recovery;
     std::optional<SimulatedClient> m_client;
 };
 

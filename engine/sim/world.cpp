@@ -4,6 +4,7 @@
 #include "engine/core/check.h"
 #include "engine/sim/backups.h"
 #include "engine/sim/client_port.h"
+#include "engine/sim/recovery_port.h"
 
 #include <algorithm>
 
@@ -134,11 +135,6 @@ World& World::operator=(const World&) = default;
 World& World::operator=(World&&) noexcept = default;
 World::~World() = default;
 
-const Backups* World::backups() const
-{
-    return m_backups.get();
-}
-
 /// The new dice are forks of those that the run began with, so that no seed repeats its beginning.
 void World::reseed(std::uint64_t seed)
 {
@@ -185,15 +181,12 @@ bool World::step(trace::Sink* sink)
     const auto due = m_agenda.top();
     m_agenda.pop();
     m_instant = std::max(m_instant, due.at);
-    if (m_backups) {
-        m_backups.own().report(*this);
+    if (m_recovery.isActive()) {
+        m_recovery.beforeStepOrAct(MemberView(*this));
     }
     perform(due, sink);
-    if (m_backups) {
-        m_backups.own().connect(*this, false, sink);
-    }
-    if (!m_replaced.empty()) {
-        advanceComebacks(sink);
+    if (m_recovery.isActive()) {
+        m_recovery.afterStep({*this, sink});
     }
     settle();
     return true;
@@ -216,8 +209,9 @@ void World::perform(const Due& due, trace::Sink* sink)
 {
     switch (due.kind) {
     case DueKind::Boot: {
-        const auto& comeback = m_machines[due.where].comeback;
-        boot(due.where, comeback ? comeback->cause : m_machines[due.where].bootCause, sink);
+        const auto cause = m_recovery.isRejoining(due.where) ? m_recovery.bootCauseOf(due.where)
+                                                             : m_machines[due.where].bootCause;
+        boot(due.where, cause, sink);
         return;
     }
     case DueKind::Message:
@@ -258,9 +252,9 @@ bool World::confirmTop()
     switch (top.kind) {
     case DueKind::Boot: {
         const auto& machine = m_machines[top.where];
-        inForce = machine.comeback ? machine.comeback->stage == Comeback::Stage::Boots
-                && machine.comeback->order == top.order
-                                   : machine.life == trace::Life::NotStarted || machine.bootCause;
+        inForce = m_recovery.isRejoining(top.where)
+            ? m_recovery.scheduledBoot(top.where) == top.order
+            : machine.life == trace::Life::NotStarted || machine.bootCause;
         break;
     }
     case DueKind::Message:
@@ -308,7 +302,7 @@ std::optional<node::Observation> World::observation() const
     seen.restarted = m_step->boots;
     seen.effects = &m_effects;
     seen.nodes = m_sights;
-    seen.replaced = m_replaced;
+    seen.replaced = m_recovery.replaced();
     seen.timer = m_step->timer;
     return seen;
 }

@@ -10,7 +10,7 @@
 #include "engine/sim/actions.h"
 #include "engine/sim/agenda.h"
 #include "engine/sim/clients.h"
-#include "engine/sim/comeback.h"
+#include "engine/sim/disk_recovery.h"
 #include "engine/sim/faults.h"
 #include "engine/sim/limits.h"
 #include "engine/sim/loads.h"
@@ -31,8 +31,6 @@
 #include <vector>
 
 namespace lightcone::sim {
-
-class Backups;
 
 /// A possible next event, for running a world by hand.
 struct Pending
@@ -86,6 +84,7 @@ public:
     [[nodiscard]] const node::SetupPtr& setup() const { return m_plan->setup; }
     [[nodiscard]] const Settings& settings() const { return m_plan->settings; }
     [[nodiscard]] const Clients& clients() const { return m_clients; }
+    [[nodiscard]] const DiskRecovery& recovery() const { return m_recovery; }
 
     /// The description for a trace of this world. The caller adds scenario and origin.
     [[nodiscard]] trace::About about() const;
@@ -162,10 +161,10 @@ public:
     [[nodiscard]] faults::CpuCondition cpuOf(NodeId member) const;
 
     /// Whether the member's disk was replaced, and the member has not caught up yet.
-    [[nodiscard]] bool isRejoining(NodeId member) const;
-
-    /// The saved disks, and the guard against them. nullptr until a disk is saved.
-    [[nodiscard]] const Backups* backups() const;
+    [[nodiscard]] bool isRejoining(NodeId member) const
+    {
+        return m_recovery.isRejoining(placeOf(member));
+    }
 
     /// Encodes the state of a member or client and returns its shape; nullptr if it never started.
     describe::ShapePtr encodeState(NodeId, Bytes& out) const;
@@ -183,8 +182,9 @@ public:
     [[nodiscard]] std::size_t bytesBesideMembers() const;
 
 private:
-    friend class Backups;
     friend class ClientPort;
+    friend class MemberView;
+    friend class RecoveryPort;
     friend class Site;
     friend class SiteRunner;
 
@@ -222,16 +222,6 @@ private:
         EventId cause{};
     };
 
-    /// A member's durable knowledge that a disk was replaced. Its messages carry it.
-    struct DiskNews
-    {
-        NodeId node{};
-        std::uint32_t boots = 0; ///< of that node, before the replacement
-        EventId cause{};
-        EventId knownAfter{};
-        bool isHandled = false; ///< the member counts no vote of the old disk
-    };
-
     struct Machine
     {
         NodeId id;
@@ -246,8 +236,6 @@ private:
             timers{}; ///< sorted; indices into m_timers
         std::vector<Due> parked{}; ///< events that wait for Resume
         std::uint32_t boots = 0;
-        Shared<Comeback> comeback{}; ///< only from a replaced disk until the member has caught up
-        std::vector<DiskNews> news{};
         EventId bootCause{}; ///< it boots next, because this act restarted its region
     };
 
@@ -292,24 +280,6 @@ private:
     void setClock(const SetClock&, EventId cause, trace::Sink*);
     [[nodiscard]] std::uint32_t takeTimerSlot();
     [[nodiscard]] std::optional<std::uint32_t> findTimer(NodeId, node::TimerId) const;
-
-    // Replaced disks: world_comeback.cpp
-    void replaceDisk(Slot, EventId cause, trace::Sink*);
-    void startReplaced(Slot, EventId cause, trace::Sink*);
-    void hearPeers(Slot);
-    void passNews(const Machine& from, Machine& to, EventId sent) const;
-    bool forgetVotesBefore(std::uint32_t packet, trace::Sink*);
-    bool openDisk(Slot, trace::Sink*);
-    void advanceComebacks(trace::Sink*);
-    void watchCatchUp(Slot, trace::Sink*);
-    EventId noteOf(Slot, EventId cause, std::string text, trace::Sink*);
-    [[nodiscard]] static bool waitsToBoot(const Machine&);
-
-    // These four require a member that has a Comeback, and has booted.
-    [[nodiscard]] bool mayReceive(const Packet&) const;
-    [[nodiscard]] bool maySend(const Packet&) const;
-    void showToRules(Slot, NodeId from, const node::Payload&);
-    bool holdTimer(Slot, node::TimerId, EventId cause, trace::Sink*);
 
     // Messages: world_messages.cpp
     EventId leave(Packet, EventId cause, trace::Sink*);
@@ -373,9 +343,7 @@ private:
     std::vector<Timer> m_timers;
     std::vector<std::uint32_t> m_freeTimers;
     std::vector<node::Sight> m_sights;
-    std::vector<NodeId> m_replaced; ///< see node::Observation; includes all that have a Comeback
-    bool m_hasDiskNews = false;
-    Shared<Backups> m_backups;
+    DiskRecovery m_recovery;
     std::vector<Processor> m_processors; ///< by member; empty if they have never had limits
     std::map<std::pair<Slot, Slot>, BusyTime> m_busyLinks; ///< equal ends: that member's uplink
     Instant m_nextReport = Instant::max(); ///< of utilisation

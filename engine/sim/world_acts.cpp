@@ -1,8 +1,8 @@
 #include "engine/sim/world_acts.h"
 
 #include "engine/core/check.h"
-#include "engine/sim/backups.h"
 #include "engine/sim/client_port.h"
+#include "engine/sim/recovery_port.h"
 
 #include <algorithm>
 #include <string>
@@ -14,7 +14,6 @@ namespace lightcone::sim {
 using trace::Direction;
 using trace::Event;
 using trace::Kind;
-using trace::Life;
 
 Result<void> World::apply(const Action& action, std::string_view text, trace::Sink* sink)
 {
@@ -31,15 +30,12 @@ Result<void> World::apply(const Action& action, std::string_view text, trace::Si
         });
         returnFutureArrivals();
     }
-    if (act && m_backups) {
-        m_backups.own().report(*this);
+    if (act && m_recovery.isActive()) {
+        m_recovery.beforeStepOrAct(MemberView(*this));
     }
     std::visit(ActionHandler{*this, act, sink}, action);
-    if (act && m_backups) {
-        m_backups.own().connect(*this, true, sink);
-    }
-    if (act && !m_replaced.empty()) {
-        advanceComebacks(sink);
+    if (act && m_recovery.isActive()) {
+        m_recovery.afterAct({*this, sink});
     }
     settle();
     return {};
@@ -76,9 +72,8 @@ void World::ActionHandler::operator()(const StopLoad&) const
 void World::ActionHandler::operator()(const Crash& crash) const
 {
     const auto place = world.placeOf(crash.node);
-    if (auto& machine = world.m_machines[place]; waitsToBoot(machine)) {
-        machine.comeback.own().stage = Comeback::Stage::Stopped;
-        world.noteOf(place, act, "is stopped before it has booted", sink);
+    if (world.m_recovery.waitsToBoot(place)) {
+        world.m_recovery.cancelBoot({world, sink}, place, act);
     } else {
         world.crash(place, trace::CrashReason::Hand, act, sink);
     }
@@ -87,7 +82,7 @@ void World::ActionHandler::operator()(const Crash& crash) const
 void World::ActionHandler::operator()(const Restart& restart) const
 {
     if (world.isRejoining(restart.node)) {
-        world.startReplaced(world.placeOf(restart.node), act, sink);
+        world.m_recovery.startRejoin({world, sink}, world.placeOf(restart.node), act);
     } else {
         world.boot(world.placeOf(restart.node), act, sink);
     }
@@ -155,26 +150,17 @@ void World::ActionHandler::operator()(const ReplaceDisk& replace) const
     if (world.diskOf(replace.node).kind != DiskKind::Healthy) {
         (*this)(SetDisk{replace.node, {}});
     }
-    world.replaceDisk(world.placeOf(replace.node), act, sink);
+    world.m_recovery.replaceDisk({world, sink}, world.placeOf(replace.node), act);
 }
 
 void World::ActionHandler::operator()(const SaveDisk& save) const
 {
-    if (!world.m_backups) {
-        world.m_backups = Shared<Backups>(std::make_unique<Backups>(world));
-    }
-    world.m_backups.own().save(world, world.placeOf(save.node), act, sink);
+    world.m_recovery.saveDisk({world, sink}, world.placeOf(save.node), act);
 }
 
 void World::ActionHandler::operator()(const RestoreDisk& restore) const
 {
-    const auto place = world.placeOf(restore.node);
-    const auto& machine = world.m_machines[place];
-    const bool ran = machine.life != Life::Crashed || waitsToBoot(machine);
-    if (machine.life != Life::Crashed) {
-        world.crash(place, trace::CrashReason::Hand, act, sink);
-    }
-    world.m_backups.own().restore(world, place, act, sink);
+    const bool ran = world.m_recovery.restoreDisk({world, sink}, world.placeOf(restore.node), act);
     if (ran && !world.whyNot(Restart{restore.node})) {
         (*this)(Restart{restore.node});
     }

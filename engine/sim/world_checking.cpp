@@ -75,7 +75,7 @@ Reason World::Checking::life(NodeId node, std::initializer_list<Life> allowed,
 
 bool World::Checking::waits(NodeId node) const
 {
-    return !member(node) && waitsToBoot(world.m_machines[world.placeOf(node)]);
+    return !member(node) && world.m_recovery.waitsToBoot(world.placeOf(node));
 }
 
 Reason World::Checking::ends(NodeId from, NodeId to) const
@@ -147,7 +147,7 @@ Reason World::Checking::operator()(const Crash& act) const
 
 Reason World::Checking::operator()(const Restart& act) const
 {
-    if (const auto* backups = world.backups(); backups != nullptr && !member(act.node)
+    if (const auto* backups = world.m_recovery.backups(); backups != nullptr && !member(act.node)
         && !backups->markOf(world.placeOf(act.node)).empty()) {
         return fmt::format("{} does not start on a disk that it has marked: expected another disk",
                            world.nameOf(act.node));
@@ -350,7 +350,8 @@ Reason World::Checking::operator()(const RestoreDisk& act) const
     if (auto reason = member(act.node)) {
         return reason;
     }
-    return world.backups() != nullptr && world.backups()->hasCopy(world.placeOf(act.node))
+    const auto* backups = world.m_recovery.backups();
+    return backups != nullptr && backups->hasCopy(world.placeOf(act.node))
         ? std::nullopt
         : Reason(fmt::format("the disk of {} has not been saved", world.nameOf(act.node)));
 }

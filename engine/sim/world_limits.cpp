@@ -104,7 +104,7 @@ bool World::enqueue(Slot owner)
         return false;
     }
     m_agenda.pop();
-    // forgetVotesBefore() puts a message back, and it must keep its turn.
+    // RecoveryPort::deferDelivery() puts a message back, and it must keep its turn.
     const auto turnOf = [](const Due& each) { return std::pair(each.at, each.order); };
     queue.insert(std::ranges::upper_bound(queue, turnOf(due), {}, turnOf), due);
     if (queue.front().order == due.order) {

@@ -1,5 +1,5 @@
 #include "engine/core/check.h"
-#include "engine/sim/backups.h"
+#include "engine/sim/recovery_port.h"
 #include "engine/sim/world.h"
 
 #include <algorithm>
@@ -20,8 +20,8 @@ void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, H
     }
     auto& node = machine.node.own();
     m_sights[place].node = &node;
-    if (!m_replaced.empty() && !machine.comeback) {
-        std::erase(m_replaced, machine.id);
+    if (m_recovery.isActive()) {
+        m_recovery.beforeNodeStep(place, machine.id);
     }
     m_effects.clear();
     const auto notes = sink != nullptr ? node::Notes::Read : node::Notes::Unread;
@@ -35,8 +35,7 @@ void World::makeStep(Slot place, EventId event, bool boots, trace::Sink* sink, H
 void World::boot(Slot place, EventId cause, trace::Sink* sink)
 {
     auto& machine = m_machines[place];
-    // The process of a member that has a Comeback runs already.
-    if (m_backups && !machine.comeback && !m_backups.own().start(*this, place, sink)) {
+    if (!m_recovery.admitBoot({*this, sink}, place)) {
         return;
     }
     const bool first = machine.life == Life::NotStarted;
@@ -46,9 +45,7 @@ void World::boot(Slot place, EventId cause, trace::Sink* sink)
     machine.node = m_plan->unstarted[place];
     machine.bootCause = {};
     ++machine.boots;
-    if (machine.comeback) {
-        machine.comeback.own().stage = Comeback::Stage::CatchesUp;
-    }
+    m_recovery.onBooted(place);
     m_sights[place].up = true;
     makeStep(place, event, true, sink, [&](node::Node& node, const node::Moment& moment) {
         node.onStart(moment, machine.storage.disk(), m_effects);
@@ -64,9 +61,7 @@ void World::crash(Slot place, trace::CrashReason reason, EventId cause, trace::S
         return event;
     });
     machine.life = Life::Crashed;
-    if (machine.comeback) {
-        machine.comeback.own().stage = Comeback::Stage::Stopped;
-    }
+    m_recovery.onStopped(place);
     m_sights[place].up = false;
     machine.storage.crash();
     m_sights[place].disk = &machine.storage.disk();
@@ -218,8 +213,8 @@ void World::finishSync(Slot place, trace::Sink* sink)
 {
     auto& machine = m_machines[place];
     machine.storage.order = 0;
-    if (m_backups) {
-        m_backups.own().keepDiscarded(*this, place);
+    if (m_recovery.isActive()) {
+        m_recovery.beforeSync(MemberView(*this), place);
     }
     const auto cause = machine.storage.finish(m_instant);
     m_sights[place].disk = &machine.storage.disk();
@@ -280,7 +275,7 @@ void World::fireTimer(std::uint32_t slot, trace::Sink* sink)
     const auto place = m_timers[slot].owner;
     const auto cause = m_timers[slot].cause;
     disarm(place, id);
-    if (m_machines[place].comeback && holdTimer(place, id, cause, sink)) {
+    if (m_recovery.isRejoining(place) && m_recovery.holdTimer({*this, sink}, place, id, cause)) {
         return;
     }
     const auto event = record(sink, [&] {
@@ -351,8 +346,8 @@ void World::stepOnMessage(const Packet& packet, EventId event, trace::Sink* sink
     makeStep(place, event, false, sink, [&](node::Node& node, node::Moment moment) {
         moment.deadline = node::Deadline::after(moment.now, packet.timeLeft);
         node.onMessage(moment, from, message, m_effects);
-        if (m_machines[place].comeback) {
-            showToRules(place, from, message);
+        if (m_recovery.isRejoining(place)) {
+            m_recovery.afterMessage(place, node, from, message, m_effects);
         }
     });
 }
@@ -363,7 +358,8 @@ void World::stepOnRequest(const Packet& packet, EventId event, trace::Sink* sink
     const auto request = packet.requestAtNodes();
     makeStep(place, event, false, sink, [&](node::Node& node, node::Moment moment) {
         moment.deadline = node::Deadline::after(moment.now, packet.timeLeft);
-        if (m_machines[place].comeback) { // It sends clients to other nodes until it has caught up.
+        if (m_recovery.isRejoining(place)) {
+            // The member sends clients to other nodes until it has caught up.
             m_effects.emplace_back(node::Reply{request, node::Answer::Redirected,
                                                node::makePayload(node::Redirect{}),
                                                node::Leaves::AtOnce});

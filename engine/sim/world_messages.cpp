@@ -1,6 +1,6 @@
 #include "engine/core/check.h"
-#include "engine/sim/backups.h"
 #include "engine/sim/client_port.h"
+#include "engine/sim/recovery_port.h"
 #include "engine/sim/world.h"
 
 #include <algorithm>
@@ -36,7 +36,7 @@ EventId World::leave(Packet packet, EventId cause, trace::Sink* sink)
     });
     const auto name = packet.name;
     packet.sent = m_instant;
-    if (isMember(packet.from) && m_machines[packet.from].comeback && !maySend(packet)) {
+    if (m_recovery.isRejoining(packet.from) && !m_recovery.maySend(packet)) {
         packet.due = m_instant;
         launch(std::move(packet));
         drop(*findPacket(name), DropReason::Down, sink);
@@ -111,19 +111,18 @@ void World::deliver(std::uint32_t slot, trace::Sink* sink)
         return;
     }
     const bool toMember = isMember(arrived.to);
-    if (toMember
-        && (m_machines[arrived.to].life != Life::Up
-            || (m_machines[arrived.to].comeback && !mayReceive(arrived)))) {
+    if (toMember && m_machines[arrived.to].life != Life::Up) {
         drop(slot, DropReason::Down, sink);
         return;
     }
-    if (m_backups && arrived.channel == Channel::Message && arrived.from != arrived.to
-        && !m_backups.own().admits(*this, arrived, sink)) {
-        drop(slot, DropReason::Down, sink);
-        return;
-    }
-    if (m_hasDiskNews && arrived.channel == Channel::Message && forgetVotesBefore(slot, sink)) {
-        return;
+    if (m_recovery.isActive() && arrived.channel == Channel::Message) {
+        if (!m_recovery.admitMessage({*this, sink}, arrived)) {
+            drop(slot, DropReason::Down, sink);
+            return;
+        }
+        if (m_recovery.deliverNotices({*this, sink}, arrived, slot)) {
+            return;
+        }
     }
     const auto packet = take(slot);
     const auto from = idOf(packet.from);

@@ -58,8 +58,8 @@ std::vector<Action> World::partsOf(const OnRegion& act) const
 
 bool World::restartsRegion() const
 {
-    return !m_plan->regions.empty() && std::ranges::any_of(m_machines, [](const Machine& each) {
-        return each.bootCause && !each.comeback;
+    return !m_plan->regions.empty() && std::ranges::any_of(m_machines, [this](const Machine& each) {
+        return each.bootCause && !isRejoining(each.id);
     });
 }
 

@@ -145,10 +145,10 @@ std::vector<Pending> World::pending() const
     for (Slot place = 0; place < m_machines.size(); ++place) {
         const auto& machine = m_machines[place];
         if ((machine.life == Life::NotStarted && !m_plan->setup->members[place].spare)
-            || (machine.bootCause && !machine.comeback)) {
+            || (machine.bootCause && !m_recovery.isRejoining(place))) {
             add({Pending::What::Boot, m_instant, {}, machine.id}, place);
-        } else if (machine.comeback && machine.comeback->stage == Comeback::Stage::Boots) {
-            add({Pending::What::Boot, m_instant, {}, machine.id}, machine.comeback->order);
+        } else if (const auto order = m_recovery.scheduledBoot(place)) {
+            add({Pending::What::Boot, m_instant, {}, machine.id}, *order);
         }
     }
     for (const auto& each : m_clients.all()) {

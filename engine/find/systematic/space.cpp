@@ -148,7 +148,7 @@ std::string needOfChance(const sim::World& world)
             return "a replaced node that has not caught up";
         }
     }
-    if (world.backups() != nullptr) {
+    if (world.recovery().backups() != nullptr) {
         return "a saved disk";
     }
     if (!world.network().rules().empty()) {

@@ -90,7 +90,7 @@ bool isAmongDiscarded(const history::Operation& write, const sim::World& world)
             && history::SmallText(history::datum(value)) == *write.value;
     };
     for (sim::Slot member = 0; member < world.sights().size(); ++member) {
-        for (const auto& each : world.backups()->discardedBy(member)) {
+        for (const auto& each : world.recovery().backups()->discardedBy(member)) {
             const auto* put = std::get_if<kv::Put>(&each.operation);
             const auto* cas = std::get_if<kv::Cas>(&each.operation);
             if ((put != nullptr && isSame(put->key, put->value))
@@ -142,7 +142,7 @@ std::set<history::SmallText> keysOfOtherRequests(const trace::Trace& trace, Even
 judge::Verdict judgeErasedWrites(const trace::TracePtr& trace, const sim::World& world)
 {
     using judge::Verdict;
-    if (world.backups() == nullptr) {
+    if (world.recovery().backups() == nullptr) {
         return Verdict::holds(0, "no disk was saved");
     }
     const auto& rescue = node::rescueOf(world.protocol());
@@ -166,11 +166,11 @@ judge::Verdict judgeErasedWrites(const trace::TracePtr& trace, const sim::World&
         ++examined;
         const auto hasIt = [&](const node::Sight& each) { return finder.has(*each.disk, write); };
         if (std::ranges::any_of(world.sights(), hasIt)
-            || wentWithADisk(write, *world.backups(), finder)) {
+            || wentWithADisk(write, *world.recovery().backups(), finder)) {
             continue;
         }
         const bool isKept = isAmongDiscarded(write, world);
-        if (!isKept || !world.backups()->wouldRaiseAlarm(world)) {
+        if (!isKept || !world.recovery().backups()->wouldRaiseAlarm(world)) {
             return Verdict::broken(
                 fmt::format(
                     "the write of {} to {} was acknowledged at {}, and {}",

@@ -1,0 +1,374 @@
+#include "engine/sim/disk_recovery.h"
+
+#include "engine/core/check.h"
+#include "engine/node/rescue.h"
+#include "engine/sim/backups.h"
+#include "engine/sim/recovery_port.h"
+#include "engine/trace/rejoining.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::sim {
+
+using trace::Life;
+
+namespace {
+
+/// As on a real node, a timer that the rules hold back tries again after this time.
+constexpr Duration heldTimerPause = std::chrono::milliseconds(100);
+
+/// The time since the Unix epoch at which an operator replaces a disk. Rules may rely on a node
+/// that boots less than once a second, which a simulated node need not do.
+Duration declaredAfter(std::uint32_t boots)
+{
+    return std::chrono::seconds(1'000'000 + std::int64_t{boots});
+}
+
+} // namespace
+
+const Backups* DiskRecovery::backups() const
+{
+    return m_backups.get();
+}
+
+bool DiskRecovery::waitsToBoot(Slot member) const
+{
+    if (!isRejoining(member)) {
+        return false;
+    }
+    const auto stage = m_members[member].rejoin->stage;
+    return stage == Comeback::Stage::Waits || stage == Comeback::Stage::Boots;
+}
+
+std::optional<std::uint64_t> DiskRecovery::scheduledBoot(Slot member) const
+{
+    return isRejoining(member) && m_members[member].rejoin->stage == Comeback::Stage::Boots
+        ? std::optional(m_members[member].rejoin->order)
+        : std::nullopt;
+}
+
+void DiskRecovery::replaceDisk(const RecoveryPort& port, Slot member, EventId act)
+{
+    const bool ran = stopForSwap(port, member, act);
+    const auto before = port.lastEvent();
+    port.note(member, act, "loses its disk, and gets an empty one");
+    if (m_backups) {
+        m_backups.own().replace(port, member, act);
+    }
+    port.installDisk(member, port.protocol().makeDisk());
+    const auto id = port.idOf(member);
+    const auto boots = port.bootCountOf(member);
+    m_members.resize(port.memberCount());
+    m_members[member].rejoin = Shared<Comeback>(std::make_unique<Comeback>(declaredAfter(boots)));
+    m_members[member].notices = {{id, boots, act, before, true}};
+    addReplaced(id);
+    if (ran) {
+        startRejoin(port, member, act);
+    }
+}
+
+void DiskRecovery::saveDisk(const RecoveryPort& port, Slot member, EventId act)
+{
+    if (!m_backups) {
+        m_backups = Shared<Backups>(std::make_unique<Backups>(port));
+    }
+    m_backups.own().save(port, member, act, stateOf(member));
+}
+
+bool DiskRecovery::restoreDisk(const RecoveryPort& port, Slot member, EventId act)
+{
+    const bool ran = stopForSwap(port, member, act);
+    install(member, m_backups.own().restore(port, member, act));
+    onStopped(member); // the copy may be from a time when the member's process ran
+    addReplaced(port.idOf(member));
+    return ran;
+}
+
+/// Crashes the member, because it gets another disk. Returns whether its process existed.
+bool DiskRecovery::stopForSwap(const RecoveryPort& port, Slot member, EventId act) const
+{
+    if (port.lifeOf(member) == Life::Crashed) {
+        return waitsToBoot(member);
+    }
+    port.crash(member, act);
+    return true;
+}
+
+void DiskRecovery::addReplaced(NodeId id)
+{
+    if (std::ranges::count(m_replaced, id) == 0) {
+        m_replaced.push_back(id);
+    }
+}
+
+/// The rules assume that the new process has new connections, on which no old message arrives.
+void DiskRecovery::startRejoin(const RecoveryPort& port, Slot member, EventId cause)
+{
+    if (m_backups && !m_backups.own().start(port, member)) {
+        return;
+    }
+    const auto& rescue = node::rescueOf(port.protocol());
+    port.dropMessagesIf(
+        [&](const Packet& packet) { return packet.from == member || packet.to == member; });
+    port.discardUnsentIf([&](const Packet& packet) {
+        return packet.to == member && rescue.isVote(*packet.payload);
+    });
+    auto& rejoin = m_members[member].rejoin.own();
+    rejoin.cause = cause;
+    rejoin.start(rescue,
+                 node::nodeOnDisk(port.protocol(), port.idOf(member), port.setup(),
+                                  port.storageOf(member).disk()));
+    hearPeers(port, member);
+    if (openDisk(port, member)) {
+        port.boot(member, rejoin.cause);
+    }
+}
+
+void DiskRecovery::cancelBoot(const RecoveryPort& port, Slot member, EventId act)
+{
+    onStopped(member);
+    port.note(member, act, "is stopped before it has booted");
+}
+
+void DiskRecovery::beforeStepOrAct(const MemberView& view)
+{
+    if (m_backups) {
+        m_backups.own().report(view);
+    }
+}
+
+void DiskRecovery::afterStep(const RecoveryPort& port)
+{
+    if (m_backups) {
+        m_backups.own().connect(port, false);
+    }
+    advanceRejoins(port);
+}
+
+void DiskRecovery::afterAct(const RecoveryPort& port)
+{
+    if (m_backups) {
+        m_backups.own().connect(port, true);
+    }
+    advanceRejoins(port);
+}
+
+bool DiskRecovery::admitBoot(const RecoveryPort& port, Slot member)
+{
+    // The process of a rejoining member runs already, so startRejoin() has asked its peers.
+    return !m_backups || isRejoining(member) || m_backups.own().start(port, member);
+}
+
+void DiskRecovery::onBooted(Slot member)
+{
+    if (isRejoining(member)) {
+        m_members[member].rejoin.own().stage = Comeback::Stage::CatchesUp;
+    }
+}
+
+void DiskRecovery::onStopped(Slot member)
+{
+    if (isRejoining(member)) {
+        m_members[member].rejoin.own().stage = Comeback::Stage::Stopped;
+    }
+}
+
+void DiskRecovery::beforeNodeStep(Slot member, NodeId id)
+{
+    if (!isRejoining(member)) {
+        std::erase(m_replaced, id);
+    }
+}
+
+void DiskRecovery::beforeSync(const MemberView& view, Slot member)
+{
+    if (m_backups) {
+        m_backups.own().keepDiscarded(view, member);
+    }
+}
+
+bool DiskRecovery::admitMessage(const RecoveryPort& port, const Packet& packet)
+{
+    if (isRejoining(packet.to)) {
+        const auto* rules = m_members[packet.to].rejoin->rules();
+        if (!rules->receives(port.nodeOf(packet.to), port.idOf(packet.from), *packet.payload)) {
+            return false;
+        }
+    }
+    return !m_backups || packet.from == packet.to || m_backups.own().admits(port, packet);
+}
+
+bool DiskRecovery::deliverNotices(const RecoveryPort& port, const Packet& packet,
+                                  std::uint32_t packetIndex)
+{
+    if (m_members.empty()) {
+        return false;
+    }
+    const auto member = packet.to;
+    passNotices(packet.from, member, packet.name, port.lastEvent());
+    for (auto& notice : m_members[member].notices) {
+        const auto timer = std::exchange(notice.isHandled, true)
+            ? std::nullopt
+            : node::rescueOf(port.protocol()).forgetting(port.nodeOf(member), notice.node);
+        if (!timer) {
+            continue;
+        }
+        port.deferDelivery(packetIndex);
+        const auto text = fmt::format("learns that {} has a new disk", port.nameOf(notice.node));
+        port.fireTimer(member, *timer, port.note(member, notice.cause, text));
+        return true;
+    }
+    return false;
+}
+
+bool DiskRecovery::maySend(const Packet& packet) const
+{
+    const auto* rules = m_members[packet.from].rejoin->rules();
+    return packet.channel != trace::Channel::Message || rules == nullptr
+        || rules->sends(*packet.payload);
+}
+
+void DiskRecovery::afterMessage(Slot member, const node::Node& node, NodeId from,
+                                const node::Payload& message, const node::Effects& effects)
+{
+    m_members[member].rejoin.own().rules()->afterMessage(node, from, message, effects);
+}
+
+bool DiskRecovery::holdTimer(const RecoveryPort& port, Slot member, node::TimerId timer,
+                             EventId cause) const
+{
+    if (m_members[member].rejoin->rules()->fires(timer)) {
+        return false;
+    }
+    const auto text = fmt::format("holds back its timer {} until it has caught up",
+                                  port.protocol().card().timers.at(timer.kind));
+    port.armTimer(member, timer, heldTimerPause, port.note(member, cause, text));
+    return true;
+}
+
+RecoveryState DiskRecovery::stateOf(Slot member) const
+{
+    return m_members.empty() ? RecoveryState{} : m_members[member];
+}
+
+void DiskRecovery::install(Slot member, const RecoveryState& state)
+{
+    if (m_members.empty()) {
+        check(!state.rejoin && state.notices.empty(), "no recovery state before a replaced disk");
+    } else {
+        m_members[member] = state;
+    }
+}
+
+/// The rejoining member reads the position of each peer that it can hear, and the two exchange
+/// their notices.
+void DiskRecovery::hearPeers(const MemberView& view, Slot member)
+{
+    const auto& rescue = node::rescueOf(view.protocol());
+    auto& heard = m_members[member].rejoin.own().peers().byNode;
+    const auto last = view.lastEvent();
+    const EventId now(last.value + 1);
+    for (Slot peer = 0; peer < m_members.size(); ++peer) {
+        if (peer == member || !view.processRuns(peer) || view.isCut(peer, member)
+            || (m_backups && m_backups->ignores(member, peer))) {
+            continue;
+        }
+        const auto& peerRejoin = m_members[peer].rejoin;
+        auto position =
+            rescue.positionOf(waitsToBoot(peer) ? *peerRejoin->stored : view.nodeOf(peer), true);
+        if (peerRejoin) {
+            position.footing =
+                peerRejoin->isBlank ? node::Footing::Blank : node::Footing::CatchingUp;
+        }
+        heard[view.idOf(peer)] = std::move(position);
+        passNotices(member, peer, now, last);
+        passNotices(peer, member, now, last);
+    }
+}
+
+/// Passes on the notices that the sender had before the event `sent`.
+void DiskRecovery::passNotices(Slot from, Slot to, EventId sent, EventId lastEvent)
+{
+    auto& known = m_members[to].notices;
+    for (const auto& notice : m_members[from].notices) {
+        const auto covers = [&](const ReplacementNotice& own) {
+            return own.node == notice.node && own.boots >= notice.boots;
+        };
+        if (notice.knownAfter < sent && std::ranges::none_of(known, covers)) {
+            known.push_back({notice.node, notice.boots, notice.cause, lastEvent});
+        }
+    }
+}
+
+/// Returns whether the node may boot. Its disk then has the writes that the rules ask for.
+bool DiskRecovery::openDisk(const RecoveryPort& port, Slot member)
+{
+    auto& rejoin = m_members[member].rejoin.own();
+    auto* rules = rejoin.rules();
+    const auto opening = rules != nullptr ? rules->open(*rejoin.stored) : node::Opening{};
+    if (!opening.waitsFor.empty()) {
+        if (std::exchange(rejoin.waitsFor, opening.waitsFor) != opening.waitsFor) {
+            std::string peers;
+            for (const auto peer : opening.waitsFor) {
+                peers += (peers.empty() ? "" : ", ") + port.nameOf(peer);
+            }
+            const auto what = opening.why.empty() ? "the data of " : opening.why + ": ";
+            rejoin.cause =
+                port.note(member, rejoin.cause, "does not boot yet, and waits for " + what + peers);
+        }
+        return false;
+    }
+    const auto& storage = port.storageOf(member);
+    if (!opening.writes.empty() && storage.condition().kind == DiskKind::Full) {
+        return false;
+    }
+    auto disk = storage.disk().clone();
+    for (const auto& write : opening.writes) {
+        disk->apply(*write);
+    }
+    port.installDisk(member, std::move(disk));
+    rejoin.isBlank = false;
+    return true;
+}
+
+/// Follows each step and act. A boot is a step, so it cannot be part of this one.
+void DiskRecovery::advanceRejoins(const RecoveryPort& port)
+{
+    for (const auto id : m_replaced) {
+        const auto member = port.slotOf(id);
+        if (!isRejoining(member) || !port.processRuns(member)) {
+            continue;
+        }
+        hearPeers(port, member);
+        auto& rejoin = m_members[member].rejoin.own();
+        if (rejoin.stage == Comeback::Stage::CatchesUp) {
+            watchCatchUp(port, member);
+        } else if (rejoin.stage == Comeback::Stage::Waits && openDisk(port, member)) {
+            rejoin.stage = Comeback::Stage::Boots;
+            rejoin.order = port.scheduleBoot(member);
+        }
+    }
+}
+
+/// Ends the rejoin once the member has caught up, and the writes that it needed are durable.
+void DiskRecovery::watchCatchUp(const RecoveryPort& port, Slot member)
+{
+    auto& state = m_members[member];
+    auto& rejoin = state.rejoin.own();
+    if (rejoin.rules() == nullptr) {
+        state.rejoin = {};
+        return;
+    }
+    const auto& storage = port.storageOf(member);
+    if (!rejoin.caughtUpAt && rejoin.rules()->hasCaughtUp(port.nodeOf(member))) {
+        rejoin.caughtUpAt = storage.written();
+    }
+    if (rejoin.caughtUpAt && storage.durable() >= *rejoin.caughtUpAt) {
+        state.rejoin = {};
+        port.note(member, port.lastStepOf(member), std::string(trace::caughtUpNote));
+    }
+}
+
+} // namespace lightcone::sim

@@ -1,0 +1,128 @@
+#pragma once
+
+#include "engine/sim/world.h"
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <utility>
+
+namespace lightcone::sim {
+
+/// All that DiskRecovery and Backups may read of their world. Like a port, it exists for one call.
+class MemberView
+{
+public:
+    explicit MemberView(const World& world)
+        : m_world(world)
+    {
+    }
+    MemberView(const MemberView&) = delete;
+    MemberView& operator=(const MemberView&) = delete;
+
+    [[nodiscard]] const node::Protocol& protocol() const { return m_world.protocol(); }
+    [[nodiscard]] const node::SetupPtr& setup() const { return m_world.setup(); }
+    [[nodiscard]] Instant now() const { return m_world.instant(); }
+    [[nodiscard]] EventId lastEvent() const { return m_world.last(); }
+
+    [[nodiscard]] Slot memberCount() const { return static_cast<Slot>(m_world.m_machines.size()); }
+    [[nodiscard]] NodeId idOf(Slot member) const { return machine(member).id; }
+    [[nodiscard]] Slot slotOf(NodeId id) const { return m_world.placeOf(id); }
+    [[nodiscard]] std::string nameOf(NodeId id) const { return m_world.nameOf(id); }
+
+    [[nodiscard]] trace::Life lifeOf(Slot member) const { return machine(member).life; }
+    [[nodiscard]] const Storage& storageOf(Slot member) const { return machine(member).storage; }
+    [[nodiscard]] std::uint32_t bootCountOf(Slot member) const { return machine(member).boots; }
+    [[nodiscard]] EventId lastStepOf(Slot member) const { return machine(member).lastStep; }
+
+    /// Requires a member that has booted.
+    [[nodiscard]] const node::Node& nodeOf(Slot member) const { return *machine(member).node; }
+
+    /// Whether the member's process talks to its peers: its node is up, or waits to boot.
+    [[nodiscard]] bool processRuns(Slot member) const
+    {
+        return lifeOf(member) == trace::Life::Up || m_world.m_recovery.waitsToBoot(member);
+    }
+
+    [[nodiscard]] bool isCut(Slot from, Slot to) const
+    {
+        return m_world.network().isCut(idOf(from), idOf(to));
+    }
+
+private:
+    [[nodiscard]] const World::Machine& machine(Slot member) const
+    {
+        return m_world.m_machines[member];
+    }
+
+    const World& m_world;
+};
+
+/// All that DiskRecovery and Backups may do with their world. The world makes a port for one call,
+/// and nothing stores it, so a copy of the world holds no reference to the original.
+class RecoveryPort : public MemberView
+{
+public:
+    RecoveryPort(World& world, trace::Sink* sink)
+        : MemberView(world)
+        , m_world(world)
+        , m_sink(sink)
+    {
+    }
+
+    /// Records a Note of the member, and returns its event.
+    EventId note(Slot member, EventId cause, std::string text) const;
+
+    void boot(Slot member, EventId cause) const { m_world.boot(member, cause, m_sink); }
+
+    /// Puts a boot on the agenda for this instant, and returns the entry's order number.
+    [[nodiscard]] std::uint64_t scheduleBoot(Slot member) const;
+
+    void crash(Slot member, EventId cause) const
+    {
+        m_world.crash(member, trace::CrashReason::Hand, cause, m_sink);
+    }
+
+    /// The member's process ends by itself, whether or not its node has booted.
+    void exitProcess(Slot member, EventId cause) const;
+
+    /// Exchanges the durable content of the member's disk. Requires that no write is queued.
+    void installDisk(Slot member, std::unique_ptr<node::Disk>) const;
+
+    void armTimer(Slot member, node::TimerId timer, Duration after, EventId cause) const
+    {
+        m_world.arm(member, timer, after, cause);
+    }
+
+    /// Fires the timer now, whether or not it is armed.
+    void fireTimer(Slot member, node::TimerId, EventId cause) const;
+
+    /// Puts a message that was about to arrive back on the agenda, where it keeps its turn.
+    void deferDelivery(std::uint32_t packetIndex) const;
+
+    /// Drops the matching messages that are in flight between members, oldest first.
+    template <class Predicate>
+    void dropMessagesIf(Predicate matches) const
+    {
+        for (const auto& packet : m_world.packets()) {
+            if (packet.channel == trace::Channel::Message && matches(packet)) {
+                m_world.drop(*m_world.findPacket(packet.name), trace::DropReason::Down, m_sink);
+            }
+        }
+    }
+
+    /// Discards the matching packets that wait for their sender's disk. That makes no event.
+    template <class Predicate>
+    void discardUnsentIf(Predicate matches) const
+    {
+        for (auto& sender : m_world.m_machines) {
+            std::erase_if(sender.outbox, [&](const auto& each) { return matches(each.packet); });
+        }
+    }
+
+private:
+    World& m_world;
+    trace::Sink* m_sink;
+};
+
+} // namespace lightcone::sim

@@ -1,7 +1,8 @@
-# Runs when ctest starts: lists the tests of `program` and registers each under the label its
-# file's name asks for. Instances of one parameterised test stay together in one ctest entry,
-# except those of the whole window, which are long.
-# In: program, name, label (overrides the file's), environment, slowness (a factor for time limits).
+# Runs when ctest starts: lists the tests of `program`, and registers each as "FOLDER: Suite.Test" under
+# the label its file's name asks for. Instances of one parameterised test stay together in one ctest
+# entry, except those of the whole window, which are long.
+# In: program, name, label (overrides the file's), environment,
+# slowness (a factor for time limits).
 
 cmake_policy(VERSION 3.23)
 
@@ -35,7 +36,7 @@ if(NOT EXISTS "${listing}" OR "${program}" IS_NEWER_THAN "${listing}"
         elseif(line MATCHES "^          \"file\": \"(.*)\",$")
             set(file "${CMAKE_MATCH_1}")
             set(filter "${suite}.${test}")
-            if(NOT name STREQUAL "test_view_window")
+            if(NOT name STREQUAL "test_views_window")
                 string(REGEX REPLACE "/[^./]+$" "/*" filter "${filter}")
             endif()
             if(filter IN_LIST seen)
@@ -49,20 +50,20 @@ if(NOT EXISTS "${listing}" OR "${program}" IS_NEWER_THAN "${listing}"
                 set(kind "${CMAKE_MATCH_1}")
             endif()
             string(REGEX REPLACE "/\\*$" "" shown "${filter}")
-            string(REGEX REPLACE "^test_" "" room "${name}")
+            cmake_path(GET file PARENT_PATH folder)
+            string(REGEX REPLACE "^(.*/)?tests/" "" folder "${folder}")
             # ctest begins with the highest cost. The hash mixes tests that wait with tests that
             # compute, and the kinds that can be long begin earlier.
             string(MD5 cost "${filter}")
             string(SUBSTRING "${cost}" 0 2 cost)
-            if(NOT kind MATCHES "unit|paper" OR filter MATCHES "/" OR room STREQUAL "cli")
+            if(NOT kind MATCHES "unit|paper" OR filter MATCHES "/" OR folder STREQUAL "app/cli")
                 string(APPEND cost "+128")
             endif()
             math(EXPR cost "0x${cost}+1")
             # Tests that only compute take the time that the others leave. See lightcone_share_cores.
             set(lane computing)
             set(launcher "nice -n 5")
-            if(kind MATCHES "net|view"
-               OR room MATCHES "^(cli|cluster|import|node_program|process|programs|session|systems)$")
+            if(kind MATCHES "net|view" OR folder MATCHES "^(app|engine/real|engine/session)(/|$)")
                 set(lane waiting)
                 set(launcher "")
             endif()
@@ -72,9 +73,9 @@ if(NOT EXISTS "${listing}" OR "${program}" IS_NEWER_THAN "${listing}"
             endif()
             math(EXPR timeout "${timeout} * ${slowness}")
             string(APPEND script
-                   "add_test([==[${room}: ${shown}]==] ${launcher} [==[${program}]==] "
+                   "add_test([==[${folder}: ${shown}]==] ${launcher} [==[${program}]==] "
                    "[==[--gtest_filter=${filter}]==] --gtest_brief=1)\n"
-                   "set_tests_properties([==[${room}: ${shown}]==] PROPERTIES "
+                   "set_tests_properties([==[${folder}: ${shown}]==] PROPERTIES "
                    "LABELS ${kind} TIMEOUT ${timeout} COST ${cost} RESOURCE_GROUPS ${lane}:1 "
                    "ENVIRONMENT [==[${environment}]==])\n")
         endif()

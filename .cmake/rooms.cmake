@@ -2,18 +2,12 @@
 
 include_guard(GLOBAL)
 
-# Sources of the folders (relative to the project's root) into `result`. A source stands for itself
-# and its header.
+# Puts the sources and headers of the folders, which are relative to the project's root, into `result`.
 function(lightcone_sources result)
     set(all "")
     foreach(folder IN LISTS ARGN)
-        if(folder MATCHES "\\.cpp$")
-            list(APPEND all "${PROJECT_SOURCE_DIR}/${folder}")
-            string(REGEX REPLACE "cpp$" "h" header "${PROJECT_SOURCE_DIR}/${folder}")
-            if(EXISTS "${header}")
-                list(APPEND all "${header}")
-            endif()
-            continue()
+        if(NOT IS_DIRECTORY "${PROJECT_SOURCE_DIR}/${folder}")
+            message(FATAL_ERROR "Expected a folder of sources, found ${folder}.")
         endif()
         file(GLOB_RECURSE found CONFIGURE_DEPENDS
              "${PROJECT_SOURCE_DIR}/${folder}/*.cpp" "${PROJECT_SOURCE_DIR}/${folder}/*.h")
@@ -49,10 +43,10 @@ function(lightcone_moc target)
 endfunction()
 
 # Makes the precompiled header of a profile. GCC can crash if it has other options than its user.
-# HOUSE: headers of our own that most sources of that profile reach. Only release builds take them: a
-# change to one of them is then a change to all sources.
+# OWN_HEADERS: headers of Lightcone that most sources of that profile reach. Only release builds take
+# them: a change to one of them is then a change to all sources.
 function(lightcone_add_pch profile)
-    cmake_parse_arguments(ARG "" "" "HEADERS;HOUSE;LIBRARIES" ${ARGN})
+    cmake_parse_arguments(ARG "" "" "HEADERS;OWN_HEADERS;LIBRARIES" ${ARGN})
     if(NOT LIGHTCONE_PCH)
         return()
     endif()
@@ -68,8 +62,8 @@ function(lightcone_add_pch profile)
                      "${PROJECT_SOURCE_DIR}/.cmake/fresh-header" ${CMAKE_CXX_COMPILER_LAUNCHER})
     endif()
     if(CMAKE_BUILD_TYPE STREQUAL "Release")
-        list(TRANSFORM ARG_HOUSE PREPEND "${PROJECT_SOURCE_DIR}/")
-        target_precompile_headers(${target} PRIVATE ${ARG_HOUSE})
+        list(TRANSFORM ARG_OWN_HEADERS PREPEND "${PROJECT_SOURCE_DIR}/")
+        target_precompile_headers(${target} PRIVATE ${ARG_OWN_HEADERS})
         target_include_directories(${target} PRIVATE "${PROJECT_SOURCE_DIR}")
     endif()
 endfunction()
@@ -92,26 +86,72 @@ function(lightcone_compile_as target profile)
     set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE ${size})
 endfunction()
 
-# lightcone_unit(NAME <target> TYPE OBJECT|STATIC|SHARED PROFILE <profile> FOLDERS … [WITHOUT <folders>]
-#                [LIBRARIES …])
-# Folders that a unity build compiles together, so that it instantiates their common templates once.
-function(lightcone_unit)
-    cmake_parse_arguments(ARG "" "NAME;TYPE;PROFILE" "FOLDERS;WITHOUT;LIBRARIES" ${ARGN})
+# Puts the profile of a source of the engine into `result`. That is the profile of the nearest entry in
+# the lists LIGHTCONE_PATHS_<profile>: the source itself, its folder, or a folder above.
+function(lightcone_profile_of result source)
+    cmake_path(RELATIVE_PATH source BASE_DIRECTORY "${PROJECT_SOURCE_DIR}/engine" OUTPUT_VARIABLE path)
+    while(path)
+        foreach(profile hot warm cold)
+            if(path IN_LIST LIGHTCONE_PATHS_${profile})
+                set(${result} ${profile} PARENT_SCOPE)
+                return()
+            endif()
+        endforeach()
+        cmake_path(GET path PARENT_PATH path)
+    endwhile()
+    message(FATAL_ERROR "${source} has no optimisation level: list its folder in engine/CMakeLists.txt.")
+endfunction()
+
+# lightcone_library(<name> [STATIC] FOLDERS … [WITHOUT <subfolders>] [LIBRARIES …])
+# Makes the library lightcone_<name> of whole folders of the engine; it is shared unless STATIC is given.
+# A unity build compiles its sources of one profile together, and so instantiates their templates once.
+function(lightcone_library name)
+    cmake_parse_arguments(ARG "STATIC" "" "FOLDERS;WITHOUT;LIBRARIES" ${ARGN})
+    list(TRANSFORM ARG_FOLDERS PREPEND engine/)
+    list(TRANSFORM ARG_WITHOUT PREPEND engine/)
     lightcone_sources(sources ${ARG_FOLDERS})
     lightcone_sources(others ${ARG_WITHOUT})
     list(REMOVE_ITEM sources "" ${others})
-    add_library(${ARG_NAME} ${ARG_TYPE} ${sources})
-    if(ARG_PROFILE STREQUAL "views")
-        lightcone_moc(${ARG_NAME})
-    endif()
-    set_target_properties(${ARG_NAME} PROPERTIES DEFINE_SYMBOL "")
-    target_include_directories(${ARG_NAME} PUBLIC "$<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>")
-    target_link_libraries(${ARG_NAME} PUBLIC ${LIGHTCONE_BASICS} ${ARG_LIBRARIES})
-    lightcone_compile_as(${ARG_NAME} ${ARG_PROFILE})
-    # A fuzzer watches comparisons to guess keywords. That slows down rooms that parse nothing.
-    if(LIGHTCONE_FUZZ AND ARG_FOLDERS MATCHES "engine/(protocols|sim|find)")
-        target_compile_options(${ARG_NAME} PRIVATE
-                               -fno-sanitize-coverage=trace-cmp,indirect-calls,stack-depth)
+    list(FILTER sources INCLUDE REGEX "\\.cpp$")
+    foreach(source IN LISTS sources)
+        lightcone_profile_of(profile "${source}")
+        list(APPEND sourcesOf_${profile} "${source}")
+    endforeach()
+
+    # The library compiles its hottest sources itself. The linker keeps the first copy of a template,
+    # so the objects of colder profiles follow them.
+    set(library lightcone_${name})
+    foreach(profile hot warm cold)
+        if(NOT sourcesOf_${profile})
+            continue()
+        elseif(TARGET ${library})
+            set(target ${library}_${profile})
+            add_library(${target} OBJECT ${sourcesOf_${profile}})
+            target_link_libraries(${library} PRIVATE $<TARGET_OBJECTS:${target}>)
+            add_dependencies(${library} ${target})
+        else()
+            set(target ${library})
+            set(type SHARED)
+            if(ARG_STATIC)
+                set(type STATIC)
+            endif()
+            add_library(${target} ${type} ${sourcesOf_${profile}})
+        endif()
+        set_target_properties(${target} PROPERTIES DEFINE_SYMBOL "")
+        target_include_directories(${target} PUBLIC "$<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>")
+        target_link_libraries(${target} PUBLIC ${LIGHTCONE_BASICS} ${ARG_LIBRARIES})
+        lightcone_compile_as(${target} ${profile})
+        # A fuzzer watches comparisons to guess keywords. That slows down code that parses nothing.
+        if(LIGHTCONE_FUZZ AND ARG_FOLDERS MATCHES "engine/(protocols|sim|search/find)")
+            target_compile_options(${target} PRIVATE
+                                   -fno-sanitize-coverage=trace-cmp,indirect-calls,stack-depth)
+        endif()
+    endforeach()
+    if(NOT ARG_STATIC)
+        set_property(GLOBAL APPEND PROPERTY LIGHTCONE_SHARED_LIBRARIES ${library})
+        if(NOT LIGHTCONE_SANITIZE) # the sanitizers' runtime comes with the program
+            target_link_options(${library} PRIVATE LINKER:--no-undefined)
+        endif()
     endif()
 endfunction()
 
@@ -133,6 +173,7 @@ endfunction()
 function(lightcone_program)
     cmake_parse_arguments(ARG "" "NAME;PROFILE" "FOLDERS;LIBRARIES;LINKS" ${ARGN})
     lightcone_sources(sources ${ARG_FOLDERS})
+    list(FILTER sources EXCLUDE REGEX "/app/common/allocator/") # a program names it in LINKS, or not
     set(objects ${ARG_NAME}_objects)
     add_library(${objects} OBJECT ${sources})
     target_compile_definitions(${objects} PRIVATE

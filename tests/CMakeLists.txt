@@ -1,17 +1,17 @@
-# Tests mirror the folders they test: one GoogleTest program a room. Labels come from the file's
-# name, see .cmake/discover_tests.cmake.
+# Tests mirror the folders they test: one GoogleTest program for each top-level folder or module.
+# Labels come from the file's name, see .cmake/discover_tests.cmake.
 
 include(tests)
 
 lightcone_add_pch(tests HEADERS ${LIGHTCONE_ENGINE_HEADERS} <boost/json.hpp> <gmock/gmock.h>
                                 <gtest/gtest.h>
-                  HOUSE engine/node/hosted.h engine/trace/trace.h engine/sim/world.h
-                        engine/session/session.h engine/session/runner/recording.h
+                  OWN_HEADERS engine/node/hosted.h engine/trace/trace.h engine/sim/world.h
+                              engine/session/session.h engine/session/runner/recording.h
                   LIBRARIES ${LIGHTCONE_BASICS} GTest::gmock GTest::gtest)
 if(LIGHTCONE_WINDOW)
     lightcone_add_pch(view_tests
                       HEADERS ${LIGHTCONE_VIEWS_HEADERS} <gmock/gmock.h> <gtest/gtest.h>
-                      HOUSE ${LIGHTCONE_VIEWS_HOUSE}
+                      OWN_HEADERS ${LIGHTCONE_VIEWS_OWN_HEADERS}
                       LIBRARIES ${LIGHTCONE_BASICS} Qt6::Widgets GTest::gmock GTest::gtest)
 endif()
 
@@ -25,56 +25,55 @@ target_compile_definitions(lightcone_test_base INTERFACE
 # What tests from the trace upwards share.
 lightcone_sources(supportSources tests/support)
 add_library(lightcone_test_support STATIC ${supportSources})
-target_link_libraries(lightcone_test_support PUBLIC lightcone_test_base lightcone_paths)
+target_link_libraries(lightcone_test_support PUBLIC lightcone_test_base lightcone_session)
 lightcone_compile_as(lightcone_test_support tests)
 
-foreach(room core describe language kv)
-    lightcone_test(NAME test_${room} FOLDER tests/engine/${room} LIBRARIES lightcone_engine)
+foreach(folder core describe language kv)
+    lightcone_test(engine/${folder} LIBRARIES lightcone_engine)
 endforeach()
-lightcone_test(NAME test_process FOLDER tests/engine/process LIBRARIES lightcone_process)
-foreach(room ancestry trace faults)
-    lightcone_test(NAME test_${room} FOLDER tests/engine/${room} LIBRARIES lightcone_test_support)
-endforeach()
+lightcone_test(engine/real/support LIBRARIES lightcone_process)
+lightcone_test(engine/search/support LIBRARIES lightcone_search_support)
+lightcone_test(engine/trace LIBRARIES lightcone_test_support)
 set(protocols lightcone_test_support lightcone_catalog)
 set(everything lightcone_test_support lightcone_modules)
-foreach(room node modules acts analysis query history sim picture measure episodes lesson scenario session)
-    lightcone_test(NAME test_${room} FOLDER tests/engine/${room} LIBRARIES ${protocols})
+foreach(folder node modules faults sim analysis render scenario session explain lessons)
+    lightcone_test(engine/${folder} LIBRARIES ${protocols})
 endforeach()
-lightcone_test(NAME test_judge FOLDER tests/engine/judge LIBRARIES ${protocols} lightcone_judges)
-lightcone_test(NAME test_incidents FOLDER tests/engine/incidents LIBRARIES ${protocols} lightcone_incidents)
-foreach(module find experiment web import programs systems cluster)
-    lightcone_test(NAME test_${module} FOLDER tests/engine/${module}
-                   LIBRARIES ${protocols} lightcone_${module})
-    add_dependencies(test_${module} module_${module})
+foreach(folder search/find search/experiment web real/logs real/programs real/systems real/cluster)
+    cmake_path(GET folder FILENAME module)
+    string(REPLACE "/" "_" name "test_${folder}")
+    lightcone_test(engine/${folder} LIBRARIES ${protocols} lightcone_${module})
+    add_dependencies(${name} module_${module})
 endforeach()
-target_link_libraries(test_find PRIVATE lightcone_cluster) # it shrinks a run of real nodes
+target_link_libraries(test_search_find PRIVATE lightcone_cluster) # it shrinks a run of real nodes
 get_property(names GLOBAL PROPERTY LIGHTCONE_PROTOCOLS)
 foreach(name IN LISTS names)
-    lightcone_test(NAME test_protocol_${name} FOLDER tests/engine/protocols/${name}
-                   LIBRARIES ${protocols} lightcone_protocol_${name})
+    lightcone_test(engine/protocols/${name} LIBRARIES ${protocols} lightcone_protocol_${name})
 endforeach()
-lightcone_test(NAME test_tidy FOLDER tests/tidy LABEL tidy LIBRARIES lightcone_engine)
+lightcone_test(tidy LABEL tidy LIBRARIES lightcone_engine)
 # Shipped scenarios and documents, from outside.
-lightcone_test(NAME test_resources FOLDER tests/resources LIBRARIES ${protocols})
-lightcone_test(NAME test_lessons FOLDER tests/lessons LIBRARIES ${protocols})
-lightcone_test(NAME test_cli FOLDER tests/app/cli PROGRAM lightcone-cli DEFINE LIGHTCONE_CLI_PATH
+lightcone_test(resources LIBRARIES ${protocols})
+lightcone_test(app/cli PROGRAM lightcone-cli DEFINE LIGHTCONE_CLI_PATH
                LIBRARIES ${everything} lightcone_cluster)
-lightcone_test(NAME test_node_program FOLDER tests/app/node PROGRAM lightcone-node
-               DEFINE LIGHTCONE_NODE_PATH LIBRARIES ${everything} lightcone_cluster)
-add_dependencies(test_node_program lightcone-cli)
-add_test(NAME "node_program: older disks" WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
+lightcone_test(app/node PROGRAM lightcone-node DEFINE LIGHTCONE_NODE_PATH
+               LIBRARIES ${everything} lightcone_cluster)
+add_dependencies(test_app_node lightcone-cli)
+add_test(NAME "app/node: older disks" WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
          COMMAND python3 -B app/node/older_disks_storm.py "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
-set_tests_properties("node_program: older disks" PROPERTIES LABELS net COST 512)
+set_tests_properties("app/node: older disks" PROPERTIES LABELS net COST 512)
 
 if(LIGHTCONE_WINDOW)
-    set(window ${everything} lightcone_resources lightcone_views_window lightcone_cluster)
-    lightcone_test(NAME test_views FOLDER tests/views WITHOUT tests/views/window LABEL view SIDE views
-                   LIBRARIES ${window})
-    lightcone_test(NAME test_view_window FOLDER tests/views/window LABEL view SIDE views
+    set(window ${everything} lightcone_resources lightcone_views lightcone_cluster)
+    lightcone_test(views WITHOUT views/window LABEL view SIDE views LIBRARIES ${window})
+    lightcone_test(views/window LABEL view SIDE views
                    LIBRARIES ${window} lightcone_programs lightcone_systems)
-    lightcone_test(NAME test_desktop FOLDER tests/app/desktop LABEL view SIDE views
-                   PROGRAM lightcone DEFINE LIGHTCONE_DESKTOP_PATH LIBRARIES ${window})
+    lightcone_test(app/desktop LABEL view SIDE views PROGRAM lightcone DEFINE LIGHTCONE_DESKTOP_PATH
+                   LIBRARIES ${window})
 endif()
+
+# installer/test FOLDER finds the programs of a folder here.
+get_property(programs GLOBAL PROPERTY LIGHTCONE_TEST_PROGRAMS)
+file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/test_programs.txt" CONTENT "${programs}")
 
 # The plan of the build, and the scripts of CI.
 file(GLOB scripts CONFIGURE_DEPENDS ci/*_test.py)

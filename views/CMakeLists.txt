@@ -1,4 +1,4 @@
-# The views: a folder for each. The theme is below all, the window above all.
+# The window's code is one library; see README.md.
 
 # What several views use; the headers that hold all of Qt take three times as long.
 set(LIGHTCONE_VIEWS_HEADERS
@@ -10,13 +10,15 @@ set(LIGHTCONE_VIEWS_HEADERS
     <QPainter> <QPushButton> <QRegularExpression> <QScrollArea> <QStyle> <QTimer> <QToolButton>
     <QToolTip> <QTreeView> <QVBoxLayout> <QWidget>)
 set(LIGHTCONE_VIEWS_HEADERS "${LIGHTCONE_VIEWS_HEADERS}" PARENT_SCOPE)
-set(LIGHTCONE_VIEWS_HOUSE engine/session/session.h views/run/run_view.h views/theme/theme.h)
-set(LIGHTCONE_VIEWS_HOUSE "${LIGHTCONE_VIEWS_HOUSE}" PARENT_SCOPE)
-lightcone_add_pch(views HEADERS ${LIGHTCONE_VIEWS_HEADERS} HOUSE ${LIGHTCONE_VIEWS_HOUSE}
+set(LIGHTCONE_VIEWS_OWN_HEADERS engine/session/session.h views/common/run/run_view.h
+                                views/common/theme/theme.h)
+set(LIGHTCONE_VIEWS_OWN_HEADERS "${LIGHTCONE_VIEWS_OWN_HEADERS}" PARENT_SCOPE)
+lightcone_add_pch(views HEADERS ${LIGHTCONE_VIEWS_HEADERS} OWN_HEADERS ${LIGHTCONE_VIEWS_OWN_HEADERS}
                   LIBRARIES ${LIGHTCONE_BASICS} Qt6::Widgets Qt6::Svg)
 
 # The engine lays the pictures out and Qt paints them, so little time is spent here.
-lightcone_unit(NAME lightcone_views_panels TYPE STATIC PROFILE views FOLDERS views WITHOUT views/window
-               LIBRARIES lightcone_incidents Qt6::Widgets Qt6::Svg Qt6::Charts)
-lightcone_unit(NAME lightcone_views_window TYPE STATIC PROFILE views FOLDERS views/window
-               LIBRARIES lightcone_views_panels Qt6::DBus)
+lightcone_sources(sources views)
+add_library(lightcone_views STATIC ${sources})
+lightcone_moc(lightcone_views)
+target_link_libraries(lightcone_views PUBLIC lightcone_session Qt6::Widgets Qt6::Svg Qt6::Charts Qt6::DBus)
+lightcone_compile_as(lightcone_views views)

@@ -3,7 +3,7 @@
 #include "app/cli/grammar/common_forms.h"
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/memory_guard.h"
-#include "app/output/passwords.h"
+#include "app/common/passwords.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/printable.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/verbs.h"
-#include "app/wrong_input.h"
+#include "app/common/wrong_input.h"
 #include "engine/core/time.h"
 
 #include <boost/program_options/options_description.hpp>

@@ -1,6 +1,6 @@
 #include "app/cli/long_work.h"
 
-#include "app/output/printable_output.h"
+#include "app/common/printable_output.h"
 
 #include <atomic>
 #include <csignal>

@@ -1,10 +1,10 @@
 #include "app/cli/arguments.h"
 #include "app/cli/memory_guard.h"
 #include "app/cli/verbs.h"
-#include "app/output/printable_output.h"
-#include "app/version.h"
+#include "app/common/printable_output.h"
+#include "app/common/version.h"
 #include "engine/modules/modules.h"
-#include "engine/scenario/picture_flaws.h"
+#include "engine/scenario/parser/picture_flaws.h"
 
 #include <algorithm>
 #include <array>

@@ -1,11 +1,11 @@
 #include "app/cli/memory_guard.h"
 
-#include "app/allocation_watcher.h"
 #include "app/cli/verbs.h"
-#include "app/output/passwords.h"
+#include "app/common/allocation_watcher.h"
+#include "app/common/passwords.h"
 #include "engine/core/control_groups.h"
 #include "engine/describe/printable.h"
-#include "engine/session/resident_memory.h"
+#include "engine/session/native/resident_memory.h"
 #include "engine/session/runner/running_line.h"
 
 #include <algorithm>

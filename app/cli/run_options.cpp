@@ -1,9 +1,9 @@
 #include "app/cli/run_options.h"
 
-#include "engine/analysis/requests.h"
-#include "engine/episodes/finder.h"
-#include "engine/episodes/request/request_story.h"
-#include "engine/query/query.h"
+#include "engine/analysis/query/query.h"
+#include "engine/analysis/requests/requests.h"
+#include "engine/explain/episodes/finder.h"
+#include "engine/explain/episodes/request/request_story.h"
 #include "engine/session/library/resources.h"
 #include "engine/trace/parsed_number.h"
 

@@ -1,6 +1,6 @@
 #include "app/node/first_start.h"
 
-#include "engine/cluster/storage/folder.h"
+#include "engine/real/cluster/storage/folder.h"
 
 #include <fmt/format.h>
 

@@ -1,14 +1,14 @@
 #include "app/node/init.h"
 
+#include "app/common/wrong_input.h"
 #include "app/node/machines.h"
 #include "app/node/settings.h"
-#include "app/wrong_input.h"
-#include "engine/cluster/admin/cluster_folders.h"
-#include "engine/cluster/round_trip.h"
-#include "engine/cluster/storage/folder.h"
-#include "engine/cluster/transport/certificates.h"
 #include "engine/describe/described.h"
 #include "engine/node/parameters.h"
+#include "engine/real/cluster/admin/cluster_folders.h"
+#include "engine/real/cluster/round_trip.h"
+#include "engine/real/cluster/storage/folder.h"
+#include "engine/real/cluster/transport/certificates.h"
 
 #include <algorithm>
 #include <array>

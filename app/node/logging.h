@@ -1,8 +1,8 @@
 #pragma once
 
+#include "app/common/passwords.h"
 #include "app/node/settings.h"
-#include "app/output/passwords.h"
-#include "engine/cluster/log.h"
+#include "engine/real/cluster/log.h"
 
 namespace lightcone::node_program {
 

@@ -1,10 +1,10 @@
 #include "app/node/machines.h"
 
-#include "app/wrong_input.h"
-#include "engine/cluster/admin/cluster_folders.h"
-#include "engine/cluster/wire/address.h"
+#include "app/common/wrong_input.h"
 #include "engine/core/ascii.h"
 #include "engine/modules/modules.h"
+#include "engine/real/cluster/admin/cluster_folders.h"
+#include "engine/real/cluster/wire/address.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/node/init.h"
-#include "engine/cluster/wire/messages.h"
 #include "engine/node/protocol.h"
+#include "engine/real/cluster/wire/messages.h"
 
 #include <string>
 #include <vector>

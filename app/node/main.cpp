@@ -1,15 +1,15 @@
+#include "app/common/printable_output.h"
+#include "app/common/version.h"
+#include "app/common/wrong_input.h"
 #include "app/node/first_start.h"
 #include "app/node/init.h"
 #include "app/node/logging.h"
 #include "app/node/repair.h"
 #include "app/node/settings.h"
-#include "app/output/printable_output.h"
-#include "app/version.h"
-#include "app/wrong_input.h"
-#include "engine/cluster/admin/cluster_file.h"
-#include "engine/cluster/host/daemon.h"
-#include "engine/cluster/round_trip.h"
 #include "engine/modules/modules.h"
+#include "engine/real/cluster/admin/cluster_file.h"
+#include "engine/real/cluster/host/daemon.h"
+#include "engine/real/cluster/round_trip.h"
 
 #include <boost/asio/error.hpp>
 #include <boost/asio/io_context.hpp>

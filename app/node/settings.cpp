@@ -1,10 +1,10 @@
 #include "app/node/settings.h"
 
-#include "app/wrong_input.h"
-#include "engine/cluster/admin/cluster_file.h"
-#include "engine/cluster/admin/toml_reader.h"
+#include "app/common/wrong_input.h"
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
+#include "engine/real/cluster/admin/cluster_file.h"
+#include "engine/real/cluster/admin/toml_reader.h"
 
 #include <algorithm>
 #include <array>

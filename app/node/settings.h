@@ -1,10 +1,10 @@
 #pragma once
 
-#include "engine/cluster/host/daemon.h"
-#include "engine/cluster/transport/tls.h"
-#include "engine/cluster/wire/messages.h"
 #include "engine/core/error.h"
 #include "engine/node/protocol.h"
+#include "engine/real/cluster/host/daemon.h"
+#include "engine/real/cluster/transport/tls.h"
+#include "engine/real/cluster/wire/messages.h"
 
 #include <optional>
 #include <string>

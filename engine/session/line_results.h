@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/script/line_report.h"
+#include "engine/scenario/interpreter/line_report.h"
 #include "engine/session/session.h"
 
 #include <map>

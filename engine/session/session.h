@@ -1,13 +1,13 @@
 #pragma once
 
+#include "engine/analysis/checkers/checks.h"
 #include "engine/core/error.h"
 #include "engine/core/ids.h"
 #include "engine/core/progress.h"
 #include "engine/core/time.h"
-#include "engine/judge/checks.h"
-#include "engine/lesson/focus.h"
 #include "engine/node/card.h"
-#include "engine/script/remark.h"
+#include "engine/scenario/interpreter/remark.h"
+#include "engine/scenario/pacing/focus.h"
 #include "engine/session/abilities.h"
 #include "engine/session/status.h"
 #include "engine/trace/state.h"

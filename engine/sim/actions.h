@@ -1,9 +1,9 @@
 #pragma once
 
-#include "engine/acts/act.h"
 #include "engine/core/dice.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
+#include "engine/faults/actions/act.h"
 #include "engine/node/effects.h"
 #include "engine/node/payload.h"
 #include "engine/node/workload.h"

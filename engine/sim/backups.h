@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/ancestry/guard.h"
+#include "engine/faults/disk_guard/guard.h"
 #include "engine/node/discarding.h"
 #include "engine/node/node.h"
 #include "engine/sim/packet.h"

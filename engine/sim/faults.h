@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/faults/faults.h"
+#include "engine/faults/network/faults.h"
 
 /// The simulator injects the faults that all clusters share.
 namespace lightcone::sim {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/faults/conditions.h"
+#include "engine/faults/network/conditions.h"
 #include "engine/sim/agenda.h"
 
 #include <algorithm>

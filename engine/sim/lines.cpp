@@ -1,7 +1,7 @@
 #include "engine/sim/lines.h"
 
-#include "engine/acts/verbs.h"
 #include "engine/describe/described.h"
+#include "engine/faults/actions/verbs.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -10,7 +10,7 @@ namespace lightcone::sim {
 
 namespace {
 
-/// Gives an action the names of its nodes. engine/acts has the words.
+/// Gives an action the names of its nodes. engine/faults/actions has the words.
 struct Writer
 {
     using Verb = acts::Verb;

@@ -1,7 +1,7 @@
 #include "engine/sim/world.h"
 
-#include "engine/acts/regions.h"
 #include "engine/core/check.h"
+#include "engine/faults/actions/regions.h"
 #include "engine/sim/backups.h"
 #include "engine/sim/client_port.h"
 #include "engine/sim/recovery_port.h"

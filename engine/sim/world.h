@@ -4,7 +4,7 @@
 #include "engine/core/error.h"
 #include "engine/core/ids.h"
 #include "engine/core/time.h"
-#include "engine/faults/network.h"
+#include "engine/faults/network/network.h"
 #include "engine/node/invariant.h"
 #include "engine/node/protocol.h"
 #include "engine/sim/actions.h"

@@ -1,4 +1,4 @@
-#include "engine/acts/verbs.h"
+#include "engine/faults/actions/verbs.h"
 #include "engine/sim/world_acts.h"
 
 #include <algorithm>

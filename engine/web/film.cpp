@@ -1,11 +1,11 @@
 #include "engine/web/film.h"
 
-#include "engine/course/story.h"
-#include "engine/picture/drawing/gauges.h"
-#include "engine/picture/drawing/svg.h"
-#include "engine/picture/stage.h"
+#include "engine/lessons/story.h"
+#include "engine/render/drawing/gauges.h"
+#include "engine/render/drawing/svg.h"
+#include "engine/render/stage.h"
 #include "engine/web/reel.h"
-#include "engine/web/scene.h"
+#include "engine/web/scenes/scene.h"
 
 #include <boost/json.hpp>
 

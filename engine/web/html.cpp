@@ -3,7 +3,7 @@
 #include "engine/core/ascii.h"
 #include "engine/core/check.h"
 #include "engine/describe/printable.h"
-#include "engine/picture/drawing/palette.h"
+#include "engine/render/drawing/palette.h"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/web/wording.h"
+#include "engine/web/scenes/wording.h"
 
 #include <filesystem>
 #include <string>

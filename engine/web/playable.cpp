@@ -1,7 +1,7 @@
 #include "engine/web/playable.h"
 
 #include "engine/modules/modules.h"
-#include "engine/scenario/real_systems.h"
+#include "engine/scenario/parser/real_systems.h"
 #include "engine/session/library/resources.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/web/html.h"

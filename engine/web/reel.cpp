@@ -2,7 +2,7 @@
 
 #include "engine/core/hash.h"
 #include "engine/describe/printable.h"
-#include "engine/web/primitives.h"
+#include "engine/web/scenes/primitives.h"
 
 #include <boost/json.hpp>
 

@@ -1,15 +1,15 @@
 #include "engine/web/site.h"
 
 #include "engine/core/output_file.h"
-#include "engine/course/search.h"
+#include "engine/lessons/search.h"
 #include "engine/modules/modules.h"
 #include "engine/node/catalog.h"
-#include "engine/picture/drawing/svg.h"
+#include "engine/render/drawing/svg.h"
 #include "engine/session/library/library.h"
 #include "engine/web/html.h"
 #include "engine/web/page.h"
 #include "engine/web/playable.h"
-#include "engine/web/scene.h"
+#include "engine/web/scenes/scene.h"
 
 #include <boost/algorithm/string/replace.hpp>
 

@@ -1,13 +1,13 @@
 #include "engine/web/slides.h"
 
-#include "engine/episodes/figure/figure.h"
-#include "engine/episodes/focus.h"
-#include "engine/episodes/overview.h"
-#include "engine/episodes/wording.h"
-#include "engine/picture/drawing/fitting.h"
-#include "engine/picture/drawing/gauges.h"
-#include "engine/picture/timeline/overview.h"
-#include "engine/web/scene.h"
+#include "engine/explain/episodes/figure/figure.h"
+#include "engine/explain/episodes/focus.h"
+#include "engine/explain/episodes/overview.h"
+#include "engine/explain/episodes/wording.h"
+#include "engine/render/drawing/fitting.h"
+#include "engine/render/drawing/gauges.h"
+#include "engine/render/timeline/overview.h"
+#include "engine/web/scenes/scene.h"
 
 #include <algorithm>
 #include <fmt/format.h>

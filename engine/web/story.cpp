@@ -1,8 +1,8 @@
 #include "engine/web/story.h"
 
-#include "engine/course/offer_checks.h"
-#include "engine/lesson/reading_time.h"
-#include "engine/picture/drawing/sentence.h"
+#include "engine/lessons/offer_checks.h"
+#include "engine/render/drawing/sentence.h"
+#include "engine/scenario/pacing/reading_time.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/trace/event_text.h"
 #include "engine/trace/hash.h"

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "engine/course/lesson_schedule.h"
-#include "engine/scenario/scenario.h"
-#include "engine/web/wording.h"
+#include "engine/lessons/lesson_schedule.h"
+#include "engine/scenario/parser/scenario.h"
+#include "engine/web/scenes/wording.h"
 
 #include <optional>
 #include <string>

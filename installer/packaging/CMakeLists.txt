@@ -13,7 +13,6 @@ foreach(program lightcone lightcone-cli lightcone-node)
 endforeach()
 get_property(modules GLOBAL PROPERTY LIGHTCONE_MODULES)
 list(TRANSFORM modules PREPEND module_ OUTPUT_VARIABLE published)
-list(TRANSFORM modules PREPEND lightcone_ OUTPUT_VARIABLE libraries)
 add_custom_target(programs)
 add_dependencies(programs ${programs} ${published})
 
@@ -37,8 +36,8 @@ install(TARGETS ${programs} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
 # way to it before the prefix is chosen.
 set(libraryFolder lib/lightcone)
 set_target_properties(${programs} PROPERTIES INSTALL_RPATH "$ORIGIN/../${libraryFolder}")
-list(APPEND libraries lightcone_lessons lightcone_runs lightcone_paths lightcone_asio lightcone_judges
-                      lightcone_hosting lightcone_incidents)
+get_property(libraries GLOBAL PROPERTY LIGHTCONE_SHARED_LIBRARIES)
+list(REMOVE_ITEM libraries lightcone_engine) # installed below, with its headers
 set_target_properties(${libraries} PROPERTIES INSTALL_RPATH "$ORIGIN")
 install(TARGETS ${libraries} LIBRARY DESTINATION ${libraryFolder})
 install(FILES ${links} "${LIGHTCONE_MODULE_FOLDER}/list.txt" DESTINATION ${libraryFolder}/modules)

@@ -1,6 +1,6 @@
+#include "engine/analysis/checkers/workloads/histories.h"
 #include "engine/core/check.h"
-#include "engine/judge/workloads/histories.h"
-#include "tests/engine/judge/workloads/databases.h"
+#include "tests/engine/analysis/checkers/workloads/databases.h"
 
 #include <benchmark/benchmark.h>
 #include <ctime>

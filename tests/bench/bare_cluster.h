@@ -1,8 +1,8 @@
 #pragma once
 
-#include "engine/cluster/clocks.h"
-#include "engine/cluster/storage/filesystem.h"
-#include "tests/engine/cluster/loopback.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/storage/filesystem.h"
+#include "tests/engine/real/cluster/loopback.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>

@@ -1,6 +1,6 @@
+#include "engine/analysis/checkers/linearizability/linearizability.h"
+#include "engine/analysis/history/jepsen/jepsen.h"
 #include "engine/core/dice.h"
-#include "engine/history/jepsen/jepsen.h"
-#include "engine/judge/linearizability/linearizability.h"
 
 #include <benchmark/benchmark.h>
 #include <filesystem>

@@ -1,5 +1,5 @@
-#include "engine/session/open.h"
-#include "views/strip/fault_strip.h"
+#include "engine/session/native/open.h"
+#include "views/panels/strip/fault_strip.h"
 
 #include <QApplication>
 #include <QThread>

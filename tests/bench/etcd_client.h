@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/cluster/wire/address.h"
 #include "engine/core/bytes.h"
+#include "engine/real/cluster/wire/address.h"
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/io_context.hpp>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/cluster/transport/port_range.h"
+#include "engine/real/cluster/transport/port_range.h"
 #include "tests/app/node/real_cluster.h"
 #include "tests/bench/etcd_client.h"
 

@@ -1,5 +1,5 @@
-#include "engine/find/search.h"
 #include "engine/node/catalog.h"
+#include "engine/search/find/search.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -3,9 +3,9 @@
 // [ROUNDS]]; the two take turns.
 
 #include "engine/core/output_file.h"
-#include "engine/systems/haproxy/parts.h"
-#include "engine/systems/proxy/processes.h"
-#include "engine/systems/source/real_systems.h"
+#include "engine/real/systems/haproxy/parts.h"
+#include "engine/real/systems/proxy/processes.h"
+#include "engine/real/systems/source/real_systems.h"
 #include "views/window/main_window.h"
 
 #include <QApplication>

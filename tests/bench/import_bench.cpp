@@ -1,6 +1,6 @@
 #include "engine/core/dice.h"
-#include "engine/import/import.h"
-#include "engine/import/live/follow.h"
+#include "engine/real/logs/import.h"
+#include "engine/real/logs/live/follow.h"
 
 #include <algorithm>
 #include <benchmark/benchmark.h>

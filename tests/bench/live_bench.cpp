@@ -9,14 +9,14 @@
 //
 // All data is in TMPDIR, which should be on the disk that nodes use. Prints Markdown.
 
-#include "engine/cluster/client/client.h"
-#include "engine/cluster/client/load.h"
-#include "engine/cluster/clocks.h"
-#include "engine/cluster/transport/tls.h"
 #include "engine/core/dice.h"
 #include "engine/core/histogram.h"
 #include "engine/node/catalog.h"
-#include "engine/scenario/workload.h"
+#include "engine/real/cluster/client/client.h"
+#include "engine/real/cluster/client/load.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/transport/tls.h"
+#include "engine/scenario/parser/workload.h"
 #include "tests/app/node/real_cluster.h"
 #include "tests/bench/bare_cluster.h"
 #include "tests/bench/etcd_client.h"

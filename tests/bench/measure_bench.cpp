@@ -1,7 +1,7 @@
-#include "engine/measure/meter.h"
-#include "engine/measure/plot.h"
-#include "engine/measure/standing.h"
-#include "engine/scenario/scenario.h"
+#include "engine/analysis/metrics/meter.h"
+#include "engine/analysis/metrics/plot.h"
+#include "engine/analysis/metrics/standing.h"
+#include "engine/scenario/parser/scenario.h"
 #include "engine/session/runner/recording.h"
 #include "tests/support/ring.h"
 

@@ -2,8 +2,8 @@
 // bench_programs COMMAND [REQUESTS_PER_SECOND [SECONDS]]; the command is a node of the workload
 // echo.
 
-#include "engine/programs/source/programs.h"
-#include "views/run/wording.h"
+#include "engine/real/programs/source/programs.h"
+#include "views/common/run/wording.h"
 #include "views/window/main_window.h"
 
 #include <QApplication>

@@ -1,7 +1,7 @@
-#include "engine/session/open.h"
-#include "views/timeline/watch_row.h"
-#include "views/window/compare/compare_page.h"
-#include "views/window/dialogs/until_dialog.h"
+#include "engine/session/native/open.h"
+#include "views/dialogs/general/until_dialog.h"
+#include "views/pages/compare/compare_page.h"
+#include "views/panels/timeline/watch_row.h"
 #include "views/window/main_window.h"
 
 #include <QApplication>

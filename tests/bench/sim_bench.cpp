@@ -1,7 +1,7 @@
 #include "engine/core/check.h"
 #include "engine/describe/text.h"
 #include "engine/node/catalog.h"
-#include "engine/session/open.h"
+#include "engine/session/native/open.h"
 #include "engine/sim/world.h"
 #include "engine/trace/trace.h"
 #include "tests/support/ring.h"

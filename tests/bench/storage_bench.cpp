@@ -1,11 +1,11 @@
-// The cost of making batches of records durable: with the log of engine/cluster and, if RocksDB is
+// The cost of making batches of records durable: with the log of engine/real/cluster and, if RocksDB is
 // installed, with its write-ahead log, in the same directory and run. The directory is created in
 // the current one, or in LIGHTCONE_BENCH_DIR. It should be on the disk that nodes use.
 //
 //     bench_storage --benchmark_counters_tabular=true
 
-#include "engine/cluster/storage/storage.h"
-#include "tests/engine/cluster/notebook.h"
+#include "engine/real/cluster/storage/storage.h"
+#include "tests/engine/real/cluster/notebook.h"
 
 #include <algorithm>
 #include <benchmark/benchmark.h>

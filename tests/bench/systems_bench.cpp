@@ -2,8 +2,8 @@
 // whole window attached. bench_systems [SECONDS [ROUNDS ["postgres synchronous=1"]]]; the two take
 // turns.
 
-#include "engine/systems/source/real_systems.h"
-#include "tests/engine/systems/direct_cluster.h"
+#include "engine/real/systems/source/real_systems.h"
+#include "tests/engine/real/systems/direct_cluster.h"
 #include "views/window/main_window.h"
 
 #include <QApplication>

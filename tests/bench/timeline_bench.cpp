@@ -2,10 +2,10 @@
 // five zooms, each ten times closer than the last, around the middle of the run. The target is
 // 16 ms.
 
-#include "engine/picture/timeline/overview.h"
-#include "engine/picture/timeline/steps.h"
-#include "tests/engine/picture/sample.h"
-#include "views/theme/painter.h"
+#include "engine/render/timeline/overview.h"
+#include "engine/render/timeline/steps.h"
+#include "tests/engine/render/sample.h"
+#include "views/common/theme/painter.h"
 
 #include <QApplication>
 

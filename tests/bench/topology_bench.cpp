@@ -1,9 +1,9 @@
 // A frame of the nodes and their board, layout and painting, at 1600×900: eight backends with long
 // queues, and thousands of requests and answers on their way. The target is 10 ms.
 
-#include "engine/picture/stage.h"
-#include "tests/engine/picture/sample.h"
-#include "views/theme/painter.h"
+#include "engine/render/stage.h"
+#include "tests/engine/render/sample.h"
+#include "views/common/theme/painter.h"
 
 #include <QApplication>
 

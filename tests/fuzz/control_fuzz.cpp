@@ -1,7 +1,7 @@
-#include "engine/cluster/host/input_log.h"
-#include "engine/cluster/wire/control.h"
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
+#include "engine/real/cluster/host/input_log.h"
+#include "engine/real/cluster/wire/control.h"
 #include "engine/trace/symptom_log.h"
 
 #include <cstddef>

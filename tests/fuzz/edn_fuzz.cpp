@@ -1,7 +1,7 @@
+#include "engine/analysis/checkers/linearizability/linearizability.h"
+#include "engine/analysis/history/jepsen/edn.h"
+#include "engine/analysis/history/jepsen/jepsen.h"
 #include "engine/core/check.h"
-#include "engine/history/jepsen/edn.h"
-#include "engine/history/jepsen/jepsen.h"
-#include "engine/judge/linearizability/linearizability.h"
 
 #include <algorithm>
 #include <cstddef>

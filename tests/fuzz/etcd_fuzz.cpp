@@ -3,7 +3,7 @@
 // the rest of the requests and as the answers. While nothing is lost, requests pass unchanged. What
 // a receiver gets has the messages that were not lost, and any messages are safe to judge and show.
 #include "engine/core/check.h"
-#include "engine/systems/etcd/etcd.h"
+#include "engine/real/systems/etcd/etcd.h"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "engine/experiment/module.h"
+#include "engine/search/experiment/module.h"
 
 /// Any bytes are an experiment, the result of a shard, or an error.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)

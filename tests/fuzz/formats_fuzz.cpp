@@ -1,5 +1,5 @@
 #include "engine/core/check.h"
-#include "engine/import/importer.h"
+#include "engine/real/logs/importer.h"
 #include "engine/trace/formats/writers.h"
 
 #include <algorithm>

@@ -4,10 +4,10 @@
 // as addresses.
 #include "engine/core/check.h"
 #include "engine/describe/text.h"
-#include "engine/systems/haproxy/parts.h"
-#include "engine/systems/haproxy/statistics.h"
-#include "engine/systems/haproxy/wire.h"
-#include "engine/systems/watch/watch.h"
+#include "engine/real/systems/haproxy/parts.h"
+#include "engine/real/systems/haproxy/statistics.h"
+#include "engine/real/systems/haproxy/wire.h"
+#include "engine/real/systems/watch/watch.h"
 
 #include <array>
 #include <cstddef>

@@ -1,5 +1,5 @@
+#include "engine/analysis/checkers/workloads/histories.h"
 #include "engine/core/check.h"
-#include "engine/judge/workloads/histories.h"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,8 +1,8 @@
 // Arbitrary input to a port, in pieces: the first byte is the size of the first piece, and so on.
 // The link must not crash or use more memory than the input, and its own output must be valid
 // frames.
-#include "engine/cluster/wire/link.h"
 #include "engine/core/check.h"
+#include "engine/real/cluster/wire/link.h"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,9 +1,9 @@
 // Arbitrary bodies of frames. Every body that can be read can be written, and reads back the same.
-#include "engine/cluster/wire/messages.h"
-#include "engine/cluster/wire/request_ages.h"
 #include "engine/core/check.h"
 #include "engine/describe/described.h"
 #include "engine/node/catalog.h"
+#include "engine/real/cluster/wire/messages.h"
+#include "engine/real/cluster/wire/request_ages.h"
 
 #include <cstddef>
 #include <cstdint>

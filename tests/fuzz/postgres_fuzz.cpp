@@ -3,8 +3,8 @@
 // also read as WAL, whole and in two pieces.
 #include "engine/core/check.h"
 #include "engine/describe/text.h"
-#include "engine/systems/postgres/decoder.h"
-#include "engine/systems/postgres/wal_reader.h"
+#include "engine/real/systems/postgres/decoder.h"
+#include "engine/real/systems/postgres/wal_reader.h"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,5 +1,5 @@
+#include "engine/analysis/query/query.h"
 #include "engine/describe/described.h"
-#include "engine/query/query.h"
 
 #include <cstddef>
 #include <cstdint>

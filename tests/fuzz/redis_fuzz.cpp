@@ -2,8 +2,8 @@
 // direction, and "|" ends a piece. Every byte must pass unchanged and at once. The same bytes are
 // also read as a foreign member's answers to a probe.
 #include "engine/core/check.h"
-#include "engine/systems/redis/status.h"
-#include "tests/engine/systems/redis/sample.h"
+#include "engine/real/systems/redis/status.h"
+#include "tests/engine/real/systems/redis/sample.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "engine/core/check.h"
-#include "engine/scenario/plan.h"
-#include "engine/scenario/reading/typing.h"
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/parser/plan.h"
+#include "engine/scenario/parser/reading/typing.h"
+#include "engine/scenario/parser/scenario.h"
 
 #include <algorithm>
 #include <cstddef>

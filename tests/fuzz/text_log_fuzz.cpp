@@ -1,6 +1,6 @@
 #include "engine/core/check.h"
-#include "engine/import/import.h"
-#include "engine/import/readers/follow_plan.h"
+#include "engine/real/logs/import.h"
+#include "engine/real/logs/readers/follow_plan.h"
 #include "engine/trace/formats/lightcone_file.h"
 
 #include <algorithm>

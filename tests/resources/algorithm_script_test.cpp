@@ -1,5 +1,5 @@
 #include "engine/node/catalog.h"
-#include "engine/picture/algorithm/told.h"
+#include "engine/render/algorithm/told.h"
 #include "engine/trace/card_scope.h"
 #include "engine/trace/marks.h"
 #include "tests/resources/words.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/scenario/plan.h"
-#include "engine/scenario/real_systems.h"
+#include "engine/scenario/parser/plan.h"
+#include "engine/scenario/parser/real_systems.h"
 #include "engine/session/library/library.h"
 #include "engine/session/runner/recording.h"
 #include "tests/support/golden.h"

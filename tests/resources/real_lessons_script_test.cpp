@@ -1,13 +1,13 @@
-#include "engine/course/lesson_schedule.h"
+#include "engine/lessons/lesson_schedule.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/session/library/twin.h"
-#include "engine/session/open.h"
+#include "engine/session/native/open.h"
 #include "engine/trace/event_text.h"
 #include "tests/resources/lessons.h"
 
 #include <gmock/gmock.h>
 
-/// What comes with a lesson on a real system. tests/engine/hosting runs the lessons themselves.
+/// What comes with a lesson on a real system. tests/engine/real/support/hosting runs the lessons themselves.
 namespace lightcone::session {
 namespace {
 

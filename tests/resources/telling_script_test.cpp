@@ -1,5 +1,5 @@
-#include "engine/course/lesson_schedule.h"
-#include "engine/lesson/reading_time.h"
+#include "engine/lessons/lesson_schedule.h"
+#include "engine/scenario/pacing/reading_time.h"
 #include "tests/resources/lessons.h"
 
 #include <gtest/gtest.h>

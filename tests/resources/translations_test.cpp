@@ -1,5 +1,5 @@
-#include "engine/scenario/narration.h"
-#include "engine/scenario/stage_director.h"
+#include "engine/scenario/parser/narration.h"
+#include "engine/scenario/parser/stage_director.h"
 #include "tests/resources/lessons.h"
 
 #include <gtest/gtest.h>

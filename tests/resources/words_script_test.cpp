@@ -1,5 +1,5 @@
+#include "engine/analysis/metrics/gauges.h"
 #include "engine/describe/shape.h"
-#include "engine/measure/gauges.h"
 #include "engine/node/catalog.h"
 #include "tests/resources/words.h"
 

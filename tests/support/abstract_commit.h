@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/node/hosted.h"
-#include "engine/scenario/plan.h"
+#include "engine/scenario/parser/plan.h"
 
 #include <fmt/format.h>
 

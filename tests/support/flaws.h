@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/picture/drawing/fitting.h"
+#include "engine/render/drawing/fitting.h"
 
 #include <fmt/format.h>
 #include <string>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/history/trace_history.h"
-#include "engine/judge/linearizability/linearizability.h"
+#include "engine/analysis/checkers/linearizability/linearizability.h"
+#include "engine/analysis/history/trace_history.h"
 #include "tests/support/seeds.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "tests/support/recovery.h"
 
 #include "engine/describe/text.h"
-#include "engine/scenario/plan.h"
+#include "engine/scenario/parser/plan.h"
 #include "engine/session/runner/runner.h"
 #include "tests/support/seeds.h"
 

@@ -129,13 +129,13 @@ Complaint arrowFromViews(const SourcePath& from, const SourcePath& to, const std
         const bool allowed = from.room == to.room || viewsFloor(to.room) < viewsFloor(from.room);
         return allowed ? Complaint()
                        : "views/" + from.room + " includes another view, views/" + to.room
-                + ": what two views share goes to views/theme or views/run";
+                + ": what two views share goes to views/common/theme or views/common/run";
     }
     if (to.side != "engine") {
         return "views stand on nothing above them: no \"" + to.side + "/\"";
     }
     if (target == "engine/node/card.h" || (to.room != "node" && target.ends_with("/module.h"))
-        || target == "engine/judge/verdict.h" || target == "engine/judge/checks.h"
+        || target == "engine/analysis/checkers/verdict.h" || target == "engine/analysis/checkers/checks.h"
         || roomsOpenToViews().contains(to.room)) {
         return std::nullopt;
     }
@@ -160,7 +160,7 @@ Complaint arrow(const std::string& path, const Include& include)
 {
     const SourcePath from = sourcePathOf(path);
     const bool withoutQt = from.side == "engine" || path.starts_with("app/cli/")
-        || path.starts_with("app/node/") || path.starts_with("app/output/")
+        || path.starts_with("app/node/") || path.starts_with("app/common/")
         || path.starts_with("tests/engine/") || path.starts_with("tests/support/");
     if (withoutQt && isQt(include)) {
         return "no Qt here: <" + include.target + ">";
@@ -327,7 +327,7 @@ std::vector<Finding> checkDeterminism(const Source& source)
     // The pacer belongs to the allocator, and threads share a trace's model. Neither changes a
     // result.
     if (place.side != "engine" || source.path.starts_with("engine/core/free_pacer.")
-        || source.path == "engine/analysis/model.cpp") {
+        || source.path == "engine/analysis/requests/model.cpp") {
         return findings;
     }
     if (place.room == "protocols" || place.room == "sim" || place.room == "kv"
@@ -351,14 +351,14 @@ std::vector<Finding> checkDeterminism(const Source& source)
 std::vector<Finding> checkSourceNeutrality(const Source& source)
 {
     std::vector<Finding> findings;
-    if (!source.path.starts_with("views/") && !source.path.starts_with("engine/picture/")) {
+    if (!source.path.starts_with("views/") && !source.path.starts_with("engine/render/")) {
         return findings;
     }
     static const std::array<std::pair<std::regex, const char*>, 3> banned{{
         {std::regex(R"([aA]bout(\(\))?(\.|->)origin\b|engine/trace/origins\.h)"),
          "views and pictures know no source: ask trace::capabilitiesOf()"},
         {std::regex(R"(\b(actOf|writtenActOf|parseAct|istringstream|getline|sscanf)\b)"),
-         "views and pictures parse no act and no parameter: ask engine/analysis"},
+         "views and pictures parse no act and no parameter: ask engine/analysis/requests"},
         {std::regex(R"(\banalysis::(Requests|StaleReads|Availability)\b(?!::)|\bAnswer::Done\b)"
                     R"(|(\+=|\+\+|count_if).*\bKind::(Request|Reply)\b)"),
          "views and pictures neither pair nor count requests: ask analysis::Model"},
@@ -377,16 +377,16 @@ std::vector<Finding> checkOwnSentences(const Source& source)
 {
     constexpr std::array readers{
         // of a language
-        "app/cli/logs/log_expectation.", "engine/describe/text.", "engine/faults/link_model.",
-        "engine/course/trial_wording.", "engine/session/library/library.",
-        "engine/course/tasks/task_condition.",
+        "app/cli/logs/log_expectation.", "engine/describe/text.", "engine/faults/network/link_model.",
+        "engine/lessons/trial_wording.", "engine/session/library/library.",
+        "engine/lessons/tasks/task_condition.",
         // of the texts of other programs
-        "app/shell/application.", "engine/cluster/host/metrics_port.",
-        "engine/hosting/stderr_tail.", "engine/import/etcd", "engine/import/hashicorp/",
-        "engine/import/input/", "engine/import/jepsen/", "engine/import/text/",
-        "engine/systems/etcd/rafthttp.",
+        "app/desktop/application.", "engine/real/cluster/host/metrics_port.",
+        "engine/real/support/hosting/stderr_tail.", "engine/real/logs/etcd", "engine/real/logs/hashicorp/",
+        "engine/real/logs/input/", "engine/real/logs/jepsen/", "engine/real/logs/text/",
+        "engine/real/systems/etcd/rafthttp.",
         // of stored words
-        "engine/acts/", "engine/import/exported/", "engine/session/saving/",
+        "engine/faults/actions/", "engine/real/logs/exported/", "engine/session/saving/",
         "engine/trace/silence."};
     const auto isIn = [&](std::string_view folder) { return source.path.starts_with(folder); };
     std::vector<Finding> findings;

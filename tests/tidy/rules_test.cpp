@@ -45,12 +45,12 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values(
         Sample{"engine/core/a.cpp", "#include \"engine/describe/text.h\"\n"},
         Sample{"engine/trace/a.cpp", "#include \"engine/sim/world.h\"\n"},
-        Sample{"engine/sim/a.cpp", "#include \"engine/judge/verdict.h\"\n"},
+        Sample{"engine/sim/a.cpp", "#include \"engine/analysis/checkers/verdict.h\"\n"},
         Sample{"engine/session/a.cpp", "#include \"engine/protocols/raft/raft.h\"\n"},
-        Sample{"engine/sim/a.cpp", "#include \"views/theme/theme.h\"\n"},
-        Sample{"engine/session/a.cpp", "#include \"engine/cluster/module.h\"\n"},
-        Sample{"engine/find/a.cpp", "#include \"engine/cluster/clocks.h\"\n"},
-        Sample{"views/window/a.cpp", "#include \"engine/find/search.h\"\n"},
+        Sample{"engine/sim/a.cpp", "#include \"views/common/theme/theme.h\"\n"},
+        Sample{"engine/session/a.cpp", "#include \"engine/real/cluster/module.h\"\n"},
+        Sample{"engine/search/find/a.cpp", "#include \"engine/real/cluster/clocks.h\"\n"},
+        Sample{"views/window/a.cpp", "#include \"engine/search/find/search.h\"\n"},
         Sample{"engine/cellar/a.cpp", "#include \"engine/core/ids.h\"\n"},
         Sample{"engine/protocols/raft/a.cpp", "#include \"engine/protocols/paxos/paxos.h\"\n"},
         Sample{"engine/protocols/raft/a.cpp", "#include \"engine/trace/event.h\"\n"},
@@ -60,40 +60,40 @@ INSTANTIATE_TEST_SUITE_P(
         Sample{"engine/trace/a.cpp", "#include \"tests/support/x.h\"\n"},
         Sample{"app/cli/main.cpp", "#include <QCoreApplication>\n"},
         Sample{"app/desktop/main.cpp", "#include \"engine/protocols/raft/raft.h\"\n"},
-        Sample{"views/timeline/a.cpp", "#include \"engine/sim/world.h\"\n"},
-        Sample{"views/timeline/a.cpp", "#include \"engine/node/protocol.h\"\n"},
-        Sample{"views/timeline/a.cpp", "#include \"views/topology/topology.h\"\n"},
-        Sample{"views/theme/a.cpp", "#include \"views/window/window.h\"\n"},
-        Sample{"views/run/a.cpp", "#include \"views/timeline/timeline.h\"\n"},
-        Sample{"views/timeline/a.cpp", "#include \"app/desktop/main.h\"\n"},
+        Sample{"views/panels/timeline/a.cpp", "#include \"engine/sim/world.h\"\n"},
+        Sample{"views/panels/timeline/a.cpp", "#include \"engine/node/protocol.h\"\n"},
+        Sample{"views/panels/timeline/a.cpp", "#include \"views/panels/topology/topology.h\"\n"},
+        Sample{"views/common/theme/a.cpp", "#include \"views/window/window.h\"\n"},
+        Sample{"views/common/run/a.cpp", "#include \"views/panels/timeline/timeline.h\"\n"},
+        Sample{"views/panels/timeline/a.cpp", "#include \"app/desktop/main.h\"\n"},
         Sample{"tests/engine/sim/a_test.cpp", "#include \"engine/protocols/raft/raft.h\"\n"},
         Sample{"tests/engine/protocols/paxos/a_test.cpp",
                "#include \"engine/protocols/raft/raft.h\"\n"}));
 
 INSTANTIATE_TEST_SUITE_P(
     Sources, Broken,
-    testing::Values(Sample{"views/timeline/a.cpp", "bool a = trace.about().origin == b;\n"},
-                    Sample{"engine/picture/a.cpp", "#include \"engine/trace/origins.h\"\n"},
-                    Sample{"views/logs/a.cpp", "bool a = text.starts_with(\"suspect: \");\n"},
-                    Sample{"engine/picture/a.cpp", "bool a = line.ends_with(\" reset\");\n"},
-                    Sample{"engine/episodes/a.cpp", "bool a = line.starts_with(\"fire \");\n"},
+    testing::Values(Sample{"views/panels/timeline/a.cpp", "bool a = trace.about().origin == b;\n"},
+                    Sample{"engine/render/a.cpp", "#include \"engine/trace/origins.h\"\n"},
+                    Sample{"views/panels/logs/a.cpp", "bool a = text.starts_with(\"suspect: \");\n"},
+                    Sample{"engine/render/a.cpp", "bool a = line.ends_with(\" reset\");\n"},
+                    Sample{"engine/explain/episodes/a.cpp", "bool a = line.starts_with(\"fire \");\n"},
                     Sample{"app/cli/a.cpp", "bool a = why.starts_with(\"no disk space: \");\n"},
-                    Sample{"views/charts/a.cpp", "bool a = name == \"in line\";\n"},
-                    Sample{"engine/import/run/a.cpp", "auto a = text.find(\", but \");\n"},
-                    Sample{"engine/picture/a.cpp", "auto a = label.find(\" · \");\n"},
+                    Sample{"views/panels/charts/a.cpp", "bool a = name == \"in line\";\n"},
+                    Sample{"engine/real/logs/run/a.cpp", "auto a = text.find(\", but \");\n"},
+                    Sample{"engine/render/a.cpp", "auto a = label.find(\" · \");\n"},
                     Sample{"engine/web/a.cpp", "bool a = hasPart(why, \"is down\");\n"},
-                    Sample{"views/run/a.cpp", "QRegularExpression a(\n\"^.* is elected\");\n"},
-                    Sample{"engine/find/a.cpp", "std::regex a(R\"(.* takes over)\");\n"},
+                    Sample{"views/common/run/a.cpp", "QRegularExpression a(\n\"^.* is elected\");\n"},
+                    Sample{"engine/search/find/a.cpp", "std::regex a(R\"(.* takes over)\");\n"},
                     Sample{"app/cli/a.cpp", "auto a = fmt::join(names, comma);\n"},
                     Sample{"engine/session/core/a.cpp", "std::thread worker;\n"},
-                    Sample{"engine/faults/a.cpp", "auto a = std::chrono::steady_clock::now();\n"},
-                    Sample{"engine/programs/a.cpp", "#include \"engine/systems/system.h\"\n"}));
+                    Sample{"engine/faults/network/a.cpp", "auto a = std::chrono::steady_clock::now();\n"},
+                    Sample{"engine/real/programs/a.cpp", "#include \"engine/real/systems/system.h\"\n"}));
 
 INSTANTIATE_TEST_SUITE_P(
     OneModel, Broken,
-    testing::Values(Sample{"engine/picture/a.cpp", "analysis::Requests requests(trace);\n"},
-                    Sample{"engine/picture/a.cpp", "n += event.kind == Kind::Request ? 1 : 0;\n"},
-                    Sample{"engine/picture/a.cpp", "std::istringstream words(script);\n"},
+    testing::Values(Sample{"engine/render/a.cpp", "analysis::Requests requests(trace);\n"},
+                    Sample{"engine/render/a.cpp", "n += event.kind == Kind::Request ? 1 : 0;\n"},
+                    Sample{"engine/render/a.cpp", "std::istringstream words(script);\n"},
                     Sample{"views/window/a.cpp", "bool ok = answer == node::Answer::Done;\n"},
                     Sample{"views/window/a.cpp", "auto act = acts::actOf(about, event);\n"}));
 
@@ -110,8 +110,8 @@ INSTANTIATE_TEST_SUITE_P(
                     Sample{"engine/sim/a.cpp", "boost::unordered_flat_map<int, int> seen;\n"},
                     Sample{"engine/sim/a.cpp", "std::map<const Node*, int> seen;\n"},
                     Sample{"engine/kv/a.cpp", "std::mutex lock;\n"},
-                    Sample{"engine/query/a.cpp", "std::uniform_int_distribution<int> d;\n"},
-                    Sample{"engine/import/a.cpp", "c = std::tolower(c);\n"},
+                    Sample{"engine/analysis/query/a.cpp", "std::uniform_int_distribution<int> d;\n"},
+                    Sample{"engine/real/logs/a.cpp", "c = std::tolower(c);\n"},
                     Sample{"engine/core/a.cpp", "int r = rand();\n"}));
 
 INSTANTIATE_TEST_SUITE_P(
@@ -120,14 +120,14 @@ INSTANTIATE_TEST_SUITE_P(
                     Sample{"engine/sim/a.h", "#pragma once\nnamespace lightcone::simulation {}\n"},
                     Sample{"engine/protocols/raft/a.h",
                            "#pragma once\nnamespace lightcone::protocols {}\n"},
-                    Sample{"views/theme/a.cpp",
+                    Sample{"views/common/theme/a.cpp",
                            "// TO"
                            "DO: colours\n"},
-                    Sample{"views/theme/a.cpp",
+                    Sample{"views/common/theme/a.cpp",
                            "int a; // FIX"
                            "ME\n"},
                     Sample{"engine/protocols/raft/a.cpp", "++m_node.m_term;\n"},
-                    Sample{"views/theme/a.cpp", std::string(701, '\n')}));
+                    Sample{"views/common/theme/a.cpp", std::string(701, '\n')}));
 
 class Sound : public testing::TestWithParam<Sample>
 {
@@ -154,19 +154,19 @@ INSTANTIATE_TEST_SUITE_P(
         Sample{"engine/sim/a.cpp", "auto a = R\"(\n#include <random>\n)\"; int b = 1'000;\n"},
         Sample{"engine/sim/a.cpp",
                "Instant at = moment.now + world.now(); std::map<NodeId, Node*> nodes;\n"},
-        Sample{"views/timeline/a.cpp",
-               "#include \"engine/node/card.h\"\n#include \"views/theme/theme.h\"\n"
+        Sample{"views/panels/timeline/a.cpp",
+               "#include \"engine/node/card.h\"\n#include \"views/common/theme/theme.h\"\n"
                "#include \"a.moc\"\n#include <QWidget>\n"},
         Sample{"engine/sim/a.h", "#pragma once\n// both\n#include \"engine/sim/world.h\"\n"},
-        Sample{"views/timeline/a.cpp", "#include \"views/run/run_view.h\"\n"},
-        Sample{"views/window/a.cpp", "#include \"engine/find/module.h\"\n"},
-        Sample{"views/window/a.cpp", "#include \"views/timeline/timeline.h\"\n"},
+        Sample{"views/panels/timeline/a.cpp", "#include \"views/common/run/run_view.h\"\n"},
+        Sample{"views/window/a.cpp", "#include \"engine/search/find/module.h\"\n"},
+        Sample{"views/window/a.cpp", "#include \"views/panels/timeline/timeline.h\"\n"},
         Sample{"app/cli/main.cpp", "#include \"engine/session/scenario.h\"\n"},
         Sample{"tests/engine/protocols/raft/a_test.cpp",
                "#include \"engine/protocols/raft/raft.h\"\n"},
-        Sample{"engine/import/etcd/a.cpp", "auto a = text.find(\" at term \");\n"},
-        Sample{"views/run/a.cpp", "QRegularExpression a(\"[,;]\");\nauto b = tr(\"is down\");\n"},
-        Sample{"views/theme/a.cpp", std::string(700, '\n')}));
+        Sample{"engine/real/logs/etcd/a.cpp", "auto a = text.find(\" at term \");\n"},
+        Sample{"views/common/run/a.cpp", "QRegularExpression a(\"[,;]\");\nauto b = tr(\"is down\");\n"},
+        Sample{"views/common/theme/a.cpp", std::string(700, '\n')}));
 
 TEST(Findings, PointAtTheLine)
 {

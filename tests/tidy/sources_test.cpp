@@ -57,7 +57,7 @@ TEST(Sources, OfLargeRoomsStandInSubfolders)
         ++files[std::filesystem::path(source.path).parent_path().string()];
     }
     for (const auto& [folder, count] : files) {
-        for (const auto* room : {"engine/cluster", "engine/hosting", "engine/session", "views/"}) {
+        for (const auto* room : {"engine/real/cluster", "engine/real/support/hosting", "engine/session", "views/"}) {
             EXPECT_TRUE(!folder.starts_with(room) || count <= 32) << folder << " has " << count;
         }
     }

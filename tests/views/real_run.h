@@ -1,8 +1,8 @@
 #pragma once
 
-#include "engine/session/open.h"
+#include "engine/session/native/open.h"
 #include "tests/support/waiting.h"
-#include "views/run/run_view.h"
+#include "views/common/run/run_view.h"
 
 #include <QCoreApplication>
 

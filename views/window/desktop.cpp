@@ -1,9 +1,9 @@
 #include "views/window/desktop.h"
 
 #include "engine/modules/modules.h"
-#include "engine/scenario/picture_flaws.h"
-#include "views/run/file_set.h"
-#include "views/theme/picture_file.h"
+#include "engine/scenario/parser/picture_flaws.h"
+#include "views/common/run/file_set.h"
+#include "views/common/theme/picture_file.h"
 #include "views/window/commands/experiment_commands.h"
 #include "views/window/commands/log_commands.h"
 #include "views/window/recovery/recovery_dialog.h"

@@ -1,7 +1,7 @@
 #include "views/window/library_item.h"
 
-#include "engine/scenario/real_systems.h"
-#include "views/theme/text.h"
+#include "engine/scenario/parser/real_systems.h"
+#include "views/common/theme/text.h"
 #include "views/window/lesson/narration.h"
 
 #include <QCoreApplication>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/session/library/library.h"
-#include "views/library/library.h"
+#include "views/panels/library/library.h"
 
 namespace lightcone::window {
 

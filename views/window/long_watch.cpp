@@ -1,7 +1,7 @@
 #include "views/window/long_watch.h"
 
-#include "views/connect/recorder_dialog.h"
-#include "views/theme/text.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/connect/recorder_dialog.h"
 
 #include <QCoreApplication>
 #include <QEvent>

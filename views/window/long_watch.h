@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/session/live_watch.h"
-#include "views/run/run_view.h"
-#include "views/theme/cursor.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/cursor.h"
 
 #include <QObject>
 #include <QTimer>

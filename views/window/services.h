@@ -1,11 +1,11 @@
 #pragma once
 
-#include "engine/cluster/module.h"
 #include "engine/core/error.h"
+#include "engine/real/cluster/module.h"
 #include "engine/session/session.h"
-#include "views/connect/start_dialog.h"
-#include "views/library/library.h"
-#include "views/start/new_run_dialog.h"
+#include "views/dialogs/connect/start_dialog.h"
+#include "views/pages/start/new_run_dialog.h"
+#include "views/panels/library/library.h"
 
 #include <QString>
 

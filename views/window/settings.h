@@ -1,11 +1,11 @@
 #pragma once
 
-#include "engine/cluster/module.h"
-#include "engine/programs/module.h"
-#include "views/connect/connect_dialog.h"
-#include "views/connect/start_dialog.h"
-#include "views/start/new_run_dialog.h"
-#include "views/theme/theme.h"
+#include "engine/real/cluster/module.h"
+#include "engine/real/programs/module.h"
+#include "views/common/theme/theme.h"
+#include "views/dialogs/connect/connect_dialog.h"
+#include "views/dialogs/connect/start_dialog.h"
+#include "views/pages/start/new_run_dialog.h"
 
 #include <QByteArray>
 #include <QSettings>

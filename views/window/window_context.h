@@ -1,9 +1,9 @@
 #pragma once
 
-#include "views/run/run_view.h"
-#include "views/theme/cursor.h"
-#include "views/theme/theme.h"
-#include "views/window/parts/transport.h"
+#include "views/common/run/run_view.h"
+#include "views/common/run/transport.h"
+#include "views/common/theme/cursor.h"
+#include "views/common/theme/theme.h"
 #include "views/window/services.h"
 #include "views/window/settings.h"
 

@@ -2,8 +2,8 @@
 
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/run_options.h"
-#include "app/output/passwords.h"
-#include "engine/scenario/reading/hints.h"
+#include "app/common/passwords.h"
+#include "engine/scenario/parser/reading/hints.h"
 #include "engine/session/library/library.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/arguments.h"
-#include "app/output/printable_output.h"
+#include "app/common/printable_output.h"
 #include "engine/core/output_file.h"
 
 #include <optional>

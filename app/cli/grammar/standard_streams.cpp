@@ -1,7 +1,7 @@
 #include "app/cli/grammar/standard_streams.h"
 
-#include "app/wrong_input.h"
-#include "engine/session/resident_memory.h"
+#include "app/common/wrong_input.h"
+#include "engine/session/native/resident_memory.h"
 #include "engine/trace/formats/blocks.h"
 
 #include <cerrno>

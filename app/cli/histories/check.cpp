@@ -5,8 +5,8 @@
 #include "app/cli/json_text.h"
 #include "app/cli/logs/logs.h"
 #include "app/cli/open_run.h"
-#include "engine/judge/linearizability/outside_writes.h"
-#include "engine/session/memory_limit.h"
+#include "engine/analysis/checkers/linearizability/outside_writes.h"
+#include "engine/session/native/memory_limit.h"
 #include "engine/trace/parsed_number.h"
 
 #include <boost/lexical_cast/try_lexical_convert.hpp>

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "app/cli/arguments.h"
-#include "engine/history/history.h"
-#include "engine/history/time_order.h"
-#include "engine/judge/workloads/histories.h"
+#include "engine/analysis/checkers/workloads/histories.h"
+#include "engine/analysis/history/history.h"
+#include "engine/analysis/history/time_order.h"
 #include "engine/trace/trace.h"
 
 #include <string>

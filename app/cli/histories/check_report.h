@@ -2,7 +2,7 @@
 
 #include "app/cli/histories/check_input.h"
 #include "app/cli/json_text.h"
-#include "engine/judge/linearizability/linearizability.h"
+#include "engine/analysis/checkers/linearizability/linearizability.h"
 
 #include <string>
 

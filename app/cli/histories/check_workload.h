@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/json_text.h"
-#include "engine/judge/workloads/histories.h"
+#include "engine/analysis/checkers/workloads/histories.h"
 
 #include <boost/json/object.hpp>
 

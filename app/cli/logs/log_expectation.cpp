@@ -1,8 +1,8 @@
 #include "app/cli/logs/log_expectation.h"
 
 #include "app/cli/arguments.h"
-#include "engine/import/input/input.h"
-#include "engine/import/input/lines.h"
+#include "engine/real/logs/input/input.h"
+#include "engine/real/logs/input/lines.h"
 
 #include <algorithm>
 

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "engine/core/error.h"
-#include "engine/import/run/run.h"
-#include "engine/scenario/scenario.h"
+#include "engine/real/logs/run/run.h"
+#include "engine/scenario/parser/scenario.h"
 
 #include <optional>
 #include <string>

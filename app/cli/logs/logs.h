@@ -2,7 +2,7 @@
 
 #include "app/cli/arguments.h"
 #include "app/cli/scenarios/scenario_input.h"
-#include "engine/import/import.h"
+#include "engine/real/logs/import.h"
 #include "engine/session/runner/recording.h"
 
 #include <span>

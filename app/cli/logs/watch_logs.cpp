@@ -2,10 +2,10 @@
 
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/logs/logs.h"
-#include "app/output/passwords.h"
+#include "app/common/passwords.h"
 #include "engine/describe/printable.h"
 #include "engine/describe/words.h"
-#include "engine/import/readers/follow_plan.h"
+#include "engine/real/logs/readers/follow_plan.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,5 +1,5 @@
 #include "app/cli/arguments.h"
-#include "engine/cluster/admin/cluster_folders.h"
+#include "engine/real/cluster/admin/cluster_folders.h"
 
 #include <iostream>
 

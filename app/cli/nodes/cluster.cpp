@@ -1,11 +1,11 @@
 #include "app/cli/nodes/cluster.h"
 
-#include "engine/cluster/admin/cluster_file.h"
-#include "engine/cluster/admin/explorer.h"
-#include "engine/cluster/transport/tls.h"
 #include "engine/describe/words.h"
 #include "engine/node/catalog.h"
-#include "engine/scenario/binding.h"
+#include "engine/real/cluster/admin/cluster_file.h"
+#include "engine/real/cluster/admin/explorer.h"
+#include "engine/real/cluster/transport/tls.h"
+#include "engine/scenario/parser/binding.h"
 
 #include <filesystem>
 #include <optional>

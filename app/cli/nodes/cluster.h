@@ -1,11 +1,11 @@
 #pragma once
 
 #include "app/cli/arguments.h"
-#include "engine/cluster/admin/admin.h"
-#include "engine/cluster/client/client.h"
-#include "engine/cluster/client/waiting_client.h"
 #include "engine/core/error.h"
 #include "engine/describe/text.h"
+#include "engine/real/cluster/admin/admin.h"
+#include "engine/real/cluster/client/client.h"
+#include "engine/real/cluster/client/waiting_client.h"
 
 #include <boost/asio/io_context.hpp>
 

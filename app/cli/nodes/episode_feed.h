@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/episodes/episode.h"
+#include "engine/explain/episodes/episode.h"
 #include "engine/trace/trace.h"
 
 #include <map>

@@ -1,5 +1,5 @@
 #include "app/cli/nodes/operator_link.h"
-#include "engine/cluster/admin/healing.h"
+#include "engine/real/cluster/admin/healing.h"
 
 #include <algorithm>
 #include <fmt/ranges.h>

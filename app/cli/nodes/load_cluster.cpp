@@ -1,16 +1,16 @@
 #include "app/cli/json_text.h"
 #include "app/cli/nodes/cluster.h"
 #include "app/cli/numbers.h"
-#include "engine/cluster/client/load.h"
-#include "engine/cluster/clocks.h"
-#include "engine/cluster/source/load_history.h"
+#include "engine/analysis/history/jepsen/jepsen.h"
+#include "engine/analysis/history/trace_history.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/words.h"
-#include "engine/history/jepsen/jepsen.h"
-#include "engine/history/trace_history.h"
-#include "engine/scenario/load.h"
-#include "engine/scenario/workload.h"
+#include "engine/real/cluster/client/load.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/source/load_history.h"
+#include "engine/scenario/parser/load.h"
+#include "engine/scenario/parser/workload.h"
 
 #include <boost/asio/signal_set.hpp>
 #include <boost/json/value_from.hpp>

@@ -1,13 +1,13 @@
 #include "app/cli/grammar/standard_streams.h"
 #include "app/cli/nodes/operator_link.h"
-#include "engine/cluster/admin/cluster_folders.h"
-#include "engine/cluster/clocks.h"
-#include "engine/cluster/host/roster.h"
-#include "engine/cluster/released.h"
-#include "engine/cluster/storage/filesystem.h"
 #include "engine/describe/described.h"
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
+#include "engine/real/cluster/admin/cluster_folders.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/host/roster.h"
+#include "engine/real/cluster/released.h"
+#include "engine/real/cluster/storage/filesystem.h"
 
 #include <boost/json.hpp>
 

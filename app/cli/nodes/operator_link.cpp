@@ -1,6 +1,6 @@
 #include "app/cli/nodes/operator_link.h"
 
-#include "engine/cluster/clocks.h"
+#include "engine/real/cluster/clocks.h"
 
 #include <thread>
 #include <utility>

@@ -1,11 +1,11 @@
 #include "app/cli/json_text.h"
 #include "app/cli/nodes/cluster.h"
-#include "engine/cluster/clocks.h"
 #include "engine/core/ascii.h"
 #include "engine/describe/json.h"
 #include "engine/describe/text.h"
 #include "engine/describe/words.h"
-#include "engine/scenario/binding.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/scenario/parser/binding.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,12 +1,12 @@
 #include "app/cli/nodes/operator_link.h"
-#include "engine/cluster/clocks.h"
-#include "engine/cluster/host/restore/restore_fence.h"
-#include "engine/cluster/released.h"
-#include "engine/cluster/storage/filesystem.h"
-#include "engine/cluster/storage/log_format.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/described.h"
 #include "engine/node/catalog.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/host/restore/restore_fence.h"
+#include "engine/real/cluster/released.h"
+#include "engine/real/cluster/storage/filesystem.h"
+#include "engine/real/cluster/storage/log_format.h"
 
 #include <algorithm>
 #include <chrono>

@@ -1,8 +1,8 @@
 #include "app/cli/json_text.h"
 #include "app/cli/nodes/operator_link.h"
 #include "app/cli/numbers.h"
-#include "app/output/printable_output.h"
-#include "engine/cluster/clocks.h"
+#include "app/common/printable_output.h"
+#include "engine/real/cluster/clocks.h"
 #include "engine/trace/symptom_log.h"
 
 #include <boost/json.hpp>

@@ -1,4 +1,4 @@
-#include "engine/systems/watch/watch.h"
+#include "engine/real/systems/watch/watch.h"
 
 #include "app/cli/arguments.h"
 #include "app/cli/logs/watch_logs.h"
@@ -6,11 +6,11 @@
 #include "app/cli/nodes/cluster.h"
 #include "app/cli/nodes/episode_feed.h"
 #include "app/cli/numbers.h"
-#include "app/output/passwords.h"
-#include "engine/cluster/admin/cluster_file.h"
-#include "engine/cluster/source/connect.h"
+#include "app/common/passwords.h"
 #include "engine/core/output_file.h"
-#include "engine/session/story_reader.h"
+#include "engine/explain/episodes/story_reader.h"
+#include "engine/real/cluster/admin/cluster_file.h"
+#include "engine/real/cluster/source/connect.h"
 
 #include <boost/algorithm/string/classification.hpp>
 #include <boost/algorithm/string/split.hpp>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/programs/run.h"
+#include "engine/real/programs/run.h"
 
 #include <boost/json/object.hpp>
 

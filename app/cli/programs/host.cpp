@@ -9,8 +9,8 @@
 #include "app/cli/search/find_programs.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/utf8.h"
-#include "engine/hosting/saving.h"
-#include "engine/programs/host.h"
+#include "engine/real/programs/host.h"
+#include "engine/real/support/hosting/saving.h"
 #include "engine/trace/parsed_number.h"
 
 #include <array>

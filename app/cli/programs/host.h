@@ -1,9 +1,9 @@
 #pragma once
 
 #include "app/cli/arguments.h"
-#include "engine/programs/run.h"
-#include "engine/programs/search/search.h"
-#include "engine/scenario/scenario.h"
+#include "engine/real/programs/run.h"
+#include "engine/real/programs/search/search.h"
+#include "engine/scenario/parser/scenario.h"
 
 #include <boost/json/array.hpp>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/arguments.h"
-#include "engine/programs/settings.h"
+#include "engine/real/programs/settings.h"
 
 #include <string>
 #include <vector>

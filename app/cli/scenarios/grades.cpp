@@ -3,10 +3,10 @@
 #include "app/cli/json_text.h"
 #include "app/cli/run_options.h"
 #include "engine/core/output_file.h"
-#include "engine/course/offer_checks.h"
-#include "engine/course/tasks/grading.h"
 #include "engine/describe/csv.h"
 #include "engine/describe/printable.h"
+#include "engine/lessons/offer_checks.h"
+#include "engine/lessons/tasks/grading.h"
 
 #include <algorithm>
 #include <filesystem>

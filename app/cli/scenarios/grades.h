@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/cli/arguments.h"
-#include "engine/scenario/narration.h"
-#include "engine/scenario/plan.h"
+#include "engine/scenario/parser/narration.h"
+#include "engine/scenario/parser/plan.h"
 
 namespace lightcone::cli {
 

@@ -2,8 +2,8 @@
 #include "app/cli/json_text.h"
 #include "app/cli/run_options.h"
 #include "app/cli/scenarios/grades.h"
-#include "engine/course/lesson_schedule.h"
-#include "engine/course/offer_checks.h"
+#include "engine/lessons/lesson_schedule.h"
+#include "engine/lessons/offer_checks.h"
 #include "engine/session/library/real_lesson.h"
 #include "engine/trace/duration_text.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/script/line_report.h"
-#include "engine/script/remark.h"
+#include "engine/scenario/interpreter/line_report.h"
+#include "engine/scenario/interpreter/remark.h"
 #include "engine/trace/trace.h"
 
 #include <boost/json/array.hpp>

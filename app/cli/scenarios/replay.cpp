@@ -4,7 +4,7 @@
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
 #include "engine/session/saving/old_steps.h"
-#include "engine/trace/formats/event_line.h"
+#include "engine/trace/formats/text/event_line.h"
 #include "engine/trace/hash.h"
 
 #include <fmt/format.h>

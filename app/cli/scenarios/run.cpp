@@ -8,9 +8,9 @@
 #include "app/cli/scenarios/scenario_input.h"
 #include "app/cli/systems/real_system.h"
 #include "engine/core/output_file.h"
-#include "engine/programs/source/programs.h"
-#include "engine/session/open.h"
-#include "engine/session/open_system.h"
+#include "engine/real/programs/source/programs.h"
+#include "engine/session/native/open.h"
+#include "engine/session/native/open_system.h"
 #include "engine/session/runner/unserved.h"
 #include "engine/trace/hash.h"
 

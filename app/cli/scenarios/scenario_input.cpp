@@ -1,9 +1,9 @@
 #include "app/cli/scenarios/scenario_input.h"
 
 #include "engine/describe/printable.h"
-#include "engine/scenario/new_run.h"
-#include "engine/scenario/reading/all_errors.h"
-#include "engine/scenario/reading/hints.h"
+#include "engine/scenario/parser/new_run.h"
+#include "engine/scenario/parser/reading/all_errors.h"
+#include "engine/scenario/parser/reading/hints.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/realign.h"
 

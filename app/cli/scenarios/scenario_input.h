@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/cli/arguments.h"
-#include "engine/scenario/plan.h"
+#include "engine/scenario/parser/plan.h"
 
 #include <optional>
 #include <string>

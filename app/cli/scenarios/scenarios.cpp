@@ -2,7 +2,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/run_options.h"
 #include "engine/node/catalog.h"
-#include "engine/scenario/real_systems.h"
+#include "engine/scenario/parser/real_systems.h"
 #include "engine/session/library/library.h"
 
 #include <algorithm>

@@ -7,7 +7,7 @@
 #include "app/cli/scenarios/scenario_input.h"
 #include "engine/core/output_file.h"
 #include "engine/core/processors.h"
-#include "engine/experiment/module.h"
+#include "engine/search/experiment/module.h"
 
 #include <charconv>
 #include <fmt/ranges.h>

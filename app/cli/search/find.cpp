@@ -6,10 +6,10 @@
 #include "app/cli/search/find_merge.h"
 #include "app/cli/search/find_programs.h"
 #include "engine/core/output_file.h"
-#include "engine/find/reenact.h"
-#include "engine/find/search.h"
-#include "engine/find/shrink.h"
-#include "engine/session/open.h"
+#include "engine/search/find/reenact.h"
+#include "engine/search/find/search.h"
+#include "engine/search/find/shrink.h"
+#include "engine/session/native/open.h"
 
 #include <filesystem>
 #include <fmt/format.h>

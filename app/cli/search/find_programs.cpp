@@ -3,9 +3,9 @@
 #include "app/cli/json_text.h"
 #include "app/cli/run_options.h"
 #include "engine/core/output_file.h"
-#include "engine/hosting/saving.h"
-#include "engine/programs/host.h"
-#include "engine/programs/search/recipe.h"
+#include "engine/real/programs/host.h"
+#include "engine/real/programs/search/recipe.h"
+#include "engine/real/support/hosting/saving.h"
 
 #include <fmt/format.h>
 #include <iostream>

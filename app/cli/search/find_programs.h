@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/cli/arguments.h"
-#include "engine/programs/run.h"
-#include "engine/programs/search/search.h"
+#include "engine/real/programs/run.h"
+#include "engine/real/programs/search/search.h"
 
 #include <boost/json/object.hpp>
 

@@ -4,8 +4,8 @@
 #include "app/cli/scenarios/line_output.h"
 #include "app/cli/search/find_programs.h"
 #include "engine/describe/utf8.h"
-#include "engine/hosting/saving.h"
-#include "engine/systems/proxy/run.h"
+#include "engine/real/support/hosting/saving.h"
+#include "engine/real/systems/proxy/run.h"
 
 #include <array>
 #include <fmt/format.h>

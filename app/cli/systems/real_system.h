@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/parser/scenario.h"
 
 #include <boost/json/array.hpp>
 

@@ -1,6 +1,6 @@
 #include "app/cli/traces/cause_json.h"
 
-#include "engine/episodes/wording.h"
+#include "engine/explain/episodes/wording.h"
 
 namespace lightcone::cli {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/analysis/cause.h"
+#include "engine/analysis/requests/cause.h"
 #include "engine/trace/trace.h"
 
 #include <boost/json/value.hpp>

@@ -9,8 +9,8 @@
 #include "app/cli/traces/episode_output.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
-#include "engine/session/what_if/run_comparison.h"
-#include "engine/trace/formats/wording.h"
+#include "engine/explain/compare/run_comparison.h"
+#include "engine/trace/formats/text/wording.h"
 
 #include <cmath>
 #include <fmt/format.h>

@@ -1,11 +1,11 @@
 #include "app/cli/traces/episode_output.h"
 
 #include "app/cli/traces/cause_json.h"
-#include "engine/cluster/host/status.h"
 #include "engine/describe/described.h"
 #include "engine/describe/json.h"
 #include "engine/describe/printable.h"
-#include "engine/episodes/wording.h"
+#include "engine/explain/episodes/wording.h"
+#include "engine/real/cluster/host/status.h"
 
 #include <fmt/format.h>
 

@@ -8,12 +8,12 @@
 #include "app/cli/traces/cause_json.h"
 #include "app/cli/traces/episode_output.h"
 #include "app/cli/traces/incident_output.h"
-#include "app/wrong_input.h"
-#include "engine/analysis/requests.h"
+#include "app/common/wrong_input.h"
+#include "engine/analysis/requests/requests.h"
 #include "engine/describe/printable.h"
-#include "engine/episodes/finder.h"
-#include "engine/episodes/request/request_story.h"
-#include "engine/episodes/wording.h"
+#include "engine/explain/episodes/finder.h"
+#include "engine/explain/episodes/request/request_story.h"
+#include "engine/explain/episodes/wording.h"
 #include "engine/session/runner/runner.h"
 
 #include <fmt/format.h>

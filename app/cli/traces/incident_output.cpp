@@ -2,7 +2,7 @@
 
 #include "app/cli/traces/cause_json.h"
 #include "engine/describe/printable.h"
-#include "engine/incidents/wording.h"
+#include "engine/explain/incidents/wording.h"
 
 #include <fmt/format.h>
 

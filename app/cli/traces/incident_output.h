@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/incidents/cost_table.h"
+#include "engine/explain/incidents/cost_table.h"
 
 #include <boost/json.hpp>
 

@@ -6,14 +6,14 @@
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
 #include "app/cli/traces/cause_json.h"
-#include "engine/analysis/stated_path.h"
+#include "engine/analysis/metrics/request_table.h"
+#include "engine/analysis/requests/stated_path.h"
 #include "engine/describe/csv.h"
 #include "engine/describe/described.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/printable.h"
-#include "engine/episodes/wording.h"
-#include "engine/measure/request_table.h"
-#include "engine/trace/formats/wording.h"
+#include "engine/explain/episodes/wording.h"
+#include "engine/trace/formats/text/wording.h"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -3,8 +3,8 @@
 #include "app/cli/logs/logs.h"
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
-#include "engine/trace/formats/event_line.h"
 #include "engine/trace/formats/format.h"
+#include "engine/trace/formats/text/event_line.h"
 
 #include <iostream>
 #include <limits>

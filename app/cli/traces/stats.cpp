@@ -5,9 +5,9 @@
 #include "app/cli/numbers.h"
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
+#include "engine/analysis/metrics/meter.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
-#include "engine/measure/meter.h"
 
 #include <boost/json/value_from.hpp>
 

@@ -4,9 +4,9 @@
 #include "app/cli/logs/logs.h"
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
-#include "engine/query/moment.h"
-#include "engine/trace/formats/event_line.h"
-#include "engine/trace/formats/wording.h"
+#include "engine/analysis/query/moment.h"
+#include "engine/trace/formats/text/event_line.h"
+#include "engine/trace/formats/text/wording.h"
 
 #include <iostream>
 

@@ -1,9 +1,9 @@
 /// The order and the times of a draft's lines.
 #include "engine/session/editing/draft.h"
 
-#include "engine/scenario/named_nodes.h"
-#include "engine/scenario/reading/lasting.h"
-#include "engine/scenario/respelling.h"
+#include "engine/scenario/parser/named_nodes.h"
+#include "engine/scenario/parser/reading/lasting.h"
+#include "engine/scenario/parser/respelling.h"
 
 #include <set>
 

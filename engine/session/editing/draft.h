@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/session/editing/fault_edit.h"
-#include "engine/session/what_if/what_if.h"
+#include "engine/session/replay/what_if.h"
 
 #include <algorithm>
 #include <list>

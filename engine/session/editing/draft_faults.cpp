@@ -1,7 +1,7 @@
 /// The edits of a draft's faults.
-#include "engine/scenario/named_nodes.h"
-#include "engine/scenario/reading/lasting.h"
-#include "engine/scenario/respelling.h"
+#include "engine/scenario/parser/named_nodes.h"
+#include "engine/scenario/parser/reading/lasting.h"
+#include "engine/scenario/parser/respelling.h"
 #include "engine/session/editing/draft.h"
 
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
 /// What each line of a scenario did in a run.
-#include "engine/acts/regions.h"
-#include "engine/acts/stored_act.h"
-#include "engine/analysis/conditions.h"
-#include "engine/scenario/named_nodes.h"
+#include "engine/analysis/requests/conditions.h"
+#include "engine/faults/actions/regions.h"
+#include "engine/faults/actions/stored_act.h"
+#include "engine/scenario/parser/named_nodes.h"
 #include "engine/session/editing/draft.h"
 #include "engine/session/runner/simulation.h"
 #include "engine/session/saving/saved_marks.h"

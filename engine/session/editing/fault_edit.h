@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/acts/act.h"
+#include "engine/faults/actions/act.h"
 
 #include <optional>
 #include <variant>

@@ -1,11 +1,11 @@
 #include "engine/session/editing/run_editor.h"
 
-#include "engine/session/branching_session.h"
 #include "engine/session/editing/draft.h"
+#include "engine/session/native/branching_session.h"
+#include "engine/session/replay/resumed.h"
 #include "engine/session/runner/simulation_states.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/session/sources/simulated/joined_states.h"
-#include "engine/session/what_if/resumed.h"
 #include "engine/trace/hash.h"
 
 #include <array>

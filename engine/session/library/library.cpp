@@ -1,10 +1,10 @@
 #include "engine/session/library/library.h"
 
-#include "engine/acts/logical_line.h"
 #include "engine/core/ascii.h"
+#include "engine/faults/actions/logical_line.h"
 #include "engine/modules/modules.h"
 #include "engine/node/catalog.h"
-#include "engine/scenario/opening.h"
+#include "engine/scenario/parser/opening.h"
 #include "engine/session/library/real_lesson.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "engine/session/library/real_lesson.h"
 
-#include "engine/query/query.h"
-#include "engine/scenario/real_systems.h"
+#include "engine/analysis/query/query.h"
+#include "engine/scenario/parser/real_systems.h"
 #include "engine/session/runner/text_focus.h"
 #include "engine/trace/event_text.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/parser/scenario.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/session.h"
 

@@ -1,6 +1,6 @@
 #include "engine/session/library/twin.h"
 
-#include "engine/acts/stored_act.h"
+#include "engine/faults/actions/stored_act.h"
 
 #include <utility>
 

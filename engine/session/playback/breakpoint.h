@@ -1,7 +1,7 @@
 #pragma once
 
+#include "engine/analysis/query/query.h"
 #include "engine/core/ids.h"
-#include "engine/query/query.h"
 #include "engine/trace/trace.h"
 
 #include <optional>

@@ -1,6 +1,6 @@
 #include "engine/session/playback/playback.h"
 
-#include "engine/lesson/pacing.h"
+#include "engine/scenario/pacing/pacing.h"
 
 #include <algorithm>
 #include <utility>

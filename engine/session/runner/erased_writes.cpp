@@ -1,6 +1,6 @@
 #include "engine/session/runner/erased_writes.h"
 
-#include "engine/history/trace_history.h"
+#include "engine/analysis/history/trace_history.h"
 #include "engine/node/rescue.h"
 #include "engine/sim/backups.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/judge/verdict.h"
+#include "engine/analysis/checkers/verdict.h"
 #include "engine/sim/world.h"
 #include "engine/trace/trace.h"
 

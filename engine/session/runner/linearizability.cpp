@@ -1,7 +1,7 @@
 #include "engine/session/runner/linearizability.h"
 
-#include "engine/history/trace_history.h"
-#include "engine/judge/linearizability/outside_writes.h"
+#include "engine/analysis/checkers/linearizability/outside_writes.h"
+#include "engine/analysis/history/trace_history.h"
 #include "engine/trace/capabilities.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "engine/analysis/checkers/verdict.h"
 #include "engine/core/ids.h"
-#include "engine/judge/verdict.h"
-#include "engine/picture/timeline/linearization.h"
+#include "engine/render/timeline/linearization.h"
 #include "engine/trace/trace.h"
 
 #include <chrono>

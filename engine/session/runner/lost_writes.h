@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/judge/invariants/monitor.h"
+#include "engine/analysis/checkers/invariants/monitor.h"
 #include "engine/node/loss.h"
 #include "engine/sim/world.h"
 #include "engine/trace/losses.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/core/progress.h"
-#include "engine/scenario/plan.h"
+#include "engine/scenario/parser/plan.h"
 #include "engine/session/runner/runner.h"
 #include "engine/trace/state_source.h"
 #include "engine/trace/trace.h"

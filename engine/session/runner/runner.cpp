@@ -1,9 +1,9 @@
 #include "engine/session/runner/runner.h"
 
 #include "engine/core/check.h"
-#include "engine/scenario/marks.h"
-#include "engine/scenario/mistake_needs.h"
-#include "engine/scenario/named_nodes.h"
+#include "engine/scenario/parser/marks.h"
+#include "engine/scenario/parser/mistake_needs.h"
+#include "engine/scenario/parser/named_nodes.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/runner/running_line.h"
 #include "engine/session/runner/world_port.h"

@@ -1,11 +1,11 @@
 #pragma once
 
+#include "engine/analysis/checkers/invariants/monitor.h"
+#include "engine/analysis/query/cluster.h"
 #include "engine/core/error.h"
-#include "engine/judge/invariants/monitor.h"
-#include "engine/lesson/focus.h"
-#include "engine/query/cluster.h"
-#include "engine/scenario/plan.h"
-#include "engine/script/script.h"
+#include "engine/scenario/interpreter/script.h"
+#include "engine/scenario/pacing/focus.h"
+#include "engine/scenario/parser/plan.h"
 #include "engine/sim/world.h"
 #include "engine/trace/sink.h"
 #include "engine/trace/trace.h"

@@ -2,7 +2,7 @@
 
 #include "engine/core/check.h"
 #include "engine/node/releases.h"
-#include "engine/scenario/reading/lasting.h"
+#include "engine/scenario/parser/reading/lasting.h"
 #include "engine/session/runner/lost_writes.h"
 #include "engine/session/saving/saved_marks.h"
 

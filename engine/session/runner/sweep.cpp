@@ -1,10 +1,10 @@
 #include "engine/session/runner/sweep.h"
 
-#include "engine/analysis/model.h"
+#include "engine/analysis/requests/model.h"
 #include "engine/describe/text.h"
-#include "engine/scenario/binding.h"
+#include "engine/scenario/parser/binding.h"
 #include "engine/session/runner/simulation.h"
-#include "engine/trace/formats/wording.h"
+#include "engine/trace/formats/text/wording.h"
 
 #include <algorithm>
 #include <fmt/format.h>

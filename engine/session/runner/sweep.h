@@ -1,9 +1,9 @@
 #pragma once
 
+#include "engine/analysis/query/query.h"
 #include "engine/core/error.h"
 #include "engine/core/time.h"
-#include "engine/query/query.h"
-#include "engine/scenario/plan.h"
+#include "engine/scenario/parser/plan.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/runner/runner.h"
 

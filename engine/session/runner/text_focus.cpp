@@ -1,6 +1,6 @@
 #include "engine/session/runner/text_focus.h"
 
-#include "engine/scenario/binding.h"
+#include "engine/scenario/parser/binding.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/lesson/focus.h"
-#include "engine/scenario/plan.h"
+#include "engine/scenario/pacing/focus.h"
+#include "engine/scenario/parser/plan.h"
 
 #include <functional>
 #include <vector>

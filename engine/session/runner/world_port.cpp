@@ -2,7 +2,7 @@
 
 #include "engine/core/check.h"
 #include "engine/node/rescue.h"
-#include "engine/scenario/named_nodes.h"
+#include "engine/scenario/parser/named_nodes.h"
 #include "engine/session/runner/erased_writes.h"
 #include "engine/session/runner/linearizability.h"
 #include "engine/session/runner/lost_writes.h"

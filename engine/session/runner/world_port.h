@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/script/naming_port.h"
+#include "engine/scenario/interpreter/naming_port.h"
 #include "engine/session/runner/runner.h"
 
 namespace lightcone::session {

@@ -1,7 +1,7 @@
 #include "engine/session/saving/saved_branches.h"
 
-#include "engine/script/statement.h"
-#include "engine/session/memory_limit.h"
+#include "engine/scenario/interpreter/statement.h"
+#include "engine/session/native/memory_limit.h"
 #include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/realign.h"
 #include "engine/session/saving/saved_marks.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/scenario/plan.h"
+#include "engine/scenario/parser/plan.h"
 #include "engine/session/playback/playback.h"
 #include "engine/session/session.h"
 

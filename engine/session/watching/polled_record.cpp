@@ -1,6 +1,6 @@
 #include "engine/session/watching/polled_record.h"
 
-#include "engine/query/cluster.h"
+#include "engine/analysis/query/cluster.h"
 #include "engine/trace/coverage.h"
 #include "engine/trace/formats/lightcone_file.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/query/cluster.h"
+#include "engine/analysis/query/cluster.h"
 #include "engine/session/live_watch.h"
 #include "engine/session/playback/breakpoint.h"
 #include "engine/trace/time_of_day.h"

@@ -1,6 +1,6 @@
 #include "engine/session/watching/watching_session.h"
 
-#include "engine/session/branching_session.h"
+#include "engine/session/native/branching_session.h"
 
 #include <functional>
 #include <utility>

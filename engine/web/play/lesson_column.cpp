@@ -1,5 +1,5 @@
 /// A lesson's column as the blocks of a playable page.
-#include "engine/course/column.h"
+#include "engine/lessons/column.h"
 #include "engine/web/play/page_state.h"
 
 #include <algorithm>

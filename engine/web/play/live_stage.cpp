@@ -1,9 +1,9 @@
 #include "engine/web/play/live_stage.h"
 
-#include "engine/picture/drawing/blend.h"
-#include "engine/picture/drawing/gauges.h"
-#include "engine/picture/drawing/svg.h"
-#include "engine/picture/stage.h"
+#include "engine/render/drawing/blend.h"
+#include "engine/render/drawing/gauges.h"
+#include "engine/render/drawing/svg.h"
+#include "engine/render/stage.h"
 #include "engine/web/play/picture_text.h"
 
 #include <algorithm>

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "engine/picture/algorithm/algorithm_view.h"
-#include "engine/picture/timeline/timeline_index.h"
-#include "engine/picture/topology/split.h"
-#include "engine/scenario/stage_director.h"
+#include "engine/render/algorithm/algorithm_view.h"
+#include "engine/render/timeline/timeline_index.h"
+#include "engine/render/topology/split.h"
+#include "engine/scenario/parser/stage_director.h"
 #include "engine/web/play/page_session.h"
-#include "engine/web/scene.h"
+#include "engine/web/scenes/scene.h"
 
 #include <array>
 #include <deque>

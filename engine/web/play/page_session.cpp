@@ -1,6 +1,6 @@
 #include "engine/web/play/page_session.h"
 
-#include "engine/picture/drawing/words.h"
+#include "engine/render/drawing/words.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/trace/duration_text.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/course/machine.h"
-#include "engine/course/tasks/grading.h"
+#include "engine/lessons/machine.h"
+#include "engine/lessons/tasks/grading.h"
 #include "engine/session/core/session_core.h"
 #include "engine/session/sources/simulated/restored.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/incidents/cost_table.h"
-#include "engine/session/story_reader.h"
+#include "engine/explain/episodes/story_reader.h"
+#include "engine/explain/incidents/cost_table.h"
 #include "engine/web/play/blocks.h"
 #include "engine/web/play/live_stage.h"
 

@@ -1,10 +1,10 @@
 #include "engine/web/play/picture_text.h"
 
-#include "engine/course/trial_wording.h"
 #include "engine/describe/printable.h"
-#include "engine/picture/drawing/label.h"
-#include "engine/picture/drawing/staging.h"
-#include "engine/web/primitives.h"
+#include "engine/lessons/trial_wording.h"
+#include "engine/render/drawing/label.h"
+#include "engine/render/drawing/staging.h"
+#include "engine/web/scenes/primitives.h"
 
 #include <algorithm>
 #include <fmt/format.h>

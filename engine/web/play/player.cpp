@@ -1,7 +1,7 @@
 #include "engine/web/play/player.h"
 
-#include "engine/course/column.h"
-#include "engine/scenario/load_watch.h"
+#include "engine/lessons/column.h"
+#include "engine/scenario/parser/load_watch.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/trace/duration_text.h"

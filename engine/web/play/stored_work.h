@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/course/machine.h"
+#include "engine/lessons/machine.h"
 
 #include <string>
 #include <string_view>

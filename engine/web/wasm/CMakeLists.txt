@@ -42,32 +42,36 @@ add_link_options(-O1 -fwasm-exceptions --no-entry -sSTANDALONE_WASM -sASSERTIONS
                  -sSTACK_SIZE=4MB -sALLOW_MEMORY_GROWTH -sMAXIMUM_MEMORY=1GB
                  -Wl,--strip-all -Wl,--compress-relocations)
 
-# unit(NAME FOLDER… [WITHOUT REGEX]): sources that are compiled as one. The linker drops what a page
+# unit(NAME FOLDER… [WITHOUT SUBFOLDER…]): folders that are compiled as one. The linker drops what a page
 # does not call.
 function(unit name)
-    cmake_parse_arguments(ARG "" WITHOUT "" ${ARGN})
+    cmake_parse_arguments(ARG "" "" WITHOUT ${ARGN})
     list(TRANSFORM ARG_UNPARSED_ARGUMENTS REPLACE ".+" "${root}engine/\\0/*.cpp")
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${ARG_UNPARSED_ARGUMENTS})
-    if(ARG_WITHOUT)
-        list(FILTER sources EXCLUDE REGEX "/engine/.*(${ARG_WITHOUT})")
-    endif()
+    foreach(folder IN LISTS ARG_WITHOUT)
+        list(FILTER sources EXCLUDE REGEX "/engine/${folder}/")
+    endforeach()
     add_library(${name} OBJECT ${sources})
+    set_property(GLOBAL APPEND PROPERTY UNITS ${name})
 endfunction()
 
-unit(basics core describe language kv node WITHOUT "held_signals|output_file|processors")
-unit(traces trace history measure WITHOUT "jepsen/|formats/[^w]")
-unit(simulation ancestry faults sim script session/runner WITHOUT "sweep")
-unit(questions analysis query judge WITHOUT "judge/(raft|transactions|workloads)/")
-unit(scenarios acts scenario lesson)
-unit(drawings picture/drawing picture/timeline)
-unit(pictures picture WITHOUT "picture/(drawing|timeline)/")
-unit(episodes episodes WITHOUT "stored/|figure/")
-unit(sessions session
-     WITHOUT "runner/|editing/|watching/|what_if/|recorded/|opening|session/(open|branching_session|memory_limit|state_worker|thread_pool)\\.")
-unit(incidents incidents session/what_if WITHOUT "aligned_runs|episode_pairs|run_comparison")
-unit(course course WITHOUT "lesson_schedule|search")
-unit(stored history/jepsen episodes/stored WITHOUT "jepsen_")
-unit(player web WITHOUT "web/(wasm/|film|html|module|page|playable|reel|report|site|slides|story)")
+unit(basics core describe language kv node)
+# These three need signals, files or processors. They are the only sources that are left out by name.
+set_source_files_properties("${root}engine/core/held_signals.cpp" "${root}engine/core/output_file.cpp"
+                            "${root}engine/core/processors.cpp" PROPERTIES HEADER_FILE_ONLY ON)
+unit(traces trace WITHOUT trace/formats)
+unit(event_texts trace/formats/text)
+unit(simulation faults sim)
+unit(analysis analysis
+     WITHOUT analysis/checkers/raft analysis/checkers/transactions analysis/checkers/workloads)
+unit(drawings render/drawing render/timeline)
+unit(boards render WITHOUT render/drawing render/timeline)
+unit(scenario scenario)
+unit(session session WITHOUT session/native session/editing session/watching session/sources/recorded)
+unit(explain explain WITHOUT explain/compare explain/episodes/figure)
+unit(lessons lessons)
+unit(player web/play web/scenes)
+get_property(units GLOBAL PROPERTY UNITS)
 add_library(platform OBJECT platform.cpp)
 add_library(libraries OBJECT libraries.cpp)
 
@@ -87,8 +91,6 @@ std::span<const lightcone::node::Protocol* const> lightcone::node::catalog()
 ]])
     target_sources(protocol_${name} PRIVATE "${PROJECT_BINARY_DIR}/${name}_catalog.cpp")
     add_executable(${name})
-    target_link_libraries(${name} PRIVATE protocol_${name} basics traces simulation questions scenarios
-                                          drawings pictures episodes sessions stored player platform
-                                          course incidents libraries)
+    target_link_libraries(${name} PRIVATE protocol_${name} ${units} platform libraries)
     set_target_properties(${name} PROPERTIES SUFFIX .wasm RUNTIME_OUTPUT_DIRECTORY engines)
 endforeach()

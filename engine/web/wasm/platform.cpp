@@ -1,6 +1,6 @@
 /// What the engine exports to a page's script, and what it needs instead of a system.
 #include "engine/modules/modules.h"
-#include "engine/session/memory_limit.h"
+#include "engine/session/native/memory_limit.h"
 #include "engine/session/runner/recording.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"

@@ -1,5 +1,5 @@
 #include "tests/app/cli/program.h"
-#include "tests/engine/cluster/loopback.h"
+#include "tests/engine/real/cluster/loopback.h"
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>

@@ -1,6 +1,6 @@
 #include "engine/trace/formats/lightcone_file.h"
 #include "tests/app/cli/program.h"
-#include "tests/engine/judge/store_run.h"
+#include "tests/engine/analysis/checkers/store_run.h"
 #include "tests/support/waiting.h"
 
 #include <boost/json/parse.hpp>

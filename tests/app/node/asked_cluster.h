@@ -1,9 +1,9 @@
 #pragma once
 
-#include "engine/cluster/client/client.h"
 #include "engine/describe/text.h"
 #include "engine/describe/value.h"
 #include "engine/node/catalog.h"
+#include "engine/real/cluster/client/client.h"
 #include "tests/app/node/real_cluster.h"
 
 #include <boost/asio/io_context.hpp>

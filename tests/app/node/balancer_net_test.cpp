@@ -1,7 +1,7 @@
-#include "engine/cluster/client/client.h"
 #include "engine/describe/described.h"
 #include "engine/describe/text.h"
 #include "engine/node/catalog.h"
+#include "engine/real/cluster/client/client.h"
 #include "tests/app/node/real_cluster.h"
 
 #include <gmock/gmock.h>

@@ -1,7 +1,7 @@
-#include "engine/cluster/client/waiting_client.h"
-#include "engine/cluster/transport/tls.h"
 #include "engine/kv/store.h"
-#include "engine/scenario/binding.h"
+#include "engine/real/cluster/client/waiting_client.h"
+#include "engine/real/cluster/transport/tls.h"
+#include "engine/scenario/parser/binding.h"
 #include "tests/app/node/asked_cluster.h"
 
 #include <gmock/gmock.h>

@@ -1,5 +1,5 @@
-#include "engine/cluster/admin/cluster_file.h"
-#include "engine/cluster/wire/control.h"
+#include "engine/real/cluster/admin/cluster_file.h"
+#include "engine/real/cluster/wire/control.h"
 #include "tests/app/node/node_program.h"
 #include "tests/app/node/real_cluster.h"
 

@@ -1,6 +1,6 @@
-#include "engine/cluster/admin/cluster_file.h"
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
+#include "engine/real/cluster/admin/cluster_file.h"
 #include "tests/app/node/node_program.h"
 
 #include <sys/stat.h>

@@ -1,5 +1,5 @@
-#include "engine/cluster/source/cluster_monitor.h"
-#include "engine/cluster/source/local_cluster.h"
+#include "engine/real/cluster/source/cluster_monitor.h"
+#include "engine/real/cluster/source/local_cluster.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "engine/cluster/admin/cluster_file.h"
+#include "engine/real/cluster/admin/cluster_file.h"
 #include "tests/app/node/node_program.h"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
-#include "engine/cluster/host/restore/restore_fence.h"
-#include "engine/cluster/storage/log_format.h"
-#include "engine/cluster/wire/link.h"
+#include "engine/real/cluster/host/restore/restore_fence.h"
+#include "engine/real/cluster/storage/log_format.h"
+#include "engine/real/cluster/wire/link.h"
 #include "tests/app/node/bad_day.h"
 
 #include <boost/json.hpp>

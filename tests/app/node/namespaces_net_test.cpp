@@ -1,4 +1,4 @@
-#include "engine/cluster/source/connect.h"
+#include "engine/real/cluster/source/connect.h"
 #include "engine/trace/trace.h"
 #include "tests/app/node/node_program.h"
 

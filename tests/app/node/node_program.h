@@ -1,7 +1,7 @@
 #pragma once
 
 #include "tests/app/node/process.h"
-#include "tests/engine/cluster/loopback.h"
+#include "tests/engine/real/cluster/loopback.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

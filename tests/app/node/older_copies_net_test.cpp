@@ -1,6 +1,6 @@
-#include "engine/cluster/storage/discarded_writes.h"
-#include "engine/cluster/storage/log_format.h"
-#include "engine/cluster/storage/peer_records.h"
+#include "engine/real/cluster/storage/discarded_writes.h"
+#include "engine/real/cluster/storage/log_format.h"
+#include "engine/real/cluster/storage/peer_records.h"
 #include "tests/app/node/bad_day.h"
 
 #include <gmock/gmock.h>

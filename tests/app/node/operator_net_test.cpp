@@ -1,6 +1,6 @@
-#include "engine/cluster/admin/cluster_folders.h"
-#include "engine/cluster/client/waiting_client.h"
-#include "engine/cluster/source/connect.h"
+#include "engine/real/cluster/admin/cluster_folders.h"
+#include "engine/real/cluster/client/waiting_client.h"
+#include "engine/real/cluster/source/connect.h"
 #include "tests/app/node/node_program.h"
 #include "tests/app/node/real_cluster.h"
 

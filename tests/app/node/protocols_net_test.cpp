@@ -1,5 +1,5 @@
-#include "engine/cluster/source/connect.h"
 #include "engine/node/catalog.h"
+#include "engine/real/cluster/source/connect.h"
 #include "engine/trace/trace.h"
 #include "tests/app/node/real_cluster.h"
 

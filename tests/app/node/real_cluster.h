@@ -1,12 +1,12 @@
 #pragma once
 
-#include "engine/cluster/admin/cluster_file.h"
-#include "engine/cluster/transport/port_range.h"
-#include "engine/cluster/transport/transport.h"
-#include "engine/cluster/wire/address.h"
-#include "engine/cluster/wire/control.h"
+#include "engine/real/cluster/admin/cluster_file.h"
+#include "engine/real/cluster/transport/port_range.h"
+#include "engine/real/cluster/transport/transport.h"
+#include "engine/real/cluster/wire/address.h"
+#include "engine/real/cluster/wire/control.h"
 #include "tests/app/node/process.h"
-#include "tests/engine/cluster/loopback.h"
+#include "tests/engine/real/cluster/loopback.h"
 
 #include <boost/asio/io_context.hpp>
 

@@ -1,5 +1,5 @@
-#include "engine/cluster/storage/folder.h"
-#include "engine/cluster/storage/log_format.h"
+#include "engine/real/cluster/storage/folder.h"
+#include "engine/real/cluster/storage/log_format.h"
 #include "tests/app/node/bad_day.h"
 
 #include <gmock/gmock.h>

@@ -1,7 +1,7 @@
 #include "engine/modules/module_file.h"
 #include "engine/modules/modules.h"
 #include "engine/node/catalog.h"
-#include "engine/session/open.h"
+#include "engine/session/native/open.h"
 #include "engine/session/runner/recording.h"
 #include "tests/support/partial_build.h"
 #include "tests/support/waiting.h"

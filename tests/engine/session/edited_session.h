@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/session/editing/run_editor.h"
-#include "engine/session/open.h"
+#include "engine/session/native/open.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/session/watched.h"
 

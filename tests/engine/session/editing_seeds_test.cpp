@@ -1,4 +1,4 @@
-#include "engine/scenario/new_run.h"
+#include "engine/scenario/parser/new_run.h"
 #include "engine/trace/event_text.h"
 #include "tests/engine/session/edited_session.h"
 #include "tests/support/seeds.h"

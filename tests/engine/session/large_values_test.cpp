@@ -1,8 +1,8 @@
 // Real nodes cannot send a message of any size. So protocols limit their batches by bytes too.
 
 #include "engine/kv/batch.h"
-#include "engine/scenario/plan.h"
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/parser/plan.h"
+#include "engine/scenario/parser/scenario.h"
 #include "engine/session/runner/runner.h"
 #include "engine/trace/trace.h"
 

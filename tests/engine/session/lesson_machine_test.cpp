@@ -1,7 +1,7 @@
 // The course of a lesson, without a window, a thread or a clock.
 
-#include "engine/course/driver.h"
-#include "engine/course/offer_checks.h"
+#include "engine/lessons/driver.h"
+#include "engine/lessons/offer_checks.h"
 #include "engine/session/runner/recording.h"
 
 #include <gmock/gmock.h>

@@ -1,6 +1,6 @@
-#include "engine/lesson/pacing.h"
+#include "engine/scenario/pacing/pacing.h"
 #include "engine/session/playback/playback.h"
-#include "tests/engine/lesson/story.h"
+#include "tests/engine/scenario/pacing/story.h"
 #include "tests/engine/session/watched.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "engine/course/lesson_schedule.h"
+#include "engine/lessons/lesson_schedule.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/session/ring_plan.h"
 #include "tests/engine/session/watched.h"

@@ -1,4 +1,4 @@
-#include "engine/judge/linearizability/linearizability.h"
+#include "engine/analysis/checkers/linearizability/linearizability.h"
 #include "engine/kv/operation.h"
 #include "engine/session/runner/linearizability.h"
 #include "engine/session/runner/recording.h"

@@ -1,5 +1,5 @@
 #include "engine/describe/text.h"
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/parser/scenario.h"
 #include "engine/session/runner/recording.h"
 #include "engine/trace/state_source.h"
 

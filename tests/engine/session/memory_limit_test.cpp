@@ -1,4 +1,4 @@
-#include "engine/session/memory_limit.h"
+#include "engine/session/native/memory_limit.h"
 
 #include <gtest/gtest.h>
 

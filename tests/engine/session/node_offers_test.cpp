@@ -1,5 +1,5 @@
-#include "engine/picture/topology/offers.h"
-#include "engine/scenario/plan.h"
+#include "engine/render/topology/offers.h"
+#include "engine/scenario/parser/plan.h"
 #include "engine/session/runner/recording.h"
 
 #include <gmock/gmock.h>

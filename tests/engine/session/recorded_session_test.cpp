@@ -1,4 +1,4 @@
-#include "engine/session/open.h"
+#include "engine/session/native/open.h"
 #include "engine/session/sources/recorded/recorded_source.h"
 #include "engine/trace/formats/lightcone_file.h"
 #include "engine/trace/hash.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/scenario/plan.h"
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/parser/plan.h"
+#include "engine/scenario/parser/scenario.h"
 #include "engine/session/runner/runner.h"
 #include "tests/support/ring.h"
 

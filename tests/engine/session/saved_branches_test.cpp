@@ -1,5 +1,5 @@
 #include "engine/core/dice.h"
-#include "engine/session/open.h"
+#include "engine/session/native/open.h"
 #include "engine/session/saving/saved_branches.h"
 #include "engine/trace/hash.h"
 #include "tests/engine/session/watched.h"

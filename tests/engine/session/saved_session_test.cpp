@@ -1,5 +1,5 @@
-#include "engine/measure/divergence.h"
-#include "engine/query/moment.h"
+#include "engine/analysis/metrics/divergence.h"
+#include "engine/analysis/query/moment.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/runner/simulation.h"
 #include "engine/session/runner/simulation_states.h"

@@ -1,5 +1,5 @@
-#include "engine/course/tasks/task_judge.h"
-#include "engine/course/variation.h"
+#include "engine/lessons/tasks/task_judge.h"
+#include "engine/lessons/variation.h"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
-#include "engine/scenario/binding.h"
-#include "engine/scenario/plan.h"
+#include "engine/scenario/parser/binding.h"
+#include "engine/scenario/parser/plan.h"
 #include "tests/support/linearizable.h"
 #include "tests/support/seeds.h"
 

@@ -1,4 +1,4 @@
-#include "engine/faults/conditions.h"
+#include "engine/faults/network/conditions.h"
 #include "engine/sim/settings.h"
 
 #include <gtest/gtest.h>

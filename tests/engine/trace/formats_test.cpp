@@ -1,8 +1,8 @@
 #include "engine/describe/utf8.h"
 #include "engine/trace/causality.h"
-#include "engine/trace/formats/event_line.h"
 #include "engine/trace/formats/format.h"
-#include "engine/trace/formats/wording.h"
+#include "engine/trace/formats/text/event_line.h"
+#include "engine/trace/formats/text/wording.h"
 #include "tests/support/example_run.h"
 #include "tests/support/golden.h"
 

@@ -1,5 +1,5 @@
-#include "engine/picture/drawing/fitting.h"
-#include "engine/picture/drawing/svg.h"
+#include "engine/render/drawing/fitting.h"
+#include "engine/render/drawing/svg.h"
 #include "engine/web/site.h"
 #include "engine/web/slides.h"
 #include "tests/engine/web/stories.h"

@@ -1,5 +1,5 @@
 #include "engine/modules/modules.h"
-#include "engine/picture/drawing/svg.h"
+#include "engine/render/drawing/svg.h"
 #include "engine/web/film.h"
 #include "engine/web/html.h"
 #include "engine/web/module.h"

@@ -1,4 +1,4 @@
-#include "engine/course/tasks/grading.h"
+#include "engine/lessons/tasks/grading.h"
 #include "engine/session/saving/saved_branches.h"
 #include "engine/web/play/page_session.h"
 #include "tests/engine/web/reader.h"
@@ -408,9 +408,9 @@ TEST(Player, HasTheWordsOfTasksAndControlsInChinese)
     auto source = quiz();
     source.language = "zh_CN";
     const auto phrases = Wording::of(source, "raft").value().pictures.phrases;
-    const auto code = language::readText(LIGHTCONE_SOURCE_DIR "/engine/course/trial_wording.cpp")
-        + language::readText(LIGHTCONE_SOURCE_DIR "/engine/course/column.cpp")
-        + language::readText(LIGHTCONE_SOURCE_DIR "/engine/course/node_menu.cpp");
+    const auto code = language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/trial_wording.cpp")
+        + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/column.cpp")
+        + language::readText(LIGHTCONE_SOURCE_DIR "/engine/lessons/node_menu.cpp");
     const std::regex pattern(R"re("((?:[A-Z]|\{[a-z])[^"\n]*)")re");
     int count = 0;
     for (std::sregex_iterator each(code.begin(), code.end(), pattern), end; each != end; ++each) {

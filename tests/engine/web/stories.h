@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/picture/drawing/drawing.h"
+#include "engine/render/drawing/drawing.h"
 #include "engine/web/story.h"
 #include "tests/resources/lessons.h"
 

@@ -1,9 +1,9 @@
 #include "tests/views/window/real_window.h"
-#include "views/inspector/account_view.h"
-#include "views/inspector/code_dialog.h"
-#include "views/run/selection.h"
-#include "views/topology/board_view.h"
-#include "views/window/compare/compare_page.h"
+#include "views/common/run/selection.h"
+#include "views/pages/compare/compare_page.h"
+#include "views/panels/inspector/account_view.h"
+#include "views/panels/inspector/code_dialog.h"
+#include "views/panels/topology/board_view.h"
 
 #include <QPlainTextEdit>
 #include <QTest>

@@ -1,8 +1,8 @@
 #include "engine/trace/explanation.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/timeline/canvas.h"
-#include "views/window/dialogs/program_dialogs.h"
+#include "views/dialogs/general/program_dialogs.h"
+#include "views/panels/timeline/canvas.h"
 
 #include <QFile>
 

@@ -2,9 +2,9 @@
 
 #include "tests/views/window/painting.h"
 #include "tests/views/window/real_window.h"
-#include "views/start/new_run_dialog.h"
-#include "views/timeline/watch_row.h"
-#include "views/window/dialogs/until_dialog.h"
+#include "views/dialogs/general/until_dialog.h"
+#include "views/pages/start/new_run_dialog.h"
+#include "views/panels/timeline/watch_row.h"
 
 #include <QInputDialog>
 #include <QTest>

@@ -1,10 +1,10 @@
 // How the window adapts to a desktop.
 
 #include "tests/views/window/real_window.h"
-#include "views/export/ask_where.h"
-#include "views/start/start_page.h"
-#include "views/topology/board_view.h"
-#include "views/topology/topology.h"
+#include "views/dialogs/exports/ask_where.h"
+#include "views/pages/start/start_page.h"
+#include "views/panels/topology/board_view.h"
+#include "views/panels/topology/topology.h"
 #include "views/window/commands/command_palette.h"
 #include "views/window/parts/first_size.h"
 

@@ -1,12 +1,12 @@
-#include "engine/hosting/saving.h"
-#include "engine/programs/run.h"
+#include "engine/real/programs/run.h"
+#include "engine/real/support/hosting/saving.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/real_window.h"
-#include "views/inspector/checks.h"
+#include "views/dialogs/general/program_dialogs.h"
+#include "views/pages/programs/seed_dialog.h"
+#include "views/panels/inspector/checks.h"
 #include "views/window/commands/start_commands.h"
-#include "views/window/dialogs/program_dialogs.h"
-#include "views/window/programs/program_panels.h"
-#include "views/window/programs/seed_dialog.h"
+#include "views/window/parts/program_panels.h"
 
 #include <QTabBar>
 #include <QTreeWidget>

@@ -1,10 +1,10 @@
 #include "engine/trace/event_text.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/charts/measure_words.h"
-#include "views/topology/board_view.h"
-#include "views/window/compare/compare_choice.h"
-#include "views/window/compare/compare_page.h"
+#include "views/pages/compare/compare_choice.h"
+#include "views/pages/compare/compare_page.h"
+#include "views/panels/charts/measure_words.h"
+#include "views/panels/topology/board_view.h"
 
 #include <QAbstractItemModelTester>
 #include <QDialogButtonBox>

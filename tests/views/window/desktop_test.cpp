@@ -1,7 +1,7 @@
 // The window with real simulations and real files.
 
 #include "tests/views/window/real_window.h"
-#include "views/theme/text.h"
+#include "views/common/theme/text.h"
 
 #include <QHelpEvent>
 #include <QInputDialog>

@@ -1,13 +1,13 @@
-#include "engine/episodes/wording.h"
-#include "engine/picture/topology/topology_wires.h"
+#include "engine/explain/episodes/wording.h"
+#include "engine/render/topology/topology_wires.h"
 #include "tests/views/window/real_window.h"
-#include "views/charts/panel.h"
-#include "views/episodes/episode_row.h"
-#include "views/export/export_dialog.h"
-#include "views/run/selection.h"
-#include "views/topology/node_bar.h"
-#include "views/topology/topology.h"
-#include "views/window/compare/compare_page.h"
+#include "views/common/run/selection.h"
+#include "views/dialogs/exports/export_dialog.h"
+#include "views/pages/compare/compare_page.h"
+#include "views/panels/charts/panel.h"
+#include "views/panels/episodes/episode_row.h"
+#include "views/panels/topology/node_bar.h"
+#include "views/panels/topology/topology.h"
 
 #include <QAbstractItemView>
 #include <QLabel>

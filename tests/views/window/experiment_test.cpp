@@ -1,8 +1,8 @@
 #include "tests/views/window/real_window.h"
-#include "views/experiment/experiment_page.h"
-#include "views/experiment/study_chart.h"
+#include "views/pages/compare/compare_page.h"
+#include "views/pages/experiment/experiment_page.h"
+#include "views/pages/experiment/study_chart.h"
 #include "views/window/commands/experiment_commands.h"
-#include "views/window/compare/compare_page.h"
 
 #include <QTest>
 

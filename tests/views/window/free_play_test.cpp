@@ -2,9 +2,9 @@
 
 #include "engine/node/catalog.h"
 #include "tests/views/window/real_window.h"
-#include "views/events/event_list.h"
-#include "views/topology/board_view.h"
-#include "views/window/dialogs/help.h"
+#include "views/panels/events/event_list.h"
+#include "views/panels/topology/board_view.h"
+#include "views/window/parts/help.h"
 #include "views/window/stage/controls.h"
 
 #include <QDirIterator>

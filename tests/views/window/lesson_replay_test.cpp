@@ -1,6 +1,6 @@
 #include "tests/views/window/real_window.h"
-#include "views/topology/board_view.h"
-#include "views/topology/topology.h"
+#include "views/panels/topology/board_view.h"
+#include "views/panels/topology/topology.h"
 
 #include <set>
 

@@ -4,16 +4,16 @@
 #include "engine/trace/logged.h"
 #include "tests/support/partial_build.h"
 #include "tests/views/window/real_window.h"
-#include "views/episodes/episode_list.h"
-#include "views/episodes/episode_row.h"
-#include "views/lesson/panel.h"
-#include "views/logs/findings.h"
-#include "views/logs/log_lines.h"
-#include "views/run/file_set.h"
-#include "views/run/glossary.h"
-#include "views/run/unheard.h"
-#include "views/window/dialogs/logs_dialog.h"
-#include "views/window/dialogs/mapping_dialog.h"
+#include "views/common/run/file_set.h"
+#include "views/common/run/glossary.h"
+#include "views/common/run/unheard.h"
+#include "views/dialogs/general/logs_dialog.h"
+#include "views/dialogs/general/mapping_dialog.h"
+#include "views/pages/lesson/panel.h"
+#include "views/panels/episodes/episode_list.h"
+#include "views/panels/episodes/episode_row.h"
+#include "views/panels/logs/findings.h"
+#include "views/panels/logs/log_lines.h"
 
 #include <QClipboard>
 #include <QMessageBox>
@@ -521,7 +521,7 @@ TEST_F(LogsInTheWindow, SayThatTheModuleIsNotBuiltYet)
                                EXPECT_TRUE(box.text().contains("not built yet: reading logs"));
                                box.accept();
                            });
-    testing_support::PartialBuild::finish("import");
+    testing_support::PartialBuild::finish("logs");
     open(path);
     EXPECT_EQ(nodes(), 3U);
 }

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "tests/support/waiting.h"
-#include "views/run/run_view.h"
+#include "views/common/run/run_view.h"
 #include "views/window/desktop.h"
 #include "views/window/stage/stage.h"
 

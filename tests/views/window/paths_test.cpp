@@ -3,9 +3,9 @@
 
 #include "engine/node/catalog.h"
 #include "tests/views/real_run.h"
-#include "views/run/glossary.h"
-#include "views/start/path_card.h"
-#include "views/window/compare/compare_page.h"
+#include "views/common/run/glossary.h"
+#include "views/pages/compare/compare_page.h"
+#include "views/pages/start/path_card.h"
 #include "views/window/desktop.h"
 #include "views/window/library_item.h"
 

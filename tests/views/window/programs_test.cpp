@@ -1,8 +1,8 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/theme/text.h"
-#include "views/window/dialogs/program_dialogs.h"
-#include "views/window/dialogs/rule_dialog.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/general/program_dialogs.h"
+#include "views/dialogs/general/rule_dialog.h"
 
 #include <QFile>
 #include <QTest>

@@ -1,6 +1,6 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/window/dialogs/until_dialog.h"
+#include "views/dialogs/general/until_dialog.h"
 #include "views/window/stage/filter_bar.h"
 
 #include <QAbstractItemModelTester>

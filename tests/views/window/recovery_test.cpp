@@ -1,13 +1,13 @@
 // Unsaved work is saved in the background, and the next start offers it.
 
 #include "engine/core/output_file.h"
-#include "engine/session/branching_session.h"
+#include "engine/session/native/branching_session.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_branches.h"
 #include "tests/support/views/fake_session.h"
 #include "tests/views/window/recovery.h"
-#include "views/run/selection.h"
-#include "views/window/dialogs/program_dialogs.h"
+#include "views/common/run/selection.h"
+#include "views/dialogs/general/program_dialogs.h"
 
 #include <QProcess>
 #include <QTest>

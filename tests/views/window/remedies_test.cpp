@@ -1,8 +1,8 @@
 #include "engine/core/control_groups.h"
 #include "tests/views/window/real_window.h"
-#include "views/experiment/experiment_page.h"
-#include "views/experiment/remedy_page.h"
-#include "views/run/selection.h"
+#include "views/common/run/selection.h"
+#include "views/pages/experiment/experiment_page.h"
+#include "views/pages/experiment/remedy_page.h"
 
 #include <QPushButton>
 #include <QScopeGuard>

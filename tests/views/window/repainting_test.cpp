@@ -1,8 +1,8 @@
 // A playing run paints only what has changed. The screen must equal a picture painted at once.
 
 #include "tests/views/window/real_window.h"
-#include "views/theme/damage.h"
-#include "views/topology/board_view.h"
+#include "views/common/theme/damage.h"
+#include "views/panels/topology/board_view.h"
 
 #include <QScreen>
 #include <QTest>

@@ -1,10 +1,10 @@
 #include "tests/support/flaws.h"
 #include "tests/views/window/real_window.h"
-#include "views/charts/plot_view.h"
-#include "views/run/selection.h"
-#include "views/strip/fault_strip.h"
-#include "views/timeline/strand_view.h"
-#include "views/topology/board_view.h"
+#include "views/common/run/selection.h"
+#include "views/panels/charts/plot_view.h"
+#include "views/panels/strip/fault_strip.h"
+#include "views/panels/timeline/strand_view.h"
+#include "views/panels/topology/board_view.h"
 
 #include <QHeaderView>
 #include <QTest>

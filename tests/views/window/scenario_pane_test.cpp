@@ -1,5 +1,5 @@
 #include "tests/views/window/real_window.h"
-#include "views/editor/scenario_pane.h"
+#include "views/panels/editor/scenario_pane.h"
 
 #include <QCompleter>
 #include <QListWidget>

@@ -1,17 +1,17 @@
 // One selection rules all panes, and the window shows little else.
 
-#include "engine/episodes/figure/figure.h"
+#include "engine/explain/episodes/figure/figure.h"
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
-#include "engine/picture/algorithm/step_rules.h"
+#include "engine/render/algorithm/step_rules.h"
 #include "tests/support/flaws.h"
 #include "tests/views/window/real_window.h"
-#include "views/episodes/episode_list.h"
-#include "views/episodes/episode_row.h"
-#include "views/export/export_dialog.h"
-#include "views/run/selection.h"
-#include "views/timeline/strand_view.h"
-#include "views/topology/board_view.h"
+#include "views/common/run/selection.h"
+#include "views/dialogs/exports/export_dialog.h"
+#include "views/panels/episodes/episode_list.h"
+#include "views/panels/episodes/episode_row.h"
+#include "views/panels/timeline/strand_view.h"
+#include "views/panels/topology/board_view.h"
 
 #include <QClipboard>
 #include <QDialogButtonBox>

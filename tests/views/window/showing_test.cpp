@@ -1,9 +1,9 @@
 #include "engine/trace/request_index.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/timeline/watch_row.h"
-#include "views/window/compare/compare_page.h"
-#include "views/window/dialogs/until_dialog.h"
+#include "views/dialogs/general/until_dialog.h"
+#include "views/pages/compare/compare_page.h"
+#include "views/panels/timeline/watch_row.h"
 
 #include <QClipboard>
 #include <QInputDialog>

@@ -3,8 +3,8 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/painting.h"
 #include "tests/views/window/real_window.h"
-#include "views/charts/panel.h"
-#include "views/topology/board_view.h"
+#include "views/panels/charts/panel.h"
+#include "views/panels/topology/board_view.h"
 #include "views/window/stage/controls.h"
 #include "views/window/stage/filter_bar.h"
 

@@ -3,8 +3,8 @@
 #include "tests/support/flaws.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/timeline/canvas.h"
-#include "views/topology/board_view.h"
+#include "views/panels/timeline/canvas.h"
+#include "views/panels/topology/board_view.h"
 
 #include <QFile>
 #include <QMenu>

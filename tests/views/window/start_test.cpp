@@ -2,8 +2,8 @@
 
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/window/compare/compare_page.h"
-#include "views/window/dialogs/find_dialog.h"
+#include "views/dialogs/general/find_dialog.h"
+#include "views/pages/compare/compare_page.h"
 #include "views/window/lesson/lesson_writer.h"
 
 #include <QFile>

@@ -1,11 +1,11 @@
 #include "engine/trace/hash.h"
 #include "tests/views/window/painting.h"
 #include "tests/views/window/real_window.h"
-#include "views/editor/document.h"
-#include "views/run/selection.h"
-#include "views/strip/fault_strip.h"
-#include "views/timeline/strips.h"
-#include "views/topology/board_view.h"
+#include "views/common/run/selection.h"
+#include "views/panels/editor/document.h"
+#include "views/panels/strip/fault_strip.h"
+#include "views/panels/timeline/strips.h"
+#include "views/panels/topology/board_view.h"
 
 #include <QLabel>
 #include <QMenu>

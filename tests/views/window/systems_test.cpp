@@ -1,11 +1,11 @@
 #include "engine/session/watching/flight_entries.h"
-#include "tests/engine/systems/watch/foreign.h"
+#include "tests/engine/real/systems/watch/foreign.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/connect/connect_dialog.h"
-#include "views/connect/program_log.h"
-#include "views/connect/start_dialog.h"
-#include "views/window/dialogs/fault_dialogs.h"
+#include "views/dialogs/connect/connect_dialog.h"
+#include "views/dialogs/connect/program_log.h"
+#include "views/dialogs/connect/start_dialog.h"
+#include "views/dialogs/general/fault_dialogs.h"
 #include "views/window/stage/run_heading.h"
 
 #include <QApplication>

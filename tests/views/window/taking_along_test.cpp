@@ -1,11 +1,11 @@
 #include "engine/language/pairs.h"
 #include "tests/support/flaws.h"
 #include "tests/views/window/real_window.h"
-#include "views/episodes/episode_row.h"
-#include "views/events/event_list.h"
-#include "views/run/glossary.h"
-#include "views/run/selection.h"
-#include "views/timeline/strand_view.h"
+#include "views/common/run/glossary.h"
+#include "views/common/run/selection.h"
+#include "views/panels/episodes/episode_row.h"
+#include "views/panels/events/event_list.h"
+#include "views/panels/timeline/strand_view.h"
 #include "views/window/stage/filter_bar.h"
 
 #include <QClipboard>

@@ -1,13 +1,13 @@
 // The shipped lessons are found by the words of textbooks, and the window speaks Chinese.
 
-#include "engine/find/module.h"
 #include "engine/modules/modules.h"
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
+#include "engine/search/find/module.h"
 #include "tests/views/window/opened.h"
-#include "views/run/glossary.h"
-#include "views/run/lesson_search.h"
-#include "views/run/wording.h"
+#include "views/common/run/glossary.h"
+#include "views/common/run/lesson_search.h"
+#include "views/common/run/wording.h"
 #include "views/window/lesson/lesson_shelf.h"
 #include "views/window/library_item.h"
 

@@ -1,9 +1,9 @@
 // All texts for users have a Chinese translation.
 
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/parser/scenario.h"
 #include "engine/session/library/real_lesson.h"
-#include "views/run/glossary.h"
-#include "views/run/wording.h"
+#include "views/common/run/glossary.h"
+#include "views/common/run/wording.h"
 #include "views/window/lesson/narration.h"
 
 #include <QCoreApplication>

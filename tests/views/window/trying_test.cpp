@@ -1,8 +1,8 @@
 // The column of a lesson and what it offers, used as with a mouse.
 
 #include "tests/views/window/real_window.h"
-#include "views/export/export_dialog.h"
-#include "views/lesson/load_chart.h"
+#include "views/dialogs/exports/export_dialog.h"
+#include "views/pages/lesson/load_chart.h"
 #include "views/window/stage/filter_bar.h"
 
 #include <QComboBox>

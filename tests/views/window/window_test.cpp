@@ -1,10 +1,10 @@
 #include "tests/support/waiting.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
-#include "views/window/compare/compare_page.h"
-#include "views/window/compare/node_diff.h"
-#include "views/window/dialogs/fault_dialogs.h"
-#include "views/window/dialogs/until_dialog.h"
+#include "views/dialogs/general/fault_dialogs.h"
+#include "views/dialogs/general/until_dialog.h"
+#include "views/pages/compare/compare_page.h"
+#include "views/pages/compare/node_diff.h"
 #include "views/window/main_window.h"
 
 #include <QAbstractItemModelTester>

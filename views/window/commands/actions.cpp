@@ -1,7 +1,7 @@
 #include "views/window/commands/actions.h"
 
 #include "engine/core/check.h"
-#include "views/theme/text.h"
+#include "views/common/theme/text.h"
 #include "views/window/parts/module_watch.h"
 
 #include <QMessageBox>

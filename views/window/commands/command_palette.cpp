@@ -1,6 +1,6 @@
 #include "views/window/commands/command_palette.h"
 
-#include "views/run/lesson_search.h"
+#include "views/common/run/lesson_search.h"
 
 #include <QAccessible>
 #include <QKeyEvent>

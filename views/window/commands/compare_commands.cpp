@@ -2,11 +2,11 @@
 
 #include "engine/session/library/real_lesson.h"
 #include "engine/session/library/twin.h"
-#include "views/run/wording.h"
-#include "views/theme/text.h"
-#include "views/window/compare/compare_page.h"
-#include "views/window/compare/compare_words.h"
-#include "views/window/dialogs/progress_task.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/general/progress_task.h"
+#include "views/pages/compare/compare_page.h"
+#include "views/pages/compare/compare_words.h"
 
 #include <QCursor>
 #include <QLocale>

@@ -1,10 +1,10 @@
 #pragma once
 
 #include "engine/core/error.h"
-#include "engine/session/what_if/run_so_far.h"
+#include "engine/session/replay/run_so_far.h"
+#include "views/pages/compare/compare_choice.h"
 #include "views/window/commands/actions.h"
 #include "views/window/commands/file_commands.h"
-#include "views/window/compare/compare_choice.h"
 #include "views/window/window_context.h"
 
 #include <QObject>

@@ -2,12 +2,12 @@
 
 #include "engine/modules/modules.h"
 #include "engine/session/saving/saved_marks.h"
-#include "views/experiment/experiment_page.h"
-#include "views/experiment/remedy_page.h"
-#include "views/export/ask_where.h"
-#include "views/run/selection.h"
-#include "views/run/wording.h"
-#include "views/window/dialogs/progress_task.h"
+#include "views/common/run/selection.h"
+#include "views/common/run/wording.h"
+#include "views/dialogs/exports/ask_where.h"
+#include "views/dialogs/general/progress_task.h"
+#include "views/pages/experiment/experiment_page.h"
+#include "views/pages/experiment/remedy_page.h"
 #include "views/window/parts/module_watch.h"
 
 #include <QDir>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/start/path.h"
+#include "views/pages/start/path.h"
 #include "views/window/commands/file_commands.h"
 
 #include <QPointer>

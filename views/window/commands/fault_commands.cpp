@@ -1,15 +1,15 @@
 #include "views/window/commands/fault_commands.h"
 
-#include "engine/course/repair.h"
-#include "engine/picture/drawing/utilisation.h"
-#include "engine/scenario/scenario.h"
+#include "engine/lessons/repair.h"
+#include "engine/render/drawing/utilisation.h"
+#include "engine/scenario/parser/scenario.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/event_text.h"
-#include "views/run/system_words.h"
-#include "views/run/wording.h"
-#include "views/theme/text.h"
-#include "views/window/dialogs/fault_dialogs.h"
-#include "views/window/dialogs/rule_dialog.h"
+#include "views/common/run/system_words.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/general/fault_dialogs.h"
+#include "views/dialogs/general/rule_dialog.h"
 
 #include <QCursor>
 #include <QInputDialog>

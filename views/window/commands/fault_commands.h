@@ -1,10 +1,10 @@
 #pragma once
 
-#include "engine/acts/menus.h"
 #include "engine/core/ids.h"
-#include "engine/scenario/load_watch.h"
+#include "engine/faults/actions/menus.h"
+#include "engine/scenario/parser/load_watch.h"
 #include "engine/trace/state.h"
-#include "views/run/of_trace.h"
+#include "views/common/run/of_trace.h"
 #include "views/window/commands/actions.h"
 #include "views/window/window_context.h"
 

@@ -1,8 +1,8 @@
 #include "views/window/commands/figure_commands.h"
 
-#include "views/run/selection.h"
-#include "views/theme/text.h"
-#include "views/timeline/strand_view.h"
+#include "views/common/run/selection.h"
+#include "views/common/theme/text.h"
+#include "views/panels/timeline/strand_view.h"
 
 #include <QCoreApplication>
 #include <QKeyEvent>

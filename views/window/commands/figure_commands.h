@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/export/offers.h"
+#include "views/dialogs/exports/offers.h"
 #include "views/window/commands/actions.h"
 #include "views/window/window_context.h"
 

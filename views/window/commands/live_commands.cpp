@@ -2,14 +2,14 @@
 
 #include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
-#include "views/connect/connect_dialog.h"
-#include "views/connect/health_dialog.h"
-#include "views/connect/recorder_dialog.h"
-#include "views/connect/start_dialog.h"
-#include "views/run/glossary.h"
-#include "views/run/system_words.h"
-#include "views/theme/text.h"
-#include "views/window/dialogs/progress_task.h"
+#include "views/common/run/glossary.h"
+#include "views/common/run/system_words.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/connect/connect_dialog.h"
+#include "views/dialogs/connect/health_dialog.h"
+#include "views/dialogs/connect/recorder_dialog.h"
+#include "views/dialogs/connect/start_dialog.h"
+#include "views/dialogs/general/progress_task.h"
 #include "views/window/long_watch.h"
 
 #include <QCoreApplication>

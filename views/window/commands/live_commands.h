@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/cluster/module.h"
-#include "views/connect/start_dialog.h"
+#include "engine/real/cluster/module.h"
+#include "views/dialogs/connect/start_dialog.h"
 #include "views/window/commands/actions.h"
 #include "views/window/commands/file_commands.h"
 #include "views/window/window_context.h"

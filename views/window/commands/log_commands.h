@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/logs/digest.h"
+#include "views/panels/logs/digest.h"
 #include "views/window/commands/actions.h"
 #include "views/window/commands/file_commands.h"
 #include "views/window/window_context.h"

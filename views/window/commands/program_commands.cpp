@@ -1,9 +1,9 @@
 #include "views/window/commands/program_commands.h"
 
 #include "engine/modules/modules.h"
-#include "views/theme/text.h"
-#include "views/window/dialogs/page.h"
-#include "views/window/dialogs/program_dialogs.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/general/page.h"
+#include "views/dialogs/general/program_dialogs.h"
 
 #include <algorithm>
 #include <chrono>

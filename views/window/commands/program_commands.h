@@ -1,6 +1,6 @@
 #pragma once
 
-#include "engine/programs/module.h"
+#include "engine/real/programs/module.h"
 #include "views/window/commands/actions.h"
 #include "views/window/commands/file_commands.h"
 #include "views/window/parts/notice.h"

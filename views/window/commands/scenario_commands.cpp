@@ -2,7 +2,7 @@
 
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
-#include "views/strip/fault_editor.h"
+#include "views/panels/strip/fault_editor.h"
 #include "views/window/lesson/lesson_writer.h"
 
 #include <QFileInfo>

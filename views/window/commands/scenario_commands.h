@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/editor/scenario_pane.h"
+#include "views/panels/editor/scenario_pane.h"
 #include "views/window/commands/file_commands.h"
 #include "views/window/stage/stage.h"
 

@@ -1,10 +1,10 @@
 #include "views/window/commands/start_commands.h"
 
 #include "engine/modules/modules.h"
-#include "views/run/glossary.h"
-#include "views/start/new_run_dialog.h"
-#include "views/theme/text.h"
-#include "views/timeline/timeline.h"
+#include "views/common/run/glossary.h"
+#include "views/common/theme/text.h"
+#include "views/pages/start/new_run_dialog.h"
+#include "views/panels/timeline/timeline.h"
 #include "views/window/commands/experiment_commands.h"
 #include "views/window/parts/module_watch.h"
 

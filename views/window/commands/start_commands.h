@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/start/start_page.h"
+#include "views/pages/start/start_page.h"
 #include "views/window/commands/actions.h"
 #include "views/window/commands/file_commands.h"
 #include "views/window/lesson/lesson_paths.h"

@@ -1,8 +1,8 @@
 #include "views/window/commands/text_commands.h"
 
 #include "engine/session/saving/saved_marks.h"
-#include "views/run/wording.h"
-#include "views/theme/text.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
 #include "views/window/commands/log_commands.h"
 
 #include <QClipboard>

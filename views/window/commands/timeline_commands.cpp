@@ -1,6 +1,6 @@
 #include "views/window/commands/timeline_commands.h"
 
-#include "views/theme/text.h"
+#include "views/common/theme/text.h"
 
 #include <QDialogButtonBox>
 #include <QInputDialog>

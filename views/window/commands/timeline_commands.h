@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/run/of_trace.h"
-#include "views/timeline/canvas.h"
+#include "views/common/run/of_trace.h"
+#include "views/panels/timeline/canvas.h"
 #include "views/window/commands/actions.h"
 #include "views/window/window_context.h"
 

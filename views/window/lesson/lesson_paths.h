@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/start/path.h"
+#include "views/pages/start/path.h"
 #include "views/window/window_context.h"
 
 #include <map>

@@ -1,6 +1,6 @@
 #include "views/window/lesson/lesson_shelf.h"
 
-#include "engine/scenario/scenario.h"
+#include "engine/scenario/parser/scenario.h"
 #include "engine/session/library/real_lesson.h"
 
 #include <QFileInfo>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/lesson/lesson_card.h"
-#include "views/library/library.h"
+#include "views/pages/lesson/lesson_card.h"
+#include "views/panels/library/library.h"
 #include "views/window/lesson/narration.h"
 
 #include <string>

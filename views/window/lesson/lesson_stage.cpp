@@ -1,8 +1,8 @@
 #include "views/window/lesson/lesson_stage.h"
 
-#include "views/lesson/styled.h"
-#include "views/run/staged_run.h"
-#include "views/run/wording.h"
+#include "views/common/run/staged_run.h"
+#include "views/common/run/wording.h"
+#include "views/pages/lesson/styled.h"
 #include "views/window/lesson/lesson_shelf.h"
 #include "views/window/lesson/stage_footer.h"
 

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "views/lesson/panel.h"
-#include "views/lesson/player.h"
-#include "views/lesson/strip.h"
-#include "views/topology/legend.h"
-#include "views/topology/topology.h"
+#include "views/pages/lesson/panel.h"
+#include "views/pages/lesson/player.h"
+#include "views/pages/lesson/strip.h"
+#include "views/panels/topology/legend.h"
+#include "views/panels/topology/topology.h"
 #include "views/window/parts/notice.h"
 #include "views/window/stage/stage.h"
 #include "views/window/window_context.h"

@@ -2,8 +2,8 @@
 
 #include "engine/core/output_file.h"
 #include "engine/session/runner/recording.h"
-#include "views/theme/text.h"
-#include "views/window/dialogs/page.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/general/page.h"
 
 #include <QDesktopServices>
 #include <QDialog>

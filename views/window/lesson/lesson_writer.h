@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/lesson/player.h"
-#include "views/run/files/file_watch.h"
+#include "views/common/run/files/file_watch.h"
+#include "views/pages/lesson/player.h"
 #include "views/window/commands/actions.h"
 #include "views/window/commands/file_commands.h"
 #include "views/window/parts/notice.h"

@@ -1,7 +1,7 @@
 #include "views/window/lesson/stage_footer.h"
 
-#include "engine/picture/drawing/gauges.h"
-#include "views/run/staged_run.h"
+#include "engine/render/drawing/gauges.h"
+#include "views/common/run/staged_run.h"
 
 #include <QPainter>
 #include <QPointer>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "engine/picture/drawing/gauge.h"
-#include "views/run/run_view.h"
-#include "views/theme/painter.h"
+#include "engine/render/drawing/gauge.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/painter.h"
 #include "views/window/stage/stage.h"
 
 #include <QCoreApplication>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "views/logs/findings.h"
-#include "views/logs/log_lines.h"
-#include "views/timeline/timeline.h"
+#include "views/panels/logs/findings.h"
+#include "views/panels/logs/log_lines.h"
+#include "views/panels/timeline/timeline.h"
 #include "views/window/commands/log_commands.h"
 #include "views/window/stage/stage.h"
 

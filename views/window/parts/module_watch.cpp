@@ -1,7 +1,7 @@
 #include "views/window/parts/module_watch.h"
 
 #include "engine/modules/modules.h"
-#include "views/theme/text.h"
+#include "views/common/theme/text.h"
 
 #include <QFileInfo>
 #include <QStringList>
@@ -18,7 +18,7 @@ QString titleOfModule(const std::string& name)
         : name == "cluster"    ? ModuleWatch::tr("real nodes")
         : name == "experiment" ? ModuleWatch::tr("experiments")
         : name == "web"        ? ModuleWatch::tr("web pages and slides")
-        : name == "import"     ? ModuleWatch::tr("reading logs")
+        : name == "logs"       ? ModuleWatch::tr("reading logs")
         : name == "programs"   ? ModuleWatch::tr("your own nodes")
         : name == "systems"    ? ModuleWatch::tr("real systems")
                                : q(name).remove(QStringLiteral("protocol_")).replace(u'_', u' ');

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/theme/palette.h"
+#include "views/common/theme/palette.h"
 
 #include <QDBusVariant>
 #include <QMap>

@@ -1,8 +1,8 @@
 #include "views/window/parts/request_answer.h"
 
-#include "engine/analysis/model.h"
-#include "views/run/wording.h"
-#include "views/theme/text.h"
+#include "engine/analysis/requests/model.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
 
 #include <QAccessible>
 

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "views/run/of_trace.h"
-#include "views/run/run_view.h"
-#include "views/theme/theme.h"
+#include "views/common/run/of_trace.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/theme.h"
 
 #include <QLabel>
 

@@ -2,9 +2,9 @@
 
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_branches.h"
-#include "views/run/file_set.h"
-#include "views/run/selection.h"
-#include "views/theme/text.h"
+#include "views/common/run/file_set.h"
+#include "views/common/run/selection.h"
+#include "views/common/theme/text.h"
 
 #include <algorithm>
 #include <chrono>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "engine/session/saving/saved_selection.h"
-#include "views/run/run_view.h"
+#include "views/common/run/run_view.h"
 #include "views/window/commands/file_commands.h"
 #include "views/window/recovery/unsaved_copy.h"
 

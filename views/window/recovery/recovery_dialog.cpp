@@ -5,9 +5,9 @@
 #include "engine/session/saving/saved_branches.h"
 #include "engine/session/sources/recorded/recorded_source.h"
 #include "engine/session/sources/simulated/simulated_source.h"
-#include "views/export/ask_where.h"
-#include "views/theme/text.h"
-#include "views/theme/theme.h"
+#include "views/common/theme/text.h"
+#include "views/common/theme/theme.h"
+#include "views/dialogs/exports/ask_where.h"
 
 #include <QFile>
 #include <QHBoxLayout>

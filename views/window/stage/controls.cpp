@@ -1,6 +1,6 @@
 #include "views/window/stage/controls.h"
 
-#include "views/run/evidence.h"
+#include "views/common/run/evidence.h"
 #include "views/window/parts/request_answer.h"
 #include "views/window/stage/rate_slider.h"
 

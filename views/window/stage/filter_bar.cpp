@@ -1,10 +1,10 @@
 #include "views/window/stage/filter_bar.h"
 
-#include "engine/query/query.h"
-#include "views/lesson/styled.h"
-#include "views/run/examples.h"
-#include "views/run/word_completer.h"
-#include "views/theme/text.h"
+#include "engine/analysis/query/query.h"
+#include "views/common/run/examples.h"
+#include "views/common/run/word_completer.h"
+#include "views/common/theme/text.h"
+#include "views/pages/lesson/styled.h"
 
 #include <QBoxLayout>
 #include <QKeyEvent>

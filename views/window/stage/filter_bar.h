@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/run/run_view.h"
-#include "views/theme/theme.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/theme.h"
 
 #include <QWidget>
 

@@ -1,8 +1,8 @@
 #include "views/window/stage/injected_faults.h"
 
 #include "engine/session/live_watch.h"
-#include "views/theme/text.h"
-#include "views/window/dialogs/progress_task.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/general/progress_task.h"
 
 #include <QMenu>
 #include <QMessageBox>

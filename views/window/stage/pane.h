@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/theme/theme.h"
+#include "views/common/theme/theme.h"
 
 #include <QWidget>
 

@@ -1,6 +1,6 @@
 #include "views/window/stage/picture_corners.h"
 
-#include "views/topology/board_view.h"
+#include "views/panels/topology/board_view.h"
 
 #include <QEvent>
 #include <QToolButton>

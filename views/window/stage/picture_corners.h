@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/topology/topology.h"
+#include "views/panels/topology/topology.h"
 #include "views/window/stage/stage.h"
 
 namespace lightcone::window {

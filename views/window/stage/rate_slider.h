@@ -1,7 +1,7 @@
 #pragma once
 
-#include "engine/scenario/load_watch.h"
-#include "views/run/of_trace.h"
+#include "engine/scenario/parser/load_watch.h"
+#include "views/common/run/of_trace.h"
 #include "views/window/window_context.h"
 
 #include <QWidget>

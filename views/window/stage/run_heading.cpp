@@ -1,9 +1,9 @@
 #include "views/window/stage/run_heading.h"
 
 #include "engine/trace/capabilities.h"
-#include "views/run/wording.h"
-#include "views/theme/text.h"
-#include "views/theme/theme.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+#include "views/common/theme/theme.h"
 
 #include <QBoxLayout>
 #include <QLabel>

@@ -2,10 +2,10 @@
 
 #include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"
-#include "views/lesson/styled.h"
-#include "views/run/local_time.h"
-#include "views/run/wording.h"
-#include "views/theme/text.h"
+#include "views/common/run/local_time.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+#include "views/pages/lesson/styled.h"
 #include "views/window/parts/module_watch.h"
 #include "views/window/stage/injected_faults.h"
 

@@ -1,12 +1,12 @@
 #include "views/window/stage/selection_path.h"
 
-#include "engine/analysis/requests.h"
-#include "engine/episodes/wording.h"
-#include "engine/incidents/wording.h"
-#include "views/run/local_time.h"
-#include "views/run/run_view.h"
-#include "views/run/wording.h"
-#include "views/theme/text.h"
+#include "engine/analysis/requests/requests.h"
+#include "engine/explain/episodes/wording.h"
+#include "engine/explain/incidents/wording.h"
+#include "views/common/run/local_time.h"
+#include "views/common/run/run_view.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
 
 #include <QAction>
 #include <QBoxLayout>

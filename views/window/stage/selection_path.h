@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/run/selection.h"
-#include "views/theme/theme.h"
+#include "views/common/run/selection.h"
+#include "views/common/theme/theme.h"
 
 #include <QWidget>
 

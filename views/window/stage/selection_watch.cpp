@@ -1,6 +1,6 @@
 #include "views/window/stage/selection_watch.h"
 
-#include "views/topology/topology.h"
+#include "views/panels/topology/topology.h"
 
 #include <QMouseEvent>
 #include <QTimer>

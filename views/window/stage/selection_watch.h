@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/run/run_view.h"
+#include "views/common/run/run_view.h"
 #include "views/window/stage/stage.h"
 
 namespace lightcone::window {

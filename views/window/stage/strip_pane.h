@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/strip/fault_strip.h"
-#include "views/timeline/canvas.h"
+#include "views/panels/strip/fault_strip.h"
+#include "views/panels/timeline/canvas.h"
 #include "views/window/stage/stage.h"
 
 namespace lightcone::window {

@@ -1,8 +1,8 @@
 #include "engine/session/sources/recorded/recorded_source.h"
 
-#include "engine/scenario/real_systems.h"
-#include "engine/session/branching_session.h"
+#include "engine/scenario/parser/real_systems.h"
 #include "engine/session/library/real_lesson.h"
+#include "engine/session/native/branching_session.h"
 #include "engine/session/saving/old_steps.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/session/sources/simulated/simulated_source.h"

@@ -1,6 +1,6 @@
 #include "engine/session/sources/simulated/simulated_source.h"
 
-#include "engine/script/statement.h"
+#include "engine/scenario/interpreter/statement.h"
 #include "engine/session/line_results.h"
 #include "engine/trace/origins.h"
 

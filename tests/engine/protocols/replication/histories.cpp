@@ -1,6 +1,6 @@
 #include "tests/engine/protocols/replication/histories.h"
 
-#include "engine/judge/linearizability/linearizability.h"
+#include "engine/analysis/checkers/linearizability/linearizability.h"
 #include "engine/protocols/replication/replication.h"
 
 #include <algorithm>

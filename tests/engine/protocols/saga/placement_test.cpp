@@ -1,4 +1,4 @@
-#include "engine/scenario/plan.h"
+#include "engine/scenario/parser/plan.h"
 #include "engine/session/runner/recording.h"
 
 #include <gtest/gtest.h>

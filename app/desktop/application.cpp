@@ -1,0 +1,67 @@
+#include "app/desktop/application.h"
+
+#include <cstdio>
+#include <cstdlib>
+
+namespace lightcone::shell {
+namespace {
+
+constexpr int noDisplay = 3;
+
+QtMessageHandler usualHandler = nullptr;
+
+bool wantsWayland()
+{
+    const auto platform = qEnvironmentVariable("QT_QPA_PLATFORM");
+    return platform.isEmpty() ? !qEnvironmentVariableIsEmpty("WAYLAND_DISPLAY")
+                              : platform.contains(QStringLiteral("wayland"));
+}
+
+/// The message handler while the application object is constructed. Qt would abort if there is no
+/// display; this handler prints an explanation and exits instead.
+void sayNoDisplay(QtMsgType type, const QMessageLogContext& context, const QString& text)
+{
+    if (type == QtFatalMsg) {
+        // Qt's message lists the plug-ins that it has.
+        const bool lacksPlugin = wantsWayland() && !text.contains(QStringLiteral("wayland"));
+        std::fprintf(stderr, "lightcone: %s; --picture OUT needs none\n",
+                     lacksPlugin ? "a window on Wayland needs Qt's Wayland plug-in, which is "
+                                   "missing (the package qt6-wayland)"
+                                 : "there is no display to open a window on");
+        std::_Exit(noDisplay);
+    }
+    if (type == QtCriticalMsg) {
+        usualHandler(type, context, text);
+    }
+}
+
+/// Suppresses the warning that Qt prints for each window that is drawn without a display.
+void sayWithoutDisplay(QtMsgType type, const QMessageLogContext& context, const QString& text)
+{
+    if (!text.startsWith(QStringLiteral("This plugin does not support"))) {
+        usualHandler(type, context, text);
+    }
+}
+
+} // namespace
+
+std::unique_ptr<QApplication> makeApplication(int& argc, char** argv, bool opensWindow)
+{
+    if (!opensWindow) {
+        qputenv("QT_QPA_PLATFORM", "offscreen");
+    }
+    usualHandler = qInstallMessageHandler(sayNoDisplay);
+    // This theme wraps the usual one, and takes file dialogs from the portal if there is one.
+    const bool choosesTheme = opensWindow && !qEnvironmentVariableIsSet("QT_QPA_PLATFORMTHEME")
+        && qputenv("QT_QPA_PLATFORMTHEME", "xdgdesktopportal");
+    auto application = std::make_unique<QApplication>(argc, argv);
+    if (choosesTheme) {
+        qunsetenv("QT_QPA_PLATFORMTHEME"); // for the programs that the window starts
+    }
+    qInstallMessageHandler(opensWindow ? usualHandler : sayWithoutDisplay);
+    QCoreApplication::setApplicationName(QStringLiteral("lightcone"));
+    QGuiApplication::setDesktopFileName(QStringLiteral("lightcone"));
+    return application;
+}
+
+} // namespace lightcone::shell

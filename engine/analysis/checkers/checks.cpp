@@ -1,0 +1,110 @@
+#include "engine/analysis/checkers/checks.h"
+
+#include "engine/describe/text.h"
+#include "engine/describe/utf8.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/event_text.h"
+
+#include <algorithm>
+
+namespace lightcone::judge {
+namespace {
+
+/// Files keep a suspect rule as one that is not judged, with this before the reason.
+constexpr std::string_view suspectMark = "suspect: ";
+
+} // namespace
+
+Standing worstOf(const std::vector<Check>& checks)
+{
+    auto worst = Standing::NotJudged;
+    for (const auto& check : checks) {
+        worst = std::max(worst, check.verdict.standing());
+    }
+    return worst;
+}
+
+std::string recordedText(const Verdict& verdict)
+{
+    return verdict.standing() == Standing::Suspect ? std::string(suspectMark) + verdict.text
+                                                   : verdict.text;
+}
+
+trace::Event recordOf(const Verdict& verdict, std::uint16_t rule)
+{
+    trace::Event event{.cause = verdict.event, .tag = rule};
+    event.kind = verdict.isBroken() ? trace::Kind::Violation : trace::Kind::Note;
+    event.detail = verdict.isBroken() ? 0 : trace::notJudged;
+    event.payload = verdict.explanation.steps.empty()
+        ? node::makePayload(node::Text{describe::asUtf8(recordedText(verdict))})
+        : node::makePayload(trace::Explanation(verdict.explanation));
+    return event;
+}
+
+std::optional<Verdict> verdictIn(const trace::Event& event)
+{
+    if (event.kind == trace::Kind::Violation) {
+        return Verdict::broken(trace::textOf(event), event.cause);
+    }
+    if (!trace::isNotJudged(event)) {
+        return std::nullopt;
+    }
+    auto text = trace::textOf(event);
+    return text.starts_with(suspectMark)
+        ? Verdict::suspect(text.substr(suspectMark.size()), event.cause)
+        : Verdict::notJudged(std::move(text), event.cause);
+}
+
+RecordedChecks::RecordedChecks(const trace::About& about)
+    : m_countsAnswers(trace::capabilitiesOf(about).hasWorkload)
+    , m_countsLines(trace::capabilitiesOf(about).readsLines)
+{
+    for (const auto& card : about.card.invariants) {
+        m_checks.push_back({card});
+    }
+}
+
+void RecordedChecks::grow(const trace::Trace& trace, EventId last)
+{
+    trace::forEach(trace, EventId(m_last.value + 1), last,
+                   [&](EventId id, const trace::Event& event) { see(id, event); });
+    m_last = std::max(m_last, last);
+    m_evidence.grow(trace, m_last);
+}
+
+void RecordedChecks::see(EventId id, const trace::Event& event)
+{
+    const bool counts = m_countsLines ? bool(event.node)
+        : m_countsAnswers             ? event.kind == trace::Kind::Reply
+                                      : trace::isStep(event);
+    m_examined += counts ? 1 : 0;
+    auto verdict = event.tag < m_checks.size() ? verdictIn(event) : std::nullopt;
+    if (!verdict) {
+        return;
+    }
+    auto& check = m_checks[event.tag];
+    if (!check.recorded || verdict->standing() > check.verdict.standing()) {
+        check.verdict = std::move(*verdict).on(check.card.name);
+        check.recorded = id;
+    }
+}
+
+std::vector<Check> RecordedChecks::checks() const
+{
+    auto checks = m_checks;
+    for (auto& check : checks) {
+        if (!check.recorded) {
+            check.verdict = Verdict::holds(m_examined).on(check.card.name);
+        }
+    }
+    return m_evidence.weigh(std::move(checks));
+}
+
+std::vector<Check> checksOf(const trace::Trace& trace)
+{
+    RecordedChecks recorded(trace.about());
+    recorded.grow(trace, EventId(trace.size()));
+    return recorded.checks();
+}
+
+} // namespace lightcone::judge

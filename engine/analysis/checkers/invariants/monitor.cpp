@@ -1,0 +1,139 @@
+#include "engine/analysis/checkers/invariants/monitor.h"
+
+#include "engine/core/check.h"
+#include "engine/node/gap_tolerant.h"
+
+#include <span>
+#include <utility>
+
+namespace lightcone::judge {
+
+Monitor::Monitor(const node::Protocol& protocol, const node::SetupPtr& setup)
+    : m_invariants(protocol.invariants(setup))
+    , m_entries(new Entries)
+{
+    for (const auto& invariant : m_invariants) {
+        m_entries->list.push_back({invariant->card()});
+    }
+}
+
+Monitor::Monitor(const Monitor& other)
+    : m_entries(other.m_entries)
+    , m_steps(other.m_steps)
+{
+    m_invariants.reserve(other.m_invariants.size());
+    for (const auto& invariant : other.m_invariants) {
+        m_invariants.push_back(invariant->clone());
+    }
+}
+
+Monitor& Monitor::operator=(const Monitor& other)
+{
+    return *this = Monitor(other);
+}
+
+Check Monitor::checkAt(std::size_t place, EventId shown) const
+{
+    auto entry = m_entries->list[place];
+    if (entry.verdict.isVacuous() || entry.recorded > shown) {
+        entry.verdict = Verdict::holds(m_steps, "no step was observed").on(entry.card.name);
+        entry.recorded = {};
+        entry.pending = m_steps == 0;
+    }
+    return entry;
+}
+
+std::vector<Check> Monitor::checks(EventId shown) const
+{
+    std::vector<Check> all;
+    for (std::size_t place = 0; place < m_invariants.size(); ++place) {
+        all.push_back(checkAt(place, shown));
+    }
+    return all;
+}
+
+Check& Monitor::toChange(std::size_t place)
+{
+    if (m_entries->use_count() != 1) {
+        m_entries = new Entries(*m_entries);
+    }
+    m_entries->allJudged = false;
+    return m_entries->list[place];
+}
+
+std::vector<std::size_t> Monitor::observe(const node::Observation& observation)
+{
+    std::vector<std::size_t> broken;
+    ++m_steps;
+    const bool allJudged = !m_entries || m_entries->allJudged;
+    const std::span invariants(m_invariants);
+    for (std::size_t i = 0; i < invariants.size(); ++i) {
+        if (!allJudged && !m_entries->list[i].verdict.isVacuous()) {
+            continue;
+        }
+        if (auto how = invariants[i]->observe(observation)) {
+            setBroken(i, std::move(*how), observation.event);
+            broken.push_back(i);
+        }
+    }
+    return broken;
+}
+
+std::vector<std::size_t> Monitor::observeOneNode(const node::Observation& observation)
+{
+    std::vector<std::size_t> broken;
+    for (std::size_t i = 0; i < m_invariants.size(); ++i) {
+        if (!m_entries->list[i].verdict.isVacuous()
+            || node::asGapTolerant(*m_invariants[i]) == nullptr) {
+            continue;
+        }
+        if (auto how = m_invariants[i]->observe(observation)) {
+            setBroken(i, std::move(*how), observation.event);
+            broken.push_back(i);
+        }
+    }
+    return broken;
+}
+
+void Monitor::setBroken(std::size_t place, std::string how, EventId step)
+{
+    auto& entry = toChange(place);
+    entry.verdict = Verdict::broken(std::move(how), step).on(entry.card.name);
+    m_entries->anyBroken = true;
+}
+
+void Monitor::forget(const node::Protocol& protocol, const node::SetupPtr& setup)
+{
+    auto fresh = protocol.invariants(setup);
+    check(fresh.size() == m_invariants.size(), "the invariants of the same protocol");
+    for (std::size_t i = 0; i < fresh.size(); ++i) {
+        if (auto* tolerant = node::asGapTolerant(*m_invariants[i])) {
+            tolerant->afterGap();
+        } else {
+            m_invariants[i] = std::move(fresh[i]);
+        }
+    }
+}
+
+std::vector<std::size_t> Monitor::suspend(const std::string& why)
+{
+    std::vector<std::size_t> suspended;
+    for (std::size_t i = 0; i < m_invariants.size(); ++i) {
+        if (m_entries->list[i].card.needsWholeRun && m_entries->list[i].verdict.isVacuous()) {
+            auto& entry = toChange(i);
+            entry.verdict = Verdict::notJudged(why).on(entry.card.name);
+            suspended.push_back(i);
+        }
+    }
+    return suspended;
+}
+
+void Monitor::recorded(std::size_t place, EventId event)
+{
+    check(place < m_invariants.size(), "an invariant of the protocol");
+    auto& entry = toChange(place);
+    check(!entry.verdict.isVacuous(), "an invariant with something to tell");
+    entry.recorded = event;
+}
+
+} // namespace lightcone::judge

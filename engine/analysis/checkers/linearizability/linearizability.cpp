@@ -1,0 +1,370 @@
+#include "engine/analysis/checkers/linearizability/linearizability.h"
+
+#include "engine/analysis/checkers/linearizability/models.h"
+#include "engine/analysis/checkers/linearizability/subject.h"
+#include "engine/describe/utf8.h"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <memory>
+#include <utility>
+
+namespace lightcone::judge {
+
+namespace {
+
+/// An object that is judged alone.
+struct JudgedPart
+{
+    std::string key;
+    Places places;
+};
+
+/// Judges one object.
+class Judging
+{
+public:
+    Judging(const History& history, const JudgedPart& part, Subject& subject, Instant end)
+        : m_history(history)
+        , m_part(part)
+        , m_subject(subject)
+        , m_end(end)
+    {
+        m_result.key = part.key;
+        m_result.operations = part.places.size();
+        m_result.answered = static_cast<std::size_t>(std::ranges::count_if(
+            part.places, [&](std::uint32_t place) { return of(place).ending == Ending::Ok; }));
+    }
+
+    KeyJudgement judge()
+    {
+        switch (look(Subject::everything)) {
+        case Found::Order:
+            m_result.standing = Standing::Holds;
+            break;
+        case Found::GaveUp:
+            m_result.standing = Standing::NotJudged;
+            return std::move(m_result);
+        case Found::None:
+            m_result.standing = Standing::Broken;
+            narrow();
+            break;
+        }
+        place();
+        return std::move(m_result);
+    }
+
+private:
+    [[nodiscard]] const Operation& of(std::size_t place) const
+    {
+        return m_history.operations()[place];
+    }
+
+    Found look(std::uint64_t place)
+    {
+        const auto found = m_subject.look(place);
+        if (found == Found::Order) {
+            m_result.order = m_subject.order();
+        }
+        return found;
+    }
+
+    /// Finds the first ending that makes the history impossible, by bisection: if the history is
+    /// possible up to a position, it is possible up to every earlier one.
+    void narrow()
+    {
+        std::vector<std::uint32_t> ends;
+        std::ranges::copy_if(m_part.places, std::back_inserter(ends),
+                             [&](std::uint32_t place) { return of(place).ending == Ending::Ok; });
+        std::ranges::sort(ends, {}, [&](std::uint32_t place) { return of(place).closed; });
+        std::size_t possible = 0; // the number of endings
+        std::size_t impossible = ends.size();
+        while (impossible - possible > 1) {
+            const auto middle = possible + (impossible - possible) / 2;
+            const auto found = look(of(ends[middle - 1]).closed);
+            if (found == Found::GaveUp) {
+                break;
+            }
+            (found == Found::Order ? possible : impossible) = middle;
+        }
+        const auto culprit = ends[impossible - 1];
+        m_result.culprit = culprit;
+        m_result.order.clear();
+        if (impossible - possible == 1) {
+            (void)look(of(culprit).closed - 1);
+        }
+        m_result.couldHold = m_subject.couldHold(culprit);
+    }
+
+    /// Places the operations of the order in time: halfway between the earliest and the latest
+    /// moment that their own times and the order allow.
+    void place()
+    {
+        const auto& order = m_result.order;
+        std::vector<Instant> earliest(order.size());
+        Instant bound = Instant::min();
+        for (std::size_t i = 0; i < order.size(); ++i) {
+            bound = std::max(bound, of(order[i]).at);
+            earliest[i] = bound;
+        }
+        m_result.points.resize(order.size());
+        bound = Instant::max();
+        for (std::size_t i = order.size(); i-- > 0;) {
+            const auto& operation = of(order[i]);
+            const bool open = operation.closed == Operation::never;
+            bound = std::min(bound, std::max(open ? m_end : operation.until, operation.at));
+            const auto latest = std::max(bound, earliest[i]);
+            m_result.points[i] = earliest[i] + (latest - earliest[i]) / 2;
+        }
+    }
+
+    const History& m_history;
+    const JudgedPart& m_part;
+    Subject& m_subject;
+    Instant m_end; ///< of the history
+    KeyJudgement m_result;
+};
+
+Result<std::unique_ptr<Subject>> subjectOf(const History& history, Model model,
+                                           const JudgedPart& part, Meter& meter)
+{
+    switch (model) {
+    case Model::Append:
+        return textSubject(history, part.places, meter);
+    case Model::MultiRegister:
+        return registersSubject(history, part.places, meter);
+    case Model::Register:
+    case Model::CasRegister:
+    case Model::Kv:
+    case Model::Mutex:
+        break;
+    }
+    return registerSubject(history, part.places, meter);
+}
+
+/// The error names an operation that the model does not know.
+Result<std::vector<JudgedPart>> partsOf(const History& history, Model model)
+{
+    std::map<std::string, Places, std::less<>> keys;
+    for (std::size_t place = 0; place < history.operations().size(); ++place) {
+        const auto& operation = history.operations()[place];
+        if (!knows(model, operation.action)) {
+            return fail("expected an operation that the model " + std::string(nameOf(model))
+                            + " knows (" + std::string(actionsOf(model)) + "), found "
+                            + operation.name.str(),
+                        operation.line);
+        }
+        const bool saysNothing = operation.ending == Ending::Failed
+            || (operation.ending == Ending::Unknown && operation.action == Action::Read);
+        if (history.keyed() && operation.key.empty() && saysNothing) {
+            continue;
+        }
+        auto key = keys.find(operation.key.view());
+        key = key != keys.end() ? key : keys.try_emplace(operation.key.str()).first;
+        key->second.push_back(static_cast<std::uint32_t>(place));
+    }
+    std::vector<JudgedPart> parts;
+    for (auto& [key, places] : keys) {
+        if (model != Model::MultiRegister) {
+            parts.push_back({key, std::move(places)});
+            continue;
+        }
+        auto groups = groupsOf(history, places);
+        if (!groups) {
+            return groups.error();
+        }
+        for (auto& [name, group] : *groups) {
+            parts.push_back({key.empty() ? name : key, std::move(group)});
+        }
+    }
+    return parts;
+}
+
+/// Whether the answer depends on the object's value.
+bool tells(const Operation& operation)
+{
+    const bool changesBlindly = operation.action == Action::Write
+        || operation.action == Action::Append
+        || (operation.action == Action::Delete && !operation.deleted);
+    return operation.ending == Ending::Ok && (operation.missed || !changesBlindly);
+}
+
+/// A symbol looks like a text, and long values are shortened. This shows where such values differ.
+std::string hiddenDifference(const Operation& culprit, const std::vector<Datum>& couldHold)
+{
+    const auto& seen = culprit.missed   ? culprit.found
+        : culprit.action == Action::Cas ? culprit.expected
+                                        : culprit.value;
+    for (const auto& value : couldHold) {
+        if (!seen || !value || value == seen || history::shown(value) != history::shown(seen)) {
+            continue;
+        }
+        const auto one = seen->view();
+        const auto same =
+            static_cast<std::size_t>(std::ranges::mismatch(one, value->view()).in1 - one.begin());
+        const auto from = describe::utf8Prefix(one, same).size();
+        const auto rest = [&](std::string_view text) {
+            return (from == 0 ? "" : "…")
+                + std::string(describe::utf8Prefix(text.substr(from), 20));
+        };
+        return " (they differ: " + rest(one) + " is not " + rest(value->view()) + ")";
+    }
+    return {};
+}
+
+} // namespace
+
+void Judgement::include(Standing other)
+{
+    constexpr std::array order{Standing::Holds, Standing::Suspect, Standing::NotJudged,
+                               Standing::Broken};
+    standing = *std::max(std::ranges::find(order, standing), std::ranges::find(order, other));
+}
+
+const KeyJudgement* Judgement::worst(const History& history) const
+{
+    const KeyJudgement* worst = nullptr;
+    const auto endOf = [&](const KeyJudgement& key) {
+        return history.operations()[*key.culprit].closed;
+    };
+    for (const auto& key : keys) {
+        if (key.culprit
+            && (worst == nullptr || key.standing > worst->standing
+                || (key.standing == worst->standing && endOf(key) < endOf(*worst)))) {
+            worst = &key;
+        }
+    }
+    return worst;
+}
+
+Verdict verdictOf(const History& history, const Judgement& judgement)
+{
+    const auto& operations = history.operations();
+    if (judgement.standing == Standing::NotJudged) {
+        return Verdict::notJudged("the search for an order gave up");
+    }
+    const auto* key = judgement.worst(history);
+    if (key == nullptr) {
+        const auto answered = std::ranges::count(operations, Ending::Ok, &Operation::ending);
+        if (answered > 0 && !saysWhatItHeld(history)) {
+            return Verdict::holds(0, std::string(nothingWasRead));
+        }
+        return Verdict::holds(static_cast<std::uint64_t>(answered),
+                              "no read or write was answered");
+    }
+    const auto& culprit = operations[*key->culprit];
+    auto verdict = key->standing == Standing::Suspect
+        ? Verdict::suspect(sentence(history, *key), culprit.reply)
+        : Verdict::broken(sentence(history, *key), culprit.reply);
+    verdict.earlier = culprit.request;
+    return verdict;
+}
+
+std::optional<std::string> whyNothingToJudge(const History& history)
+{
+    const auto& operations = history.operations();
+    if (operations.empty()) {
+        const auto others = history.marks().size();
+        return "expected operations of clients, found "
+            + (others == 0 ? std::string("none")
+                           : "only " + std::to_string(others) + " of the nemesis");
+    }
+    const auto count = [&](Ending ending) {
+        return std::ranges::count(operations, ending, &Operation::ending);
+    };
+    if (count(Ending::Ok) > 0) {
+        return std::nullopt;
+    }
+    return "expected an operation that was answered, found " + std::to_string(operations.size())
+        + " without an answer or refused: there is nothing to judge";
+}
+
+bool saysWhatItHeld(const History& history)
+{
+    return std::ranges::any_of(history.operations(), tells);
+}
+
+Result<Judgement> checkLinearizability(const History& history, Model model,
+                                       const SearchLimits& limits)
+{
+    const auto parts = partsOf(history, model);
+    if (!parts) {
+        return parts.error();
+    }
+    Instant end{};
+    for (const auto& operation : history.operations()) {
+        end = std::max(end, operation.until);
+    }
+    Judgement judgement;
+    Meter meter(limits.steps, limits.memory, limits.stop);
+    for (const auto& part : *parts) {
+        // Report errors before the search, which can take long.
+        if (model != Model::Append) {
+            break;
+        }
+        if (const auto subject = subjectOf(history, model, part, meter); !subject) {
+            return subject.error();
+        }
+    }
+    for (const auto& part : *parts) {
+        const auto subject = subjectOf(history, model, part, meter);
+        if (!subject) {
+            return subject.error();
+        }
+        judgement.keys.push_back(Judging(history, part, **subject, end).judge());
+        judgement.keys.back().lackedMemory = meter.takeLackOfMemory();
+        judgement.include(judgement.keys.back().standing);
+    }
+    judgement.steps = meter.steps();
+    return judgement;
+}
+
+void findStarts(const History& history, Model model, const SearchLimits& limits,
+                Judgement& judgement)
+{
+    const auto parts = partsOf(history, model);
+    Meter meter(limits.steps, limits.memory, limits.stop);
+    for (std::size_t i = 0; parts && i < parts->size(); ++i) {
+        auto& key = judgement.keys[i];
+        if (key.standing != Standing::Broken || key.outside != OutsideWrite::None
+            || history.beganBefore()) {
+            continue;
+        }
+        if (const auto subject = subjectOf(history, model, (*parts)[i], meter)) {
+            key.couldStart = (*subject)->couldStart();
+        }
+    }
+}
+
+std::string sentence(const History& history, const KeyJudgement& key)
+{
+    if (!key.culprit) {
+        return {};
+    }
+    const auto& culprit = history.operations()[*key.culprit];
+    const bool mutex = culprit.action == Action::Acquire || culprit.action == Action::Release;
+    const auto what = history::describe(culprit);
+    if (key.outside == OutsideWrite::OfTheValue) {
+        return what + ", but no known client wrote that value";
+    }
+    const auto* doubt = key.outside == OutsideWrite::Before
+        ? ", but another client may have changed the key before"
+        : "";
+    const auto thing = !key.key.empty() ? history::shown(key.key)
+        : mutex                         ? std::string("the mutex")
+                                        : std::string("the register");
+    std::string could;
+    for (std::size_t i = 0; i < key.couldHold.size(); ++i) {
+        const auto& value = key.couldHold[i];
+        could += i == 0 ? "" : i + 1 == key.couldHold.size() ? " or " : ", ";
+        could += mutex ? (value ? "held" : "free") : history::shown(value);
+    }
+    if (could.empty()) {
+        return what + " has no place in any order of the operations on " + thing + doubt;
+    }
+    return what + ", where " + thing + " could only have " + (mutex ? "been " : "held ") + could
+        + hiddenDifference(culprit, key.couldHold) + doubt;
+}
+
+} // namespace lightcone::judge

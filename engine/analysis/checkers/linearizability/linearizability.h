@@ -1,0 +1,132 @@
+#pragma once
+
+#include "engine/analysis/checkers/linearizability/operations.h"
+#include "engine/analysis/checkers/verdict.h"
+#include "engine/core/error.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <limits>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace lightcone::judge {
+
+/// The type of the objects. Linearizability is local (Herlihy and Wing 1990, theorem 1), so each
+/// key is judged alone. The same holds for registers that no transaction connects.
+enum class Model : std::uint8_t {
+    Register, ///< read, write
+    CasRegister, ///< also compare-and-set
+    Kv, ///< also delete, with the value found by operations that missed
+    Append, ///< read, write and append, for texts or lists
+    Mutex, ///< acquire, release
+    MultiRegister, ///< transactions that read and write several registers
+};
+
+std::optional<Model> modelOf(std::string_view name);
+std::string_view nameOf(Model);
+
+/// The names of all models, for messages: "register, cas-register, …".
+std::string modelNames();
+
+/// The simplest model that knows every operation of the history.
+Model modelFor(const History&);
+
+/// When to stop the search. A step adds one operation to an order.
+struct SearchLimits
+{
+    std::uint64_t steps = std::numeric_limits<std::uint64_t>::max(); ///< for all keys together
+    std::function<bool()> stop = [] { return false; }; ///< called from time to time
+
+    /// The memory for the configurations that one search has seen, in bytes, in addition to the
+    /// history itself.
+    std::size_t memory = std::numeric_limits<std::size_t>::max();
+};
+
+/// How a write that is not in the history bears on an answer. See outside_writes.h.
+enum class OutsideWrite : std::uint8_t {
+    None,
+    Before, ///< one was seen that may have come before it
+    OfTheValue, ///< only one could have written its value
+};
+
+/// The result for one key. Operations are indexes in the history.
+struct KeyJudgement
+{
+    std::string key; ///< for a MultiRegister the names of its registers
+    Standing standing = Standing::Holds;
+
+    /// An order that explains all answers. For an Impossible key, the order that was possible until
+    /// the culprit ended. The order omits unknown operations that need not have happened.
+    std::vector<std::size_t> order;
+
+    /// When order[i] may have happened; never decreases, and is within the operation's own time.
+    std::vector<Instant> points;
+
+    /// The operation whose end makes the history impossible. The history before this end has a
+    /// valid order. Operations that were running then may or may not have taken effect, unless they
+    /// later turned out to have changed nothing.
+    std::optional<std::size_t> culprit;
+    OutsideWrite outside = OutsideWrite::None; ///< for the culprit
+
+    /// For an Impossible key: the values that the key could have had instead at the culprit, as far
+    /// as they were searched.
+    std::vector<Datum> couldHold;
+
+    /// For an Impossible key, after findStarts(): initial values of keys that would explain
+    /// everything.
+    std::vector<std::pair<std::string, Datum>> couldStart;
+    std::size_t operations = 0;
+    std::size_t answered = 0; ///< how many of them certainly happened
+    bool lackedMemory = false; ///< a search stopped at SearchLimits::memory
+};
+
+struct Judgement
+{
+    Standing standing = Standing::Holds;
+    std::vector<KeyJudgement> keys; ///< by key
+    std::uint64_t steps = 0;
+
+    /// Makes `standing` that of a key, if that is worse. Here not judged is worse than suspect,
+    /// because it may hide a breach.
+    void include(Standing);
+
+    /// The key to look at first: of the worst with a culprit, the one whose culprit ended first;
+    /// nullptr if none has one.
+    [[nodiscard]] const KeyJudgement* worst(const History&) const;
+};
+
+/// The verdict on the key to look at first.
+Verdict verdictOf(const History&, const Judgement&);
+
+/// Why the history has nothing to judge, in one sentence: it has no operation, or no answered one.
+/// Nothing if it can be judged.
+std::optional<std::string> whyNothingToJudge(const History&);
+
+/// Whether any answer depends on an object's value. If none does, every order is possible.
+bool saysWhatItHeld(const History&);
+
+/// Why linearizability is not judged where no answer depends on a value.
+inline constexpr std::string_view nothingWasRead =
+    "nothing was read: the writes alone can have happened in any order";
+
+/// Wing and Gong's search (1993) with Lowe's memoisation (2017), for each key alone. The error
+/// names the operation that the model does not know, with its line.
+Result<Judgement> checkLinearizability(const History&, Model, const SearchLimits& = {});
+
+/// Searches KeyJudgement::couldStart for the impossible keys.
+void findStarts(const History&, Model, const SearchLimits&, Judgement&);
+
+/// The keys of the operations, and the registers of transactions, as EDN texts.
+std::set<std::string> keysOf(const History&);
+
+/// Why the key's history is impossible, in one sentence: "get x gave 1, where x could only have
+/// held 2".
+std::string sentence(const History&, const KeyJudgement&);
+
+} // namespace lightcone::judge

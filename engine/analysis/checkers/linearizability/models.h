@@ -1,0 +1,12 @@
+#pragma once
+
+#include "engine/analysis/checkers/linearizability/linearizability.h"
+
+namespace lightcone::judge {
+
+bool knows(Model, Action);
+
+/// The operations that a model knows, in words.
+std::string_view actionsOf(Model);
+
+} // namespace lightcone::judge

@@ -1,0 +1,15 @@
+#pragma once
+
+#include "engine/analysis/history/history.h"
+
+/// What the searches know of histories.
+namespace lightcone::judge {
+
+using history::Action;
+using history::Datum;
+using history::Ending;
+using history::History;
+using history::Operation;
+using history::SmallText;
+
+} // namespace lightcone::judge

@@ -1,0 +1,76 @@
+#pragma once
+
+#include "engine/analysis/checkers/linearizability/machine.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+namespace lightcone::judge {
+
+/// A transaction on several registers. A fact is a register with a value.
+struct RegistersStep
+{
+    Span span{};
+    std::vector<std::uint32_t> reads{}; ///< the facts that it read, one for each register
+    std::vector<std::uint32_t> writes{}; ///< the facts that it writes, one for each register
+    bool contradictsItself = false; ///< no registers can give these answers
+};
+
+/// Several registers that transactions read and write at once.
+class RegistersMachine final : public Machine
+{
+public:
+    static constexpr std::uint32_t anything = 0xFFFFFFFF; ///< the register's value is unknown
+
+    /// Transactions without end must not have known reads.
+    RegistersMachine(std::vector<RegistersStep> steps, std::vector<std::uint32_t> registerOfFact,
+                     std::vector<std::uint32_t> initialFacts);
+
+    [[nodiscard]] const std::vector<Span>& spans() const override { return m_spans; }
+    bool perform(std::uint32_t operation) override;
+    void takeBack() override;
+    [[nodiscard]] Fingerprint state() const override { return m_state; }
+    [[nodiscard]] bool isPure(std::uint32_t operation) const override;
+    [[nodiscard]] bool isHopeless() const override { return m_lost > 0; }
+    [[nodiscard]] bool doMeet(std::uint32_t one, std::uint32_t other) const override;
+    [[nodiscard]] Fingerprint effectOf(std::uint32_t operation) const override;
+
+    /// The facts that performed operations read from registers of unknown value.
+    [[nodiscard]] const std::vector<std::uint32_t>& learnt() const { return m_learnt; }
+
+private:
+    struct Change
+    {
+        std::uint32_t reg;
+        std::uint32_t before;
+    };
+
+    struct Performed
+    {
+        std::uint32_t operation;
+        std::size_t firstChange;
+        std::size_t lost;
+        std::size_t learnt;
+    };
+
+    [[nodiscard]] Fingerprint shown(std::uint32_t reg) const;
+    void showAll(const RegistersStep&);
+    void count(const RegistersStep&, std::uint32_t by);
+    void set(std::uint32_t reg, std::uint32_t fact);
+
+    std::vector<RegistersStep> m_steps;
+    std::vector<Span> m_spans;
+    std::vector<std::vector<std::uint32_t>> m_registers; ///< by step, sorted
+    std::vector<std::uint32_t> m_registerOf; ///< by fact
+    std::vector<std::uint32_t> m_held; ///< by register: its fact
+    std::vector<std::uint32_t> m_readers; ///< by fact: remaining steps that read it
+    std::vector<std::uint32_t> m_writers; ///< by fact: remaining steps that write it
+    std::size_t m_lost = 0; ///< facts that are needed and can no longer be written
+    Fingerprint m_state;
+    std::vector<Change> m_changes;
+    std::vector<Performed> m_performed;
+    std::vector<std::uint32_t> m_learnt;
+};
+
+} // namespace lightcone::judge

@@ -1,0 +1,171 @@
+#include "engine/analysis/checkers/linearizability/text_machine.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::judge {
+
+TextMachine::TextMachine(std::vector<TextStep> steps, const std::string& initial)
+    : m_steps(std::move(steps))
+{
+    m_spans.reserve(m_steps.size());
+    for (const auto& step : m_steps) {
+        m_spans.push_back(step.span);
+    }
+    findTexts();
+    m_placeInList.resize(m_steps.size());
+    for (std::uint32_t i = 0; i < m_steps.size(); ++i) {
+        if (m_steps[i].what != TextStep::What::Append) {
+            auto& list = m_steps[i].what == TextStep::What::Read ? m_reads : m_writes;
+            m_placeInList[i] = static_cast<std::uint32_t>(list.size());
+            list.push_back(i);
+        }
+    }
+    m_readsLeft = Calls(m_reads, [&](std::uint32_t each) {
+        return Calls::Times(m_spans[each].ended, m_spans[each].ended);
+    });
+    m_writesLeft = Calls(m_writes, [&](std::uint32_t each) {
+        return Calls::Times(m_spans[each].invoked, m_spans[each].invoked);
+    });
+    m_held = write(initial);
+}
+
+void TextMachine::findTexts()
+{
+    for (const auto& step : m_steps) {
+        if (step.what == TextStep::What::Read) {
+            m_texts.emplace_back(step.text);
+        }
+    }
+    std::ranges::sort(m_texts);
+    m_texts.erase(std::unique(m_texts.begin(), m_texts.end()), m_texts.end());
+    m_shared.resize(m_texts.size());
+    for (std::size_t i = 1; i < m_texts.size(); ++i) {
+        const auto& before = m_texts[i - 1];
+        const auto different = std::ranges::mismatch(before, m_texts[i]).in1;
+        m_shared[i] = static_cast<std::size_t>(different - before.begin());
+    }
+    m_textOf.resize(m_steps.size(), none);
+    for (std::size_t i = 0; i < m_steps.size(); ++i) {
+        if (m_steps[i].what == TextStep::What::Read) {
+            m_textOf[i] = textAt(m_steps[i].text);
+        }
+    }
+}
+
+/// The first text that is not less than that one.
+std::uint32_t TextMachine::textAt(std::string_view text) const
+{
+    return static_cast<std::uint32_t>(std::ranges::lower_bound(m_texts, text) - m_texts.begin());
+}
+
+TextMachine::Beginning TextMachine::write(std::string_view text) const
+{
+    const auto place = textAt(text);
+    const bool known = place < m_texts.size() && m_texts[place].starts_with(text);
+    return known ? Beginning{place, text.size()} : Beginning{};
+}
+
+TextMachine::Beginning TextMachine::append(Beginning held, std::string_view text) const
+{
+    if (held.text == none) {
+        return held;
+    }
+    if (held.length == 0) {
+        return write(text);
+    }
+    for (auto place = held.text; place < m_texts.size(); ++place) {
+        if (place > held.text && m_shared[place] < held.length) {
+            break; // the following texts begin differently
+        }
+        const auto rest = m_texts[place].substr(held.length);
+        if (rest.starts_with(text)) {
+            return {place, held.length + text.size()};
+        }
+        if (rest > text) {
+            break;
+        }
+    }
+    return {};
+}
+
+bool TextMachine::isBeginningOf(Beginning held, std::uint32_t text) const
+{
+    return held.text == text
+        || (held.text < text
+            && m_texts[text].starts_with(m_texts[held.text].substr(0, held.length)));
+}
+
+bool TextMachine::perform(std::uint32_t operation)
+{
+    const auto& step = m_steps[operation];
+    auto next = m_held;
+    if (step.what == TextStep::What::Read) {
+        const auto text = m_textOf[operation];
+        if (m_held != Beginning{text, m_texts[text].size()}) {
+            return false;
+        }
+        m_readsLeft.lift(m_placeInList[operation]);
+    } else if (step.what == TextStep::What::Write) {
+        next = write(step.text);
+        m_writesLeft.lift(m_placeInList[operation]);
+    } else {
+        next = append(m_held, step.text);
+    }
+    m_before.push_back(std::exchange(m_held, next));
+    m_performed.push_back(operation);
+    return true;
+}
+
+void TextMachine::takeBack()
+{
+    const auto operation = m_performed.back();
+    m_performed.pop_back();
+    m_held = m_before.back();
+    m_before.pop_back();
+    if (m_steps[operation].what == TextStep::What::Read) {
+        m_readsLeft.putBack(m_placeInList[operation]);
+    } else if (m_steps[operation].what == TextStep::What::Write) {
+        m_writesLeft.putBack(m_placeInList[operation]);
+    }
+}
+
+Fingerprint TextMachine::state() const
+{
+    constexpr auto beyondOtherKinds = std::uint64_t{1} << 48U;
+    return Fingerprint::of(beyondOtherKinds + m_held.length, m_held.text);
+}
+
+bool TextMachine::isPure(std::uint32_t operation) const
+{
+    return m_steps[operation].what == TextStep::What::Read;
+}
+
+/// The next read must see the current text with an appended part, unless a write can happen in
+/// between.
+bool TextMachine::isHopeless() const
+{
+    const auto node = m_readsLeft.first();
+    if (!Calls::isCall(node)) {
+        return false;
+    }
+    const auto read = m_reads[Calls::operationOf(node)];
+    if (isBeginningOf(m_held, m_textOf[read])) {
+        return false;
+    }
+    const auto write = m_writesLeft.first();
+    return !Calls::isCall(write)
+        || m_spans[m_writes[Calls::operationOf(write)]].invoked > m_spans[read].ended;
+}
+
+Fingerprint TextMachine::effectOf(std::uint32_t operation) const
+{
+    const auto& step = m_steps[operation];
+    Fingerprint effect = Fingerprint::of(static_cast<std::uint64_t>(step.what), step.text.size());
+    for (std::size_t i = 0; i < step.text.size(); ++i) {
+        effect ^= Fingerprint::of(i + 16, static_cast<unsigned char>(step.text[i]));
+    }
+    return effect;
+}
+
+} // namespace lightcone::judge

@@ -1,0 +1,74 @@
+#pragma once
+
+#include "engine/analysis/checkers/linearizability/calls.h"
+#include "engine/analysis/checkers/linearizability/machine.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::judge {
+
+/// The effect of an operation on a text.
+struct TextStep
+{
+    enum class What : std::uint8_t { Read, Write, Append };
+    Span span{};
+    What what = What::Read;
+    std::string text{}; ///< what was read or is written
+};
+
+/// A text that can be read, replaced and appended to. Only the part that a later read can show
+/// matters. So its states are the prefixes of all texts that were read, and one state for
+/// everything else.
+class TextMachine final : public Machine
+{
+public:
+    /// Leave out reads without end, which say nothing.
+    TextMachine(std::vector<TextStep> steps, const std::string& initial);
+
+    [[nodiscard]] const std::vector<Span>& spans() const override { return m_spans; }
+    bool perform(std::uint32_t operation) override;
+    void takeBack() override;
+    [[nodiscard]] Fingerprint state() const override;
+    [[nodiscard]] bool isPure(std::uint32_t operation) const override;
+    [[nodiscard]] bool isHopeless() const override;
+    [[nodiscard]] bool doMeet(std::uint32_t, std::uint32_t) const override { return true; }
+    [[nodiscard]] Fingerprint effectOf(std::uint32_t operation) const override;
+
+private:
+    static constexpr std::uint32_t none = 0xFFFFFFFF;
+
+    /// A prefix of a text that was read; of several such texts the first one.
+    struct Beginning
+    {
+        std::uint32_t text = none; ///< in m_texts; none: no read shows a text with this prefix
+        std::size_t length = 0;
+        friend bool operator==(const Beginning&, const Beginning&) = default;
+    };
+
+    void findTexts();
+    [[nodiscard]] std::uint32_t textAt(std::string_view text) const;
+    [[nodiscard]] Beginning write(std::string_view text) const;
+    [[nodiscard]] Beginning append(Beginning, std::string_view text) const;
+    [[nodiscard]] bool isBeginningOf(Beginning, std::uint32_t text) const;
+
+    std::vector<TextStep> m_steps;
+    std::vector<Span> m_spans;
+    std::vector<std::string_view> m_texts; ///< the texts that were read, sorted and unique
+    std::vector<std::size_t> m_shared; ///< by text: the length of the common prefix with the
+                                       ///< previous one
+    std::vector<std::uint32_t> m_textOf; ///< by step: for a read, its index in m_texts
+    std::vector<std::uint32_t> m_reads;
+    std::vector<std::uint32_t> m_writes;
+    std::vector<std::uint32_t> m_placeInList; ///< by step: its index in m_reads or m_writes
+    Calls m_readsLeft; ///< by end
+    Calls m_writesLeft; ///< by invocation
+    Beginning m_held;
+    std::vector<Beginning> m_before; ///< the text before each performed step
+    std::vector<std::uint32_t> m_performed;
+};
+
+} // namespace lightcone::judge

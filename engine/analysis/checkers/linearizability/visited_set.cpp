@@ -1,0 +1,64 @@
+#include "engine/analysis/checkers/linearizability/visited_set.h"
+
+#include <utility>
+
+namespace lightcone::judge {
+
+/// The position of the fingerprint, or the empty slot for it.
+std::size_t VisitedSet::placeOf(const Part& part, const Fingerprint& fingerprint)
+{
+    const auto mask = part.slots.size() - 1;
+    auto place = static_cast<std::size_t>(fingerprint.low) & mask;
+    while (part.slots[place] != Fingerprint{} && part.slots[place] != fingerprint) {
+        place = (place + 1) & mask;
+    }
+    return place;
+}
+
+/// Returns false if that would take too much memory.
+bool VisitedSet::grow(Part& part)
+{
+    constexpr std::size_t fewest = 8;
+    Part larger;
+    const auto size = part.slots.empty() ? fewest : 2 * part.slots.size();
+    const auto bytes = size * sizeof(Fingerprint);
+    if (m_bytes + bytes > m_mostBytes) {
+        return false;
+    }
+    larger.slots.resize(size);
+    larger.used = part.used;
+    for (const auto& known : part.slots) {
+        if (known != Fingerprint{}) {
+            larger.slots[placeOf(larger, known)] = known;
+        }
+    }
+    m_bytes += bytes - part.slots.size() * sizeof(Fingerprint);
+    part = std::move(larger);
+    return true;
+}
+
+VisitedSet::Answer VisitedSet::add(Fingerprint fingerprint)
+{
+    fingerprint.low |= fingerprint == Fingerprint{} ? 1U : 0U;
+    auto& part = m_parts[static_cast<std::size_t>(fingerprint.high >> 60U)];
+    if (part.slots.empty() && !grow(part)) {
+        return Answer::Full;
+    }
+    auto place = placeOf(part, fingerprint);
+    if (part.slots[place] == fingerprint) {
+        return Answer::Known;
+    }
+    // The set is fast up to three quarters full, and slow above fifteen sixteenths.
+    if (4 * (part.used + 1) > 3 * part.slots.size()) {
+        if (grow(part)) {
+            place = placeOf(part, fingerprint);
+        } else if (16 * (part.used + 1) > 15 * part.slots.size()) {
+            return Answer::Full;
+        }
+    }
+    part.slots[place] = fingerprint;
+    ++part.used;
+    return Answer::New;
+}
+
+} // namespace lightcone::judge

@@ -1,0 +1,47 @@
+#pragma once
+
+#include "engine/analysis/checkers/linearizability/fingerprint.h"
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+namespace lightcone::judge {
+
+/// The configurations that a search has seen, within a memory limit.
+class VisitedSet
+{
+public:
+    explicit VisitedSet(std::size_t mostBytes)
+        : m_mostBytes(mostBytes)
+    {
+    }
+
+    enum class Answer : std::uint8_t {
+        New,
+        Known,
+        Full, ///< the configuration is new, and there is no memory for it
+    };
+
+    Answer add(Fingerprint);
+
+    [[nodiscard]] std::size_t bytes() const { return m_bytes; }
+
+private:
+    /// A part of the set. Parts grow one at a time, so that growing needs little extra memory.
+    struct Part
+    {
+        std::vector<Fingerprint> slots{}; ///< the size is a power of two; zero is an empty slot
+        std::size_t used = 0;
+    };
+
+    [[nodiscard]] static std::size_t placeOf(const Part&, const Fingerprint&);
+    bool grow(Part&);
+
+    std::size_t m_mostBytes;
+    std::size_t m_bytes = 0;
+    std::array<Part, 16> m_parts;
+};
+
+} // namespace lightcone::judge

@@ -1,0 +1,117 @@
+#pragma once
+
+#include "engine/analysis/checkers/raft/fact.h"
+#include "engine/analysis/checkers/verdict.h"
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace lightcone::judge::raft {
+
+enum class Rule : std::uint8_t { OneLeader, OneVote, TermNeverFalls, NoOlderLog, CommitNeverFalls };
+constexpr std::size_t ruleCount = 5;
+
+struct RuleCard
+{
+    std::string_view name;
+    std::string_view sentence; ///< what the paper demands, in our words
+    std::string_view section; ///< of the paper
+    std::string_view needs; ///< why it is not judged, if nothing bears on it
+};
+
+const RuleCard& cardOf(Rule);
+
+/// How often a rule was put to the test, and the worst that came of it.
+struct RuleTally
+{
+    std::uint64_t evidence = 0;
+    Verdict worst{};
+};
+
+/// Judges Raft's rules. Each node's facts must come in that node's own order. The order between
+/// nodes changes no standing.
+class Judge
+{
+public:
+    Judge(Witness, NameOf);
+
+    void add(const Fact&);
+
+    /// The verdicts on the facts so far, in the order of Rule. Their events are the places of the
+    /// first fact that gives this standing, and of the one that it contradicts.
+    [[nodiscard]] std::array<Verdict, ruleCount> verdicts() const;
+
+private:
+    /// A number that a node stated.
+    struct Stated
+    {
+        std::uint64_t value = 0;
+        std::uint64_t place = 0;
+        std::uint32_t life = 0;
+    };
+
+    struct Member
+    {
+        std::uint32_t life = 0; ///< rises at each possible start
+        std::optional<Stated> term{};
+        std::optional<Stated> sentTerm{};
+        std::optional<Stated> commit{};
+        std::optional<Role> role{};
+        bool showsOtherRoles = false; ///< than Leader
+        bool termIsFresh = false; ///< it stated a term since it became a candidate
+        LogEnd log{};
+        std::vector<std::pair<std::uint64_t, std::uint64_t>> lostTerms{}; ///< (above, up to]
+    };
+
+    /// That `node` led a term, or that `node` voted for `choice`.
+    struct Claim
+    {
+        NodeId node{};
+        NodeId choice{};
+        std::uint64_t place = 0;
+        std::optional<std::uint32_t> life{}; ///< none: known from the candidate
+        bool firm = true; ///< its term is certain
+        bool sent = false;
+    };
+
+    /// A vote, with the two logs as far as its fact knew them.
+    struct Comparison
+    {
+        Claim vote{};
+        std::uint64_t term = 0;
+        LogEnd own{};
+        LogEnd candidate{};
+    };
+
+    using Ballot = std::pair<NodeId, std::uint64_t>;
+    using Verdicts = std::array<RuleTally, ruleCount>;
+
+    void addTerm(const Fact&, Member&);
+    void addRole(const Fact&, Member&, std::optional<std::uint64_t> termBefore);
+    void addCommit(const Fact&, Member&);
+    void addVotes(const Fact&, Member&);
+    bool addVote(std::uint64_t term, const Claim&);
+    void judgeLeaders(Verdicts&) const;
+    void judgeVotes(Verdicts&) const;
+    void judgeLogs(Verdicts&) const;
+    [[nodiscard]] bool lostTerm(NodeId, std::uint64_t term) const;
+    [[nodiscard]] std::string_view restartBetween(std::uint32_t life, std::uint32_t later) const;
+
+    Witness m_witness;
+    NameOf m_nameOf;
+    Verdicts m_verdicts; ///< with the findings that need only one node's order
+    std::map<NodeId, Member> m_members;
+    std::map<std::uint64_t, std::vector<Claim>> m_leaders;
+    std::map<Ballot, std::vector<Claim>> m_votes;
+    std::map<Ballot, LogEnd> m_requests;
+    std::vector<Comparison> m_comparisons;
+};
+
+} // namespace lightcone::judge::raft

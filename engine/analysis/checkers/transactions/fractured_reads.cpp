@@ -1,0 +1,103 @@
+#include "engine/analysis/checkers/transactions/analysis.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::judge {
+
+namespace {
+
+/// Compares what a transaction read first of each key with the transactions that it read from.
+class FractureSearch
+{
+public:
+    explicit FractureSearch(const Analysis& analysis)
+        : m_analysis(analysis)
+        , m_history(analysis.history)
+        , m_first(m_history.keys().size())
+        , m_comparedWith(m_history.size(), Transactions::nobody)
+    {
+    }
+
+    std::optional<std::string> run()
+    {
+        std::size_t allowed = 10'000'000;
+        for (std::uint32_t reader = 0; reader < m_history.size(); ++reader) {
+            const auto accesses = m_history.accessesOf(reader);
+            for (const auto& access : accesses) {
+                if (auto& first = m_first[access.key]; first.transaction != reader) {
+                    first = {reader, access.writes ? nullptr : &access};
+                }
+                allowed += 64 * (std::size_t{1} + access.count);
+            }
+            for (const auto& access : accesses) {
+                const auto writer = m_analysis.writerOf(access.version);
+                if (writer == Transactions::nobody || writer == reader
+                    || std::exchange(m_comparedWith[writer], reader) == reader) {
+                    continue;
+                }
+                if (const auto* missed = missedWriteOf(writer, reader)) {
+                    return fmt::format(
+                        "a fractured read, which Elle does not judge under read-atomic: a "
+                        "transaction "
+                        "read {} from key {}, and missed {} of key {} by the same writer",
+                        m_analysis.value(access.version), m_analysis.key(access.version),
+                        m_analysis.value(missed->version), m_analysis.key(missed->version));
+                }
+                if (m_work > allowed) {
+                    return "the transactions are too long to look for fractured reads";
+                }
+            }
+        }
+        return std::nullopt;
+    }
+
+private:
+    using Access = Transactions::Access;
+
+    struct FirstAccess
+    {
+        std::uint32_t transaction = Transactions::nobody;
+        const Access* read = nullptr;
+        std::uint32_t alsoReadBy = Transactions::nobody; ///< a writer that read the same version
+    };
+
+    const Access* missedWriteOf(std::uint32_t writer, std::uint32_t reader)
+    {
+        for (const auto& access : m_history.accessesOf(writer)) {
+            ++m_work;
+            auto& first = m_first[access.key];
+            if (first.transaction != reader || first.read == nullptr) {
+                continue;
+            }
+            const auto seen = m_history.valuesOf(*first.read);
+            m_work += seen.size();
+            if (!access.writes) {
+                const bool same = access.version == first.read->version
+                    && m_analysis.writerOf(access.version) != writer;
+                first.alsoReadBy = same ? writer : first.alsoReadBy;
+            } else if (m_history.objects() == Objects::Lists
+                           ? std::ranges::find(seen, access.version) == seen.end()
+                           : seen.empty() || first.alsoReadBy == writer) {
+                return &access;
+            }
+        }
+        return nullptr;
+    }
+
+    const Analysis& m_analysis;
+    const Transactions& m_history;
+    std::vector<FirstAccess> m_first; ///< by key
+    std::vector<std::uint32_t> m_comparedWith; ///< by writer: the latest reader
+    std::size_t m_work = 0;
+};
+
+} // namespace
+
+std::optional<std::string> doubtAboutAtomicReads(const Analysis& analysis)
+{
+    return FractureSearch(analysis).run();
+}
+
+} // namespace lightcone::judge

@@ -1,0 +1,113 @@
+#include "engine/analysis/checkers/transactions/transactions.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace lightcone::judge {
+
+void Transactions::begin(const Interval& interval)
+{
+    m_intervals.push_back(interval);
+    m_starts.push_back(m_accesses.size());
+}
+
+std::uint32_t Transactions::keyOf(std::string_view text)
+{
+    if (const auto known = m_keyPlaces.find(text); known != m_keyPlaces.end()) {
+        return known->second;
+    }
+    const auto key = static_cast<std::uint32_t>(m_keys.size());
+    const auto initial = static_cast<std::uint32_t>(m_versions.size());
+    m_keyPlaces.emplace(text, key);
+    m_keys.push_back({std::string(text), initial});
+    m_newest.push_back(initial);
+    m_versions.push_back({key});
+    return key;
+}
+
+std::uint32_t Transactions::versionOf(std::uint32_t key, std::string_view value)
+{
+    auto& versions = m_keys[key].versions;
+    if (const auto known = versions.find(value); known != versions.end()) {
+        return known->second;
+    }
+    const auto version = static_cast<std::uint32_t>(m_versions.size());
+    versions.emplace(value, version);
+    m_versions.push_back({key, nobody, false, std::string(value)});
+    return version;
+}
+
+void Transactions::read(std::string_view key, std::span<const std::string> values)
+{
+    if (m_intervals.back().ending != history::Ending::Ok) {
+        return;
+    }
+    Access access{false, keyOf(key), 0, static_cast<std::uint32_t>(values.size()), m_values.size()};
+    access.version = m_keys[access.key].initial;
+    for (const auto& value : values) {
+        access.version = versionOf(access.key, value);
+        m_values.push_back(access.version);
+    }
+    m_accesses.push_back(access);
+}
+
+std::uint32_t Transactions::write(std::string_view key, std::string_view value)
+{
+    Access access{true, keyOf(key)};
+    access.version = versionOf(access.key, value);
+    auto& version = m_versions[access.version];
+    if (version.writer != nobody) {
+        return version.writer;
+    }
+    version.writer = size() - 1;
+    auto& before = m_versions[m_newest[access.key]];
+    before.intermediate = before.intermediate || before.writer == version.writer;
+    m_newest[access.key] = access.version;
+    m_accesses.push_back(access);
+    return nobody;
+}
+
+std::span<const Transactions::Access> Transactions::accessesOf(std::uint32_t transaction) const
+{
+    const auto end = transaction + 1 < size() ? m_starts[transaction + 1] : m_accesses.size();
+    return std::span(m_accesses).subspan(m_starts[transaction], end - m_starts[transaction]);
+}
+
+std::string Transactions::textOf(std::span<const std::uint32_t> values) const
+{
+    if (m_objects == Objects::Registers) {
+        return values.empty() ? "nil" : briefly(m_versions[values.front()].text);
+    }
+    constexpr std::size_t head = 4;
+    constexpr std::size_t tail = 12;
+    std::string text;
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        if (i == head && values.size() > head + tail) {
+            text += " …";
+            i = values.size() - tail;
+        }
+        text += (i == 0 ? "" : " ") + briefly(m_versions[values[i]].text);
+    }
+    return "[" + text + "]";
+}
+
+std::string Transactions::describe(std::uint32_t transaction) const
+{
+    constexpr std::size_t most = 12;
+    std::vector<std::string> parts;
+    for (const auto& access : accessesOf(transaction)) {
+        if (parts.size() == most) {
+            parts.emplace_back("…");
+            break;
+        }
+        const auto* const verb = !access.writes ? "r"
+            : m_objects == Objects::Lists       ? "append"
+                                                : "w";
+        parts.push_back(fmt::format("{} {} {}", verb, briefly(m_keys[access.key].text),
+                                    access.writes ? briefly(m_versions[access.version].text)
+                                                  : textOf(valuesOf(access))));
+    }
+    return fmt::format("{}", fmt::join(parts, ", "));
+}
+
+} // namespace lightcone::judge

@@ -1,0 +1,306 @@
+#include "engine/analysis/checkers/transactions/analysis.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <numeric>
+#include <utility>
+
+namespace lightcone::judge {
+
+namespace {
+
+using Writer = DependencyGraph::Writer;
+constexpr auto noVersion = Transactions::nobody;
+
+/// Items by a small number, in the order in which they were added.
+template <class Item>
+class Grouped
+{
+public:
+    Grouped(std::size_t groups, const std::vector<std::pair<std::uint32_t, Item>>& all)
+        : m_starts(groups + 1)
+        , m_items(all.size())
+    {
+        for (const auto& each : all) {
+            ++m_starts[each.first + 1];
+        }
+        std::partial_sum(m_starts.begin(), m_starts.end(), m_starts.begin());
+        auto next = m_starts;
+        for (const auto& each : all) {
+            m_items[next[each.first]++] = each.second;
+        }
+    }
+
+    std::span<const Item> operator[](std::size_t group) const
+    {
+        return std::span(m_items).subspan(m_starts[group], m_starts[group + 1] - m_starts[group]);
+    }
+
+private:
+    std::vector<std::uint32_t> m_starts;
+    std::vector<Item> m_items;
+};
+
+/// Who read a version, and who wrote a version that comes after it.
+struct VersionOrder
+{
+    std::vector<std::pair<std::uint32_t, std::uint32_t>> readers;
+    std::vector<std::pair<std::uint32_t, Writer>> successors; ///< in the order of the transactions
+
+    /// Readers of a version whose list is not the one that the order has up to there.
+    std::vector<std::pair<std::uint32_t, std::uint32_t>> strayReaders;
+    std::vector<bool> disputed; ///< by key of a list: its reads disagree
+};
+
+/// `counts` says whether a version's writer is part of the graph.
+template <class Counts>
+void addDependencies(Analysis& analysis, const VersionOrder& order, Counts counts)
+{
+    const auto size = analysis.history.versions().size();
+    const Grouped readers(size, order.readers);
+    const Grouped successors(size, order.successors);
+    std::vector<Writer> next;
+    for (std::uint32_t version = 0; version < size; ++version) {
+        next.clear();
+        for (const auto& each : successors[version]) {
+            if (next.empty() || next.back().transaction != each.transaction) {
+                next.push_back(each);
+            }
+        }
+        analysis.graph.addMissed(version, readers[version], next);
+        if (!counts(version)) {
+            continue;
+        }
+        const auto writer = analysis.writerOf(version);
+        for (const auto reader : readers[version]) {
+            analysis.graph.add({writer, reader, Dependency::WriteRead, version, version});
+        }
+        const bool disputed =
+            !order.disputed.empty() && order.disputed[analysis.history.versions()[version].key];
+        for (const auto& each : next) {
+            if (!disputed || !analysis.unread[each.version]) {
+                analysis.graph.add(
+                    {writer, each.transaction, Dependency::WriteWrite, version, each.version});
+            }
+        }
+    }
+    for (const auto& [version, reader] : order.strayReaders) {
+        if (counts(version)) {
+            analysis.graph.add(
+                {analysis.writerOf(version), reader, Dependency::WriteRead, version, version});
+        }
+    }
+}
+
+struct ListRead
+{
+    std::uint32_t transaction = 0;
+    const Transactions::Access* access = nullptr;
+};
+
+/// Adds the readers to the order, and reports the first read of each key that is not the beginning
+/// of the longest one. `places` has each version's first place in that, from 1.
+void compareLists(Analysis& analysis, const std::vector<ListRead>& longest,
+                  const std::vector<std::uint32_t>& places, VersionOrder& order)
+{
+    const auto& history = analysis.history;
+    auto& compared = analysis.findings.examined["incompatible-order"];
+    order.disputed.assign(longest.size(), false);
+    for (std::uint32_t i = 0; i < history.size(); ++i) {
+        for (const auto& access : history.accessesOf(i)) {
+            if (access.writes) {
+                continue;
+            }
+            const auto& other = longest[access.key];
+            const auto values = history.valuesOf(access);
+            const auto differs = std::ranges::mismatch(values, history.valuesOf(*other.access));
+            const bool agrees = differs.in1 == values.end();
+            compared += !values.empty() && &access != other.access ? 1 : 0;
+            (agrees && places[access.version] == access.count ? order.readers : order.strayReaders)
+                .emplace_back(access.version, i);
+            if (agrees || order.disputed[access.key]) {
+                continue;
+            }
+            order.disputed[access.key] = true;
+            if (!analysis.counts("incompatible-order")) {
+                continue;
+            }
+            const bool same = other.transaction == i;
+            const std::size_t second = same ? 0 : 1;
+            analysis.report("incompatible-order",
+                            fmt::format("at place {} of key {}, one read has {} and another has {}",
+                                        differs.in1 - values.begin() + 1,
+                                        analysis.key(access.version), analysis.value(*differs.in1),
+                                        analysis.value(*differs.in2)),
+                            same ? std::vector{i} : std::vector{i, other.transaction},
+                            {{0, 0, analysis.read("T1", access)},
+                             {second, second, analysis.read(same ? "T1" : "T2", *other.access)}});
+        }
+    }
+}
+
+void findDirtyUpdates(Analysis& analysis, const ListRead& read)
+{
+    auto aborted = noVersion;
+    for (const auto version : analysis.history.valuesOf(*read.access)) {
+        const auto writer = analysis.writerOf(version);
+        if (aborted == noVersion && analysis.ended(writer, history::Ending::Failed)) {
+            aborted = version;
+        } else if (aborted != noVersion && analysis.ended(writer, history::Ending::Ok)) {
+            if (analysis.counts("dirty-update")) {
+                analysis.report("dirty-update",
+                                fmt::format("key {} grew on the write of a failed transaction",
+                                            analysis.key(version)),
+                                {analysis.writerOf(aborted), writer},
+                                {{0, 0, analysis.wrote("T1", aborted) + ", and failed"},
+                                 {0, 1, analysis.wrote("T2", version) + " after it"}});
+            }
+            aborted = noVersion;
+        }
+    }
+}
+
+/// Reports where the versions that were replaced lead in a circle. Returns whether any do.
+bool findCyclicVersions(Analysis& analysis, const std::vector<std::uint32_t>& replaced)
+{
+    bool found = false;
+    std::vector<std::uint32_t> walkOf(replaced.size(), noVersion);
+    for (std::uint32_t start = 0; start < replaced.size(); ++start) {
+        auto version = start;
+        for (; version != noVersion && walkOf[version] == noVersion; version = replaced[version]) {
+            walkOf[version] = start;
+        }
+        if (version == noVersion || walkOf[version] != start) {
+            continue;
+        }
+        found = true;
+        if (!analysis.counts("cyclic-versions")) {
+            continue;
+        }
+        std::vector<std::uint32_t> circle{version};
+        while (replaced[circle.back()] != version) {
+            circle.push_back(replaced[circle.back()]);
+        }
+        std::ranges::reverse(circle);
+        std::vector<std::uint32_t> involved;
+        std::vector<Step> steps;
+        for (std::size_t i = 0; i < circle.size(); ++i) {
+            const auto next = (i + 1) % circle.size();
+            involved.push_back(analysis.writerOf(circle[i]));
+            steps.push_back({i, next,
+                             fmt::format("T{} wrote {} to key {}, and T{} replaced it with {}",
+                                         i + 1, analysis.value(circle[i]), analysis.key(version),
+                                         next + 1, analysis.value(circle[next]))});
+        }
+        analysis.report("cyclic-versions",
+                        fmt::format("the values of key {} replace each other in a circle",
+                                    analysis.key(version)),
+                        involved, std::move(steps));
+    }
+    return found;
+}
+
+} // namespace
+
+// The longest read of a key orders its elements. Those that it lacks come after all of them,
+// unless the reads disagree: then they may be on another branch, and were only missed.
+void orderLists(Analysis& analysis)
+{
+    const auto& history = analysis.history;
+    VersionOrder order;
+    std::vector<ListRead> longest(history.keys().size());
+    for (std::uint32_t i = 0; i < history.size(); ++i) {
+        for (const auto& access : history.accessesOf(i)) {
+            if (access.writes) {
+                continue;
+            }
+            auto& best = longest[access.key];
+            if (best.access == nullptr || access.count >= best.access->count) {
+                best = {i, &access};
+            }
+        }
+    }
+    std::vector<std::uint32_t> places(history.versions().size(), 0);
+    analysis.unread.assign(places.size(), true);
+    std::vector<std::uint32_t> before(history.versions().size(), noVersion);
+    std::vector<std::uint32_t> last;
+    for (std::size_t key = 0; key < longest.size(); ++key) {
+        last.push_back(history.keys()[key].initial);
+        if (longest[key].access == nullptr) {
+            continue;
+        }
+        findDirtyUpdates(analysis, longest[key]);
+        std::uint32_t place = 0;
+        for (const auto version : history.valuesOf(*longest[key].access)) {
+            ++place;
+            if (before[version] == noVersion) {
+                places[version] = place;
+                analysis.unread[version] = false;
+                before[version] = std::exchange(last.back(), version);
+            }
+        }
+    }
+    compareLists(analysis, longest, places, order);
+    const auto mayHaveHappened = [&](std::uint32_t version) {
+        const auto writer = analysis.writerOf(version);
+        return writer != Transactions::nobody && !analysis.ended(writer, history::Ending::Failed);
+    };
+    for (std::uint32_t i = 0; i < history.size(); ++i) {
+        for (const auto& access : history.accessesOf(i)) {
+            if (access.writes && mayHaveHappened(access.version)) {
+                const auto known = before[access.version];
+                order.successors.emplace_back(known != noVersion ? known : last[access.key],
+                                              Writer{i, access.version});
+            }
+        }
+    }
+    addDependencies(analysis, order, mayHaveHappened);
+}
+
+// Nothing comes before every value, and what a transaction read comes before what it wrote. Only
+// what other transactions can see counts: a first read before any write, and the last write.
+void orderRegisters(Analysis& analysis)
+{
+    const auto& history = analysis.history;
+    const auto& versions = history.versions();
+    VersionOrder order;
+    std::vector<std::uint32_t> replaced(versions.size(), noVersion);
+    std::vector<std::pair<std::uint32_t, std::uint32_t>> first( // by key: transaction, its read
+        history.keys().size(), {Transactions::nobody, noVersion});
+    std::vector<Writer> writes;
+    for (std::uint32_t i = 0; i < history.size(); ++i) {
+        if (!analysis.ended(i, history::Ending::Ok)) {
+            continue;
+        }
+        for (const auto& access : history.accessesOf(i)) {
+            auto& own = first[access.key];
+            if (own.first != i) {
+                own = {i, access.writes ? noVersion : access.version};
+                if (!access.writes) {
+                    order.readers.emplace_back(access.version, i);
+                }
+            }
+            if (access.writes && !versions[access.version].intermediate) {
+                writes.push_back({i, access.version});
+                replaced[access.version] = own.second != access.version ? own.second : noVersion;
+            }
+        }
+    }
+    analysis.findings.examined["cyclic-versions"] =
+        replaced.size() - static_cast<std::size_t>(std::ranges::count(replaced, noVersion));
+    const bool cyclic = findCyclicVersions(analysis, replaced);
+    for (const auto& write : writes) {
+        const auto initial = history.keys()[versions[write.version].key].initial;
+        order.successors.emplace_back(initial, write);
+        if (const auto old = replaced[write.version];
+            !cyclic && old != noVersion && old != initial) {
+            order.successors.emplace_back(old, write);
+        }
+    }
+    addDependencies(analysis, order, [&](std::uint32_t version) {
+        return analysis.ended(versions[version].writer, history::Ending::Ok)
+            && !versions[version].intermediate;
+    });
+}
+
+} // namespace lightcone::judge

@@ -1,0 +1,58 @@
+#include "engine/analysis/checkers/verdict.h"
+
+#include <array>
+#include <utility>
+
+namespace lightcone::judge {
+
+std::string_view nameOf(Standing standing)
+{
+    constexpr std::array<std::string_view, 4> names{"not judged", "holds", "suspect", "broken"};
+    return names.at(static_cast<std::size_t>(standing));
+}
+
+Verdict::Verdict(Standing standing, std::string why, EventId at)
+    : text(std::move(why))
+    , event(at)
+    , m_standing(standing)
+    , m_vacuous(false)
+{
+}
+
+Verdict Verdict::holds(std::uint64_t examined, std::string lacking)
+{
+    auto verdict = examined > 0 ? Verdict(Standing::Holds, {}, {}) : notJudged(std::move(lacking));
+    verdict.m_examined = examined;
+    verdict.m_vacuous = examined == 0;
+    return verdict;
+}
+
+Verdict Verdict::broken(std::string how, EventId event)
+{
+    return {Standing::Broken, std::move(how), event};
+}
+
+Verdict Verdict::suspect(std::string how, EventId event)
+{
+    return {Standing::Suspect, std::move(how), event};
+}
+
+Verdict Verdict::doubted(std::string how, std::string_view doubt, EventId event)
+{
+    auto verdict = suspect(how + ", but " + std::string(doubt), event);
+    verdict.m_finding = std::move(how);
+    return verdict;
+}
+
+Verdict Verdict::notJudged(std::string why, EventId event)
+{
+    return {Standing::NotJudged, std::move(why), event};
+}
+
+Verdict Verdict::on(std::string_view name) &&
+{
+    rule = name;
+    return std::move(*this);
+}
+
+} // namespace lightcone::judge

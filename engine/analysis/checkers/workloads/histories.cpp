@@ -1,0 +1,329 @@
+#include "engine/analysis/checkers/workloads/histories.h"
+
+#include "engine/analysis/checkers/workloads/exact_json.h"
+#include "engine/analysis/checkers/workloads/history_file.h"
+#include "engine/describe/json.h"
+#include "engine/node/effects.h"
+#include "engine/trace/capabilities.h"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::judge {
+
+namespace json = boost::json;
+using history::Ending;
+
+namespace {
+
+/// Where no read is marked as final, takes the last one, or that of each node, if nothing was
+/// added after it began. Returns whether a final read was answered.
+bool findLastReads(std::vector<WorkloadOperation>& operations, bool ofEachNode)
+{
+    if (std::ranges::none_of(operations, &WorkloadOperation::last)) {
+        std::map<NodeId, WorkloadOperation*> newest;
+        EventId added;
+        for (auto& each : operations) {
+            if (each.asked.at("type") == "read") {
+                newest[ofEachNode ? each.node : NodeId{}] = &each;
+            } else {
+                added = std::max({added, each.request, each.reply});
+            }
+        }
+        for (const auto& each : newest) {
+            each.second->last = each.second->request > added;
+        }
+    }
+    return std::ranges::any_of(operations, [](const WorkloadOperation& each) {
+        return each.last && each.ending == Ending::Ok;
+    });
+}
+
+/// Shows the judge the beginnings and ends in their order. What never ended comes last.
+void showInOrder(WorkloadJudge& judge, const std::vector<WorkloadOperation>& operations)
+{
+    std::vector<const WorkloadOperation*> ends;
+    ends.reserve(operations.size());
+    for (const auto& each : operations) {
+        ends.push_back(&each);
+    }
+    std::ranges::stable_sort(ends, {},
+                             [](const WorkloadOperation* each) { return each->reply.value - 1; });
+    auto next = operations.begin();
+    for (const auto* ended : ends) {
+        for (; next != operations.end() && (!ended->reply || next->request < ended->reply);
+             ++next) {
+            judge.begun(*next);
+        }
+        judge.ended(*ended);
+    }
+}
+
+Result<JudgedHistory> judgeOperations(const JudgedWorkload& workload,
+                                      std::vector<WorkloadOperation>& operations, Names names,
+                                      std::optional<Isolation> isolation)
+{
+    const auto answered = std::ranges::count(operations, Ending::Ok, &WorkloadOperation::ending);
+    if (answered == 0) {
+        return fail(operations.empty()
+                        ? "expected a history with operations, found none"
+                        : "expected a history with an answered operation, found none");
+    }
+    JudgedHistory judged{std::string(workload.name)};
+    const bool ofNodes = names.given.empty();
+    WorkloadSettings terms{std::move(names)};
+    if (workload.name.starts_with("txn-")) {
+        judged.isolation = isolation.value_or(Isolation::StrictSerializable);
+        judged.assumed = !isolation;
+        terms.consistencyModels = {nameOf(*judged.isolation)};
+    }
+    const bool decidable = !workload.readsAtEnd || findLastReads(operations, ofNodes);
+    const auto judge = workload.judge(terms);
+    showInOrder(*judge, operations);
+    judged.rules = judge->rules();
+    judged.rules.push_back(WorkloadJudge::formCard());
+    judged.verdict = judge->verdict();
+    judged.verdict.examined[judged.rules.back().name] = static_cast<std::uint64_t>(answered);
+    judged.operations = operations.size();
+    if (!decidable && judged.verdict.breaches.empty()) {
+        judged.verdict.undecided = "no read was answered after the last addition";
+    }
+    return judged;
+}
+
+void parseTextInPlace(json::value& value)
+{
+    boost::system::error_code error;
+    if (value.is_string()) {
+        auto parsed = parseExactly(value.get_string(), error);
+        value = error ? std::move(value) : std::move(parsed);
+    }
+}
+
+/// A recorded body. What had no common type was kept as JSON text: a whole body, or a step's parts.
+json::object recordedBody(const trace::Event& event)
+{
+    auto value = event.payload ? describe::toJson(event.payload->describe()) : json::value();
+    if (value.is_object() && value.get_object().size() == 1
+        && value.get_object().contains("json")) {
+        value = json::value(value.get_object().at("json"));
+        parseTextInPlace(value);
+    } else if (value.is_object() && value.get_object().contains("txn")) {
+        auto& steps = value.get_object()["txn"];
+        for (std::size_t i = 0; steps.is_array() && i < steps.get_array().size(); ++i) {
+            if (auto* step = steps.get_array()[i].if_array()) {
+                std::ranges::for_each(*step, &parseTextInPlace);
+            }
+        }
+    }
+    auto body = value.is_object() ? std::move(value.get_object()) : json::object();
+    body["type"] = event.payload ? event.payload->shape()->name : "";
+    return body;
+}
+
+/// Whether a recorded request has what the judges take for granted.
+bool isSoundRequest(std::string_view workload, const json::object& body)
+{
+    const auto all = [&](std::string_view name, auto holds) {
+        const auto& value = memberOf(body, name);
+        return value.is_array() && std::ranges::all_of(value.get_array(), holds);
+    };
+    const auto& type = body.at("type");
+    if (workload.starts_with("txn-")) {
+        return all("txn", [](const json::value& step) {
+            return step.is_array() && step.get_array().size() == 3;
+        });
+    }
+    if (type == "list_committed_offsets") {
+        return all("keys", [](const json::value& key) { return key.is_string(); });
+    }
+    if (type == "add" && workload.ends_with("-counter")) {
+        const auto& delta = memberOf(body, "delta");
+        return delta.is_int64() && delta.get_int64() / (std::int64_t{1} << 31) == 0;
+    }
+    return type != "send" || (memberOf(body, "key").is_string() && body.contains("msg"));
+}
+
+/// The models all of whose rules the run had.
+Isolation isolationOfRun(const trace::About& about)
+{
+    const auto had = [&](const node::InvariantCard& rule) {
+        return std::ranges::any_of(about.card.invariants, [&](const node::InvariantCard& card) {
+            return card.name == rule.name && card.source == rule.source;
+        });
+    };
+    auto models = Isolation::ReadUncommitted;
+    for (const auto model : allIsolations()) {
+        const auto judge =
+            judgedWorkload(about.card.id).value()->judge({.consistencyModels = {nameOf(model)}});
+        models = std::ranges::all_of(judge->rules(), had) ? models | model : models;
+    }
+    return models;
+}
+
+} // namespace
+
+std::vector<Verdict> JudgedHistory::verdicts() const
+{
+    std::vector<Verdict> all;
+    for (const auto& rule : rules) {
+        const auto breach = std::ranges::find(verdict.breaches, rule.name, &Verdict::rule);
+        const auto examined = verdict.examined.find(rule.name);
+        auto each = Verdict::notJudged("another anomaly can hide its breach");
+        if (breach != verdict.breaches.end()) {
+            each = *breach;
+        } else if (!verdict.undecided.empty()) {
+            each = Verdict::notJudged(verdict.undecided);
+        } else if (examined != verdict.examined.end()) {
+            each = Verdict::holds(examined->second, "nothing in the history bears on it");
+        }
+        all.push_back(std::move(each).on(rule.name));
+    }
+    return all;
+}
+
+Standing JudgedHistory::standing() const
+{
+    auto worst = Standing::NotJudged;
+    for (const auto& each : verdicts()) {
+        worst = each.isBroken() || each.rule != WorkloadJudge::formRule
+            ? std::max(worst, each.standing())
+            : worst;
+    }
+    return worst;
+}
+
+std::vector<std::string> JudgedHistory::sentencesOnModels() const
+{
+    std::vector<std::string> sentences;
+    if (assumed) {
+        sentences.emplace_back(
+            "assumed: the model strict-serializable; check --consistency-models names another");
+    }
+    if (isolation && verdict.holding == Isolation::None) {
+        sentences.emplace_back("no model is known to hold");
+    } else if (isolation) {
+        const auto names = nameOf(verdict.holding);
+        sentences.push_back(fmt::format(
+            "the strongest {}{}: {}",
+            names.find(',') == std::string::npos ? "model that holds" : "models that hold",
+            workload == "txn-list-append" ? "" : ", as far as registers show", names));
+    }
+    return sentences;
+}
+
+Result<void> checkWorkloadName(std::string_view name)
+{
+    const auto known = judgedWorkload(name);
+    return known ? Result<void>() : known.error();
+}
+
+Result<JudgedHistory> judgeHistory(std::string_view text, const HistoryOptions& options)
+{
+    const auto name = workloadOf(describe::TextSource::of(text), options);
+    const auto known = name ? judgedWorkload(*name) : name.error();
+    if (!known) {
+        return known.error();
+    }
+    if (*name == linearizableWorkload) {
+        return fail("expected a history that needs no search for an order");
+    }
+    auto file = readHistoryFile(text, *name);
+    auto judged = file ? judgeOperations(**known, file->operations, file->names, options.isolation)
+                       : file.error();
+    if (!judged) {
+        return judged;
+    }
+    const auto note = [&](std::uint64_t event) { judged->lines[event] = 0; };
+    for (const auto& breach : judged->verdict.breaches) {
+        note(breach.event.value);
+        for (const auto& each : breach.explanation.operations) {
+            note(each.request);
+            note(each.reply);
+        }
+    }
+    for (const auto& remark : judged->verdict.remarks) {
+        note(remark.event.value);
+    }
+    for (const auto& each : file->operations) {
+        for (const auto& [event, line] :
+             {std::pair(each.request, each.line), {each.reply, each.lineEnded}}) {
+            if (judged->lines.contains(event.value)) {
+                judged->lines[event.value] = line;
+            }
+        }
+    }
+    return judged;
+}
+
+bool hasRegisterTransactions(std::string_view text)
+{
+    const auto workload = workloadOf(describe::TextSource::of(text), {"", Isolation::Serializable});
+    return workload && *workload == "txn-rw-register";
+}
+
+JudgedHistory modelsAfterSearch(std::string_view text, Standing found)
+{
+    JudgedHistory models{
+        .workload = "txn-rw-register", .isolation = Isolation::StrictSerializable, .assumed = true};
+    if (found == Standing::Holds) {
+        models.verdict.holding = Isolation::StrictSerializable;
+    } else if (const auto judged =
+                   judgeHistory(text, {models.workload, Isolation::ReadUncommitted})) {
+        models.verdict.holding =
+            withoutImplying(judged->verdict.holding, Isolation::StrictSerializable);
+    }
+    return models;
+}
+
+bool hasWorkload(const trace::About& about)
+{
+    return trace::capabilitiesOf(about).hasWorkload && judgedWorkload(about.card.id);
+}
+
+Result<JudgedHistory> judgeRun(const trace::Trace& trace, const HistoryOptions& options)
+{
+    const auto& about = trace.about();
+    if (!hasWorkload(about) || (!options.workload.empty() && options.workload != about.card.id)) {
+        return fail(fmt::format("expected a run of programs with the workload {}, found one of {}",
+                                options.workload.empty() ? "named" : options.workload,
+                                briefly(about.card.id)));
+    }
+    std::vector<WorkloadOperation> operations;
+    std::map<EventId, std::size_t> open;
+    for (EventId id(1); id.value <= trace.size(); ++id.value) {
+        const auto& event = trace[id];
+        if (event.kind == trace::Kind::Request) {
+            open[id] = operations.size();
+            auto& operation = operations.emplace_back();
+            operation.process = id.value; // until it ends
+            operation.node = event.peer;
+            operation.asked = recordedBody(event);
+            operation.request = id;
+            operation.at = event.at;
+            if (!isSoundRequest(about.card.id, operation.asked)) {
+                return fail(fmt::format("expected a request of the workload {} at event #{}",
+                                        about.card.id, id.value));
+            }
+        } else if (const auto asked = open.find(event.cause);
+                   event.kind == trace::Kind::Reply && asked != open.end()) {
+            auto& operation = operations[asked->second];
+            open.erase(asked);
+            const auto answer = static_cast<node::Answer>(event.detail);
+            operation.process = trace.size() + event.node.value;
+            operation.reply = id;
+            operation.until = event.at;
+            operation.ending = answer == node::Answer::Done ? Ending::Ok
+                : answer == node::Answer::Refused           ? Ending::Failed
+                                                            : Ending::Unknown;
+            operation.answer = recordedBody(event);
+        }
+    }
+    return judgeOperations(*judgedWorkload(about.card.id).value(), operations,
+                           {about.nameOf(NodeId(1)) == "n0" ? 0U : 1U},
+                           options.isolation.value_or(isolationOfRun(about)));
+}
+
+} // namespace lightcone::judge

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "engine/analysis/checkers/workloads/judge.h"
+#include "engine/core/error.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::judge {
+
+/// A Jepsen history as the requests and answers of Maelstrom's protocol. Each process is a node.
+/// An "event" has the number of its line, unless lines hold several.
+struct HistoryFile
+{
+    std::vector<WorkloadOperation> operations; ///< in the order of their beginning
+    Names names;
+};
+
+Result<HistoryFile> readHistoryFile(std::string_view text, std::string_view workload);
+
+} // namespace lightcone::judge

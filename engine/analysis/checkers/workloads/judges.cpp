@@ -1,0 +1,535 @@
+#include "engine/analysis/checkers/linearizability/linearizability.h"
+#include "engine/analysis/checkers/transactions/anomaly.h"
+#include "engine/analysis/checkers/workloads/exact_json.h"
+#include "engine/analysis/checkers/workloads/judge.h"
+#include "engine/trace/parsed_number.h"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace lightcone::judge {
+
+namespace json = boost::json;
+using history::Ending;
+using node::InvariantCard;
+
+namespace {
+
+bool asks(const WorkloadOperation& operation, std::string_view type)
+{
+    return memberOf(operation.asked, "type") == json::string_view(type.data(), type.size());
+}
+
+/// "n1, n2 and n5"
+std::string namesOf(const std::vector<NodeId>& nodes, const Names& names)
+{
+    std::string text;
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        text += fmt::format("{}{}",
+                            i == 0                      ? ""
+                                : i + 1 == nodes.size() ? " and "
+                                                        : ", ",
+                            names.of(nodes[i]));
+    }
+    return text;
+}
+
+class EchoJudge final : public WorkloadJudge
+{
+public:
+    using WorkloadJudge::WorkloadJudge;
+
+    [[nodiscard]] std::vector<InvariantCard> rules() const override
+    {
+        return {{"the answer is the question", "echo_ok has the value that was sent.", {}}};
+    }
+
+    void ended(const WorkloadOperation& operation) override
+    {
+        const auto& sent = memberOf(operation.asked, "echo");
+        if (operation.ending != Ending::Ok) {
+            if (!operation.excused) {
+                breach("the answer is the question", operation.reply,
+                       fmt::format("{} was sent {} and did not answer with echo_ok",
+                                   nameOf(operation.node), jsonText(sent)));
+            }
+            return;
+        }
+        ++m_count;
+        const auto& came = memberOf(operation.answer, "echo");
+        if (sent != came) {
+            breach("the answer is the question", operation.reply,
+                   fmt::format("{} was sent {} and answered {}", nameOf(operation.node),
+                               jsonText(sent), briefly(jsonText(came))));
+        }
+    }
+
+    [[nodiscard]] WorkloadResult verdict() const override
+    {
+        return {.breaches = breaches(),
+                .summary = fmt::format("{} answers were compared", m_count),
+                .examined = {{rules().front().name, m_count}}};
+    }
+
+private:
+    std::uint64_t m_count = 0;
+};
+
+class UniqueJudge final : public WorkloadJudge
+{
+public:
+    using WorkloadJudge::WorkloadJudge;
+
+    [[nodiscard]] std::vector<InvariantCard> rules() const override
+    {
+        return {{"no id comes twice", "All ids of a run are different.", {}}};
+    }
+
+    void ended(const WorkloadOperation& operation) override
+    {
+        if (operation.ending != Ending::Ok) {
+            return;
+        }
+        if (!operation.answer.contains("id")) {
+            malformed(operation, "an \"id\"");
+            return;
+        }
+        const auto id = identityOf(memberOf(operation.answer, "id"));
+        const auto [first, isNew] = m_ids.try_emplace(id, operation.reply, operation.node);
+        if (!isNew) {
+            breach("no id comes twice", operation.reply,
+                   fmt::format("{} made the id {}, which {} had made at #{}",
+                               nameOf(operation.node), briefly(id), nameOf(first->second.second),
+                               first->second.first.value));
+        }
+    }
+
+    [[nodiscard]] WorkloadResult verdict() const override
+    {
+        return {.breaches = breaches(),
+                .summary = fmt::format("{} different ids", m_ids.size()),
+                .examined = {{rules().front().name, m_ids.size() > 1 ? m_ids.size() : 0}}};
+    }
+
+private:
+    std::map<std::string, std::pair<EventId, NodeId>> m_ids;
+};
+
+/// Judges sets that grow until all nodes hold the same, as Jepsen's set-full does.
+class SetJudge final : public WorkloadJudge
+{
+public:
+    SetJudge(const WorkloadSettings& given, std::string_view add, std::string_view element,
+             std::string_view elements)
+        : WorkloadJudge(given)
+        , m_add(add)
+        , m_element(element)
+        , m_elements(elements)
+    {
+    }
+
+    [[nodiscard]] std::vector<InvariantCard> rules() const override
+    {
+        return {{std::string(lostValueRule),
+                 "What a node has acknowledged, or a client has read, is in the last read of every "
+                 "node.",
+                 {}},
+                {std::string(invented), "A read has only values that clients have sent.", {}}};
+    }
+
+    void begun(const WorkloadOperation& operation) override
+    {
+        if (asks(operation, m_add)) {
+            m_values[jsonText(memberOf(operation.asked, m_element))].request = operation.request;
+        }
+    }
+
+    void ended(const WorkloadOperation& operation) override
+    {
+        if (operation.ending != Ending::Ok) {
+            return;
+        }
+        if (asks(operation, m_add)) {
+            auto& value = m_values[jsonText(memberOf(operation.asked, m_element))];
+            value.known = value.known.value_or(operation.until);
+            value.by = operation.node;
+            return;
+        }
+        const auto* elements = operation.answer.if_contains(m_elements);
+        if (elements == nullptr || !(elements->is_array() || elements->is_null())) {
+            malformed(operation, fmt::format("a list \"{}\"", m_elements));
+        } else if (elements->is_null()) {
+            read(operation, {}); // how Go writes an empty list
+        } else {
+            read(operation, elements->get_array());
+        }
+    }
+
+    [[nodiscard]] WorkloadResult verdict() const override
+    {
+        WorkloadResult verdict{breaches(), {}};
+        const auto firstLoss = std::ssize(verdict.breaches);
+        std::size_t count = 0;
+        for (const auto& [text, value] : m_values) {
+            std::vector<NodeId> missing;
+            for (const auto& [node, found] : m_last) {
+                if (!found.contains(text)) {
+                    missing.push_back(node);
+                }
+            }
+            count += value.known ? 1 : 0;
+            if (!value.known || missing.empty()) {
+                continue;
+            }
+            const auto how = value.by ? fmt::format("{} acknowledged it", nameOf(value.by))
+                                      : "a client has read it";
+            auto breach =
+                Verdict::broken(fmt::format("{} is missing in the last read of {}, although {}",
+                                            text, namesOf(missing, terms().names), how),
+                                value.request)
+                    .on(lostValueRule);
+            breach.nodes = std::move(missing);
+            verdict.breaches.push_back(std::move(breach));
+        }
+        std::ranges::stable_sort(verdict.breaches.begin() + firstLoss, verdict.breaches.end(), {},
+                                 &Verdict::event);
+        verdict.summary = fmt::format("{} {} looked for in the last read of {} node{}", count,
+                                      count == 1 ? "value was" : "values were", m_last.size(),
+                                      m_last.size() == 1 ? "" : "s");
+        verdict.examined = {{std::string(lostValueRule), count * m_last.size()},
+                            {std::string(invented), m_readCount}};
+        if (m_twice) {
+            verdict.remarks.push_back(*m_twice);
+        }
+        verdict.stable = stableLatencies();
+        if (!verdict.stable && verdict.breaches.empty()) {
+            verdict.undecided = "no value was added and then read";
+        }
+        return verdict;
+    }
+
+private:
+    static constexpr std::string_view invented = "no value is invented";
+
+    struct Value
+    {
+        EventId request{};
+        std::optional<Instant> known{}; ///< when it was first acknowledged or read
+        NodeId by{}; ///< who acknowledged it
+        EventId present{}; ///< the newest request of a read that had it
+        EventId absent{}; ///< the newest request of a read that lacked it
+        Instant absentAt{};
+    };
+
+    void read(const WorkloadOperation& operation, const json::array& elements)
+    {
+        std::set<std::string> found;
+        m_readCount += elements.size();
+        for (const auto& element : elements) {
+            auto text = jsonText(element);
+            if (const auto known = m_values.find(text); known == m_values.end()) {
+                breach(invented, operation.reply,
+                       fmt::format("{} returned {}, which no client has sent",
+                                   nameOf(operation.node), briefly(text)));
+            } else {
+                auto& value = known->second;
+                value.known = value.known.value_or(operation.until);
+                value.present = std::max(value.present, operation.request);
+            }
+            if (!found.insert(std::move(text)).second && !m_twice) {
+                m_twice = {fmt::format("{} returned {} twice in one read, which Maelstrom allows",
+                                       nameOf(operation.node), jsonText(element)),
+                           operation.reply, std::string(twiceRule)};
+            }
+        }
+        auto next = found.begin(); // both are in order
+        for (auto& [text, value] : m_values) {
+            while (next != found.end() && *next < text) {
+                ++next;
+            }
+            if ((next == found.end() || *next != text) && value.absent < operation.request) {
+                value.absent = operation.request;
+                value.absentAt = operation.at;
+            }
+        }
+        if (operation.last) {
+            m_last[operation.node] = std::move(found);
+        }
+    }
+
+    /// A value is stable if a read that had it began after all reads that lacked it.
+    [[nodiscard]] std::optional<StableLatencies> stableLatencies() const
+    {
+        std::vector<std::int64_t> latencies;
+        for (const auto& each : m_values) {
+            const auto& value = each.second;
+            if (value.known && value.absent < value.present) {
+                const auto latency = std::max(value.absentAt - *value.known, Duration::zero());
+                latencies.push_back(latency / std::chrono::milliseconds(1));
+            }
+        }
+        return quantilesOf(std::move(latencies));
+    }
+
+    std::string m_add;
+    std::string m_element;
+    std::string m_elements;
+    std::map<std::string, Value> m_values;
+    std::map<NodeId, std::set<std::string>> m_last;
+    std::optional<Remark> m_twice;
+    std::uint64_t m_readCount = 0; ///< of values
+};
+
+class CounterJudge final : public WorkloadJudge
+{
+public:
+    using WorkloadJudge::WorkloadJudge;
+
+    [[nodiscard]] std::vector<InvariantCard> rules() const override
+    {
+        return {{std::string(lostAdditionRule),
+                 "The last read of every node is the sum of all acknowledged additions, with or "
+                 "without those whose end is unknown.",
+                 {}}};
+    }
+
+    void ended(const WorkloadOperation& operation) override
+    {
+        if (asks(operation, "add")) {
+            const auto delta = memberOf(operation.asked, "delta").as_int64();
+            if (operation.ending == Ending::Ok) {
+                m_sum += delta;
+                ++m_count;
+            } else if (operation.ending == Ending::Unknown) {
+                m_unknown.push_back(delta);
+            }
+            return;
+        }
+        if (operation.ending != Ending::Ok) {
+            return;
+        }
+        const auto* value = memberOf(operation.answer, "value").if_int64();
+        if (value == nullptr) {
+            malformed(operation, "a whole number \"value\"");
+        } else if (operation.last) {
+            m_last[operation.node] = {operation.reply, *value};
+        }
+    }
+
+    [[nodiscard]] WorkloadResult verdict() const override
+    {
+        std::set<std::int64_t> sums{m_sum};
+        for (const auto delta : m_unknown) {
+            constexpr std::size_t mostSums = 1'000'000;
+            if (sums.size() > mostSums) {
+                return {breaches(), {}, {}, "too many additions have an unknown end"};
+            }
+            const auto before = sums;
+            for (const auto each : before) {
+                sums.insert(each + delta);
+            }
+        }
+        WorkloadResult verdict{breaches(), {}};
+        const auto expected = sums.size() == 1
+            ? fmt::format("{}", m_sum)
+            : fmt::format("{}, and those with an unknown end do not explain the difference", m_sum);
+        for (const auto& [node, read] : m_last) {
+            if (!sums.contains(read.second)) {
+                verdict.breaches.push_back(
+                    Verdict::broken(
+                        fmt::format("{} returned {} at the end; the acknowledged additions give {}",
+                                    nameOf(node), read.second, expected),
+                        read.first)
+                        .on(lostAdditionRule));
+            }
+        }
+        verdict.summary = fmt::format("{} additions were compared with the last read of {} nodes",
+                                      m_count, m_last.size());
+        verdict.examined[std::string(lostAdditionRule)] = m_last.size();
+        return verdict;
+    }
+
+private:
+    std::int64_t m_sum = 0;
+    std::uint64_t m_count = 0;
+    std::vector<std::int64_t> m_unknown;
+    std::map<NodeId, std::pair<EventId, std::int64_t>> m_last;
+};
+
+class StoreJudge final : public WorkloadJudge
+{
+public:
+    using WorkloadJudge::WorkloadJudge;
+
+    [[nodiscard]] std::vector<InvariantCard> rules() const override
+    {
+        return {{std::string(linearizable),
+                 "There is an order of all operations on a key that explains every answer, and in "
+                 "which each operation lies between its request and its answer.",
+                 "Herlihy and Wing 1990"}};
+    }
+
+    void begun(const WorkloadOperation& operation) override
+    {
+        const history::Operation& common = operation;
+        auto begun = common;
+        begun.key = history::datum(jsonText(memberOf(operation.asked, "key")));
+        if (asks(operation, "write")) {
+            begun.name = "write";
+            begun.action = history::Action::Write;
+            begun.value = history::datum(jsonText(memberOf(operation.asked, "value")));
+        } else if (asks(operation, "cas")) {
+            begun.name = "cas";
+            begun.action = history::Action::Cas;
+            begun.expected = history::datum(jsonText(memberOf(operation.asked, "from")));
+            begun.value = history::datum(jsonText(memberOf(operation.asked, "to")));
+        } else {
+            begun.name = "read";
+        }
+        m_open[operation.process] = m_history.invoke(std::move(begun));
+    }
+
+    void ended(const WorkloadOperation& operation) override
+    {
+        const auto place = m_open.at(operation.process);
+        m_history.operation(place).reply = operation.reply;
+        history::Datum read;
+        if (operation.ending == Ending::Ok && asks(operation, "read")) {
+            if (!operation.answer.contains("value")) {
+                malformed(operation, "a \"value\"");
+            }
+            const auto& value = memberOf(operation.answer, "value");
+            if (!value.is_null()) {
+                read = history::datum(jsonText(value));
+            }
+        }
+        m_history.end(place, operation.ending, operation.until, std::move(read));
+    }
+
+    [[nodiscard]] WorkloadResult verdict() const override
+    {
+        WorkloadResult verdict{breaches(), {}};
+        if (judge::whyNothingToJudge(m_history)) {
+            return verdict; // another rule reports this case
+        }
+        judge::SearchLimits limits;
+        limits.steps = 50'000'000;
+        limits.memory = std::size_t{1} << 30;
+        const auto judged =
+            judge::checkLinearizability(m_history, judge::Model::CasRegister, limits);
+        if (!judged) {
+            verdict.breaches.push_back(Verdict::broken(judged.error().text()).on(linearizable));
+            return verdict;
+        }
+        for (const auto& key : judged->keys) {
+            if (key.standing == judge::Standing::NotJudged) {
+                verdict.undecided =
+                    fmt::format("key {} could not be judged: its history is too hard", key.key);
+            } else if (key.standing == judge::Standing::Broken) {
+                const auto event =
+                    key.culprit ? m_history.operations()[*key.culprit].reply : EventId{};
+                verdict.breaches.push_back(
+                    Verdict::broken(sentence(m_history, key), event).on(linearizable));
+            }
+        }
+        verdict.summary = fmt::format("{} operations on {} keys were put in order",
+                                      m_history.operations().size(), judged->keys.size());
+        verdict.examined[std::string(linearizable)] =
+            saysWhatItHeld(m_history) ? m_history.operations().size() : 0;
+        return verdict;
+    }
+
+private:
+    static constexpr std::string_view linearizable = "linearizability";
+
+    history::History m_history;
+    std::map<std::uint64_t, std::size_t> m_open; ///< by process
+};
+
+template <class Judge>
+std::unique_ptr<WorkloadJudge> newJudge(const WorkloadSettings& terms)
+{
+    return std::make_unique<Judge>(terms);
+}
+
+std::unique_ptr<WorkloadJudge> broadcastJudge(const WorkloadSettings& terms)
+{
+    return std::make_unique<SetJudge>(terms, "broadcast", "message", "messages");
+}
+
+std::unique_ptr<WorkloadJudge> setJudge(const WorkloadSettings& terms)
+{
+    return std::make_unique<SetJudge>(terms, "add", "element", "value");
+}
+
+constexpr std::array judgedWorkloads{
+    JudgedWorkload{"echo", &newJudge<EchoJudge>},
+    JudgedWorkload{"unique-ids", &newJudge<UniqueJudge>},
+    JudgedWorkload{"broadcast", &broadcastJudge, true},
+    JudgedWorkload{"g-set", &setJudge, true},
+    JudgedWorkload{"g-counter", &newJudge<CounterJudge>, true},
+    JudgedWorkload{"pn-counter", &newJudge<CounterJudge>, true},
+    JudgedWorkload{linearizableWorkload, &newJudge<StoreJudge>},
+    JudgedWorkload{"kafka", &kafkaJudge},
+    JudgedWorkload{"txn-rw-register", &rwRegisterJudge},
+    JudgedWorkload{"txn-list-append", &listAppendJudge},
+};
+
+} // namespace
+
+std::optional<StableLatencies> quantilesOf(std::vector<std::int64_t> milliseconds)
+{
+    if (milliseconds.empty()) {
+        return std::nullopt;
+    }
+    std::ranges::sort(milliseconds);
+    const auto at = [&](std::size_t percent) {
+        return milliseconds[std::min(milliseconds.size() - 1, milliseconds.size() * percent / 100)];
+    };
+    return StableLatencies{at(0), at(50), at(95), at(99), at(100)};
+}
+
+InvariantCard WorkloadJudge::formCard()
+{
+    return {
+        std::string(formRule), "Answers have the type and the fields that the workload names.", {}};
+}
+
+void WorkloadJudge::breach(std::string_view rule, EventId event, std::string text)
+{
+    if (m_breaches.size() < m_mostBreaches) {
+        m_breaches.push_back(Verdict::broken(std::move(text), event).on(rule));
+    }
+}
+
+void WorkloadJudge::malformed(const WorkloadOperation& operation, std::string_view expected)
+{
+    breach(formRule, operation.reply,
+           fmt::format("{} answered {}; expected {}", nameOf(operation.node),
+                       quoteLine(jsonText(operation.answer)), expected));
+}
+
+Result<const JudgedWorkload*> judgedWorkload(std::string_view name)
+{
+    std::vector<std::string_view> names;
+    for (const auto& each : judgedWorkloads) {
+        if (each.name == name) {
+            return &each;
+        }
+        names.push_back(each.name);
+    }
+    return fail(fmt::format("the workload {} is not known: expected one of {}", briefly(name),
+                            fmt::join(names, ", ")));
+}
+
+std::optional<std::int64_t> lostValueIn(std::string_view breach)
+{
+    return trace::parsedNumber<std::int64_t>(breach.substr(0, breach.find(' ')));
+}
+
+} // namespace lightcone::judge

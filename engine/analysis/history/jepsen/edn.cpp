@@ -1,0 +1,369 @@
+#include "engine/analysis/history/jepsen/edn.h"
+
+#include "engine/analysis/history/jepsen/edn_characters.h"
+#include "engine/describe/utf8.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::history::edn {
+
+namespace {
+
+/// The maximum lookahead of the parser.
+constexpr std::size_t lookahead = 8;
+
+} // namespace
+
+const Value* Value::find(std::string_view keyword) const
+{
+    for (std::size_t i = 0; kind == Kind::Map && i + 1 < children.size(); i += 2) {
+        const auto& key = children[i];
+        if ((key.kind == Kind::Keyword || key.kind == Kind::Text) && key.text == keyword) {
+            return &children[i + 1];
+        }
+    }
+    return nullptr;
+}
+
+Reader::Reader(std::string_view text)
+    : m_text(text)
+{
+}
+
+Reader::Reader(describe::TextSource source)
+    : m_source(std::move(source))
+{
+}
+
+/// Runs a parsing step. If it came close to the end of the buffered text, runs it again with more
+/// text.
+template <class Step>
+auto Reader::whole(Step step) -> decltype(step())
+{
+    while (true) {
+        const auto before = m_place;
+        auto result = step();
+        if (!m_source || m_text.size() - m_place.at >= lookahead) {
+            return result;
+        }
+        m_place = before;
+        if (auto filled = fill(); !filled) {
+            return filled.error();
+        }
+    }
+}
+
+/// Removes the text that was read, and at least doubles the rest, so that a long value is not
+/// parsed too often.
+Result<void> Reader::fill()
+{
+    m_buffer.erase(0, m_place.at);
+    m_place.at = 0;
+    const auto wanted = 2 * m_buffer.size() + describe::TextSource::blockSize;
+    while (m_source && m_buffer.size() < wanted) {
+        const auto more = m_source->read(m_buffer);
+        if (!more) {
+            return more.error();
+        }
+        if (!*more) {
+            m_source.reset();
+        }
+    }
+    m_text = m_buffer;
+    return {};
+}
+
+char Reader::peek(std::size_t ahead) const
+{
+    return m_place.at + ahead < m_text.size() ? m_text[m_place.at + ahead] : '\0';
+}
+
+char Reader::take()
+{
+    const char c = m_text[m_place.at++];
+    if (c == '\n') {
+        ++m_place.line;
+        m_place.column = 1;
+    } else if ((static_cast<unsigned char>(c) & 0xC0U) != 0x80U) {
+        ++m_place.column;
+    }
+    return c;
+}
+
+Value Reader::begin(Kind kind) const
+{
+    Value value;
+    value.kind = kind;
+    value.line = m_place.line;
+    value.column = m_place.column;
+    return value;
+}
+
+Error Reader::wrong(std::string message) const
+{
+    return fail(std::move(message), m_place.line, m_place.column);
+}
+
+std::string Reader::found() const
+{
+    if (atEnd()) {
+        return "found the end of the text";
+    }
+    const auto rest = m_text.substr(m_place.at);
+    const auto size = describe::utf8Length(rest);
+    if (size == 0) {
+        return "found a byte that is not UTF-8";
+    }
+    return peek() == '\n' || peek() == '\r' ? "found the end of the line"
+                                            : "found '" + std::string(rest.substr(0, size)) + "'";
+}
+
+/// Commas are blanks in EDN. The same is done with the colons of JSON, which only stand between a
+/// key and its value.
+bool Reader::isSpace(char c) const
+{
+    return c == ' ' || c == '\t' || c == '\n' || c == '\r' || c == '\f' || c == ','
+        || (m_json && c == ':');
+}
+
+/// Whether the character ends a number, keyword or symbol.
+bool Reader::isDelimiter(char c) const
+{
+    return isSpace(c) || std::string_view("()[]{}\";\\").find(c) != std::string_view::npos;
+}
+
+/// Skips spaces, comments and discarded values. Returns whether anything is left.
+Result<bool> Reader::skip(int depth)
+{
+    while (!atEnd()) {
+        if (isSpace(peek())) {
+            take();
+        } else if (peek() == ';') {
+            while (!atEnd() && peek() != '\n') {
+                take();
+            }
+        } else if (peek() == '#' && peek(1) == '_') {
+            take();
+            take();
+            if (auto discarded = read(depth + 1); !discarded) {
+                return discarded.error();
+            }
+        } else {
+            return true;
+        }
+    }
+    return false;
+}
+
+Result<void> Reader::enter()
+{
+    if (const auto entered = whole([&] { return stepIn(); }); !entered) {
+        return entered.error();
+    }
+    if (m_source) {
+        if (const auto filled = fill(); !filled) {
+            return filled.error();
+        }
+    }
+    m_json = looksLikeJson();
+    return {};
+}
+
+Result<void> Reader::stepIn()
+{
+    const auto more = skip(0);
+    if (!more) {
+        return more.error();
+    }
+    if (*more && (peek() == '[' || peek() == '(')) {
+        m_place.close = take() == '[' ? ']' : ')';
+        if (const auto first = skip(0); !first) {
+            return first.error();
+        }
+    }
+    return {};
+}
+
+/// Whether a JSON object follows: its first key is a string, followed by a colon. A colon that
+/// begins a keyword, as in {"a" :b}, does not count.
+bool Reader::looksLikeJson() const
+{
+    constexpr std::string_view blanks = " \t\r\n";
+    const auto rest = m_text.substr(std::min(m_place.at, m_text.size()));
+    const auto key = rest.find_first_not_of(blanks, 1);
+    if (!rest.starts_with('{') || key == std::string_view::npos || rest[key] != '"') {
+        return false;
+    }
+    const auto end = rest.find('"', key + 1);
+    const auto colon =
+        end == std::string_view::npos ? end : rest.find_first_not_of(blanks, end + 1);
+    if (colon == std::string_view::npos || rest[colon] != ':') {
+        return false;
+    }
+    const char next = colon + 1 < rest.size() ? rest[colon + 1] : ' ';
+    return colon == end + 1 || isDelimiter(next) || isDigit(next) || next == '-';
+}
+
+Result<std::optional<Value>> Reader::next()
+{
+    return whole([&] { return readNext(); });
+}
+
+Result<std::optional<Value>> Reader::readNext()
+{
+    const auto more = skip(0);
+    if (!more) {
+        return more.error();
+    }
+    if (m_place.close != 0 && !m_place.ended) {
+        if (!*more) {
+            return wrong(
+                fmt::format("expected '{}' at the end of the history, found the end of the text",
+                            m_place.close));
+        }
+        if (peek() == m_place.close) {
+            take();
+            m_place.ended = true;
+            return readNext();
+        }
+    }
+    if (!*more) {
+        return std::optional<Value>();
+    }
+    if (m_place.ended) {
+        return wrong(fmt::format("expected nothing after the history's end, {}", found()));
+    }
+    auto value = read(0);
+    if (!value) {
+        return value.error();
+    }
+    return std::optional(std::move(*value));
+}
+
+Result<Value> Reader::read(int depth)
+{
+    if (depth > mostDepth) {
+        return wrong(fmt::format("expected values at most {} deep", mostDepth));
+    }
+    const auto more = skip(depth);
+    if (!more) {
+        return more.error();
+    }
+    if (!*more) {
+        return wrong("expected a value, found the end of the text");
+    }
+    switch (peek()) {
+    case '(':
+        return readSequence(Kind::List, ')', depth);
+    case '[':
+        return readSequence(Kind::Vector, ']', depth);
+    case '{':
+        return readSequence(Kind::Map, '}', depth);
+    case '"':
+        return readText();
+    case '\\':
+        return readCharacter();
+    case '#':
+        return readMarked(depth);
+    default:
+        return readWord();
+    }
+}
+
+/// Values that begin with #: a set, a number without digits, a map with a namespace, a tagged
+/// value.
+Result<Value> Reader::readMarked(int depth)
+{
+    if (peek(1) == '{') {
+        take();
+        return readSequence(Kind::Set, '}', depth);
+    }
+    if (peek(1) == '#') {
+        auto value = begin(Kind::Real);
+        value.text = word();
+        if (value.text != "##NaN" && value.text != "##Inf" && value.text != "##-Inf") {
+            return fail(fmt::format("expected ##NaN, ##Inf or ##-Inf, found '{}'",
+                                    describe::asUtf8(value.text)),
+                        value.line, value.column);
+        }
+        return value;
+    }
+    return peek(1) == ':' ? readNamespaced(depth) : readTagged(depth);
+}
+
+Result<Value> Reader::readTagged(int depth)
+{
+    auto value = begin(Kind::Tagged);
+    take();
+    value.text = word();
+    const char first = value.text.empty() ? '\0' : value.text.front();
+    if (!isName(value.text) || first == '\0' || isDigit(first)) {
+        return fail(
+            fmt::format("expected a tag after '#', found '{}'", describe::asUtf8(value.text)),
+            value.line, value.column);
+    }
+    auto tagged = read(depth + 1);
+    if (!tagged) {
+        return tagged.error();
+    }
+    value.children.push_back(std::move(*tagged));
+    return value;
+}
+
+/// #:name{:a 1} means {:name/a 1}. Clojure prints maps like that.
+Result<Value> Reader::readNamespaced(int depth)
+{
+    take();
+    take();
+    const std::string space(word());
+    if (space.empty() || space[0] == ':' || !isName(space) || peek() != '{') {
+        return wrong(fmt::format("expected a map after the namespace '#:{}', {}",
+                                 describe::asUtf8(space), found()));
+    }
+    auto map = readSequence(Kind::Map, '}', depth);
+    for (std::size_t i = 0; map && i < map->children.size(); i += 2) {
+        auto& key = map->children[i];
+        if (key.kind == Kind::Keyword && key.text.find('/') == std::string::npos) {
+            key.text = space + "/" + key.text;
+        }
+    }
+    return map;
+}
+
+Result<Value> Reader::readSequence(Kind kind, char close, int depth)
+{
+    auto value = begin(kind);
+    take();
+    while (true) {
+        const auto more = skip(depth + 1);
+        if (!more) {
+            return more.error();
+        }
+        if (!*more) {
+            return wrong(
+                fmt::format("expected '{}' for the one opened at line {}, column {}, found the "
+                            "end of the text",
+                            close, value.line, value.column));
+        }
+        if (peek() == close) {
+            break;
+        }
+        if (peek() == ')' || peek() == ']' || peek() == '}') {
+            return wrong(fmt::format("expected '{}' or a value, {}", close, found()));
+        }
+        auto child = read(depth + 1);
+        if (!child) {
+            return child.error();
+        }
+        value.children.push_back(std::move(*child));
+    }
+    if (kind == Kind::Map && value.children.size() % 2 != 0) {
+        return wrong("expected a value for the map's last key, found '}'");
+    }
+    take();
+    return value;
+}
+
+} // namespace lightcone::history::edn

@@ -1,0 +1,226 @@
+#include "engine/analysis/history/jepsen/jepsen_keys.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+namespace lightcone::history {
+
+namespace {
+
+using edn::Kind;
+using edn::Value;
+
+bool isPairOf(const Value* value)
+{
+    return value != nullptr && isSequence(*value) && value->children.size() == 2;
+}
+
+/// Whether the operation contains nothing but its key.
+bool onlyNamesKey(Action action)
+{
+    return action == Action::Read || action == Action::Delete || action == Action::Acquire
+        || action == Action::Release;
+}
+
+std::string joined(std::string_view first, const Datum& second)
+{
+    return "[" + std::string(first) + " " + (second ? second->str() : "nil") + "]";
+}
+
+/// In EDN, lists and vectors with the same elements are equal.
+Value withVectors(Value value)
+{
+    value.kind = value.kind == Kind::List ? Kind::Vector : value.kind;
+    for (auto& child : value.children) {
+        child = withVectors(std::move(child));
+    }
+    return value;
+}
+
+bool hasList(const Value& value)
+{
+    return value.kind == Kind::List || std::ranges::any_of(value.children, hasList);
+}
+
+} // namespace
+
+bool isSequence(const Value& value)
+{
+    return value.kind == Kind::Vector || value.kind == Kind::List;
+}
+
+const Value* untagged(const Value* value)
+{
+    const bool tuple = value != nullptr && value->kind == Kind::Tagged
+        && value->text.starts_with("jepsen.independent");
+    return tuple ? &value->children.front() : value;
+}
+
+Datum datumOf(const Value* value)
+{
+    if (value == nullptr || value->kind == Kind::Nil) {
+        return std::nullopt;
+    }
+    return edn::toText(hasList(*value) ? withVectors(*value) : *value);
+}
+
+JepsenKeys::Look JepsenKeys::lookOf(Action action, const Value* value)
+{
+    if (value == nullptr || value->kind == Kind::Nil) {
+        return Look::Nothing;
+    }
+    if (!isPairOf(value)) {
+        return Look::Plain;
+    }
+    const auto& first = value->children[0];
+    const auto& second = value->children[1];
+    // [old new] has no key, but [key [old new]] has one. The same holds for [[:r x nil] [:w y 1]]
+    // and [key [[:r x nil]]].
+    if ((action == Action::Cas && !isPairOf(&second))
+        || (action == Action::Transaction && (isSequence(first) || !isSequence(second)))) {
+        return Look::Plain;
+    }
+    return second.kind == Kind::Nil ? Look::Key : Look::Pair;
+}
+
+Result<void> JepsenKeys::ask(Operation& operation, const Value& map)
+{
+    const auto* given = map.find("value");
+    const auto* key = map.find("key");
+    const auto* value = untagged(given);
+    auto look = lookOf(operation.action, value);
+    if (key != nullptr) {
+        operation.key = edn::toText(*key);
+        look = Look::Apart;
+        m_apart = true;
+    } else if (isPair(look)) {
+        operation.key = edn::toText(value->children[0]);
+        value = &value->children[1];
+    }
+    if (operation.action == Action::Cas) {
+        if (!isPairOf(value)) {
+            const auto& place = given != nullptr ? *given : map;
+            return fail("expected [old new] as the :value of a :cas", place.line, place.column);
+        }
+        operation.expected = datumOf(&value->children[0]);
+        operation.value = datumOf(&value->children[1]);
+    } else if (!onlyNamesKey(operation.action)) {
+        operation.value = datumOf(value);
+    }
+    m_looks.push_back({look, Look::Nothing, static_cast<std::uint32_t>(map.column)});
+    return {};
+}
+
+Datum JepsenKeys::answer(Operation& operation, std::size_t place, const Value* value)
+{
+    if (operation.action != Action::Read && operation.action != Action::Transaction) {
+        return std::nullopt;
+    }
+    value = untagged(value);
+    auto& looks = m_looks[place];
+    if (looks.asked == Look::Apart) {
+        return datumOf(value);
+    }
+    looks.answered = lookOf(operation.action, value);
+    if (!isPair(looks.answered)) {
+        return datumOf(value);
+    }
+    operation.found = edn::toText(value->children[0]); // until settle()
+    return datumOf(&value->children[1]);
+}
+
+/// Whether the operation's key makes no difference.
+bool JepsenKeys::saysNothing(const Operation& operation)
+{
+    return operation.ending == Ending::Failed
+        || (operation.ending == Ending::Unknown && operation.action == Action::Read);
+}
+
+/// A read of [key nil] shows that there are keys, and a read without a key that there are none.
+/// Without reads, the majority of the writes decides.
+bool JepsenKeys::haveKeys(const History& history) const
+{
+    std::size_t withKey = 0;
+    std::size_t without = 0;
+    bool asksWithout = false;
+    for (std::size_t place = 0; place < m_looks.size(); ++place) {
+        const auto& operation = history.operations()[place];
+        const auto asked = m_looks[place].asked;
+        if (operation.action == Action::Other || asked == Look::Apart) {
+            continue;
+        }
+        if (asked == Look::Key && onlyNamesKey(operation.action)) {
+            return true;
+        }
+        if (isPair(asked)) {
+            ++withKey;
+        } else if (!saysNothing(operation)) {
+            ++without;
+            asksWithout = asksWithout || onlyNamesKey(operation.action);
+        }
+    }
+    return !asksWithout && withKey > without;
+}
+
+/// Splits the value into key and value; returns false if it names no key.
+bool JepsenKeys::takeKey(Operation& operation, Looks looks)
+{
+    if (!isPair(looks.answered)) {
+        return isPair(looks.asked);
+    }
+    const auto named = std::exchange(operation.found, {});
+    if (!isPair(looks.asked)) {
+        operation.key = *named;
+    }
+    return true;
+}
+
+/// Joins key and value again if the history has no keys.
+void JepsenKeys::join(Operation& operation, Looks looks)
+{
+    if (isPair(looks.asked)) {
+        const auto key = std::exchange(operation.key, {});
+        if (operation.action == Action::Cas) {
+            operation.value =
+                joined(operation.expected ? operation.expected->view() : "nil", operation.value);
+            operation.expected = key;
+        } else if (!onlyNamesKey(operation.action) && looks.answered == Look::Nothing) {
+            operation.value = joined(key, operation.value);
+        }
+    }
+    if (isPair(looks.answered)) {
+        const auto first = std::exchange(operation.found, {});
+        operation.value = joined(*first, operation.value);
+    }
+}
+
+Result<void> JepsenKeys::settle(History& history) const
+{
+    const bool keyed = m_apart || haveKeys(history);
+    history.setKeyed(keyed);
+    for (std::size_t place = 0; place < m_looks.size(); ++place) {
+        const auto looks = m_looks[place];
+        auto& operation = history.operation(place);
+        if (looks.asked == Look::Apart) {
+            continue;
+        }
+        if (!keyed || operation.action == Action::Other) {
+            join(operation, looks);
+        } else if (isPair(looks.asked) && isPair(looks.answered)
+                   && operation.key != *operation.found) {
+            return fail("expected an answer about the key " + operation.key.str()
+                            + ", for which line " + std::to_string(operation.line)
+                            + " asked, found one about " + operation.found->str(),
+                        operation.lineEnded);
+        } else if (!takeKey(operation, looks) && !saysNothing(operation)) {
+            return fail("expected [key value] as the :value of this operation, because others of "
+                        "the history have keys, found "
+                            + (operation.value ? operation.value->str() : "nil"),
+                        operation.line, looks.column);
+        }
+    }
+    return {};
+}
+
+} // namespace lightcone::history

@@ -1,0 +1,72 @@
+#pragma once
+
+#include "engine/analysis/history/history.h"
+#include "engine/analysis/history/jepsen/edn.h"
+#include "engine/core/error.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+namespace lightcone::history {
+
+bool isSequence(const edn::Value&);
+
+/// The pair in a tagged tuple of Jepsen's independent generator, or the value itself.
+const edn::Value* untagged(const edn::Value*);
+
+/// Nothing for nil and for an absent value.
+Datum datumOf(const edn::Value*);
+
+/// Finds the objects of the operations in a Jepsen history. `[1 2]` can be a key and a value, or a
+/// single value that is a pair. Only the whole history shows which. So values are first split as if
+/// there were keys, and joined again if there are none.
+class JepsenKeys
+{
+public:
+    /// Takes the arguments of an operation: `:value` and, if present, `:key`. Call it once for each
+    /// operation, in order.
+    Result<void> ask(Operation&, const edn::Value& map);
+
+    /// The answer to an ok operation, for History::end().
+    Datum answer(Operation&, std::size_t place, const edn::Value* value);
+
+    /// Decides after the last operation. The error names an operation without a key, or one whose
+    /// answer has another key.
+    Result<void> settle(History&) const;
+
+    /// Whether the value has the form [key value].
+    [[nodiscard]] static bool mayHaveKey(Action action, const edn::Value& value)
+    {
+        return isPair(lookOf(action, &value));
+    }
+
+private:
+    /// The form of a `:value`.
+    enum class Look : std::uint8_t {
+        Nothing,
+        Plain,
+        Key, ///< [key nil]
+        Pair, ///< [key value]
+        Apart, ///< the key is in its own field
+    };
+
+    struct Looks
+    {
+        Look asked = Look::Nothing;
+        Look answered = Look::Nothing;
+        std::uint32_t column = 0; ///< of the invocation
+    };
+
+    [[nodiscard]] static Look lookOf(Action, const edn::Value*);
+    [[nodiscard]] bool haveKeys(const History&) const;
+    [[nodiscard]] static bool isPair(Look look) { return look >= Look::Key && look <= Look::Pair; }
+    [[nodiscard]] static bool saysNothing(const Operation&);
+    [[nodiscard]] static bool takeKey(Operation&, Looks);
+    static void join(Operation&, Looks);
+
+    std::vector<Looks> m_looks; ///< by operation
+    bool m_apart = false;
+};
+
+} // namespace lightcone::history

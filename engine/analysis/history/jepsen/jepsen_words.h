@@ -1,0 +1,35 @@
+#pragma once
+
+#include "engine/analysis/history/history.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+namespace lightcone::history {
+
+/// The names of an action in histories; the first is the one that Jepsen uses.
+struct ActionName
+{
+    std::string_view name;
+    Action action;
+};
+
+inline constexpr std::array actionNames{
+    ActionName{"read", Action::Read},      ActionName{"r", Action::Read},
+    ActionName{"get", Action::Read},       ActionName{"write", Action::Write},
+    ActionName{"w", Action::Write},        ActionName{"put", Action::Write},
+    ActionName{"cas", Action::Cas},        ActionName{"delete", Action::Delete},
+    ActionName{"del", Action::Delete},     ActionName{"remove", Action::Delete},
+    ActionName{"append", Action::Append},  ActionName{"acquire", Action::Acquire},
+    ActionName{"lock", Action::Acquire},   ActionName{"release", Action::Release},
+    ActionName{"unlock", Action::Release}, ActionName{"txn", Action::Transaction},
+};
+
+inline Action actionOf(std::string_view name)
+{
+    const auto* const known = std::ranges::find(actionNames, name, &ActionName::name);
+    return known == actionNames.end() ? Action::Other : known->action;
+}
+
+} // namespace lightcone::history

@@ -1,0 +1,66 @@
+#include "engine/analysis/metrics/comparison.h"
+
+#include <algorithm>
+
+namespace lightcone::measure {
+
+namespace {
+
+bool isOfStates(Measure measure)
+{
+    return measure == Measure::Standing || measure == Measure::Highest;
+}
+
+/// With a zero for each failure that only the other run has.
+std::vector<Reading> readingsBeside(Totals totals, const Totals& other)
+{
+    for (const auto& failure : other.failures) {
+        totals.failures.try_emplace(failure.first);
+    }
+    auto rows = readingsOf(totals);
+    std::erase_if(rows, [&](const Reading& row) {
+        return (row.measure == Measure::Succeeded && totals.failures.empty())
+            || (row.measure == Measure::StaleReads && totals.staleReads + other.staleReads == 0);
+    });
+    return rows;
+}
+
+} // namespace
+
+std::vector<ComparedRow> compareTotals(const Totals& left, const Totals& right)
+{
+    std::vector<ComparedRow> rows;
+    auto mine = readingsBeside(left, right);
+    const auto others = readingsBeside(right, left);
+    const auto same = [](const Reading& a) {
+        return [&a](const Reading& b) { return a.measure == b.measure && a.of == b.of; };
+    };
+    for (auto& reading : mine) {
+        const auto found = std::ranges::find_if(others, same(reading));
+        auto other = found == others.end() ? std::nullopt : found->value;
+        rows.push_back({std::move(reading), other});
+    }
+    // Measures that only the right run has: message types follow those of the left run, lists go to
+    // the end.
+    for (const auto& other : others) {
+        const auto known = [&](const ComparedRow& row) { return same(other)(row.left); };
+        if (std::ranges::any_of(rows, known)) {
+            continue;
+        }
+        auto reading = other;
+        reading.value.reset();
+        const auto after = isOfStates(other.measure)
+            ? rows.end()
+            : std::ranges::find(rows, Measure::MessagesPerOperation,
+                                [](const auto& row) { return row.left.measure; });
+        rows.insert(after, ComparedRow{std::move(reading), other.value});
+    }
+    // Leave out lists that were always empty and levels that were always zero.
+    std::erase_if(rows, [](const ComparedRow& row) {
+        return isOfStates(row.left.measure) && row.left.value.value_or(0) == 0
+            && row.right.value_or(0) == 0;
+    });
+    return rows;
+}
+
+} // namespace lightcone::measure

@@ -1,0 +1,17 @@
+#pragma once
+
+#include "engine/analysis/metrics/measures.h"
+
+namespace lightcone::measure {
+
+struct ComparedRow
+{
+    Reading left; ///< also defines what is measured
+    std::optional<double> right{};
+};
+
+/// The measures of both runs side by side, including message types that only one run has.
+/// The parts of Done are left out if neither run has failures or stale reads.
+std::vector<ComparedRow> compareTotals(const Totals& left, const Totals& right);
+
+} // namespace lightcone::measure

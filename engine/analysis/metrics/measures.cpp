@@ -1,0 +1,185 @@
+#include "engine/analysis/metrics/measures.h"
+
+#include "engine/analysis/metrics/waits.h"
+
+#include <cmath>
+#include <limits>
+
+namespace lightcone::measure {
+namespace {
+
+using Figure = std::optional<double>;
+
+constexpr double forever = std::numeric_limits<double>::infinity();
+
+double nanosecondsIn(Duration time)
+{
+    return static_cast<double>(time.count());
+}
+
+Figure ratioOf(std::uint64_t sum, std::uint64_t times)
+{
+    return times > 0 ? Figure(static_cast<double>(sum) / static_cast<double>(times)) : std::nullopt;
+}
+
+template <auto Member>
+Figure figureOf(const Totals& totals)
+{
+    return static_cast<double>(std::invoke(Member, totals));
+}
+
+template <auto Member>
+Figure perAnswer(const Totals& totals)
+{
+    return ratioOf(totals.*Member, totals.done);
+}
+
+/// Of the answered requests.
+template <int PerMille>
+Figure latencyAt(const Totals& totals)
+{
+    return totals.latency.empty()
+        ? std::nullopt
+        : Figure(nanosecondsIn(totals.latency.quantile(PerMille / 1000.0)));
+}
+
+Histogram waitsOf(const Totals& totals)
+{
+    auto waits = totals.latency;
+    waits.merge(totals.hanging);
+    return waits;
+}
+
+template <int Percent>
+Figure waitAt(const Totals& totals)
+{
+    return waitAtPercentile(totals, Percent);
+}
+
+Figure meanWait(const Totals& totals)
+{
+    const auto waits = waitsOf(totals);
+    return totals.decided() > waits.count() ? Figure(forever)
+        : waits.empty()                     ? std::nullopt
+                                            : Figure(nanosecondsIn(waits.mean()));
+}
+
+Figure successRate(const Totals& totals)
+{
+    return totals.time > Duration::zero()
+        ? Figure(static_cast<double>(totals.succeeded()) * 1e9 / nanosecondsIn(totals.time))
+        : std::nullopt;
+}
+
+} // namespace
+
+std::span<const Definition> definitions()
+{
+    using enum Measure;
+    using enum Better;
+    static constexpr Definition table[]{
+        {Operations, "requests wanted", Unit::Count, Neither, figureOf<&Totals::wanted>},
+        {Done, "answered requests", Unit::Count, More, figureOf<&Totals::done>},
+        {Succeeded, "of these, succeeded", Unit::Count, More, figureOf<&Totals::succeeded>},
+        {Failed, "of these, {failure}", Unit::Count, Less},
+        {StaleReads, "stale reads", Unit::Count, Less, figureOf<&Totals::staleReads>},
+        {Refused, "refused requests", Unit::Count, Less, figureOf<&Totals::refused>},
+        {Unknown, "never answered", Unit::Count, Less, figureOf<&Totals::unknown>},
+        {Open, "under way at the end", Unit::Count, Less, figureOf<&Totals::open>},
+        {Retries, "client retries", Unit::Count, Less, figureOf<&Totals::retries>},
+        {Throughput, "answers per second", Unit::PerSecond, More, figureOf<&Totals::throughput>},
+        {Errors, "error rate", Unit::Share, Less,
+         [](const Totals& totals) { return ratioOf(totals.unsuccessful(), totals.ended()); }},
+        {P50, "typical answer (p50)", Unit::Time, Less, latencyAt<500>},
+        {P90, "slowest 10 % (p90)", Unit::Time, Less, latencyAt<900>},
+        {P99, "slowest 1 % (p99)", Unit::Time, Less, latencyAt<990>},
+        {P999, "slowest 0.1 % (p99.9)", Unit::Time, Less, latencyAt<999>},
+        {Most, "slowest answer", Unit::Time, Less, latencyAt<1000>},
+        {RoundTrips, "round trips for each request", Unit::Ratio, Less,
+         [](const Totals& totals) {
+             return totals.roundTrips > 0 ? Figure(totals.roundTrips) : std::nullopt;
+         }},
+        {Unavailable, "time without answers", Unit::Time, Less,
+         [](const Totals& totals) { return Figure(nanosecondsIn(totals.unavailableTime)); }},
+        {Messages, "messages sent", Unit::Count, Less, figureOf<&Totals::messages>},
+        {MessagesOfKind, "{type} messages", Unit::Count, Neither},
+        {MessagesPerOperation, "messages for each request", Unit::Ratio, Less,
+         perAnswer<&Totals::messages>},
+        {Measure::Bytes, "bytes sent", Unit::Bytes, Less, figureOf<&Totals::bytes>},
+        {BytesPerOperation, "bytes for each request", Unit::Bytes, Less, perAnswer<&Totals::bytes>},
+        {Dropped, "lost messages", Unit::Count, Neither, figureOf<&Totals::dropped>},
+        {Forced, "forced writes", Unit::Count, Less, figureOf<&Totals::forced>},
+        {ForcedPerOperation, "forced writes for each request", Unit::Ratio, Less,
+         perAnswer<&Totals::forced>},
+        {Lazy, "lazy writes", Unit::Count, Neither, figureOf<&Totals::lazy>},
+        {Measure::Highest, "{level}, the most", Unit::Count, Less},
+        {Standing, "time in {list}", Unit::Time, Less},
+        {Unsuccessful, "failed requests", Unit::Count, Less, figureOf<&Totals::unsuccessful>},
+        {SuccessRate, "successful requests per second", Unit::PerSecond, More, successRate},
+        {FailedShare, "share of failed requests", Unit::Share, Less,
+         [](const Totals& totals) {
+             return ratioOf(totals.decided() - totals.succeeded(), totals.decided());
+         }},
+        {WaitP50, "typical latency (p50)", Unit::Time, Less, waitAt<50>},
+        {WaitP90, "latency of the slowest 10 % (p90)", Unit::Time, Less, waitAt<90>},
+        {WaitP99, "latency of the slowest 1 % (p99)", Unit::Time, Less, waitAt<99>},
+        {MeanWait, "mean latency", Unit::Time, Less, meanWait},
+    };
+    return table;
+}
+
+std::optional<double> waitAtPercentile(const Totals& totals, int percent)
+{
+    const auto waits = waitsOf(totals);
+    const auto rank = std::ceil(static_cast<double>(totals.decided()) * percent / 100);
+    const auto known = static_cast<double>(waits.count());
+    return rank == 0   ? std::nullopt
+        : rank > known ? Figure(forever)
+                       : nanosecondsIn(waits.quantile((rank - 0.5) / known));
+}
+
+const Definition& definitionOf(Measure measure)
+{
+    return definitions()[static_cast<std::size_t>(measure)];
+}
+
+std::string labelOf(std::string label, std::string_view of)
+{
+    const auto open = label.find('{');
+    return open == std::string::npos ? label
+                                     : label.replace(open, label.find('}', open) - open + 1, of);
+}
+
+std::vector<Reading> readingsOf(const Totals& totals)
+{
+    std::vector<Reading> rows;
+    for (const auto& row : definitions().first(static_cast<std::size_t>(Measure::Standing) + 1)) {
+        const auto add = [&](const std::string& of, Figure value) {
+            rows.push_back({row.measure, of, row.unit, row.better, value});
+        };
+        if (row.read != nullptr) {
+            add({}, row.read(totals));
+        } else if (row.measure == Measure::Failed) {
+            for (const auto& [word, count] : totals.failures) {
+                add(word, static_cast<double>(count));
+            }
+        } else if (row.measure == Measure::MessagesOfKind) {
+            for (const auto& kind : totals.messageKinds) {
+                add(kind.name, static_cast<double>(kind.sent.total));
+            }
+        } else if (row.measure == Measure::Highest) {
+            for (const auto& level : totals.ofStates.levels) {
+                add(level.path, level.most);
+                const bool isWhole = level.most == std::floor(level.most);
+                rows.back().unit = level.time ? Unit::Time : isWhole ? Unit::Count : Unit::Ratio;
+            }
+        } else {
+            for (const auto& list : totals.ofStates.standings) {
+                add(list.path, nanosecondsIn(list.time));
+            }
+        }
+    }
+    return rows;
+}
+
+} // namespace lightcone::measure

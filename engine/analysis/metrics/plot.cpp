@@ -1,0 +1,370 @@
+#include "engine/analysis/metrics/plot.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <limits>
+#include <map>
+#include <optional>
+
+namespace lightcone::measure {
+
+namespace {
+
+constexpr double nothing = std::numeric_limits<double>::quiet_NaN();
+
+/// How many message types have their own line.
+constexpr std::size_t mostKinds = 8;
+
+std::int64_t countOf(Instant at)
+{
+    return at.time_since_epoch().count();
+}
+
+/// The bucket of a time; nothing outside of the cut.
+std::optional<std::size_t> bucketOf(const Cut& cut, Instant at)
+{
+    const auto bucket = (countOf(at) >> cut.k) - cut.first;
+    return bucket >= 0 && bucket < static_cast<std::int64_t>(cut.count)
+        ? std::optional(static_cast<std::size_t>(bucket))
+        : std::nullopt;
+}
+
+Window windowOf(const Cut& cut)
+{
+    return {cut.begin(0), cut.begin(cut.count)};
+}
+
+/// The part of each bucket that the run has covered so far, in seconds. Less than a quarter of a
+/// bucket counts as nothing.
+std::vector<double> secondsOf(const Meter& meter, const Cut& cut)
+{
+    const auto begin = meter.size() ? (*meter.trace())[EventId(1)].at : Instant{};
+    std::vector<double> seconds(cut.count, 0);
+    for (std::size_t i = 0; i < cut.count; ++i) {
+        const auto from = std::max(begin, cut.begin(i));
+        const auto to = std::min(meter.now(), cut.begin(i + 1));
+        const auto covered = to > from ? to - from : Duration::zero();
+        seconds[i] =
+            4 * covered >= cut.width() ? std::chrono::duration<double>(covered).count() : 0;
+    }
+    return seconds;
+}
+
+std::vector<double> perSecond(std::vector<double> counts, const std::vector<double>& seconds)
+{
+    for (std::size_t i = 0; i < counts.size(); ++i) {
+        counts[i] = seconds[i] > 0 ? counts[i] / seconds[i] : nothing;
+    }
+    return counts;
+}
+
+/// Combines narrow buckets to wide ones.
+std::vector<double> gathered(const Counts& counts, const Traffic& traffic, const Cut& cut)
+{
+    std::vector<double> sums(cut.count, 0);
+    const auto shift = cut.k - traffic.width();
+    for (std::size_t i = 0; i < cut.count; ++i) {
+        const auto from =
+            ((cut.first + static_cast<std::int64_t>(i)) << shift) - traffic.firstBucket();
+        const auto to = from + (std::int64_t{1} << shift);
+        const auto end = std::min(to, static_cast<std::int64_t>(counts.byBucket.size()));
+        for (auto bucket = std::max<std::int64_t>(from, 0); bucket < end; ++bucket) {
+            sums[i] += static_cast<double>(counts.byBucket[static_cast<std::size_t>(bucket)]);
+        }
+    }
+    return sums;
+}
+
+/// Traffic with buckets that are narrow enough for the cut: the run's own or, if these are too
+/// wide, computed from the window's events.
+class Narrow
+{
+public:
+    Narrow(const Meter& meter, const Cut& cut)
+        : m_traffic(&meter.traffic())
+    {
+        if (m_traffic->width() <= cut.k) {
+            return;
+        }
+        const auto window = windowOf(cut);
+        m_own.emplace(window.from, cut.k);
+        const auto& trace = *meter.trace();
+        const auto before = eventAt(trace, window.from - Duration(1));
+        const auto last = std::min(eventAt(trace, window.to - Duration(1)), meter.size());
+        trace::forEach(trace, EventId(before.value + 1), last,
+                       [&](EventId, const trace::Event& event) { m_own->add(event); });
+        m_traffic = &*m_own;
+    }
+
+    [[nodiscard]] const Traffic& get() const { return *m_traffic; }
+
+private:
+    std::optional<Traffic> m_own;
+    const Traffic* m_traffic;
+};
+
+double quantileOf(std::vector<std::int64_t>& values, double share)
+{
+    const auto rank = std::ceil(share * static_cast<double>(values.size()));
+    const auto index = static_cast<std::ptrdiff_t>(std::max(rank, 1.0)) - 1;
+    std::nth_element(values.begin(), values.begin() + index, values.end());
+    return static_cast<double>(values[static_cast<std::size_t>(index)]);
+}
+
+std::vector<Line> latencies(const Meter& meter, const Cut& cut)
+{
+    struct Quantile
+    {
+        const char* name;
+        double share;
+    };
+    static constexpr std::array<Quantile, 5> quantiles{
+        {{"p50", 0.5}, {"p90", 0.9}, {"p99", 0.99}, {"p99.9", 0.999}, {"most", 1}}};
+    std::vector<Line> lines;
+    for (const auto& each : quantiles) {
+        lines.push_back({each.name, std::vector<double>(cut.count, nothing)});
+    }
+    std::vector<std::int64_t> values;
+    std::optional<std::size_t> bucket;
+    const auto close = [&] {
+        for (std::size_t i = 0; bucket && !values.empty() && i < quantiles.size(); ++i) {
+            lines[i].values[*bucket] = quantileOf(values, quantiles[i].share);
+        }
+        values.clear();
+    };
+    const auto window = windowOf(cut);
+    for (const auto& request : meter.model().endedIn(window.from, window.to)) {
+        const auto here = bucketOf(cut, request.ended);
+        if (here != bucket) {
+            close();
+            bucket = here;
+        }
+        if (request.isDone()) {
+            values.push_back(request.latency().count());
+        }
+    }
+    close();
+    return lines;
+}
+
+std::vector<Line> throughput(const Meter& meter, const Cut& cut)
+{
+    std::vector<Line> lines;
+    const auto placeOf = [&](const std::string& name) {
+        const auto place =
+            static_cast<std::size_t>(std::ranges::find(lines, name, &Line::name) - lines.begin());
+        if (place == lines.size()) {
+            lines.push_back({name, std::vector<double>(cut.count, 0)});
+        }
+        return place;
+    };
+    const auto done = placeOf("done");
+    const auto refused = placeOf("refused");
+    const auto unknown = placeOf("unknown");
+    const auto& rows = meter.trace()->about().card.pictures.failures;
+    const auto succeeded = rows.empty() ? done : placeOf(succeededRequests);
+    std::vector<std::size_t> failed;
+    for (const auto& row : rows) {
+        failed.push_back(placeOf(row.words));
+    }
+    for (const auto& request : meter.model().endedIn(cut.begin(0), cut.begin(cut.count))) {
+        const auto bucket = bucketOf(cut, request.ended);
+        if (!bucket) {
+            continue;
+        }
+        ++lines[request.isDone() ? done : request.isAnswered() ? refused : unknown].values[*bucket];
+        if (request.isDone() && !rows.empty()) {
+            const bool hasFailed = request.outcome == analysis::Outcome::Failed;
+            ++lines[hasFailed ? failed[request.failure] : succeeded].values[*bucket];
+        }
+    }
+    const auto seconds = secondsOf(meter, cut);
+    for (auto& line : lines) {
+        line.values = perSecond(std::move(line.values), seconds);
+    }
+    return lines;
+}
+
+std::vector<Line> waiting(const Meter& meter, const Cut& cut)
+{
+    const auto& model = meter.model();
+    Line open{runningOperations, std::vector<double>(cut.count, nothing)};
+    Line inLine{queuedOperations, std::vector<double>(cut.count, nothing)};
+    for (std::size_t i = 0; i < cut.count; ++i) {
+        const auto end = cut.begin(i + 1);
+        if (cut.begin(i) > meter.now()) {
+            break;
+        }
+        const auto wanted =
+            std::ranges::upper_bound(model.wanted(), eventAt(model.trace(), end - Duration(1)))
+            - model.wanted().begin();
+        const auto begun = std::ssize(model.begun()) - std::ssize(model.begunSince(end));
+        const auto ended = std::ssize(model.endedIn(Instant::min(), end));
+        open.values[i] = static_cast<double>(wanted - ended);
+        inLine.values[i] = static_cast<double>(wanted - begun);
+    }
+    return {std::move(open), std::move(inLine)};
+}
+
+std::vector<Line> byKind(const Meter& meter, const Cut& cut, Counts MessageKind::*which)
+{
+    const Narrow narrow(meter, cut);
+    const auto& traffic = narrow.get();
+    std::vector<std::pair<double, Line>> lines;
+    const auto seconds = secondsOf(meter, cut);
+    for (const auto& kind : traffic.kinds()) {
+        auto counts = gathered(kind.*which, traffic, cut);
+        double sum = 0;
+        for (const auto each : counts) {
+            sum += each;
+        }
+        if (sum > 0) {
+            lines.emplace_back(sum, Line{kind.name, std::move(counts)});
+        }
+    }
+    std::ranges::stable_sort(lines, [](const auto& a, const auto& b) { return a.first > b.first; });
+    std::vector<Line> result;
+    Line others{otherKinds, std::vector<double>(cut.count, 0)};
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        if (i < mostKinds) {
+            result.push_back(std::move(lines[i].second));
+            continue;
+        }
+        for (std::size_t bucket = 0; bucket < cut.count; ++bucket) {
+            others.values[bucket] += lines[i].second.values[bucket];
+        }
+    }
+    if (lines.size() > mostKinds) {
+        result.push_back(std::move(others));
+    }
+    for (auto& line : result) {
+        line.values = perSecond(std::move(line.values), seconds);
+    }
+    return result;
+}
+
+/// Each member's counts, including members without any.
+template <class Sum>
+std::vector<Line> byNode(const Meter& meter, const Cut& cut, Sum sum)
+{
+    const Narrow narrow(meter, cut);
+    const auto& traffic = narrow.get();
+    const auto seconds = secondsOf(meter, cut);
+    std::vector<Line> lines;
+    for (const auto& member : meter.trace()->about().members) {
+        const auto found = std::ranges::find(traffic.nodes(), member.id, &NodeWork::node);
+        auto counts = found == traffic.nodes().end() ? std::vector<double>(cut.count, 0)
+                                                     : sum(*found, traffic);
+        lines.push_back({member.name, perSecond(std::move(counts), seconds)});
+    }
+    return lines;
+}
+
+std::vector<Line> byNode(const Meter& meter, const Cut& cut, Counts NodeWork::*which)
+{
+    return byNode(meter, cut, [&](const NodeWork& work, const Traffic& traffic) {
+        return gathered(work.*which, traffic, cut);
+    });
+}
+
+} // namespace
+
+Cut Cut::of(const Window& window, std::size_t most)
+{
+    const auto from = countOf(window.from);
+    const auto to = std::max(countOf(window.to), from + 1);
+    Cut cut;
+    const auto buckets = [&] { return ((to - 1) >> cut.k) - (from >> cut.k) + 1; };
+    while (buckets() > static_cast<std::int64_t>(std::max<std::size_t>(most, 1)) && cut.k < 62) {
+        ++cut.k;
+    }
+    cut.first = from >> cut.k;
+    cut.count = static_cast<std::size_t>(buckets());
+    return cut;
+}
+
+Instant Cut::begin(std::size_t bucket) const
+{
+    return Instant(Duration((first + static_cast<std::int64_t>(bucket)) << k));
+}
+
+Instant Cut::middle(std::size_t bucket) const
+{
+    return begin(bucket) + width() / 2;
+}
+
+Plot plotOf(const Meter& meter, Chart chart, const Cut& cut)
+{
+    switch (chart) {
+    case Chart::Latency:
+        return {chart, cut, latencies(meter, cut)};
+    case Chart::Throughput:
+        return {chart, cut, throughput(meter, cut)};
+    case Chart::Waiting:
+        return {chart, cut, waiting(meter, cut)};
+    case Chart::Messages:
+        return {chart, cut, byKind(meter, cut, &MessageKind::sent)};
+    case Chart::Bytes:
+        return {chart, cut, byKind(meter, cut, &MessageKind::bytes)};
+    case Chart::Work:
+        return {chart, cut, byNode(meter, cut, &NodeWork::steps)};
+    case Chart::Writes:
+        return {chart, cut, byNode(meter, cut, &NodeWork::forced)};
+    case Chart::Load:
+        break;
+    }
+    const auto taken = [&](const NodeWork& work, const Traffic& traffic) {
+        auto sums = gathered(work.messages, traffic, cut);
+        const auto requests = gathered(work.requests, traffic, cut);
+        for (std::size_t i = 0; i < sums.size(); ++i) {
+            sums[i] += requests[i];
+        }
+        return sums;
+    };
+    return {chart, cut, byNode(meter, cut, taken)};
+}
+
+Histogram latencyIn(const Meter& meter, const Window& window)
+{
+    Histogram latency;
+    for (const auto& request : meter.model().endedIn(window.from, window.to)) {
+        if (request.isDone()) {
+            latency.record(request.latency());
+        }
+    }
+    return latency;
+}
+
+std::vector<Share> sharesIn(const Meter& meter, const Window& window)
+{
+    // Finer than a bar can show, but as cheap as a chart.
+    const auto cut = Cut::of(window, 1024);
+    const Narrow narrow(meter, cut);
+    const auto& traffic = narrow.get();
+    const auto sum = [&](const Counts& counts) {
+        double all = 0;
+        for (const auto each : gathered(counts, traffic, cut)) {
+            all += each;
+        }
+        return static_cast<std::uint64_t>(all);
+    };
+    std::map<NodeId, std::uint64_t> answered;
+    for (const auto& request : meter.model().endedIn(window.from, window.to)) {
+        answered[request.by] += request.isDone() ? 1 : 0;
+    }
+    std::vector<Share> shares;
+    for (const auto& member : meter.trace()->about().members) {
+        Share share{member.id};
+        const auto found = std::ranges::find(traffic.nodes(), member.id, &NodeWork::node);
+        if (found != traffic.nodes().end()) {
+            share.taken = sum(found->messages) + sum(found->requests);
+            share.steps = sum(found->steps);
+        }
+        share.answered = answered[member.id];
+        shares.push_back(share);
+    }
+    return shares;
+}
+
+} // namespace lightcone::measure

@@ -1,0 +1,87 @@
+#pragma once
+
+#include "engine/analysis/metrics/meter.h"
+#include "engine/core/histogram.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace lightcone::measure {
+
+/// A window divided into buckets: bucket i covers the times from (first + i) · 2^k nanoseconds to
+/// the start of the next one.
+struct Cut
+{
+    unsigned k = 0;
+    std::int64_t first = 0;
+    std::size_t count = 0;
+
+    /// The widest buckets that give at most `most` of them, at least one.
+    static Cut of(const Window&, std::size_t most);
+
+    [[nodiscard]] Instant begin(std::size_t bucket) const;
+    [[nodiscard]] Instant middle(std::size_t bucket) const;
+    [[nodiscard]] Duration width() const { return Duration(std::int64_t{1} << k); }
+    friend bool operator==(const Cut&, const Cut&) = default;
+};
+
+/// The charts over time.
+enum class Chart : std::uint8_t {
+    Latency, ///< nanoseconds, by the end of the operations: p50, p90, p99, p99.9 and maximum
+    Throughput, ///< operations a second: done, refused, unknown; see succeededRequests
+    Waiting, ///< running operations, and those that wait for a free client
+    Messages, ///< per second, by type
+    Bytes, ///< per second, by message type
+    Work, ///< steps per second, by node
+    Load, ///< messages and requests received by each node, per second
+    Writes, ///< forced writes per second, by node
+};
+BOOST_DESCRIBE_ENUM(Chart, Latency, Throughput, Waiting, Messages, Bytes, Work, Load, Writes)
+
+/// The line for all message types without their own line.
+constexpr const char* otherKinds = "others";
+/// If the card knows failures, Chart::Throughput also has the parts of "done": this line, and one
+/// for each of the card's words.
+constexpr const char* succeededRequests = "succeeded";
+/// The lines of Chart::Waiting.
+constexpr const char* runningOperations = "under way";
+constexpr const char* queuedOperations = "in line";
+
+/// Lines of a protocol (message types, nodes) have the protocol's names; others have the words in
+/// Chart's comments.
+struct Line
+{
+    std::string name;
+    std::vector<double> values{}; ///< one for each bucket; NaN if there is none
+};
+
+struct Plot
+{
+    Chart chart = Chart::Latency;
+    Cut cut{};
+    std::vector<Line> lines{};
+};
+
+/// Takes time proportional to the number of buckets, or to the number of events if the window is a
+/// small part of the run.
+Plot plotOf(const Meter&, Chart, const Cut&);
+
+/// Latencies of the operations that were done in the window.
+Histogram latencyIn(const Meter&, const Window&);
+
+/// Each member's share of the work.
+struct Share
+{
+    NodeId node;
+    std::uint64_t taken = 0; ///< messages and requests
+    std::uint64_t answered = 0; ///< clients' operations that it completed
+    std::uint64_t steps = 0;
+};
+
+/// For the window, in the order of the cluster's members.
+std::vector<Share> sharesIn(const Meter&, const Window&);
+
+} // namespace lightcone::measure

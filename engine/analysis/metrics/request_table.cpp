@@ -1,0 +1,94 @@
+#include "engine/analysis/metrics/request_table.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+namespace lightcone::measure {
+
+RequestTable::RequestTable(const trace::Trace& trace)
+    : m_analysis(trace)
+{
+}
+
+void RequestTable::grow(EventId last, Instant now)
+{
+    if (!last || last < size()) {
+        return;
+    }
+    // Later events add to the evidence, so each request is summed up at its end.
+    trace::forEach(m_analysis.trace(), EventId(size().value + 1), last,
+                   [this](EventId id, const trace::Event& event) {
+                       if (const auto* request = m_analysis.see(id, event)) {
+                           m_spent.resize(m_analysis.requests().all().size());
+                           if (request->end == id) {
+                               m_spent[request->number] = sumUp(*request);
+                           }
+                       }
+                   });
+    m_now = std::max(now, m_analysis.trace()[last].at);
+}
+
+analysis::Path RequestTable::pathOf(const analysis::Request& request) const
+{
+    return m_analysis.pathOf(request, m_now);
+}
+
+LatencyBreakdown RequestTable::sumUp(const analysis::Request& request)
+{
+    return spentOf(m_analysis.trace(), request, pathOf(request), m_lost[request.id.client]);
+}
+
+std::vector<RequestRow> RequestTable::rows()
+{
+    std::vector<RequestRow> rows;
+    rows.reserve(m_spent.size());
+    for (const auto& request : m_analysis.requests().all()) {
+        if (request.begin && request.isOpen()
+            && !m_analysis.requests().running().contains(
+                request.number)) { // its client has vanished
+            rows.push_back({request, request.latency(m_now), {.lost = request.latency(m_now)}, {}});
+        } else if (request.begin) {
+            rows.push_back({request, request.latency(m_now),
+                            request.isOpen() ? sumUp(request) : m_spent[request.number],
+                            m_analysis.harmOf(request, m_now)});
+        }
+    }
+    std::ranges::sort(rows, {}, [](const RequestRow& row) { return row.request.begin; });
+    return rows;
+}
+
+void RequestTable::keepFitting(std::vector<RequestRow>& rows,
+                               const std::function<bool(EventId, const trace::Event&)>& fits)
+{
+    const auto& trace = m_analysis.trace();
+    m_index.grow(trace, size());
+    std::set<RequestId> fitting;
+    trace::forEach(trace, EventId(1), size(), [&](EventId id, const trace::Event& event) {
+        if (fits(id, event)) {
+            const auto requests = m_index.of(id);
+            fitting.insert(requests.begin(), requests.end());
+        }
+    });
+    std::erase_if(rows, [&](const RequestRow& row) { return !fitting.contains(row.request.id); });
+}
+
+void keepSlowest(std::vector<RequestRow>& rows, double percentile)
+{
+    std::vector<Duration> latencies;
+    for (const auto& row : rows) {
+        if (row.request.isAnswered()) {
+            latencies.push_back(row.latency);
+        }
+    }
+    if (latencies.empty() || percentile <= 0) {
+        return;
+    }
+    const auto count = static_cast<double>(latencies.size());
+    const auto rank = std::ceil(count * percentile / 100);
+    const auto place = latencies.begin() + static_cast<std::ptrdiff_t>(std::max(rank, 1.0)) - 1;
+    std::ranges::nth_element(latencies, place);
+    std::erase_if(rows, [&](const RequestRow& row) { return row.latency < *place; });
+}
+
+} // namespace lightcone::measure

@@ -1,0 +1,155 @@
+#include "engine/analysis/metrics/standing.h"
+
+#include "engine/analysis/metrics/gauges.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <utility>
+
+namespace lightcone::measure {
+
+namespace {
+
+using describe::Facet;
+
+constexpr std::uint64_t mostMoments = 4096;
+
+std::vector<Gauge> listsOf(const describe::ShapePtr& state)
+{
+    auto gauges = gaugesOf(state);
+    std::erase_if(gauges, [](const Gauge& gauge) {
+        return gauge.of != Gauge::Of::Size
+            || (gauge.facet != Facet::Badge && gauge.facet != Facet::WaitingFor);
+    });
+    return gauges;
+}
+
+/// All events, or a limited number of them at regular distances, always with the last one.
+std::vector<EventId> momentsBetween(EventId first, EventId last)
+{
+    const auto events = last.value - first.value;
+    const auto count = std::min(events, mostMoments);
+    std::vector<EventId> moments(first ? 1 : 0, first);
+    for (std::uint64_t i = 1; i <= count; ++i) {
+        moments.emplace_back(first.value + events * i / count);
+    }
+    return moments;
+}
+
+std::vector<Gauge> levelsOf(const describe::ShapePtr& state)
+{
+    auto gauges = gaugesOf(state);
+    std::erase_if(gauges, [](const Gauge& gauge) {
+        const bool counts = gauge.facet == Facet::Badge && gauge.of == Gauge::Of::Value;
+        return gauge.facet != Facet::Level && !counts;
+    });
+    return gauges;
+}
+
+/// A number in the states, with the top-level field that contains it.
+struct Found
+{
+    std::string field; ///< "watch"
+    Gauge gauge; ///< the rest of the path: "lagTime"
+};
+
+Found foundIn(Gauge gauge)
+{
+    const auto dot = gauge.path.find('.');
+    Found found{gauge.path.substr(0, dot), std::move(gauge)};
+    found.gauge.path = dot == std::string::npos ? std::string() : found.gauge.path.substr(dot + 1);
+    return found;
+}
+
+/// Follows the members' gauges from moment to moment, and reads only those that changed.
+class Watching
+{
+public:
+    Watching(const std::vector<Gauge>& lists, const std::vector<Gauge>& levels)
+    {
+        for (const auto& list : lists) {
+            m_lists.push_back({foundIn(list)});
+        }
+        for (const auto& level : levels) {
+            m_levels.push_back(foundIn(level));
+        }
+    }
+
+    void look(const trace::MemberFields& members, Instant now, OfStates& all)
+    {
+        for (std::size_t i = 0; i < m_lists.size(); ++i) {
+            all.standings[i].time +=
+                static_cast<std::int64_t>(m_lists[i].elements) * (now - m_since);
+        }
+        m_since = now;
+        for (const auto member : members.changed()) {
+            m_fields.clear();
+            for (auto& list : m_lists) {
+                const auto value = valueOf(list.found, member, members);
+                const auto elements = value > 0 ? static_cast<std::uint64_t>(value) : 0;
+                list.elements += elements - std::exchange(list.byMember[member], elements);
+            }
+            for (std::size_t i = 0; i < m_levels.size(); ++i) {
+                auto& highest = all.levels[i];
+                if (const auto value = valueOf(m_levels[i], member, members);
+                    value > highest.most) {
+                    highest.most = value;
+                    highest.node = member;
+                }
+            }
+        }
+    }
+
+private:
+    struct List
+    {
+        Found found;
+        std::uint64_t elements = 0; ///< of all members
+        std::map<NodeId, std::uint64_t> byMember{};
+    };
+
+    /// NaN if the member has no value.
+    double valueOf(const Found& found, NodeId member, const trace::MemberFields& members)
+    {
+        auto field = m_fields.find(found.field);
+        if (field == m_fields.end()) {
+            field = m_fields.emplace(found.field, members.field(member, found.field)).first;
+        }
+        return measure::valueOf(found.gauge, field->second);
+    }
+
+    std::vector<List> m_lists;
+    std::vector<Found> m_levels;
+    std::map<std::string, describe::Value> m_fields; ///< of the current member
+    Instant m_since{};
+};
+
+} // namespace
+
+OfStates ofStates(const trace::Trace& trace, const trace::StateSource& states, EventId last,
+                  EventId first, const Progress& progress)
+{
+    const auto lists = listsOf(trace.about().card.state);
+    const auto levels = levelsOf(trace.about().card.state);
+    OfStates all;
+    for (const auto& list : lists) {
+        all.standings.push_back({list.path});
+    }
+    for (const auto& level : levels) {
+        all.levels.push_back({level.path, level.time});
+    }
+    if ((lists.empty() && levels.empty()) || !last) {
+        return all;
+    }
+    Watching watching(lists, levels);
+    states.visitFields(momentsBetween(first, last),
+                       [&](EventId event, const trace::MemberFields& members) {
+                           watching.look(members, trace[event].at, all);
+                           return !progress.cancelled();
+                       });
+    return all;
+}
+
+} // namespace lightcone::measure

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "engine/analysis/requests/requests.h"
+
+#include <span>
+
+namespace lightcone::measure {
+
+/// What became of the requests that ended in a range of time.
+struct Tally
+{
+    std::uint64_t succeeded = 0;
+    std::uint64_t failed = 0; ///< answered with a failure, such as an abort
+    std::uint64_t refused = 0;
+    std::uint64_t unanswered = 0; ///< given up by their clients
+    Duration outage{}; ///< the parts of outages that lie in the range
+
+    [[nodiscard]] std::uint64_t errors() const { return failed + refused + unanswered; }
+    friend bool operator==(const Tally&, const Tally&) = default;
+};
+
+/// The requests that ended in that range, with both its bounds, as indices of Requests::all().
+std::span<const std::uint32_t> endedBetween(const analysis::Requests&, Instant from, Instant to);
+
+/// `now` is the end of the run. An open outage lasts until then.
+Tally tallyOf(const analysis::Requests&, Instant from, Instant to, Instant now);
+
+} // namespace lightcone::measure

@@ -1,0 +1,13 @@
+#pragma once
+
+#include "engine/analysis/metrics/meter.h"
+
+#include <optional>
+
+namespace lightcone::measure {
+
+/// A percentile of all requests' latencies, in nanoseconds. One that is refused or given up takes
+/// forever, and one that hangs has waited until the end.
+std::optional<double> waitAtPercentile(const Totals&, int percent);
+
+} // namespace lightcone::measure

@@ -1,0 +1,574 @@
+#include "engine/analysis/query/evaluate.h"
+
+#include "engine/analysis/query/event_datum.h"
+#include "engine/core/check.h"
+#include "engine/describe/utf8.h"
+#include "engine/describe/words.h"
+#include "engine/trace/marks.h"
+#include "engine/trace/request_index.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <optional>
+
+namespace lightcone::query {
+
+namespace {
+
+/// The operator that needs the number, as it is written.
+std::string_view symbolOf(Operator operation)
+{
+    switch (operation) {
+    case Operator::Less:
+        return "<";
+    case Operator::LessEqual:
+        return "<=";
+    case Operator::Greater:
+        return ">";
+    case Operator::GreaterEqual:
+        return ">=";
+    case Operator::Plus:
+        return "+";
+    case Operator::Minus:
+        return "-";
+    case Operator::Max:
+        return "max";
+    case Operator::Min:
+        return "min";
+    default:
+        return "sum";
+    }
+}
+
+/// "n1.store.x", or "msg.value of event 12".
+std::string whereIs(const Expression& expression, const EvaluationTarget& place)
+{
+    switch (expression.operation) {
+    case Operator::NodeField:
+        return place.names->name(place.cluster->id(*place.node)) + "." + expression.written;
+    case Operator::Message:
+        return fmt::format("msg.{} of event {}", expression.text, place.event.value);
+    default:
+        return expression.text;
+    }
+}
+
+void complain(Operator wantedFor, const Expression& expression, const Datum& found,
+              const EvaluationTarget& place)
+{
+    constexpr std::size_t longestShown = 60;
+    place.problem->now = true;
+    if (place.problem->first) {
+        return;
+    }
+    const auto text = wordOf(found);
+    const auto shown = describe::utf8Prefix(text, longestShown);
+    place.problem->first =
+        fail(fmt::format("expected a number for '{}', found {}{} in {}", symbolOf(wantedFor),
+                         describe::quoted(shown), shown.size() < text.size() ? "…" : "",
+                         whereIs(expression, place)),
+             0, expression.column);
+}
+
+/// Whether some values of these types are numbers without parsing.
+bool hasNumbers(Types given)
+{
+    return (given & (types::number | types::time)) != 0;
+}
+
+struct Figure
+{
+    double value = 0;
+    Datum::Unit unit = Datum::Unit::Plain;
+};
+
+/// A value as a number. A stored text that is a decimal number counts as one.
+std::optional<Figure> figureOf(Operator wantedFor, const Expression& expression, const Datum& datum,
+                               const EvaluationTarget& place)
+{
+    if (datum.kind == Datum::Kind::Number) {
+        return Figure{datum.number, datum.unit};
+    }
+    if (datum.kind != Datum::Kind::Word) {
+        return std::nullopt;
+    }
+    if (const auto number = decimalOf(wordOf(datum))) {
+        return Figure{*number, Datum::Unit::Number};
+    }
+    // If the field is a number in other message types, the query refers to those. This message then
+    // has no value.
+    if (!hasNumbers(expression.types)) {
+        complain(wantedFor, expression, datum, place);
+    }
+    return std::nullopt;
+}
+
+/// Calls function(left, right, unit) with both sides of an operator as compatible numbers, if both
+/// exist.
+template <class Function>
+void withFigures(const Expression& expression, const EvaluationTarget& place,
+                 const Function& function)
+{
+    const auto& left = expression.children[0];
+    const auto& right = expression.children[1];
+    const auto ofLeft = evaluate(left, place);
+    const auto ofRight = evaluate(right, place);
+    if (ofLeft.kind == Datum::Kind::Missing || ofRight.kind == Datum::Kind::Missing) {
+        return;
+    }
+    const auto a = figureOf(expression.operation, left, ofLeft, place);
+    const auto b = figureOf(expression.operation, right, ofRight, place);
+    if (a && b
+        && (a->unit == b->unit || a->unit == Datum::Unit::Plain || b->unit == Datum::Unit::Plain)) {
+        function(a->value, b->value, std::max(a->unit, b->unit));
+    }
+}
+
+bool ordered(const Expression& expression, const EvaluationTarget& place)
+{
+    bool holds = false;
+    withFigures(expression, place, [&](double left, double right, Datum::Unit) {
+        switch (expression.operation) {
+        case Operator::Less:
+            holds = left < right;
+            return;
+        case Operator::LessEqual:
+            holds = left <= right;
+            return;
+        case Operator::Greater:
+            holds = left > right;
+            return;
+        default:
+            holds = left >= right;
+            return;
+        }
+    });
+    return holds;
+}
+
+Datum arithmetic(const Expression& expression, const EvaluationTarget& place)
+{
+    Datum total;
+    withFigures(expression, place, [&](double left, double right, Datum::Unit unit) {
+        total =
+            numberDatum(expression.operation == Operator::Plus ? left + right : left - right, unit);
+    });
+    return total;
+}
+
+bool compare(const Expression& expression, const EvaluationTarget& place)
+{
+    const auto left = evaluate(expression.children[0], place);
+    const auto right = evaluate(expression.children[1], place);
+    switch (expression.operation) {
+    case Operator::Equal:
+        return equal(left, right, *place.names);
+    case Operator::Unequal:
+        return left.kind != Datum::Kind::Missing && right.kind != Datum::Kind::Missing
+            && !equal(left, right, *place.names);
+    default:
+        return contains(left, right, *place.names);
+    }
+}
+
+Datum nodeAttribute(const Expression& expression, const EvaluationTarget& place)
+{
+    const auto life = place.cluster->life(*place.node);
+    const std::string_view name = expression.text;
+    if (name == "id") {
+        return nodeDatum(place.cluster->id(*place.node));
+    }
+    return truthDatum(name == "up"            ? life == trace::Life::Up
+                          : name == "crashed" ? life == trace::Life::Crashed
+                          : name == "paused"  ? life == trace::Life::Paused
+                                              : life != trace::Life::NotStarted);
+}
+
+Datum nodeField(const Expression& expression, const EvaluationTarget& place)
+{
+    const std::string_view path = expression.text;
+    const auto dot = path.find('.');
+    const auto& field = place.cluster->field(*place.node, path.substr(0, dot));
+    if (!field.exists() || dot == std::string_view::npos) {
+        return datumOf(field);
+    }
+    const auto* inner = field.findPath(path.substr(dot + 1));
+    return inner != nullptr ? datumOf(*inner) : Datum{};
+}
+
+/// The number of nodes for which a condition is true.
+std::size_t countNodes(const Expression& condition, EvaluationTarget at)
+{
+    std::size_t count = 0;
+    for (std::size_t i = 0; i < at.cluster->size(); ++i) {
+        at.node = i;
+        count += isTrue(condition, at) ? 1 : 0;
+    }
+    return count;
+}
+
+/// max, min or sum over the nodes that have a number there.
+Datum takenOverNodes(const Expression& expression, EvaluationTarget at)
+{
+    const auto& argument = expression.children.front();
+    std::optional<Figure> taken;
+    for (std::size_t i = 0; i < at.cluster->size(); ++i) {
+        at.node = i;
+        const auto figure = figureOf(expression.operation, argument, evaluate(argument, at), at);
+        if (!figure) {
+            continue;
+        }
+        if (!taken) {
+            taken = figure;
+        } else if (expression.operation == Operator::Sum) {
+            taken->value += figure->value;
+        } else {
+            taken->value = expression.operation == Operator::Max
+                ? std::max(taken->value, figure->value)
+                : std::min(taken->value, figure->value);
+        }
+    }
+    if (!taken && expression.operation == Operator::Sum) {
+        taken = Figure{};
+    }
+    return taken ? numberDatum(taken->value, taken->unit) : Datum{};
+}
+
+Datum aggregated(const Expression& expression, const EvaluationTarget& place)
+{
+    const auto& argument = expression.children.front();
+    switch (expression.operation) {
+    case Operator::Count:
+        return numberDatum(static_cast<double>(countNodes(argument, place)), Datum::Unit::Number);
+    case Operator::Any:
+        return truthDatum(countNodes(argument, place) > 0);
+    case Operator::All:
+        return truthDatum(countNodes(argument, place) == place.cluster->size());
+    default:
+        return takenOverNodes(expression, place);
+    }
+}
+
+/// An aggregate has the same value at every node. One inside another is computed once, so that
+/// nesting does not multiply the cost.
+Datum overNodes(const Expression& expression, EvaluationTarget place)
+{
+    if (place.inner == nullptr) {
+        InnerAggregates inner;
+        place.inner = &inner;
+        return aggregated(expression, place);
+    }
+    if (const auto known = place.inner->find(&expression); known != place.inner->end()) {
+        return known->second;
+    }
+    auto datum = aggregated(expression, place);
+    place.inner->emplace(&expression, datum);
+    return datum;
+}
+
+Datum ofNode(const Expression& expression, const EvaluationTarget& place)
+{
+    auto at = place;
+    for (std::size_t i = 0; i < place.cluster->size(); ++i) {
+        if (place.cluster->id(i) == expression.node) {
+            at.node = i;
+            return evaluate(expression.children.front(), at);
+        }
+    }
+    return {};
+}
+
+Datum literal(const Expression& expression)
+{
+    Datum datum;
+    switch (expression.sort) {
+    case Sort::Number:
+        datum = numberDatum(expression.number, Datum::Unit::Plain);
+        break;
+    case Sort::Time:
+        datum = numberDatum(expression.number, Datum::Unit::Time);
+        break;
+    case Sort::Truth:
+        datum = truthDatum(expression.truth);
+        break;
+    case Sort::Node:
+        datum = nodeDatum(expression.node);
+        break;
+    default:
+        return wordDatum(expression.text);
+    }
+    datum.word = expression.text;
+    return datum;
+}
+
+void collectPasts(const Expression& expression, std::vector<const Expression*>& out)
+{
+    if (expression.operation == Operator::PrecededBy) {
+        out[expression.past] = &expression.children[1];
+    }
+    for (const auto& child : expression.children) {
+        collectPasts(child, out);
+    }
+}
+
+void collectFields(const Expression& expression, std::vector<std::string>& out)
+{
+    if (expression.operation == Operator::NodeField) {
+        auto name = expression.text.substr(0, expression.text.find('.'));
+        if (std::ranges::find(out, name) == out.end()) {
+            out.push_back(std::move(name));
+        }
+    }
+    for (const auto& child : expression.children) {
+        collectFields(child, out);
+    }
+}
+
+bool takesNumbers(Operator operation)
+{
+    switch (operation) {
+    case Operator::Less:
+    case Operator::LessEqual:
+    case Operator::Greater:
+    case Operator::GreaterEqual:
+    case Operator::Plus:
+    case Operator::Minus:
+    case Operator::Max:
+    case Operator::Min:
+    case Operator::Sum:
+        return true;
+    default:
+        return false;
+    }
+}
+
+/// Whether an operator needs a number from a value that may be any text.
+bool readsNumbers(const Expression& expression)
+{
+    const bool takes = takesNumbers(expression.operation);
+    return std::ranges::any_of(expression.children, [takes](const Expression& child) {
+        const bool isText = child.operation != Operator::Literal && (child.types & types::text) != 0
+            && !hasNumbers(child.types);
+        return (takes && isText) || readsNumbers(child);
+    });
+}
+
+Result<bool> answerAt(const Expression& root, EvaluationTarget place)
+{
+    EvaluationProblem problem;
+    place.problem = &problem;
+    const bool holds = isTrue(root, place);
+    if (problem.first) {
+        return std::move(*problem.first);
+    }
+    return holds;
+}
+
+} // namespace
+
+Datum evaluate(const Expression& expression, const EvaluationTarget& place)
+{
+    const auto& children = expression.children;
+    switch (expression.operation) {
+    case Operator::Literal:
+        return literal(expression);
+    case Operator::EventAttribute:
+        return place.trace != nullptr
+            ? attributeOf(*place.trace, place.event, expression.text, *place.names)
+            : Datum{};
+    case Operator::MadeFor:
+        return truthDatum(
+            place.trace != nullptr
+            && trace::wasMadeFor(*place.trace, place.event,
+                                 {expression.node, static_cast<std::uint32_t>(expression.number)},
+                                 place.recent));
+    case Operator::Applies:
+        return truthDatum(place.trace != nullptr
+                          && std::ranges::count(place.trace->marks().rules().of(place.event),
+                                                expression.text, &trace::AppliedRule::name)
+                              > 0);
+    case Operator::HasKey:
+        return truthDatum(place.trace != nullptr
+                          && hasKey((*place.trace)[place.event], expression.text));
+    case Operator::Message:
+        return place.trace != nullptr ? messageField((*place.trace)[place.event], expression.text)
+                                      : Datum{};
+    case Operator::NodeField:
+        return place.cluster != nullptr && place.node ? nodeField(expression, place) : Datum{};
+    case Operator::NodeAttribute:
+        return place.cluster != nullptr && place.node ? nodeAttribute(expression, place) : Datum{};
+    case Operator::OfNode:
+        return place.cluster != nullptr ? ofNode(expression, place) : Datum{};
+    case Operator::Now:
+        return timeDatum(place.cluster != nullptr ? place.cluster->now()
+                                                  : (*place.trace)[place.event].at);
+    case Operator::And:
+        return truthDatum(
+            std::all_of(children.begin(), children.end(),
+                        [&](const Expression& child) { return isTrue(child, place); }));
+    case Operator::Or:
+        return truthDatum(
+            std::any_of(children.begin(), children.end(),
+                        [&](const Expression& child) { return isTrue(child, place); }));
+    case Operator::Not:
+        return truthDatum(!isTrue(children[0], place));
+    case Operator::Plus:
+    case Operator::Minus:
+        return arithmetic(expression, place);
+    case Operator::Count:
+    case Operator::Any:
+    case Operator::All:
+    case Operator::Max:
+    case Operator::Min:
+    case Operator::Sum:
+        return place.cluster != nullptr ? overNodes(expression, place) : Datum{};
+    case Operator::Size:
+        return sizeOf(evaluate(children[0], place));
+    case Operator::PrecededBy:
+        return truthDatum(place.pasts != nullptr && (*place.pasts)[expression.past]
+                          && isTrue(children[0], place));
+    case Operator::Less:
+    case Operator::LessEqual:
+    case Operator::Greater:
+    case Operator::GreaterEqual:
+        return truthDatum(ordered(expression, place));
+    default:
+        return truthDatum(compare(expression, place));
+    }
+}
+
+bool isTrue(const Expression& expression, const EvaluationTarget& place)
+{
+    const auto datum = evaluate(expression, place);
+    return datum.kind == Datum::Kind::Truth && datum.truth;
+}
+
+const describe::NodeNames& namesOf(const std::shared_ptr<const Names>& kept)
+{
+    return kept ? kept->names : describe::plainNames();
+}
+
+Names::Names(const trace::About& given)
+{
+    about.members = given.members;
+    about.clients = given.clients;
+    about.drawn = given.drawn;
+    names = about.names();
+}
+
+Context Context::of(const trace::About& about, Scope scope)
+{
+    auto kept = std::make_shared<const Names>(about);
+    return {scope, &about.card, kept->names, kept};
+}
+
+std::vector<std::string> Query::stateFields() const
+{
+    std::vector<std::string> fields;
+    collectFields(*m_root, fields);
+    return fields;
+}
+
+bool Query::names(std::string_view word) const
+{
+    for (std::vector<const Expression*> open{m_root.get()}; !open.empty();) {
+        const auto& part = *open.back();
+        open.pop_back();
+        if (part.text == word
+            && (part.operation == Operator::Literal || part.operation == Operator::NodeAttribute)) {
+            return true;
+        }
+        for (const auto& child : part.children) {
+            open.push_back(&child);
+        }
+    }
+    return false;
+}
+
+bool Query::mayFail() const
+{
+    return readsNumbers(*m_root);
+}
+
+Result<bool> Query::answer(const Cluster& cluster) const
+{
+    return answerAt(*m_root, EvaluationTarget{.names = &namesOf(m_names), .cluster = &cluster});
+}
+
+Result<bool> Query::answerFor(const Cluster& cluster, std::size_t index) const
+{
+    return answerAt(
+        *m_root, EvaluationTarget{.names = &namesOf(m_names), .cluster = &cluster, .node = index});
+}
+
+bool Query::holds(const Cluster& cluster) const
+{
+    const auto given = answer(cluster);
+    return given && *given;
+}
+
+bool Query::holdsFor(const Cluster& cluster, std::size_t index) const
+{
+    const auto given = answerFor(cluster, index);
+    return given && *given;
+}
+
+EventFilter::EventFilter(Query query, trace::TracePtr trace)
+    : m_query(std::move(query))
+    , m_trace(std::move(trace))
+    , m_sought(m_query.m_pasts)
+    , m_before(m_query.m_pasts, false)
+    , m_after(m_query.m_pasts, {false}) // of no event
+{
+    if (m_query.m_pasts != 0) {
+        collectPasts(*m_query.m_root, m_sought);
+    }
+}
+
+EvaluationTarget EventFilter::targetAt(EventId id, const Cluster* cluster)
+{
+    return {.names = &namesOf(m_query.m_names),
+            .problem = &m_problem,
+            .cluster = cluster,
+            .node = {},
+            .trace = m_trace.get(),
+            .event = id,
+            .pasts = &m_before,
+            .recent = &m_recent};
+}
+
+/// The past of an event: its cause, the previous event on its lane, and everything before them.
+void EventFilter::learn(EventId id, const Cluster* cluster)
+{
+    const auto& event = (*m_trace)[id];
+    const auto place = targetAt(id, cluster);
+    auto& last = m_lastOf[event.node];
+    for (std::size_t i = 0; i < m_sought.size(); ++i) {
+        m_before[i] = m_after[i][event.cause.value] || (event.node && m_after[i][last.value]);
+        m_after[i].push_back(m_before[i] || isTrue(*m_sought[i], place));
+    }
+    last = id;
+}
+
+bool EventFilter::next(const Cluster* cluster)
+{
+    const EventId id(++m_judged);
+    m_problem.now = false;
+    if (!m_sought.empty()) {
+        learn(id, cluster);
+    }
+    const bool holds = isTrue(*m_query.m_root, targetAt(id, cluster));
+    return holds && !m_problem.now;
+}
+
+void EventFilter::pass(EventId last, const Cluster* cluster)
+{
+    if (m_sought.empty()) {
+        m_judged = std::max(m_judged, last.value);
+    }
+    while (m_judged < last.value) {
+        learn(EventId(++m_judged), cluster);
+    }
+}
+
+} // namespace lightcone::query

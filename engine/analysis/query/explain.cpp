@@ -1,0 +1,281 @@
+#include "engine/analysis/query/evaluate.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <span>
+
+/// Why a query holds or does not: the parts that decide it, and the values that they read.
+namespace lightcone::query {
+namespace {
+
+constexpr std::size_t mostPartsShown = 4;
+constexpr std::size_t mostValuesShown = 12;
+
+using Parts = std::vector<const Expression*>;
+
+std::string_view sourceOf(const Expression& expression, std::string_view query)
+{
+    const auto text = query.substr(expression.begin, expression.end - expression.begin);
+    return text.substr(0, text.find_last_not_of(" \t\n") + 1);
+}
+
+/// The first texts, and a sign that there are more.
+std::string listed(std::vector<std::string> texts, std::size_t most, std::string_view between)
+{
+    if (texts.size() > most) {
+        texts.resize(most);
+        texts.emplace_back("…");
+    }
+    return fmt::format("{}", fmt::join(texts, between));
+}
+
+/// Adds the parts that give a condition its truth: the false ones of a false "and", and so on.
+void addDecisive(const Expression& condition, const EvaluationTarget& place, Parts& parts)
+{
+    if (condition.operation == Operator::Not) {
+        addDecisive(condition.children.front(), place, parts);
+    } else if (condition.operation == Operator::And || condition.operation == Operator::Or) {
+        const bool truth = isTrue(condition, place);
+        for (const auto& child : condition.children) {
+            if (isTrue(child, place) == truth) {
+                addDecisive(child, place, parts);
+            }
+        }
+    } else {
+        parts.push_back(&condition);
+    }
+}
+
+/// Whether an expression contains one of these operations.
+bool uses(const Expression& expression, std::initializer_list<Operator> operations)
+{
+    return std::ranges::find(operations, expression.operation) != operations.end()
+        || std::ranges::any_of(expression.children,
+                               [&](const Expression& child) { return uses(child, operations); });
+}
+
+bool readsStates(const Expression& expression)
+{
+    using enum Operator;
+    return uses(expression, {NodeField, NodeAttribute, Count, Any, All, Max, Min, Sum});
+}
+
+bool readsEvents(const Expression& expression)
+{
+    using enum Operator;
+    return uses(expression, {EventAttribute, Message, MadeFor, HasKey, Applies, PrecededBy});
+}
+
+/// The values that one part of a query reads: "n1.term is 2".
+class ValuesRead
+{
+public:
+    ValuesRead(std::string_view query, const Expression& part, const EvaluationTarget& place)
+        : m_query(query)
+    {
+        read(part, place);
+    }
+
+    [[nodiscard]] std::string text() const { return listed(m_values, mostValuesShown, ", "); }
+
+private:
+    void read(const Expression& expression, const EvaluationTarget& place)
+    {
+        if (m_values.size() > mostValuesShown) {
+            return;
+        }
+        switch (expression.operation) {
+        case Operator::NodeField:
+        case Operator::NodeAttribute:
+            add(fmt::format("{}.{}", place.names->name(place.cluster->id(*place.node)),
+                            sourceOf(expression, m_query)),
+                expression, place);
+            return;
+        case Operator::Message:
+            add(expression.text.empty() ? "msg" : "msg." + expression.text, expression, place);
+            return;
+        case Operator::EventAttribute:
+        case Operator::OfNode:
+        case Operator::Now:
+            add(sourceOf(expression, m_query), expression, place);
+            return;
+        case Operator::Size:
+            add(withNode(expression, place), expression, place);
+            return;
+        case Operator::Count:
+        case Operator::Any:
+        case Operator::All:
+        case Operator::Max:
+        case Operator::Min:
+        case Operator::Sum:
+            readAggregate(expression, place);
+            return;
+        case Operator::PrecededBy:
+            read(expression.children.front(), place); // the other side is about other events
+            return;
+        default:
+            for (const auto& child : expression.children) {
+                read(child, place);
+            }
+        }
+    }
+
+    /// The value of an aggregate, and what the nodes contribute that decide it.
+    void readAggregate(const Expression& aggregate, EvaluationTarget place)
+    {
+        const bool isInner = place.node.has_value();
+        const bool counts = aggregate.operation == Operator::Count;
+        const bool decides = aggregate.sort == Sort::Truth;
+        if (!decides || isInner) {
+            add(sourceOf(aggregate, m_query), aggregate, place);
+        }
+        if (isInner) {
+            return;
+        }
+        if (decides) {
+            readNodes(aggregate.children.front(), isTrue(aggregate, place), place);
+        } else if (counts) {
+            readNodes(aggregate.children.front(), true, place);
+            readNodes(aggregate.children.front(), false, place);
+        } else {
+            for (place.node = 0; *place.node < place.cluster->size(); ++*place.node) {
+                read(aggregate.children.front(), place);
+            }
+        }
+    }
+
+    /// Reads the nodes at which a condition has this truth.
+    void readNodes(const Expression& condition, bool truth, EvaluationTarget place)
+    {
+        for (place.node = 0; *place.node < place.cluster->size(); ++*place.node) {
+            Parts parts;
+            if (isTrue(condition, place) == truth) {
+                addDecisive(condition, place, parts);
+            }
+            for (const auto* part : parts) {
+                read(*part, place);
+            }
+        }
+    }
+
+    /// "size(log) of n2", inside an aggregate.
+    [[nodiscard]] std::string withNode(const Expression& expression,
+                                       const EvaluationTarget& place) const
+    {
+        return std::string(sourceOf(expression, m_query))
+            + (place.node ? " of " + place.names->name(place.cluster->id(*place.node)) : "");
+    }
+
+    void add(std::string_view name, const Expression& expression, const EvaluationTarget& place)
+    {
+        auto text = fmt::format("{} is {}", name, shown(evaluate(expression, place), *place.names));
+        if (std::ranges::find(m_values, text) == m_values.end()) {
+            m_values.push_back(std::move(text));
+        }
+    }
+
+    std::string_view m_query;
+    std::vector<std::string> m_values;
+};
+
+/// Explains a condition of a query. A part that is the whole query is not repeated.
+std::string explained(const Expression& condition, std::string_view query, EvaluationTarget place)
+{
+    EvaluationProblem ignored;
+    InnerAggregates inner;
+    place.problem = &ignored;
+    place.inner = &inner;
+    Parts parts;
+    addDecisive(condition, place, parts);
+    std::vector<std::string> texts;
+    for (const auto* part : std::span(parts).first(std::min(parts.size(), mostPartsShown + 1))) {
+        const auto source = sourceOf(*part, query);
+        const auto values = ValuesRead(query, *part, place).text();
+        texts.push_back(source == query && !values.empty()
+                            ? values
+                            : fmt::format("'{}' is {}{}", source, isTrue(*part, place),
+                                          values.empty() ? "" : " (" + values + ")"));
+    }
+    return listed(std::move(texts), mostPartsShown, "; ");
+}
+
+/// The parts of an "and" that ask only about events.
+Parts eventPartsOf(const Expression& root)
+{
+    Parts parts{&root};
+    if (root.operation == Operator::And) {
+        parts.clear();
+        for (const auto& child : root.children) {
+            parts.push_back(&child);
+        }
+    }
+    std::erase_if(parts, [](const Expression* part) { return readsStates(*part); });
+    return parts;
+}
+
+/// The parts of an "and" that ask only about states and are false.
+std::string falseStatesOf(const Expression& root, std::string_view query,
+                          const EvaluationTarget& place)
+{
+    std::vector<std::string> texts;
+    for (const auto& part : root.children) {
+        if (readsStates(part) && part.sort == Sort::Truth && !readsEvents(part)
+            && !isTrue(part, place)) {
+            texts.push_back(explained(part, query, place));
+        }
+    }
+    return listed(std::move(texts), mostPartsShown, "; ");
+}
+
+} // namespace
+
+std::string Query::explain(const Cluster& cluster) const
+{
+    return explained(*m_root, m_text, {.names = &namesOf(m_names), .cluster = &cluster});
+}
+
+std::string EventFilter::explain(const Cluster* cluster)
+{
+    return explained(*m_query.m_root, m_query.m_text, targetAt(EventId(m_judged), cluster));
+}
+
+std::string Query::explainAbsence(const trace::TracePtr& trace, EventId after, EventId last,
+                                  const Cluster& cluster) const
+{
+    if (after >= last) {
+        return "there was no event";
+    }
+    // The nearest event is the newest of those that fulfil the most parts, from the left.
+    const auto parts = eventPartsOf(*m_root);
+    std::size_t most = 0;
+    EventId nearest;
+    std::vector<bool> itsPast;
+    EventFilter filter(*this, trace);
+    for (EventId id(after.value + 1); id <= last; ++id.value) {
+        filter.pass(id);
+        const auto place = filter.targetAt(id, nullptr);
+        const auto fulfilled = static_cast<std::size_t>(
+            std::ranges::find_if(parts, [&](const auto* part) { return !isTrue(*part, place); })
+            - parts.begin());
+        if (fulfilled > 0 && fulfilled >= most) {
+            most = fulfilled;
+            nearest = id;
+            itsPast = filter.m_before;
+        }
+    }
+    if (!nearest && !parts.empty()) {
+        return fmt::format("no event from #{} to #{} fits '{}'", after.value + 1, last.value,
+                           sourceOf(*parts.front(), m_text));
+    }
+    if (most < parts.size()) {
+        filter.m_before = itsPast;
+        return fmt::format("event #{} comes nearest, where {}", nearest.value,
+                           explained(*parts[most], m_text, filter.targetAt(nearest, nullptr)));
+    }
+    const auto states = falseStatesOf(*m_root, m_text, filter.targetAt(last, &cluster));
+    return states.empty() ? "no event fits together with the states of its moment"
+                          : "at the end " + states;
+}
+
+} // namespace lightcone::query

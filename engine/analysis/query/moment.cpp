@@ -1,0 +1,442 @@
+#include "engine/analysis/query/moment.h"
+
+#include "engine/describe/codec.h"
+#include "engine/trace/field_finder.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace lightcone::query {
+
+namespace {
+
+/// The nodes' states as a StateSource reports them. Only requested fields are decoded.
+class ToldCluster final : public Cluster
+{
+public:
+    explicit ToldCluster(std::vector<std::string> wanted)
+        : m_wanted(std::move(wanted))
+    {
+    }
+
+    void tell(const trace::NodeState& node, const describe::ShapePtr& shape, BytesView state,
+              describe::Pieces pieces)
+    {
+        auto& row = rowOf(node, shape);
+        const bool found = !row.fields.empty()
+            && row.finder.find(*shape, row.fields.back().index + 1, state, pieces);
+        for (auto& field : row.fields) {
+            m_changed |= field.set(found ? row.finder.field(state, field.index) : BytesView());
+        }
+    }
+
+    void tell(const trace::NodeState& node, const describe::ShapePtr& shape, describe::Object state)
+    {
+        state.layout->places(state.address, m_places.data());
+        for (auto& field : rowOf(node, shape).fields) {
+            m_bytes.clear();
+            ByteWriter writer(m_bytes);
+            describe::encode(*state.layout->parts[field.index].layout, m_places[field.index],
+                             writer);
+            m_changed |= field.set(m_bytes);
+        }
+    }
+
+    [[nodiscard]] bool wants(const describe::FieldShape& field) const
+    {
+        return std::ranges::count(m_wanted, field.name) > 0;
+    }
+
+    /// Whether anything that is wanted has changed since the last call.
+    bool takeChange() { return std::exchange(m_changed, false) || m_readsTime; }
+
+    void passTo(Instant now) { m_now = now; }
+
+    [[nodiscard]] std::size_t size() const override { return m_rows.size(); }
+    [[nodiscard]] NodeId id(std::size_t index) const override { return m_rows[index].id; }
+    [[nodiscard]] trace::Life life(std::size_t index) const override { return m_rows[index].life; }
+    [[nodiscard]] Instant now() const override
+    {
+        m_readsTime = true;
+        return m_now;
+    }
+
+    [[nodiscard]] const describe::Value& field(std::size_t index,
+                                               std::string_view name) const override
+    {
+        const auto& row = m_rows[index];
+        for (const auto& field : row.fields) {
+            const auto& declared = row.shape->fields[field.index];
+            if (declared.name != name) {
+                continue;
+            }
+            if (!field.value) {
+                auto value = describe::decodeValue(declared.shape, BytesView(field.bytes));
+                field.value = value ? std::move(*value) : describe::Value();
+            }
+            return *field.value;
+        }
+        return m_missing;
+    }
+
+private:
+    struct Field
+    {
+        std::size_t index = 0; ///< in the state
+        Bytes bytes{};
+        mutable std::optional<describe::Value> value{};
+
+        /// Returns whether it has changed.
+        bool set(BytesView now)
+        {
+            if (bytes == now) {
+                return false;
+            }
+            bytes = now;
+            value.reset();
+            return true;
+        }
+    };
+
+    struct Row
+    {
+        NodeId id;
+        trace::Life life = trace::Life::NotStarted;
+        describe::ShapePtr shape{};
+        trace::FieldFinder finder{};
+        std::vector<Field> fields{}; ///< those that are wanted, in order
+    };
+
+    Row& rowOf(const trace::NodeState& node, const describe::ShapePtr& shape)
+    {
+        auto row = std::ranges::find(m_rows, node.id, &Row::id);
+        if (row == m_rows.end()) {
+            row = m_rows.insert(row, Row{node.id});
+        }
+        m_changed |= row->life != node.life || row->shape != shape || !shape;
+        row->life = node.life;
+        if (row->shape != shape) {
+            *row = Row{node.id, node.life, shape};
+            const bool isRecord = shape && shape->kind == describe::ShapeKind::Record;
+            for (std::size_t i = 0; isRecord && i < shape->fields.size(); ++i) {
+                if (wants(shape->fields[i])) {
+                    row->fields.push_back({i});
+                }
+            }
+        }
+        return *row;
+    }
+
+    std::vector<std::string> m_wanted;
+    describe::Value m_missing;
+    bool m_changed = false;
+    mutable bool m_readsTime = false;
+    std::array<const void*, describe::Layout::mostMembers> m_places{};
+    Bytes m_bytes;
+    std::vector<Row> m_rows;
+    Instant m_now{};
+};
+
+/// Keeps a ToldCluster up to date with what a StateSource reports.
+class ClusterRecorder : public trace::StateRecorder, public trace::FieldChooser
+{
+public:
+    explicit ClusterRecorder(const Query& query)
+        : m_cluster(query.stateFields())
+    {
+    }
+
+    void node(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
+              BytesView state) override
+    {
+        patched(event, node, shape, state, {});
+    }
+
+    void machine(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
+                 describe::Object state) override
+    {
+        reach(event);
+        m_cluster.tell(node, shape, state);
+        m_reported = true;
+    }
+
+    void patched(EventId event, const trace::NodeState& node, const describe::ShapePtr& shape,
+                 BytesView state, describe::Pieces pieces) override
+    {
+        reach(event);
+        if (!isClient(node.id)) {
+            m_cluster.tell(node, shape, state, pieces);
+            m_reported = true;
+        }
+    }
+
+    [[nodiscard]] bool wants(const describe::FieldShape& field) const override
+    {
+        return m_cluster.wants(field);
+    }
+    [[nodiscard]] bool needsDetails() const override { return false; }
+    void flight(EventId, EventId, Instant, bool) override { }
+    void links(EventId, const std::vector<trace::LinkState>&) override { }
+    void rules(EventId, const std::vector<std::string>&) override { }
+
+protected:
+    /// All states reported so far belong to events before this one.
+    virtual void reach(EventId) = 0;
+
+    ToldCluster& cluster() { return m_cluster; }
+    bool takeReport() { return std::exchange(m_reported, false); }
+
+private:
+    ToldCluster m_cluster;
+    bool m_reported = false;
+};
+
+class EventWalk final : public ClusterRecorder
+{
+public:
+    using See = std::function<bool(EventId, const Cluster&, bool)>;
+
+    EventWalk(const Query& query, const Past& past, const See& see)
+        : ClusterRecorder(query)
+        , m_past(past)
+        , m_see(see)
+    {
+    }
+
+    [[nodiscard]] bool goesOn() const { return m_goesOn; }
+
+    void reach(EventId event) override
+    {
+        for (; m_goesOn && m_next < event && m_next <= m_past.last; ++m_next.value) {
+            cluster().passTo((*m_past.trace)[m_next].at);
+            const bool changed = takeReport() && cluster().takeChange();
+            m_goesOn = m_see(m_next, cluster(), changed || m_next == EventId(1));
+        }
+    }
+
+private:
+    const Past& m_past;
+    const See& m_see;
+    EventId m_next{1};
+    bool m_goesOn = true;
+};
+
+/// Looks at one stretch of a run, event by event.
+class Stretch final : public ClusterRecorder
+{
+public:
+    Stretch(const Query& query, const Past& past, EventId first, EventId last)
+        : ClusterRecorder(query)
+        , m_query(query)
+        , m_past(past)
+        , m_first(first)
+        , m_last(last)
+    {
+        if (query.asksEvents()) {
+            m_filter.emplace(query, past.trace);
+        }
+    }
+
+    /// The source reports no states if the query does not use them.
+    void look()
+    {
+        if (m_filter && !m_query.asksPastStates()) {
+            m_filter->pass(EventId(m_first.value - 1));
+        }
+        if (m_query.asksCluster() && m_past.states != nullptr) {
+            m_past.states->tell(m_first, m_last, *this);
+        }
+        reach(EventId(m_last.value + 1));
+    }
+
+    [[nodiscard]] const std::vector<EventId>& moments() const { return m_moments; }
+    [[nodiscard]] const std::vector<Period>& periods() const { return m_periods; }
+    [[nodiscard]] const std::optional<Error>& problem() const { return m_problem; }
+
+private:
+    void reach(EventId event) override
+    {
+        if (event <= m_now) {
+            return;
+        }
+        cluster().passTo(m_now ? (*m_past.trace)[m_now].at : Instant{});
+        if (m_filter) {
+            judgeEvents(std::min(EventId(event.value - 1), m_last));
+        } else if (takeReport() && (!m_now || cluster().takeChange())) {
+            judgeStates();
+        }
+        m_now = event;
+    }
+
+    void judgeEvents(EventId last)
+    {
+        while (m_filter->judged() < last.value) {
+            const bool fits = m_filter->next(&cluster());
+            const EventId id(m_filter->judged());
+            if (fits && id >= m_first) {
+                m_moments.push_back(id);
+                m_periods.push_back({id, id});
+            }
+        }
+        m_problem = m_filter->problem();
+    }
+
+    void judgeStates()
+    {
+        const auto answer = m_query.answer(cluster());
+        if (!answer) {
+            m_problem = m_problem ? m_problem : std::optional(answer.error());
+            return;
+        }
+        if (*answer && !m_held && m_now >= m_first) {
+            m_moments.push_back(m_now);
+        }
+        // Before the first event no node has started, so nothing can hold yet.
+        const bool holds = *answer && m_now;
+        if (holds && !m_held) {
+            m_periods.push_back({m_now, {}});
+        } else if (!holds && m_held) {
+            m_periods.back().end = m_now;
+        }
+        m_held = holds;
+    }
+
+    const Query& m_query;
+    const Past& m_past;
+    EventId m_first;
+    EventId m_last;
+    EventId m_now{};
+    bool m_held = false;
+    std::optional<EventFilter> m_filter;
+    std::vector<EventId> m_moments;
+    std::vector<Period> m_periods;
+    std::optional<Error> m_problem;
+};
+
+constexpr std::uint64_t firstStretch = 1 << 14;
+constexpr std::uint64_t longestStretch = 1 << 20;
+
+Result<std::vector<EventId>> momentsIn(const Query& query, const Past& past, EventId first,
+                                       EventId last, const Progress& progress)
+{
+    if (progress.cancelled()) {
+        return fail("cancelled");
+    }
+    Stretch stretch(query, past, first, last);
+    stretch.look();
+    if (stretch.problem()) {
+        return *stretch.problem();
+    }
+    return stretch.moments();
+}
+
+/// Why the query cannot be evaluated on the recorded run; nothing if it can.
+std::optional<Error> whyNotAsked(const Query& query, const Past& past)
+{
+    return query.asksCluster() && past.states == nullptr
+        ? std::optional(fail("this run has no states to look at"))
+        : std::nullopt;
+}
+
+/// A query about past states must be evaluated from the first event of the run.
+EventId beginningOf(const Query& query, EventId first)
+{
+    return query.asksPastStates() ? EventId(1) : first;
+}
+
+} // namespace
+
+Result<std::optional<EventId>> momentAfter(const Query& query, const Past& past, EventId after,
+                                           const Progress& progress)
+{
+    if (auto why = whyNotAsked(query, past)) {
+        return std::move(*why);
+    }
+    auto length = firstStretch;
+    for (auto first = after.value + 1; first <= past.last.value;) {
+        const EventId last(std::min(first + length - 1, past.last.value));
+        const auto moments =
+            momentsIn(query, past, beginningOf(query, EventId(first)), last, progress);
+        if (!moments) {
+            return moments.error();
+        }
+        const auto found = std::ranges::upper_bound(*moments, after);
+        if (found != moments->end()) {
+            return std::optional(*found);
+        }
+        first = last.value + 1;
+        length = std::min(length * 2, longestStretch);
+    }
+    return std::optional<EventId>{};
+}
+
+void forEachEvent(const Query& query, const Past& past,
+                  const std::function<bool(EventId, const Cluster&, bool)>& see)
+{
+    EventWalk walk(query, past, see);
+    auto length = firstStretch;
+    for (std::uint64_t first = 1; first <= past.last.value && walk.goesOn();) {
+        const EventId last(std::min(first + length - 1, past.last.value));
+        if (query.asksCluster() && past.states != nullptr) {
+            past.states->tell(EventId(first), last, walk);
+        }
+        first = last.value + 1;
+        walk.reach(EventId(first));
+        length = std::min(length * 2, longestStretch);
+    }
+}
+
+Result<std::optional<EventId>> momentBefore(const Query& query, const Past& past, EventId before,
+                                            const Progress& progress)
+{
+    if (auto why = whyNotAsked(query, past)) {
+        return std::move(*why);
+    }
+    auto length = firstStretch;
+    auto last = std::min(before.value - (before ? 1 : 0), past.last.value);
+    while (last > 0) {
+        const EventId first(last > length ? last - length + 1 : 1);
+        const auto moments =
+            momentsIn(query, past, beginningOf(query, first), EventId(last), progress);
+        if (!moments) {
+            return moments.error();
+        }
+        if (!moments->empty()) {
+            return std::optional(moments->back());
+        }
+        last = query.asksPastStates() ? 0 : first.value - 1;
+        length = std::min(length * 2, longestStretch);
+    }
+    return std::optional<EventId>{};
+}
+
+Result<void> addPeriods(const Query& query, const Past& past, EventId after,
+                        std::vector<Period>& periods)
+{
+    if (auto why = whyNotAsked(query, past)) {
+        return std::move(*why);
+    }
+    Stretch stretch(query, past, beginningOf(query, EventId(after.value + 1)), past.last);
+    stretch.look();
+    if (stretch.problem()) {
+        return *stretch.problem();
+    }
+    // An open period ends here, unless the new stretch begins within it.
+    const bool open = !periods.empty() && !periods.back().end;
+    if (open) {
+        periods.back().end = after;
+    }
+    for (const auto& period : stretch.periods()) {
+        if (period.begin <= after && open) {
+            periods.back().end = period.end;
+        } else if (!period.end || period.end > after) {
+            periods.push_back(period);
+        }
+    }
+    return {};
+}
+
+} // namespace lightcone::query

@@ -1,0 +1,152 @@
+#include "engine/analysis/query/operands.h"
+
+#include "engine/analysis/query/datum.h"
+#include "engine/analysis/query/sort.h"
+
+namespace lightcone::query {
+
+namespace {
+
+constexpr Types countable = types::list | types::map;
+constexpr Types searchable = types::text | types::word | countable | types::record;
+
+/// They are compared as text, so they can be equal to anything.
+constexpr Types readable = types::text | countable | types::record;
+
+bool isSettled(Sort sort)
+{
+    return sort != Sort::Anything;
+}
+
+const std::string& written(const Expression& expression)
+{
+    return expression.written.empty() ? expression.text : expression.written;
+}
+
+bool isNone(const Expression& expression)
+{
+    return expression.operation == Operator::Literal && expression.text == "none";
+}
+
+std::string wanted(Types type, const Expression& left, const std::string& found)
+{
+    return "expected " + std::string(nameOf(type)) + " to compare " + quote(left) + " with, found "
+        + found;
+}
+
+/// "'n1.log' is a list: expected a number such as size(n1.log) before '<'"
+std::string notANumber(const Expression& expression, std::string_view where)
+{
+    const bool counts = (typesOf(expression) & ~countable) == 0;
+    return quote(expression) + " is " + whatIs(expression) + ": expected a number"
+        + (counts ? " such as size(" + written(expression) + ")" : "") + " " + std::string(where);
+}
+
+std::optional<std::string> whyNotOrdered(const Expression& left, const Expression& right,
+                                         std::string_view symbol, const std::string& found)
+{
+    const auto mine = numbersOf(typesOf(left));
+    const auto other = numbersOf(typesOf(right));
+    if ((mine & other) != 0) {
+        return std::nullopt;
+    }
+    if (mine == 0 && isSettled(left.sort)) {
+        return quote(left) + " is " + whatIs(left) + ": expected == or != to compare it with";
+    }
+    return mine == 0 ? notANumber(left, "before '" + std::string(symbol) + "'")
+                     : wanted(mine, left, found);
+}
+
+std::optional<std::string> whyNotSearched(const Expression& whole, const Expression& part,
+                                          const std::string& found)
+{
+    if ((typesOf(whole) & searchable) == 0) {
+        return quote(whole) + " is " + whatIs(whole)
+            + ": '~' asks what a text, a list or a map contains";
+    }
+    if ((typesOf(part) & ~countable) == 0) {
+        return "expected one thing to look for in " + quote(whole) + ", found " + found;
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+Types typesOf(const Expression& expression)
+{
+    if (expression.operation != Operator::Literal) {
+        return expression.types;
+    }
+    switch (expression.sort) {
+    case Sort::Number:
+        return types::number | types::time; // compared with a time, it means nanoseconds
+    case Sort::Word:
+    case Sort::Anything:
+        return decimalOf(expression.text) ? types::text : types::word;
+    default:
+        return typesOf(expression.sort);
+    }
+}
+
+std::string whatIs(const Expression& expression)
+{
+    return std::string(isSettled(expression.sort) ? nameOf(expression.sort)
+                                                  : nameOf(typesOf(expression)));
+}
+
+std::string quote(const Expression& expression)
+{
+    return "'" + written(expression) + "'";
+}
+
+std::optional<std::string> whyNotCompared(const Expression& left, const Expression& right,
+                                          Operator operation, std::string_view symbol,
+                                          const std::string& found)
+{
+    if (operation == Operator::Contains) {
+        return whyNotSearched(left, right, found);
+    }
+    if (isSettled(left.sort) && isSettled(right.sort) && left.sort != right.sort) {
+        return wanted(typesOf(left.sort), left, found);
+    }
+    if (operation != Operator::Equal && operation != Operator::Unequal) {
+        return whyNotOrdered(left, right, symbol, found);
+    }
+    const auto mine = typesOf(left);
+    const auto other = typesOf(right);
+    const bool may = (mine & other) != 0 || ((mine | other) & readable) != 0;
+    return may || isNone(left) || isNone(right) ? std::nullopt
+                                                : std::optional(wanted(mine, left, found));
+}
+
+std::optional<std::string> whyNotAdded(const Expression& left, const Expression& right,
+                                       std::string_view symbol)
+{
+    const auto mine = numbersOf(typesOf(left));
+    const auto other = numbersOf(typesOf(right));
+    if ((mine & other) != 0) {
+        return std::nullopt;
+    }
+    const auto sides = "expected numbers on both sides of '" + std::string(symbol) + "'";
+    return mine == 0 || other == 0 ? sides : sides + ", or times on both";
+}
+
+std::optional<std::string> whyNotTaken(Operator function, std::string_view name,
+                                       const Expression& argument)
+{
+    const auto given = typesOf(argument);
+    if (function == Operator::Size) {
+        return (given & (countable | types::text | types::word)) != 0
+            ? std::nullopt
+            : std::optional(quote(argument) + " is " + whatIs(argument)
+                            + ": expected a list, a map or a text to take the size of");
+    }
+    if (numbersOf(given) != 0) {
+        return std::nullopt;
+    }
+    return function == Operator::Sum
+        ? "expected a number to sum, found " + quote(argument)
+        : notANumber(argument, "to take the " + std::string(name) + " of");
+}
+
+} // namespace lightcone::query

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "engine/analysis/query/expression.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+/// Type rules of operators: a query that could never be true is an error.
+namespace lightcone::query {
+
+/// The possible types of an expression's value.
+Types typesOf(const Expression&);
+
+/// Why two sides cannot be compared, for an error message; nothing if they can. `found` is the
+/// start of the right side.
+std::optional<std::string> whyNotCompared(const Expression& left, const Expression& right,
+                                          Operator operation, std::string_view symbol,
+                                          const std::string& found);
+
+/// The same for + and -.
+std::optional<std::string> whyNotAdded(const Expression& left, const Expression& right,
+                                       std::string_view symbol);
+
+/// Why max, min, sum or size cannot be taken of something.
+std::optional<std::string> whyNotTaken(Operator function, std::string_view name,
+                                       const Expression& argument);
+
+/// "a list": what an expression is, for an error message.
+std::string whatIs(const Expression&);
+
+/// "'n1.log'", as the query writes it.
+std::string quote(const Expression&);
+
+} // namespace lightcone::query

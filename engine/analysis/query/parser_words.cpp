@@ -1,0 +1,441 @@
+#include "engine/analysis/query/parser.h"
+#include "engine/analysis/query/sort.h"
+#include "engine/analysis/query/vocabulary.h"
+#include "engine/trace/parsed_number.h"
+
+#include <algorithm>
+#include <utility>
+
+/// The meaning of a word: a function, an attribute, a field, a node or a value.
+namespace lightcone::query {
+
+using describe::ShapeKind;
+
+namespace {
+
+/// The argument of a maximum, or of a node's name.
+const Expression& innermost(const Expression& expression)
+{
+    const auto* found = &expression;
+    while ((found->operation == Operator::OfNode || found->operation == Operator::Max
+            || found->operation == Operator::Min)
+           && !found->children.empty()) {
+        found = &found->children.front();
+    }
+    return *found;
+}
+
+bool isAmong(const std::string& word, const std::vector<std::string>& words)
+{
+    return std::ranges::find(words, word) != words.end();
+}
+
+/// c4#3, or c4/3.
+std::optional<RequestId> requestNamed(std::string_view text, const describe::NodeNames& names)
+{
+    const auto mark = text.find_first_of("#/");
+    const auto client = names.find(std::string(text.substr(0, mark)));
+    if (mark == std::string_view::npos || !client || !isClient(*client)) {
+        return std::nullopt;
+    }
+    const auto sequence = trace::parsedNumber<decltype(RequestId::sequence)>(text.substr(mark + 1));
+    return sequence ? std::optional(RequestId{*client, *sequence}) : std::nullopt;
+}
+
+} // namespace
+
+Expression Parser::word()
+{
+    const auto& token = m_tokens[m_at++];
+    if (isSymbol("(")) {
+        return call(token);
+    }
+    if (token.text.find_first_of("#/") != std::string::npos) {
+        stop(token.column,
+             "'" + token.text
+                 + "' is a client's request: ask for it as operation == " + token.text);
+    }
+    if (token.text == "true" || token.text == "false") {
+        auto literal = make(Operator::Literal, token.column, Sort::Truth);
+        literal.text = token.text;
+        literal.truth = token.text == "true";
+        return literal;
+    }
+    if (token.text == "now") {
+        asksCluster = asksCluster || m_context.scope != Scope::Events;
+        auto now = make(Operator::Now, token.column, Sort::Time);
+        now.text = token.text;
+        return now;
+    }
+    if (m_atNode) {
+        if (auto found = nodeWord(token, token.text)) {
+            return *found;
+        }
+    } else if (auto found = eventWord(token)) {
+        return *found;
+    }
+    if (auto found = nodePath(token)) {
+        return *found;
+    }
+    const auto head = token.text.substr(0, token.text.find('.'));
+    if (!m_atNode && takesEvents() && isMessageField(*m_context.card, head)) {
+        return messageField(token, token.text);
+    }
+    if (m_atNode && m_takesKeys) {
+        if (auto found = contentWord(token, token.text)) {
+            return *found;
+        }
+    }
+    return unknown(token);
+}
+
+std::vector<std::string> Parser::wordsOf(const Expression& expression) const
+{
+    std::vector<std::string> words;
+    if (expression.operation == Operator::EventAttribute) {
+        words = query::wordsOf(expression.text, *m_context.card);
+    } else if (expression.operation == Operator::Message) {
+        words = expression.text.empty() ? messageNames(*m_context.card)
+                                        : messageWords(*m_context.card, expression.text);
+    } else if (const auto* shape = enumOf(innermost(expression).shape)) {
+        for (const auto& enumerator : shape->enumerators) {
+            words.push_back(enumerator.name);
+        }
+    }
+    return words;
+}
+
+bool Parser::isUnknown(const Expression& expression)
+{
+    return expression.operation == Operator::Literal && expression.sort == Sort::Word
+        && !expression.truth;
+}
+
+/// A word without a meaning of its own: a value, if the other side of a comparison accepts it.
+Expression Parser::unknown(const Token& token)
+{
+    auto word = make(Operator::Literal, token.column, Sort::Word);
+    word.text = token.text;
+    return word;
+}
+
+Expression Parser::wordFor(const Expression& other, Expression word, const Token& token,
+                           Operator operation) const
+{
+    const auto words = wordsOf(other);
+    const bool listed = std::find(words.begin(), words.end(), word.text) != words.end();
+    const bool isNone = word.text == "none";
+    if (operation != Operator::Contains && !words.empty() && !listed && !isNone) {
+        stop(token.column, "expected " + oneOf(words, word.text) + ", found '" + word.text + "'");
+    }
+    if (other.sort == Sort::Node && !isNone) {
+        stop(token.column,
+             "expected a node such as " + m_context.names.name(NodeId(1)) + ", found '" + word.text
+                 + "'");
+    }
+    if (isUnknown(other)) {
+        unknownWord(token);
+    }
+    word.truth = true; // resolved
+    if (isNone && other.sort != Sort::Word) {
+        word.sort = Sort::Anything;
+    }
+    return word;
+}
+
+/// A word that is no field of a node can be a key of a number in its state.
+std::optional<Expression> Parser::contentWord(const Token& token, std::string_view path)
+{
+    const auto contents =
+        m_context.card->state ? m_context.card->state->contents() : std::optional<std::size_t>();
+    if (!contents) {
+        return std::nullopt;
+    }
+    const auto& field = m_context.card->state->fields[*contents];
+    const bool numbers = field.shape->key && field.shape->key->kind == ShapeKind::Text
+        && sortOf(field.shape->of) == Sort::Number;
+    if (!numbers) {
+        return std::nullopt;
+    }
+    auto found = nodeWord(token, field.name + "." + std::string(path));
+    m_tookKey = true;
+    return found;
+}
+
+bool Parser::takesEvents() const
+{
+    return m_context.scope == Scope::Events || m_context.scope == Scope::Both;
+}
+
+std::optional<Expression> Parser::eventWord(const Token& token)
+{
+    const auto dot = token.text.find('.');
+    const auto head = std::string_view(token.text).substr(0, dot);
+    const auto* attribute = dot == std::string::npos ? find(eventAttributes(), head) : nullptr;
+    if (attribute != nullptr && attribute->yields && yieldsToField(token)) {
+        return std::nullopt;
+    }
+    if (token.text == "topic" && hasTopics(*m_context.card) && !yieldsToField(token)) {
+        static constexpr Attribute topic{"topic", Sort::Word, "of a log's line"};
+        attribute = &topic;
+    }
+    // Anywhere else it stays a plain word, as in `note ~ applies`.
+    if (token.text == "applies"
+        && (isSymbol("==") || isSymbol("=") || isSymbol("!=") || peek().text == "is")
+        && !yieldsToField(token)) {
+        static constexpr Attribute applies{"applies", Sort::Word, "a rule that the step followed"};
+        attribute = &applies;
+    }
+    if (attribute == nullptr && head != "msg") {
+        return std::nullopt;
+    }
+    if (!takesEvents()) {
+        stop(token.column,
+             "'" + token.text
+                 + "' asks about an event, and here only the nodes' states can be asked about");
+    }
+    asksEvents = true;
+    if (attribute != nullptr) {
+        auto expression = make(Operator::EventAttribute, token.column, attribute->sort);
+        expression.text = token.text;
+        return expression;
+    }
+    if (dot == std::string::npos) {
+        return make(Operator::Message, token.column, Sort::Word);
+    }
+    const auto field = token.text.substr(dot + 1, token.text.find('.', dot + 1) - dot - 1);
+    if (!isMessageField(*m_context.card, field)) {
+        stop(token.column + 4, "no message has a field '" + field + "'");
+    }
+    return messageField(token, std::string_view(token.text).substr(dot + 1));
+}
+
+/// Whether a word means a message's field rather than an attribute. Only the attribute `operation`
+/// can be compared with a client's request.
+bool Parser::yieldsToField(const Token& token) const
+{
+    const bool withRequest =
+        m_at + 1 < m_tokens.size() && m_tokens[m_at + 1].text.find('#') != std::string::npos;
+    return !withRequest && isMessageField(*m_context.card, token.text);
+}
+
+/// Whether the next word is a literal to search for in a note or text, although a message has a
+/// field of that name. Notes have no such field, so the word is not ambiguous.
+bool Parser::isWordInText(const Expression& left) const
+{
+    const auto& token = peek();
+    const bool inText = left.operation == Operator::EventAttribute
+        && (left.text == "note" || left.text == "text") && token.kind == Token::Kind::Word;
+    if (!inText || m_tokens[m_at + 1].text == "(") {
+        return false;
+    }
+    return token.text.find_first_of("#/") != std::string::npos
+        || (isMessageField(*m_context.card, token.text)
+            && find(eventAttributes(), token.text) == nullptr && !m_context.names.find(token.text));
+}
+
+/// An event can be made for several requests, a message can have several keys, and a step several
+/// rules: == holds if one of them is the given one.
+std::optional<Expression> Parser::oneOfSeveral(const Expression& left, Operator operation,
+                                               const Token& symbol)
+{
+    const bool isAttribute = left.operation == Operator::EventAttribute;
+    const bool isRequest = isAttribute && left.text == "operation";
+    const bool isRule = isAttribute && left.text == "applies";
+    if (!isRequest && !isRule && !(isAttribute && left.text == "anyKey")) {
+        return std::nullopt;
+    }
+    if (operation != Operator::Equal && operation != Operator::Unequal) {
+        stop(symbol.column, "'" + left.text + "' can be compared by == and != only");
+    }
+    const auto& token = peek();
+    auto asked = make(isRequest ? Operator::MadeFor : Operator::HasKey, symbol.column, Sort::Truth);
+    asked.text = token.text;
+    if (isRequest) {
+        const auto request = requestNamed(token.text, m_context.names);
+        if (!request) {
+            stop(token.column,
+                 "expected a client's request such as " + m_context.names.name(clientId(1))
+                     + "#1, found " + shown(token));
+        }
+        asked.node = request->client;
+        asked.number = request->sequence;
+    } else if (isRule) {
+        asked.operation = Operator::Applies;
+        if (const auto rules = wordsOf(left); !isAmong(token.text, rules)) {
+            stop(token.column,
+                 rules.empty()
+                     ? "this run does not record the rules of its algorithm"
+                     : "expected " + oneOf(rules, token.text) + ", found " + shown(token));
+        }
+    } else if (token.kind == Token::Kind::Symbol || token.kind == Token::Kind::End) {
+        stop(token.column, "expected a key, found " + shown(token));
+    }
+    ++m_at;
+    return operation == Operator::Equal
+        ? std::move(asked)
+        : make(Operator::Not, symbol.column, Sort::Truth, {std::move(asked)});
+}
+
+/// A path into the message of the event.
+Expression Parser::messageField(const Token& token, std::string_view path)
+{
+    asksEvents = true;
+    auto message = make(Operator::Message, token.column, Sort::Anything);
+    message.text = path;
+    message.written = token.text;
+    message.types = messageTypes(*m_context.card, path);
+    if (message.types == 0) {
+        stop(token.column + token.text.size() - path.size(),
+             "no message has '" + message.text + "'");
+    }
+    return message;
+}
+
+/// up, or a path into the state of the current node.
+std::optional<Expression> Parser::nodeWord(const Token& token, std::string_view path)
+{
+    const auto head = path.substr(0, path.find('.'));
+    if (const auto* attribute = find(nodeAttributes(), path)) {
+        auto expression = make(Operator::NodeAttribute, token.column, attribute->sort);
+        expression.text = path;
+        asksCluster = true;
+        return expression;
+    }
+    const auto& state = m_context.card->state;
+    if (!state || !state->fieldIndex(head)) {
+        return std::nullopt;
+    }
+    asksCluster = true;
+    auto expression = make(Operator::NodeField, token.column, Sort::Anything);
+    expression.text = withNumbers(state, path, m_context.names);
+    expression.written = path;
+    expression.shape = shapeAt(state, path);
+    expression.sort = sortOf(expression.shape);
+    expression.types = typesAt(state, path);
+    if (expression.types == 0) {
+        const auto wrong = wrongStepOf(state, path);
+        stop(token.column + token.text.size() - (path.size() - wrong.offset), wrong.message);
+    }
+    return expression;
+}
+
+/// n4, or n4.role.
+std::optional<Expression> Parser::nodePath(const Token& token)
+{
+    const auto dot = token.text.find('.');
+    const auto node = m_context.names.find(token.text.substr(0, dot));
+    if (!node) {
+        return std::nullopt;
+    }
+    if (dot == std::string::npos) {
+        auto literal = make(Operator::Literal, token.column, Sort::Node);
+        literal.text = token.text;
+        literal.node = *node;
+        return literal;
+    }
+    if (m_context.scope == Scope::Events) {
+        stop(token.column,
+             "'" + token.text
+                 + "' asks about a node's state, and here only events can be asked about");
+    }
+    const auto path = std::string_view(token.text).substr(dot + 1);
+    auto inner = nodeWord(token, path);
+    if (!inner) {
+        inner = contentWord(token, path);
+    }
+    if (!inner) {
+        stop(token.column + dot + 1,
+             "expected a field of a node (" + oneOf(fieldNames(), path) + "), found '"
+                 + std::string(path) + "'");
+    }
+    auto expression = make(Operator::OfNode, token.column, inner->sort);
+    expression.text = token.text;
+    expression.node = *node;
+    expression.shape = inner->shape;
+    expression.types = inner->types;
+    expression.children.push_back(std::move(*inner));
+    return expression;
+}
+
+std::vector<std::string> Parser::fieldNames() const
+{
+    std::vector<std::string> names;
+    if (m_context.card->state) {
+        for (const auto& field : m_context.card->state->fields) {
+            names.push_back(field.name);
+        }
+    }
+    for (const auto& attribute : nodeAttributes()) {
+        names.emplace_back(attribute.name);
+    }
+    return names;
+}
+
+/// A word that stands alone and is no field. A message's name means `msg is NAME`.
+Expression Parser::bareWord(const Token& token)
+{
+    if (m_atNode || !takesEvents() || !isAmong(token.text, messageNames(*m_context.card))) {
+        unknownWord(token);
+    }
+    asksEvents = true;
+    auto name = unknown(token);
+    name.truth = true; // resolved
+    auto type = make(Operator::Message, token.column, Sort::Word);
+    auto compared =
+        make(Operator::Equal, token.column, Sort::Truth, pair(std::move(type), std::move(name)));
+    compared.text = token.text;
+    return compared;
+}
+
+/// The question that somebody probably means who writes only a value: "kind == reply".
+std::optional<std::string> Parser::comparisonWith(const std::string& word) const
+{
+    const auto& card = *m_context.card;
+    if (m_context.scope != Scope::Events && card.state) {
+        for (const auto& field : card.state->fields) {
+            const auto* values = enumOf(field.shape);
+            if (values != nullptr
+                && std::ranges::any_of(values->enumerators,
+                                       [&](const auto& each) { return each.name == word; })) {
+                const auto compared = field.name + " == " + word;
+                return m_atNode ? compared : "any(" + compared + ")";
+            }
+        }
+    }
+    if (takesEvents() && !m_atNode && isAmong(word, query::wordsOf("applies", card))) {
+        return "applies == " + word;
+    }
+    for (const auto& attribute : eventAttributes()) {
+        if (takesEvents() && !m_atNode && isAmong(word, query::wordsOf(attribute.name, card))) {
+            return std::string(attribute.name) + " == " + word;
+        }
+    }
+    return std::nullopt;
+}
+
+void Parser::unknownWord(const Token& token) const
+{
+    const auto names = fieldNames();
+    const bool isField = std::find(names.begin(), names.end(), token.text) != names.end();
+    if (isField && !m_atNode && m_context.scope != Scope::Events) {
+        stop(token.column,
+             "'" + token.text + "' is a node's: expected a node before it as in "
+                 + m_context.names.name(NodeId(1)) + "." + token.text
+                 + ", or a question over all as in count(" + token.text + " …)");
+    }
+    if (const auto meant = comparisonWith(token.text)) {
+        stop(token.column, shown(token) + " is a value: did you mean '" + *meant + "'?");
+    }
+    if ((m_atNode || !takesEvents()) && isAmong(token.text, messageNames(*m_context.card))) {
+        stop(token.column,
+             shown(token) + " is a message, and here only the nodes' states can be asked about");
+    }
+    auto known = vocabulary(m_context);
+    std::erase(known, token.text); // "and" and its like are words, but not here
+    stop(token.column,
+         "expected a field, an attribute or a node (" + oneOf(known, token.text) + "), found "
+             + shown(token));
+}
+
+} // namespace lightcone::query

@@ -1,0 +1,294 @@
+#include "engine/analysis/requests/analysis.h"
+
+#include "engine/analysis/requests/stated_path.h"
+
+namespace lightcone::analysis {
+namespace {
+
+Duration sumOf(const std::vector<Share>& shares)
+{
+    Duration sum{};
+    for (const auto& share : shares) {
+        sum += share.time;
+    }
+    return sum;
+}
+
+void addOwnShares(std::vector<Share>& shares, const Path& path)
+{
+    constexpr std::size_t most = 8;
+    for (const auto& leg : path.legs) {
+        if (leg.kind != Leg::Kind::Line && hasObstacles(leg.cause)) {
+            addShare(shares, leg.share());
+        }
+    }
+    shares.resize(std::min(shares.size(), most));
+}
+
+} // namespace
+
+Analysis::Analysis(const trace::Trace& trace)
+    : m_trace(&trace)
+    , m_source(trace::capabilitiesOf(trace.about()))
+    , m_requests(trace)
+    , m_conditions(trace)
+    , m_mishaps(trace, m_conditions)
+    , m_stale(trace)
+    , m_marks(trace)
+{
+}
+
+void Analysis::grow(EventId last)
+{
+    trace::forEach(*m_trace, EventId(size().value + 1), last,
+                   [this](EventId id, const trace::Event& event) { see(id, event); });
+}
+
+const Request* Analysis::see(EventId id, const trace::Event& event)
+{
+    m_conditions.see(id, event);
+    m_mishaps.see(id, event);
+    m_stale.see(id, event);
+    const auto* request = m_requests.see(id, event);
+    if (request == nullptr) {
+        return nullptr;
+    }
+    if (request->end == id) {
+        end(*request);
+    } else if (request->begin == id) {
+        begin(*request);
+    } else if (!m_backlog.isOn) {
+        m_backlog = {.readAt = event.at, .isOn = true};
+    }
+    return request;
+}
+
+void Analysis::begin(const Request& request)
+{
+    m_stale.begin(request);
+    const auto wait = request.begun - request.wanted;
+    if (request.first == request.begin) {
+        m_backlog.isOn = !m_requests.inLine().empty();
+        return;
+    }
+    if (request.begun - m_backlog.readAt > std::max(wait, Availability::leastPatience) / 4) {
+        m_backlog.running = sharesOfRunning(request.begun);
+        m_backlog.readAt = request.begun;
+    }
+    if (auto cause = whyInLine(request.wanted, request.begun, m_backlog.running)) {
+        m_lines.emplace_hint(m_lines.end(), request.number, std::move(cause));
+    }
+}
+
+void Analysis::end(const Request& request)
+{
+    const auto replacedBy = m_stale.end(request);
+    const bool succeeded = request.outcome == Outcome::Succeeded;
+    if (!succeeded || replacedBy || request.latency() > slowAfter()) {
+        auto walker = walk();
+        const auto path = pathOf(request, {}, walker);
+        m_grounds.merge(walker.found);
+        auto harm = harmOf(request, {}, path);
+        harm.mayBeStale = replacedBy && !replacedBy->isCertain;
+        if (replacedBy && replacedBy->isCertain) {
+            ++m_staleCount;
+            harm.isStale = true;
+            harm.failure =
+                whyUnreplicated(m_requests.all()[replacedBy->write], request.by, request.ended);
+        }
+        if (m_backlog.isOn) {
+            addOwnShares(m_backlog.ended, path);
+        }
+        if (harm.isSlow() || replacedBy || harm.failure || !harm.shares.empty()) {
+            m_harms.emplace(request.number, std::move(harm));
+        }
+    }
+    if (succeeded) {
+        learnUsual(request);
+    }
+}
+
+/// The samples come from one stretch without faults, and then stay. So neither an overload nor the
+/// aftermath of a fault becomes usual.
+void Analysis::learnUsual(const Request& success)
+{
+    m_firstSuccess = m_firstSuccess.value_or(success.ended);
+    auto& samples = success.wanted >= *m_firstSuccess ? m_usual : m_early;
+    if (!samples.isFull() && m_conditions.isCalmSince(m_firstUsual.value_or(success.begun))) {
+        m_firstUsual = m_firstUsual.value_or(success.begun);
+        samples.add(success.ended - success.triedAt);
+    }
+}
+
+/// Early requests may have waited for the cluster to start, so they count only if a fault has come
+/// before any other.
+Duration Analysis::usualLatency() const
+{
+    return m_usual.value() > Duration::zero() || m_conditions.empty() ? m_usual.value()
+                                                                      : m_early.value();
+}
+
+Duration Analysis::slowAfter() const
+{
+    const auto usual = usualLatency();
+    if (!m_source.seesTimes) {
+        return Duration::max();
+    }
+    // A client and the node that it needs may both be far away, with nothing wrong.
+    auto margin = Availability::leastPatience;
+    for (const auto& region : m_trace->about().regions) {
+        for (const auto latency : region.latencies) {
+            margin =
+                std::max(margin, 4 * std::clamp<Duration>(latency, {}, std::chrono::hours(24)));
+        }
+    }
+    if (usual > Duration::zero()) {
+        return usual + std::max(usual, margin);
+    }
+    return m_conditions.empty() ? 10 * m_requests.availability().patience() : 2 * margin;
+}
+
+Walk Analysis::walk() const
+{
+    m_marks.grow(size());
+    return {
+        {*m_trace, m_requests, m_conditions, m_mishaps, m_marks, m_source.seesCauses, hasMarks()},
+        m_grounds};
+}
+
+/// Of many requests, the oldest few stand for all that are slow.
+std::vector<Share> Analysis::sharesOfRunning(Instant now) const
+{
+    constexpr std::int64_t most = 16;
+    std::vector<Share> shares;
+    std::int64_t slow = 0;
+    for (const auto number : m_requests.running()) {
+        const auto& request = m_requests.all()[number];
+        if (now - request.begun > slowAfter() / 2 && slow++ < most) {
+            addOwnShares(shares, walk().pathOf(request, now));
+        }
+    }
+    for (auto& share : shares) {
+        share.time = share.time / most * std::max(slow, most);
+    }
+    return shares;
+}
+
+/// What has held up the clients during this wait, or else last. They work side by side, and a wait
+/// far beyond the time that each has lost is overload.
+CausePtr Analysis::whyInLine(Instant from, Instant to, const std::vector<Share>& running) const
+{
+    auto shares = m_backlog.ended;
+    for (const auto& share : running) {
+        addShare(shares, share);
+    }
+    const auto clients = std::max<std::int64_t>(std::ssize(m_requests.running()), 1);
+    std::erase_if(shares, [&](const Share& each) { return each.time / clients < (to - from) / 6; });
+    const auto last = std::ranges::max_element(
+        shares, {}, [&](const Share& each) { return std::min(each.to, from); });
+    return last != shares.end() ? last->cause : nullptr;
+}
+
+Path Analysis::pathOf(const Request& request, Instant now) const
+{
+    auto walker = walk();
+    return pathOf(request, now, walker);
+}
+
+Path Analysis::pathOf(const Request& request, Instant now, Walk& walker) const
+{
+    if (auto stated = m_source.readsLines ? statedPathOf(*m_trace, request) : std::nullopt) {
+        return std::move(*stated);
+    }
+    auto path = request.begin ? walker.pathOf(request, now) : Path{};
+    Leg line{Leg::Kind::Line,
+             request.id.client,
+             {},
+             request.first,
+             nullptr,
+             request.wanted,
+             request.begin ? request.begun : now};
+    if (line.to <= line.from) {
+        return path;
+    }
+    if (!request.begin) {
+        auto& [event, at, running] = m_runningNow;
+        if (event != size() || at != now) {
+            m_runningNow = {size(), now, sharesOfRunning(now)};
+        }
+        line.cause = whyInLine(request.wanted, now, running);
+    } else if (const auto known = m_lines.find(request.number); known != m_lines.end()) {
+        line.cause = known->second;
+    }
+    path.legs.insert(path.legs.begin(), std::move(line));
+    return path;
+}
+
+Harm Analysis::harmOf(const Request& request, Instant now, const Path& path) const
+{
+    Harm harm{.usual = usualLatency(), .shares = sharesOf(path.legs), .failure = path.failure};
+    if (request.latency(now) > slowAfter()) {
+        harm.lost = request.latency(now) - harm.usual;
+        harm.delay =
+            sumOf(harm.shares) > harm.lost / 3 ? harm.shares.front().cause : mainCauseOf(path.legs);
+    }
+    return harm;
+}
+
+Harm Analysis::harmOf(const Request& request, Instant now) const
+{
+    if (request.isOpen()) {
+        return request.latency(now) > slowAfter() ? harmOf(request, now, pathOf(request, now))
+                                                  : Harm{};
+    }
+    const auto found = m_harms.find(request.number);
+    return found != m_harms.end() ? found->second : Harm{};
+}
+
+CausePtr Analysis::why(NodeId node, node::Subject subject, EventId event, Instant now) const
+{
+    auto walker = walk();
+    const auto topic = m_marks.find(node, subject);
+    return topic ? walker.why(*topic, event, now) : nullptr;
+}
+
+CausePtr Analysis::whyBefore(EventId step, node::Subject subject) const
+{
+    auto walker = walk();
+    const auto& event = (*m_trace)[step];
+    const auto topic = m_marks.find(event.node, subject);
+    const auto entries = topic ? m_marks.before(*topic, step) : std::span<const MarkIndex::Entry>();
+    return entries.empty() || (entries.back().wait == 0 && entries.back().ground == 0)
+        ? nullptr
+        : walker.why(*topic, EventId(step.value - 1), event.at);
+}
+
+CausePtr Analysis::whySilent(NodeId receiver, std::vector<NodeId> senders, Instant from,
+                             Instant to) const
+{
+    const auto pauses =
+        m_conditions.during(from + (to - from) / 2, to, Condition::Kind::Paused, receiver);
+    const Wait wait{node::MarkKind::Misses, receiver, 0, 1, std::move(senders)};
+    for (const auto& pause : pauses) {
+        if (2 * (std::min(pause.to, to) - std::max(pause.from, from)) >= to - from) {
+            return within(
+                wait, causeOf({Obstacle::Kind::Paused, receiver, {}, pause.fault, pause.event}));
+        }
+    }
+    Way way{from, to};
+    walk().explain(way, {wait, from, {}, {}, true});
+    const auto cause = mainCauseOf(way.legs);
+    return hasObstacles(cause) ? cause : nullptr;
+}
+
+CausePtr Analysis::whyUnreplicated(const Request& write, NodeId node, Instant until) const
+{
+    // A write that nothing stops reaches its replicas soon. Later faults are not why it is missing.
+    const auto to = std::min(until, write.ended + 2 * Availability::leastPatience);
+    if (node == write.by) {
+        return nullptr;
+    }
+    return withoutWaits(whySilent(node, {write.by}, write.triedAt, to));
+}
+
+} // namespace lightcone::analysis

@@ -1,0 +1,121 @@
+#pragma once
+
+#include "engine/analysis/requests/stale_reads.h"
+#include "engine/analysis/requests/walk.h"
+
+namespace lightcone::analysis {
+
+/// What a request has cost its client, and why.
+struct Harm
+{
+    Duration usual{}; ///< the usual latency at its end; zero: not known
+    Duration lost{}; ///< its latency beyond that, if it is slow; otherwise zero
+    std::vector<Share> shares{}; ///< of its latency, the largest first
+    CausePtr delay{}; ///< why it is slow: the largest share, if obstacles took a third of `lost`
+    CausePtr failure{}; ///< why it did not succeed, or why its value was stale
+    bool isStale = false;
+    bool mayBeStale = false; ///< it is, unless a write that was not seen explains its value
+
+    [[nodiscard]] bool isSlow() const { return lost > Duration::zero(); }
+
+    /// The faults that it met on its path.
+    [[nodiscard]] Faults faults() const
+    {
+        Faults all = failure ? failure->faults : Faults{};
+        for (const auto& share : std::span(shares).first(isSlow() ? shares.size() : 0)) {
+            addFaults(all, share.cause->faults);
+        }
+        return all;
+    }
+};
+
+/// Reads a trace once, while it grows: requests, conditions, and where time went. Use it on one
+/// thread. No answer depends on the portions in which it has read, or on earlier questions.
+class Analysis
+{
+public:
+    /// The trace must outlive it.
+    explicit Analysis(const trace::Trace&);
+    Analysis(const Analysis&) = delete;
+    Analysis& operator=(const Analysis&) = delete;
+
+    /// As Requests::see() and Requests::grow().
+    const Request* see(EventId, const trace::Event&);
+    void grow(EventId last);
+    [[nodiscard]] EventId size() const { return m_requests.size(); }
+
+    [[nodiscard]] const trace::Trace& trace() const { return *m_trace; }
+    [[nodiscard]] const Requests& requests() const { return m_requests; }
+    [[nodiscard]] const Conditions& conditions() const { return m_conditions; }
+    [[nodiscard]] Conditions& conditions() { return m_conditions; }
+    [[nodiscard]] const Mishaps& mishaps() const { return m_mishaps; }
+    [[nodiscard]] std::uint64_t staleReads() const { return m_staleCount; }
+
+    /// Whether the protocol says what its nodes wait for.
+    [[nodiscard]] bool hasMarks() const { return !m_trace->about().card.pictures.waits.empty(); }
+
+    /// The median last try of the first successes without a fault; README.md has the definition.
+    /// Zero: not known.
+    [[nodiscard]] Duration usualLatency() const;
+
+    /// A request that takes longer than this is slow.
+    [[nodiscard]] Duration slowAfter() const;
+
+    /// `now` matters only for a request that is under way.
+    [[nodiscard]] Path pathOf(const Request&, Instant now) const;
+    [[nodiscard]] Harm harmOf(const Request&, Instant now) const;
+
+    /// Why a subject of that node waits, has failed or is believed after that event.
+    [[nodiscard]] CausePtr why(NodeId, node::Subject, EventId, Instant now) const;
+
+    /// The same just before a step; nullptr if the subject had no wait and no ground then.
+    [[nodiscard]] CausePtr whyBefore(EventId step, node::Subject) const;
+
+    /// What kept the messages of all these senders from the receiver, for most of that time.
+    [[nodiscard]] CausePtr whySilent(NodeId receiver, std::vector<NodeId> senders, Instant from,
+                                     Instant to) const;
+
+    /// What kept a write from that node, up to that instant.
+    [[nodiscard]] CausePtr whyUnreplicated(const Request& write, NodeId, Instant until) const;
+
+private:
+    /// What has held up the clients since the line was last empty. All of it delays those in line.
+    struct Backlog
+    {
+        std::vector<Share> ended{};
+        std::vector<Share> running{};
+        Instant readAt{}; ///< when `running` was
+        bool isOn = false;
+    };
+
+    [[nodiscard]] Walk walk() const;
+    [[nodiscard]] Path pathOf(const Request&, Instant now, Walk&) const;
+    [[nodiscard]] Harm harmOf(const Request&, Instant now, const Path&) const;
+    [[nodiscard]] std::vector<Share> sharesOfRunning(Instant now) const;
+    [[nodiscard]] CausePtr whyInLine(Instant from, Instant to,
+                                     const std::vector<Share>& running) const;
+    void begin(const Request&);
+    void end(const Request&);
+    void learnUsual(const Request& success);
+
+    const trace::Trace* m_trace;
+    trace::Capabilities m_source;
+    Requests m_requests;
+    Conditions m_conditions;
+    Mishaps m_mishaps;
+    StaleReads m_stale;
+    std::uint64_t m_staleCount = 0;
+    mutable MarkIndex m_marks; ///< read only when a path is needed
+    Grounds m_grounds;
+    RecentMedian<25> m_usual;
+    RecentMedian<25> m_early; ///< of requests that were wanted before the first success
+    std::optional<Instant> m_firstSuccess;
+    std::optional<Instant> m_firstUsual; ///< when the request of the first sample began
+    Backlog m_backlog;
+    mutable std::tuple<EventId, Instant, std::vector<Share>> m_runningNow; ///< for those in line
+    // By the request's number.
+    std::map<std::uint32_t, CausePtr> m_lines;
+    std::map<std::uint32_t, Harm> m_harms; ///< of those that have ended with any
+};
+
+} // namespace lightcone::analysis

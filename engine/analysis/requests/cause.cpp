@@ -1,0 +1,170 @@
+#include "engine/analysis/requests/cause.h"
+
+#include <algorithm>
+#include <array>
+
+namespace lightcone::analysis {
+namespace {
+
+void addDeeds(Cause& into, const Cause& from)
+{
+    for (const auto* waits : {&from.waits, &from.beside}) {
+        for (const auto& wait : *waits) {
+            if (from.isDeed(wait) && std::ranges::count(into.beside, wait) == 0) {
+                into.beside.push_back(wait);
+            }
+        }
+    }
+}
+
+/// Of two beliefs about a node, the first stays.
+void addBelief(std::vector<Wait>& all, Wait belief)
+{
+    for (const auto& each : all) {
+        std::erase_if(belief.peers,
+                      [&](NodeId peer) { return std::ranges::count(each.peers, peer) > 0; });
+    }
+    if (const auto same = std::ranges::find(all, belief.row, &Wait::row); same != all.end()) {
+        same->peers.insert(same->peers.end(), belief.peers.begin(), belief.peers.end());
+    } else if (!belief.peers.empty()) {
+        all.push_back(std::move(belief));
+    }
+}
+
+} // namespace
+
+void addFaults(Faults& into, const Faults& faults)
+{
+    for (const auto fault : faults) {
+        const auto place = std::ranges::lower_bound(into, fault);
+        if (fault && (place == into.end() || *place != fault)) {
+            into.insert(place, fault);
+        }
+    }
+}
+
+std::string_view toText(Obstacle::Kind kind)
+{
+    constexpr std::array<std::string_view, 12> names{"down",  "paused",   "rejoining", "slowDisk",
+                                                     "clock", "operator", "closed",    "cut",
+                                                     "lost",  "late",     "slowCpu",   "fullQueue"};
+    return names.at(static_cast<std::size_t>(kind));
+}
+
+void Cause::add(const Obstacle& obstacle)
+{
+    if (std::ranges::none_of(obstacles, [&](const auto& each) { return each.isLike(obstacle); })) {
+        obstacles.push_back(obstacle);
+        addFaults(faults, {obstacle.fault});
+    }
+}
+
+bool Cause::isDeed(const Wait& wait) const
+{
+    return wait.kind == node::MarkKind::Learns
+        && std::ranges::any_of(obstacles, [&](const Obstacle& each) {
+               return each.kind == Obstacle::Kind::Operator && each.evidence == wait.step;
+           });
+}
+
+CausePtr causeOf(const Obstacle& obstacle)
+{
+    auto cause = std::make_shared<Cause>();
+    cause->add(obstacle);
+    return cause;
+}
+
+CausePtr within(const Wait& wait, const CausePtr& inner)
+{
+    constexpr std::size_t mostWaits = 4;
+    auto cause = inner ? std::make_shared<Cause>(*inner) : std::make_shared<Cause>();
+    auto& waits = cause->waits;
+    if (waits.size() == mostWaits) {
+        waits.erase(waits.begin() + 1);
+    }
+    waits.insert(waits.begin(), wait);
+    return cause;
+}
+
+CausePtr believing(const Wait& belief, const CausePtr& inner)
+{
+    auto cause = std::make_shared<Cause>(Cause{.beside = {belief}});
+    if (inner) {
+        cause->obstacles = inner->obstacles;
+        cause->faults = inner->faults;
+        addDeeds(*cause, *inner);
+    }
+    return cause;
+}
+
+CausePtr joined(const CausePtr& one, const CausePtr& other)
+{
+    const bool haveBeliefs = one && other && !one->beside.empty() && !other->beside.empty();
+    if (!haveBeliefs && (!hasObstacles(one) || !hasObstacles(other))) {
+        return hasObstacles(other) || !one ? other : one;
+    }
+    auto cause = std::make_shared<Cause>(*one);
+    for (const auto& obstacle : other->obstacles) {
+        cause->add(obstacle);
+    }
+    addDeeds(*cause, *other);
+    for (const auto& belief : other->beside) {
+        if (!one->beside.empty() || one->waits.empty()) {
+            addBelief(cause->beside, belief);
+        }
+    }
+    if (!one->waits.empty() && !other->waits.empty()) {
+        auto& own = cause->waits.back();
+        const auto& theirs = other->waits.back();
+        for (const auto peer : theirs.peers) {
+            if (own.row == theirs.row && own.node == theirs.node
+                && std::ranges::count(own.peers, peer) == 0) {
+                own.peers.push_back(peer);
+            }
+        }
+    }
+    return cause;
+}
+
+CausePtr besides(const CausePtr& cause, const CausePtr& other)
+{
+    if (!hasObstacles(cause) || !hasObstacles(other)) {
+        return cause;
+    }
+    auto both = std::make_shared<Cause>(*cause);
+    for (auto obstacle : other->obstacles) {
+        obstacle.isAside = true;
+        if (obstacle.fault && std::ranges::count(cause->faults, obstacle.fault) == 0) {
+            both->add(obstacle);
+        }
+    }
+    addDeeds(*both, *other);
+    return both;
+}
+
+CausePtr withoutWaits(const CausePtr& cause)
+{
+    return hasObstacles(cause)
+        ? std::make_shared<const Cause>(Cause{{}, cause->obstacles, cause->faults})
+        : nullptr;
+}
+
+void addShare(std::vector<Share>& shares, const Share& part)
+{
+    auto share = std::ranges::find_if(
+        shares, [&](const Share& each) { return each.cause->faults == part.cause->faults; });
+    if (share == shares.end()) {
+        share = shares.insert(share, {part.cause});
+    }
+    share->time += part.time;
+    share->to = std::max(share->to, part.to);
+    if (part.longest > share->longest) {
+        share->cause = part.cause;
+        share->longest = part.longest;
+    }
+    for (; share != shares.begin() && std::prev(share)->time < share->time; --share) {
+        std::iter_swap(share, std::prev(share));
+    }
+}
+
+} // namespace lightcone::analysis

@@ -1,0 +1,273 @@
+/// Why a node believes something, or has given something up.
+
+#include "engine/analysis/requests/walk.h"
+#include "engine/faults/actions/stored_act.h"
+
+namespace lightcone::analysis {
+
+using node::MarkKind;
+
+namespace {
+
+bool isAboutNodes(const Wait& belief)
+{
+    return !belief.peers.empty();
+}
+
+bool hasBeliefsOfNodes(const CausePtr& cause)
+{
+    return cause && std::ranges::any_of(cause->beside, isAboutNodes);
+}
+
+CausePtr withoutBeliefsOfNodes(Cause cause)
+{
+    std::erase_if(cause.beside, isAboutNodes);
+    return std::make_shared<const Cause>(std::move(cause));
+}
+
+} // namespace
+
+CausePtr Walk::why(const Topic& topic, EventId event, Instant now)
+{
+    auto entries = m_in.marks.before(topic, EventId(event.value + 1));
+    // A node can act on what has just ended.
+    if (!entries.empty() && markOf(entries.back()).kind == MarkKind::Ends) {
+        now = timeOf(markOf(entries.back()));
+        entries = entries.first(entries.size() - 1);
+    }
+    return why(topic, entries, now);
+}
+
+/// The newest wait or ground that has an obstacle. A new campaign is too young to have met one.
+CausePtr Walk::why(const Topic& topic, Entries entries, Instant now)
+{
+    constexpr int mostWaits = 4;
+    constexpr int mostMarks = 8;
+    CausePtr plain;
+    for (int read = 0; read < mostMarks && !entries.empty() && mayGoOn(); ++read) {
+        const auto& newest = entries.back();
+        const bool isWait = newest.wait > newest.ground && read < mostWaits;
+        const auto place = isWait ? newest.wait : newest.ground;
+        if (place == 0) {
+            break;
+        }
+        const auto& mark = markOf(entries[place - 1]);
+        auto cause =
+            isWait ? whyWaiting(topic, entries, now, false) : groundOf(topic, entries.first(place));
+        const bool isDecision =
+            mark.kind == MarkKind::Infers && m_in.marks.otherOf(topic, mark) == topic;
+        if (hasObstacles(cause) || isDecision) {
+            return cause;
+        }
+        plain = plain ? plain : cause;
+        now = timeOf(mark);
+        entries = entries.first(place - 1);
+    }
+    return plain;
+}
+
+/// The main cause of the wait that holds after these marks, apart from the topic's ground.
+CausePtr Walk::whyWaiting(const Topic& topic, Entries entries, Instant now, bool hasFailed)
+{
+    // What held up an old wait at first is no longer why it lasts.
+    constexpr Duration recent = std::chrono::milliseconds(300);
+    constexpr Duration shortest = std::chrono::milliseconds(15);
+    const auto* mark = waitAfter(entries);
+    if (mark == nullptr) {
+        return nullptr;
+    }
+    const Visit visit(*this, topic);
+    const auto other = m_in.marks.otherOf(topic, *mark);
+    if (mark->kind == MarkKind::ContinuesAs && mark->needed == 0) {
+        return why(other, m_in.marks.before(other, now + Duration(1)), now);
+    }
+    Way way{hasFailed ? timeOf(*mark) : std::max(timeOf(*mark), now - recent), now};
+    if (!hasFailed && now - way.floor < shortest) {
+        return within(waitOf(topic, *mark), {});
+    }
+    if (mark->kind == MarkKind::ContinuesAs) {
+        spendAnywhere(way, other, {});
+    }
+    addCrash(way, topic.node, timeOf(*mark), EventId(mark->step));
+    if (mark->kind == MarkKind::Waits) {
+        auto stall = stallOf(topic, entries);
+        stall.hasFailed = hasFailed;
+        explain(way, stall);
+    }
+    spendRest(way, topic, entries, {});
+    addPauses(way, topic.node);
+    auto cause = mainCauseOf(way.legs);
+    // A node that is paused while it waits in vain does not fail by the pause alone.
+    const auto pause = std::ranges::find_if(way.legs, [&](const Leg& leg) {
+        return leg.kind == Leg::Kind::Stopped && leg.node == topic.node && leg.cause == cause;
+    });
+    const bool wasStuck = hasFailed && way.legs.end() - pause > 1 && hasObstacles(pause[1].cause)
+        && pause[1].length() >= shortest;
+    return wasStuck ? besides(pause[1].cause, cause) : cause;
+}
+
+/// The last of the marks is a ground.
+CausePtr Walk::groundOf(const Topic& topic, Entries entries)
+{
+    const auto number = entries.back().mark;
+    for (const auto* grounds : {&m_known, &std::as_const(found)}) {
+        if (const auto known = grounds->find(number); known != grounds->end()) {
+            return known->second;
+        }
+    }
+    if (!mayGoOn()) {
+        return nullptr;
+    }
+    // A ground lies in the past, so the topics that are being explained may be part of it.
+    found[number] = nullptr;
+    auto visiting = std::exchange(m_visiting, {});
+    ++m_depth;
+    auto cause = readGround(topic, entries);
+    for (auto rest = entries.first(entries.size() - 1); !rest.empty()
+         && rest.back().step == entries.back().step && isGround(markOf(rest.back()).kind);
+         rest = rest.first(rest.size() - 1)) {
+        const auto other = readGround(topic, rest);
+        if (markOf(entries.back()).kind == MarkKind::Learns && hasBeliefsOfNodes(other)) {
+            // The message brings the present beliefs. Those that the node has kept are older.
+            cause = joined(cause, withoutBeliefsOfNodes(*other));
+        } else if (hasBeliefsOfNodes(other) && !other->waits.empty() && hasBeliefsOfNodes(cause)) {
+            // The beliefs are told with one wait. Those of another attempt held at another time.
+            cause = joined(other, withoutBeliefsOfNodes(*cause));
+        } else {
+            cause = joined(other, cause);
+        }
+    }
+    --m_depth;
+    m_visiting = std::move(visiting);
+    if (m_work <= 0) {
+        found.erase(number);
+        return cause;
+    }
+    return found[number] = cause;
+}
+
+CausePtr Walk::readGround(const Topic& topic, Entries entries)
+{
+    const auto& mark = markOf(entries.back());
+    const EventId step(mark.step);
+    const auto at = timeOf(mark);
+    const auto other = m_in.marks.otherOf(topic, mark);
+    const auto wait = waitOf(topic, mark);
+    const auto earlier = entries.first(entries.size() - 1);
+    if (m_in.trace[step].kind == trace::Kind::Timer) {
+        if (auto fired = whyTriggered(other, step)) {
+            return fired;
+        }
+    }
+    if (mark.kind == MarkKind::GivesUp) {
+        const auto cause = whyWaiting(topic, earlier, at, true);
+        return hasObstacles(cause) ? cause : joined(cause, why(topic, earlier, at));
+    }
+    if (mark.kind == MarkKind::Misses) {
+        const Visit visit(*this, topic);
+        const auto silence = std::clamp<Duration>(Duration(static_cast<std::int64_t>(mark.other)),
+                                                  Duration(1), std::chrono::hours(24));
+        Way way{at - silence, at};
+        explain(way, {wait, way.floor, m_in.marks.meaningOf(mark).messages, topic, false, true});
+        addPauses(way, topic.node);
+        return mainCauseOf(way.legs);
+    }
+    if (mark.kind == MarkKind::Learns && m_in.trace[step].kind == trace::Kind::Timer) {
+        // A driver arms a timer when a connection closes. Its note has the act as its cause.
+        const auto note = m_in.trace[step].cause;
+        const auto fault = note ? m_in.conditions.faultOf(note) : note;
+        if (fault != note && m_in.trace[note].peer) {
+            return within(wait, causeOf({Obstacle::Kind::Closed, topic.node, {}, fault, note}));
+        }
+    }
+    const auto inner = mark.kind == MarkKind::Learns ? whyTriggered(other, step)
+        : other != topic                             ? whyInferred(other, step)
+                                                     : nullptr;
+    return wait.row != 0 && !isBelief(mark) ? within(wait, inner) : inner;
+}
+
+/// Whether it says what is believed of the node that its subject numbers.
+bool Walk::isBelief(const Mark& mark) const
+{
+    return mark.kind == MarkKind::Infers && m_in.marks.meaningOf(mark).namesPeers;
+}
+
+CausePtr Walk::whyInferred(const Topic& from, EventId step)
+{
+    auto cause = why(from, step, m_in.trace[step].at);
+    const auto entries = m_in.marks.before(from, EventId(step.value + 1));
+    for (auto each = entries.rbegin(); each != entries.rend() && each->step == entries.back().step;
+         ++each) {
+        if (isBelief(markOf(*each))) {
+            auto belief = waitOf(from, markOf(*each));
+            belief.peers = {NodeId(static_cast<std::uint32_t>(from.number))};
+            return believing(belief, cause);
+        }
+    }
+    return cause;
+}
+
+CausePtr Walk::whyTriggered(const Topic& theirs, EventId step)
+{
+    const auto& trace = m_in.trace;
+    const auto& event = trace[step];
+    const auto byAct = [&](EventId act, acts::Verb verb) {
+        const bool fits = act && trace[act].kind == trace::Kind::Act
+            && acts::actOf(trace.about(), trace[act]).verb == verb;
+        return fits ? causeOf({Obstacle::Kind::Operator, event.node, {}, act, step}) : nullptr;
+    };
+    if (event.kind == trace::Kind::Restart) {
+        const auto crashes =
+            m_in.conditions.during(event.at, event.at, Condition::Kind::Down, event.node);
+        return crashes.empty() ? nullptr
+                               : causeOf({Obstacle::Kind::Down,
+                                          event.node,
+                                          {},
+                                          crashes.front().fault,
+                                          crashes.front().event});
+    }
+    if (event.kind == trace::Kind::Timer) {
+        return byAct(EventId(step.value - 1), acts::Verb::FireTimer);
+    }
+    if (const auto* request = isClient(event.peer) ? m_in.requests.find(event.request) : nullptr) {
+        return byAct(trace[request->begin].cause, acts::Verb::Request);
+    }
+    const auto send = sendOf(trace, step);
+    const auto sender = send ? trace[send].cause : EventId{};
+    return sender ? why(theirs.on(event.peer), sender, trace[sender].at) : nullptr;
+}
+
+/// The newest ground of a request or of the work that it has become. The node that answers knows
+/// it best. Nothing if no node has marked one.
+std::optional<CausePtr> Walk::whyFailed(Topic topic, EventId step)
+{
+    constexpr std::size_t mostTopics = 256;
+    const EventId after(step.value + 1);
+    std::vector<Topic> topics{topic};
+    std::optional<std::pair<Topic, Entries>> newest;
+    const auto search = [&](Topic each) {
+        auto entries = m_in.marks.before(each, after);
+        for (; !entries.empty() && mayGoOn(); entries = entries.first(entries.size() - 1)) {
+            const auto& mark = markOf(entries.back());
+            const auto other = m_in.marks.otherOf(each, mark).on(topic.node);
+            if (isGround(mark.kind)
+                && (!newest || newest->second.back().mark < entries.back().mark)) {
+                newest = {each, entries};
+            } else if (mark.kind == MarkKind::ContinuesAs && topics.size() < mostTopics
+                       && std::ranges::count(topics, other) == 0) {
+                topics.push_back(other);
+            }
+        }
+    };
+    for (std::size_t i = 0; i < topics.size(); ++i) {
+        search(topics[i]);
+    }
+    for (std::size_t i = 0; !newest && i < topics.size(); ++i) {
+        for (const auto& member : m_in.trace.about().members) {
+            search(topics[i].on(member.id));
+        }
+    }
+    return newest ? std::optional(groundOf(newest->first, newest->second)) : std::nullopt;
+}
+
+} // namespace lightcone::analysis

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "engine/analysis/requests/analysis.h"
+
+namespace lightcone::analysis {
+
+/// What the nodes did for one request.
+struct Involvement
+{
+    /// Its beginning and end, messages, writes and notes, in order. Of very many, the first and the
+    /// last ones.
+    std::vector<EventId> events{};
+    bool isWhole = true; ///< none is left out
+    std::vector<std::uint64_t> work{}; ///< the transactions or sagas that it became, in order
+    std::vector<EventId> givenUp{}; ///< the steps in which a node gave up one of its waits
+};
+
+/// The crash or pause of that node at that instant; nullptr if it runs.
+CausePtr stopOf(NodeId, Instant, const Conditions&);
+
+/// With the stop of the one node that it waits for.
+CausePtr withAllMet(const CausePtr&, Instant, const Conditions&);
+
+/// An event is a request's if it names its work, was made for it, or lies on its path.
+Involvement involvementOf(const Analysis&, const Request&, const Path&);
+
+Sequel sequelOf(const Analysis&, const Request&);
+
+} // namespace lightcone::analysis

@@ -1,0 +1,421 @@
+#include "engine/analysis/requests/mishaps.h"
+
+#include "engine/faults/actions/stored_act.h"
+#include "engine/trace/late_record.h"
+#include "engine/trace/origins.h"
+#include "engine/trace/queues.h"
+
+#include <algorithm>
+
+namespace lightcone::analysis {
+namespace {
+
+bool isBetweenMembers(const trace::Event& event)
+{
+    return !isClient(event.node) && !isClient(event.peer);
+}
+
+void addTouching(std::vector<Mishap>& found, const std::vector<Mishap>& all, Instant from,
+                 Instant to)
+{
+    constexpr std::ptrdiff_t few = 6;
+    auto first = std::ranges::lower_bound(all, from, {}, &Mishap::to);
+    const auto end = std::max(first, std::ranges::upper_bound(all, to, {}, &Mishap::from));
+    if (end - first > 2 * few) {
+        found.insert(found.end(), first, first + few);
+        first = end - few;
+    }
+    found.insert(found.end(), first, end);
+}
+
+/// Keeps the list in the order of both `from` and `to`.
+void addMishap(std::vector<Mishap>& all, Mishap mishap)
+{
+    if (all.empty()) {
+        all.push_back(mishap);
+        return;
+    }
+    auto& newest = all.back();
+    if (newest.obstacle.isLike(mishap.obstacle) && mishap.from < newest.to) {
+        newest.from = std::max(std::min(newest.from, mishap.from),
+                               all.size() > 1 ? all[all.size() - 2].from : Instant::min());
+        newest.last = std::max(newest.last, mishap.last);
+        newest.to = std::max(newest.to, mishap.to);
+        newest.delay = std::max(newest.delay, mishap.delay);
+        return;
+    }
+    mishap.from = std::max(mishap.from, newest.from);
+    newest.to = std::min(newest.to, std::max(mishap.from, newest.last + newest.delay));
+    mishap.to = std::max(mishap.to, newest.to);
+    all.push_back(mishap);
+}
+
+} // namespace
+
+EventId sendOf(const trace::Trace& trace, EventId arrival)
+{
+    auto id = trace[arrival].cause;
+    while (id && trace[id].kind == trace::Kind::Duplicate) {
+        id = trace[id].cause;
+    }
+    return id && trace[id].kind == trace::Kind::Send ? id : EventId{};
+}
+
+Mishaps::Mishaps(const trace::Trace& trace, const Conditions& conditions)
+    : m_trace(&trace)
+    , m_conditions(&conditions)
+    , m_hasRealDisks(trace.about().origin == trace::realNodesOrigin)
+{
+}
+
+void Mishaps::see(EventId id, const trace::Event& event)
+{
+    using trace::Kind;
+    if (m_hasRealDisks && !isClient(event.node)) {
+        seeRealDisk(id, event);
+    }
+    if (event.kind == Kind::Send) {
+        seeSend(id, event);
+    } else if (event.kind == Kind::Deliver && event.cause) {
+        seeDeliver(event);
+    } else if (trace::hasUnknownFate(event)) {
+        m_links[{event.node, event.peer}][event.tag].underWay.erase(event.cause);
+    } else if (event.kind == Kind::Drop && event.cause) {
+        seeDrop(id, event);
+    } else if (event.kind == Kind::Act) {
+        const auto act = acts::actOf(m_trace->about(), event);
+        if (act.verb == acts::Verb::DelayMessage && act.message && act.message < id) {
+            const auto& send = (*m_trace)[act.message];
+            m_delayed[act.message] = id;
+            m_links[{send.node, send.peer}][send.tag].underWay.insert(act.message);
+        }
+    } else if (m_conditions->hasHad(Condition::Kind::SlowDisk)) {
+        seeDisk(id, event);
+    }
+}
+
+bool Mishaps::mayDelay(const trace::Event& send) const
+{
+    const auto delays = [](const faults::Rule& rule, const Condition&) {
+        return rule.action == faults::RuleAction::Hold || rule.action == faults::RuleAction::Delay;
+    };
+    return (m_conditions->hasHad(Condition::Kind::SlowLink)
+            && m_conditions->ofLink(send.at, Condition::Kind::SlowLink, send.node, send.peer)
+                != nullptr)
+        || m_conditions->find(Condition::Kind::SlowCpu, send.peer) != nullptr
+        || (m_conditions->hasRules() && m_conditions->ruleFor(send, delays) != nullptr);
+}
+
+void Mishaps::seeSend(EventId id, const trace::Event& event)
+{
+    if (!m_conditions->empty() && mayDelay(event)) {
+        auto& underWay = m_links[{event.node, event.peer}][event.tag].underWay;
+        underWay.insert(underWay.end(), id);
+    }
+}
+
+void Mishaps::seeDeliver(const trace::Event& event)
+{
+    constexpr std::int64_t enough = 1000;
+    if (m_travels < enough && m_delayed.empty() && event.node != event.peer) {
+        const auto& send = (*m_trace)[event.cause];
+        if (event.at > send.at && m_conditions->isCalmSince(send.at)) {
+            m_travel += std::min<Duration>(event.at - send.at, std::chrono::hours(1));
+            ++m_travels;
+        }
+    }
+    const auto link = m_links.find({event.peer, event.node});
+    if (link == m_links.end()) {
+        return;
+    }
+    auto& [dropped, late, underWay] = link->second[event.tag];
+    const auto sent = (*m_trace)[event.cause].at;
+    if (!dropped.empty() && sent >= dropped.back().last) {
+        dropped.back().to = std::min(dropped.back().to, sent);
+    }
+    if (underWay.erase(event.cause) > 0) {
+        if (const auto obstacle = whyLate(event.cause, event.at)) {
+            addMishap(late, {*obstacle, sent, sent, event.at, event.at - sent});
+            m_hits[obstacle->fault].push_back(event.cause);
+        }
+    }
+}
+
+void Mishaps::seeDrop(EventId id, const trace::Event& event)
+{
+    const auto obstacle = whyDropped(id);
+    m_hits[obstacle.fault].push_back(id);
+    if (isBetweenMembers(event) || m_links.contains({event.node, event.peer})) {
+        auto& ofType = m_links[{event.node, event.peer}][event.tag];
+        const auto sent = (*m_trace)[event.cause].at;
+        const bool wasHeld = ofType.underWay.erase(event.cause) > 0;
+        if (const auto late = wasHeld ? whyLate(event.cause, event.at) : std::nullopt) {
+            addMishap(ofType.late, {*late, sent, sent, event.at, event.at - sent});
+        }
+        addMishap(ofType.dropped, {obstacle, sent, sent, sent + reach});
+    }
+}
+
+/// A mishap lasts from a forced write until all of them are durable.
+void Mishaps::seeDisk(EventId id, const trace::Event& event)
+{
+    using trace::Kind;
+    const auto forced = m_forced.find(event.node);
+    if (event.kind == Kind::Write && event.detail == static_cast<int>(node::Sync::Forced)) {
+        if (const auto* slow = m_conditions->find(Condition::Kind::SlowDisk, event.node)) {
+            if (forced == m_forced.end()) {
+                m_disks[event.node].push_back(
+                    {{Obstacle::Kind::SlowDisk, event.node, {}, slow->fault, id},
+                     event.at,
+                     event.at});
+            }
+            m_forced[event.node] = id;
+        }
+    } else if (forced != m_forced.end()
+               && (event.kind == Kind::Sync || event.kind == Kind::Crash)) {
+        auto& mishap = m_disks[event.node].back();
+        if (m_conditions->during(mishap.last, event.at, Condition::Kind::Paused, event.node)
+                .empty()) {
+            mishap.delay = std::max(mishap.delay, event.at - mishap.last);
+        }
+        mishap.last = event.at;
+        if (event.kind == Kind::Crash || event.cause >= forced->second) {
+            mishap.to = event.at;
+            m_forced.erase(forced);
+        }
+    }
+}
+
+/// The sync of a frozen process takes long too. So the longest time without a step does not count.
+void Mishaps::seeRealDisk(EventId id, const trace::Event& event)
+{
+    using trace::Kind;
+    constexpr Duration slowSync = std::chrono::milliseconds(100);
+    auto& disk = m_realDisks[event.node];
+    const auto begin = [&] {
+        disk.since = disk.stepped = event.at;
+        disk.longestGap = {};
+    };
+    if (event.kind == Kind::Write && event.detail == static_cast<int>(node::Sync::Forced)
+        && !std::exchange(disk.newest, id)) {
+        begin();
+    }
+    const auto isSlow = [&] { return !disk.slow.empty() && disk.slow.back().to == Instant::max(); };
+    if (event.kind == Kind::Send && disk.newest && event.cause
+        && (*m_trace)[event.cause].at > disk.since) {
+        disk.overtaking[disk.since].emplace(event.peer, event.tag);
+    }
+    const bool ends = event.kind == Kind::Sync;
+    const bool breaksOff =
+        event.kind == Kind::Crash || event.kind == Kind::Restart || event.kind == Kind::Gap;
+    if (!disk.newest || !(ends || breaksOff || trace::isStep(event))) {
+        return;
+    }
+    if (!breaksOff) {
+        disk.longestGap =
+            std::max(disk.longestGap, event.at - std::exchange(disk.stepped, event.at));
+    }
+    const auto wasInjected = [&](Condition::Kind kind) {
+        return !m_conditions->during(disk.since, event.at, kind, event.node).empty();
+    };
+    if (!isSlow() && disk.stepped - disk.since - disk.longestGap >= slowSync
+        && !wasInjected(Condition::Kind::SlowDisk) && !wasInjected(Condition::Kind::BadDisk)) {
+        disk.slow.push_back(
+            {{Obstacle::Kind::SlowDisk, event.node, {}, {}, disk.newest}, disk.since, disk.since});
+    }
+    if (ends || breaksOff) {
+        if (isSlow()) {
+            disk.slow.back().to = disk.stepped;
+            disk.slow.back().delay = disk.stepped - disk.since;
+        } else {
+            disk.overtaking.erase(disk.since);
+        }
+        disk.newest = ends && event.cause < disk.newest ? disk.newest : EventId{};
+        begin();
+    }
+}
+
+EventId Mishaps::faultOfLoss(const trace::Event& send, Instant dropped) const
+{
+    for (const auto node : {send.node, send.peer, NodeId{}}) {
+        const auto closed = m_conditions->during(send.at, dropped, Condition::Kind::Closed, node);
+        if (!closed.empty()) {
+            return closed.back().fault;
+        }
+    }
+    const auto* lossy =
+        m_conditions->ofLink(send.at, Condition::Kind::LossyLink, send.node, send.peer);
+    return lossy != nullptr ? lossy->fault : EventId{};
+}
+
+Obstacle Mishaps::whyDropped(EventId id) const
+{
+    const auto& drop = (*m_trace)[id];
+    const auto& send = drop.cause ? (*m_trace)[drop.cause] : drop;
+    const auto faultOf = [&](Condition::Kind kind, NodeId node, NodeId peer = {}) {
+        const auto found = m_conditions->during(send.at, drop.at, kind, node, peer);
+        return found.empty() ? EventId{} : found.back().fault;
+    };
+    if (drop.detail == trace::droppedUnsent) {
+        return {Obstacle::Kind::Down, drop.node, {}, faultOf(Condition::Kind::Down, drop.node), id};
+    }
+    if (drop.detail == trace::droppedByOverflow) {
+        const auto pause = faultOf(Condition::Kind::Paused, drop.peer);
+        return {Obstacle::Kind::FullQueue,
+                drop.peer,
+                {},
+                pause ? pause : faultOf(Condition::Kind::SlowCpu, drop.peer),
+                id};
+    }
+    Obstacle found{Obstacle::Kind::Lost, drop.node, drop.peer, {}, id};
+    // A message that chance drops would not have passed a cut, or reached a dead node. A proxy
+    // reports a cut as a peer that is down.
+    const auto cut = faultOf(Condition::Kind::Cut, drop.node, drop.peer);
+    const auto crash = faultOf(Condition::Kind::Down, drop.peer);
+    auto reason = static_cast<trace::DropReason>(drop.detail);
+    if (reason == trace::DropReason::Loss || reason == trace::DropReason::Down) {
+        reason = crash ? trace::DropReason::Down : cut ? trace::DropReason::Cut : reason;
+    }
+    switch (reason) {
+    case trace::DropReason::Cut:
+        found.kind = Obstacle::Kind::Cut;
+        found.fault = cut;
+        break;
+    case trace::DropReason::Down:
+        if (crash) {
+            return {Obstacle::Kind::Down, drop.peer, {}, crash, id};
+        }
+        for (const auto node : {drop.peer, drop.node}) {
+            if (const auto fault = faultOf(Condition::Kind::Rejoining, node)) {
+                return {Obstacle::Kind::Rejoining, node, {}, fault, id};
+            }
+        }
+        // A real node needs a moment to connect to one that is back.
+        if (const auto crashes =
+                m_conditions->during(send.at - reach, drop.at, Condition::Kind::Down, drop.peer);
+            !crashes.empty()) {
+            return {Obstacle::Kind::Down, drop.peer, {}, crashes.back().fault, id};
+        }
+        break;
+    case trace::DropReason::Rule: {
+        const auto drops = [&](const faults::Rule& rule, const Condition& condition) {
+            const bool isUsedUp = rule.limit > 0 && hitsOf(condition.fault) >= rule.limit
+                && m_hits.at(condition.fault)[rule.limit - 1] < id;
+            return rule.action == faults::RuleAction::Drop && !isUsedUp;
+        };
+        const auto* rule = m_conditions->ruleFor(send, drops);
+        found.fault = rule != nullptr ? rule->fault : EventId{};
+        break;
+    }
+    case trace::DropReason::Hand:
+        if (const EventId act(id.value - 1); act && (*m_trace)[act].kind == trace::Kind::Act) {
+            found.fault = act;
+        }
+        break;
+    default:
+        found.fault = faultOfLoss(send, drop.at);
+    }
+    return found;
+}
+
+std::optional<Obstacle> Mishaps::whyLate(EventId id, Instant until) const
+{
+    const auto& send = (*m_trace)[id];
+    const auto link = m_links.find({send.node, send.peer});
+    if (link == m_links.end()) {
+        return std::nullopt;
+    }
+    auto travel = until - send.at;
+    for (const auto& pause :
+         m_conditions->during(send.at, until, Condition::Kind::Paused, send.peer)) {
+        travel -= std::min(pause.to, until) - std::max(pause.from, send.at);
+    }
+    if (travel <= 2 * m_travel / std::max<std::int64_t>(m_travels, 1)) {
+        return std::nullopt;
+    }
+    const auto by = [&](EventId fault) {
+        return Obstacle{Obstacle::Kind::Late, send.node, send.peer, fault, id};
+    };
+    if (const auto act = m_delayed.find(id); act != m_delayed.end()) {
+        return by(act->second);
+    }
+    const auto holdsUp = [&](const faults::Rule& rule, const Condition&) {
+        return rule.action == faults::RuleAction::Hold
+            || (rule.action == faults::RuleAction::Delay && rule.delay > travel / 2);
+    };
+    if (const auto* rule = m_conditions->ruleFor(send, holdsUp)) {
+        return by(rule->fault);
+    }
+    if (const auto* slow =
+            m_conditions->ofLink(send.at, Condition::Kind::SlowLink, send.node, send.peer)) {
+        return by(slow->fault);
+    }
+    if (const auto slow = m_conditions->during(send.at, until, Condition::Kind::SlowCpu, send.peer);
+        !slow.empty()) {
+        return Obstacle{Obstacle::Kind::SlowCpu, send.peer, {}, slow.back().fault, id};
+    }
+    // A link keeps its order, so a message also waits for those that were sent while it was slow.
+    std::vector<Mishap> ahead;
+    for (const auto& [tag, ofType] : link->second) {
+        addTouching(ahead, ofType.late, send.at + travel / 2, send.at);
+    }
+    return ahead.empty() ? std::nullopt : std::optional(by(ahead.back().obstacle.fault));
+}
+
+std::vector<Mishap> Mishaps::onLink(NodeId sender, NodeId receiver, const MessageTypes& types,
+                                    Instant from, Instant to) const
+{
+    std::vector<Mishap> found;
+    const auto link = m_links.find({sender, receiver});
+    if (link == m_links.end()) {
+        return found;
+    }
+    for (const auto& [tag, ofType] : link->second) {
+        if (!types.empty() && std::ranges::count(types, tag) == 0) {
+            continue;
+        }
+        addTouching(found, ofType.dropped, from, to);
+        addTouching(found, ofType.late, from, to);
+        const auto oldest = ofType.underWay.empty() ? EventId{} : *ofType.underWay.begin();
+        if (const auto obstacle = oldest ? whyLate(oldest, to) : std::nullopt) {
+            const auto sent = (*m_trace)[oldest].at;
+            found.push_back({*obstacle, sent, sent, to, to - sent});
+        }
+    }
+    return found;
+}
+
+std::vector<Mishap> Mishaps::onDisk(NodeId node, Instant from, Instant to) const
+{
+    std::vector<Mishap> found;
+    if (const auto disk = m_disks.find(node); disk != m_disks.end()) {
+        addTouching(found, disk->second, from, to);
+    }
+    if (const auto disk = m_realDisks.find(node); found.empty() && disk != m_realDisks.end()) {
+        addTouching(found, disk->second.slow, from, to);
+    }
+    if (!found.empty() && found.back().to == Instant::max()) {
+        found.back().delay = std::max(found.back().delay, to - found.back().last);
+    }
+    return found;
+}
+
+bool Mishaps::haveOvertaken(const Mishap& sync, NodeId receiver, const MessageTypes& types) const
+{
+    const auto disk = m_realDisks.find(sync.obstacle.node);
+    if (disk == m_realDisks.end() || !disk->second.overtaking.contains(sync.from)) {
+        return false;
+    }
+    return std::ranges::any_of(disk->second.overtaking.at(sync.from), [&](const auto& sent) {
+        return sent.first == receiver
+            && (types.empty() || std::ranges::count(types, sent.second) > 0);
+    });
+}
+
+std::uint64_t Mishaps::hitsOf(EventId fault) const
+{
+    const auto found = m_hits.find(fault);
+    return found != m_hits.end() ? found->second.size() : 0;
+}
+
+} // namespace lightcone::analysis

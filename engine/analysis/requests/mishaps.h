@@ -1,0 +1,97 @@
+#pragma once
+
+#include "engine/analysis/requests/conditions.h"
+
+#include <optional>
+#include <set>
+
+namespace lightcone::analysis {
+
+/// Messages of one type on one link that the same obstacle has hit in a row, or slow syncs.
+struct Mishap
+{
+    Obstacle obstacle{};
+    Instant from{}; ///< when the first was sent
+    Instant last{}; ///< when the last was sent
+    Instant to = Instant::max(); ///< when one arrived after that
+    Duration delay{}; ///< the longest; zero for those that were dropped
+};
+
+/// The types of messages that matter, by tag. Empty: all.
+using MessageTypes = std::vector<std::uint16_t>;
+
+/// What faults have really done to messages and writes.
+class Mishaps
+{
+public:
+    Mishaps(const trace::Trace&, const Conditions&);
+
+    void see(EventId, const trace::Event&);
+
+    [[nodiscard]] Obstacle whyDropped(EventId drop) const;
+
+    /// Why a message was still under way at that instant; nothing if no fault held it up.
+    [[nodiscard]] std::optional<Obstacle> whyLate(EventId send, Instant until) const;
+
+    /// Those between two members that touch this time. Of very many, the first and the last few.
+    [[nodiscard]] std::vector<Mishap> onLink(NodeId sender, NodeId receiver, const MessageTypes&,
+                                             Instant from, Instant to) const;
+    [[nodiscard]] std::vector<Mishap> onDisk(NodeId, Instant from, Instant to) const;
+
+    /// Whether messages of these types have left a real node during that slow sync.
+    [[nodiscard]] bool haveOvertaken(const Mishap& sync, NodeId receiver,
+                                     const MessageTypes&) const;
+
+    /// How many messages a fault has dropped or delayed.
+    [[nodiscard]] std::uint64_t hitsOf(EventId fault) const;
+
+    /// A dropped message explains a silence for at most this long after it was sent.
+    static constexpr Duration reach = std::chrono::seconds(1);
+
+private:
+    struct OfType
+    {
+        std::vector<Mishap> dropped{};
+        std::vector<Mishap> late{};
+        std::set<EventId> underWay{}; ///< that a fault may hold up
+    };
+    using Link = std::map<std::uint16_t, OfType>;
+
+    /// The syncs of a real node, which can be slow without any act.
+    struct RealDisk
+    {
+        EventId newest{}; ///< of the forced writes that wait; none if none does
+        Instant since{}; ///< when the present sync began
+        Instant stepped{};
+        Duration longestGap{}; ///< between the node's steps since then
+        std::vector<Mishap> slow{};
+        /// By the beginning of a slow or the present sync: the receivers and types of messages that
+        /// did not wait for it.
+        std::map<Instant, std::set<std::pair<NodeId, std::uint16_t>>> overtaking{};
+    };
+
+    void seeSend(EventId, const trace::Event&);
+    void seeDeliver(const trace::Event&);
+    void seeDrop(EventId, const trace::Event&);
+    void seeDisk(EventId, const trace::Event&);
+    void seeRealDisk(EventId, const trace::Event&);
+    [[nodiscard]] EventId faultOfLoss(const trace::Event& send, Instant dropped) const;
+    [[nodiscard]] bool mayDelay(const trace::Event& send) const;
+
+    const trace::Trace* m_trace;
+    const Conditions* m_conditions;
+    bool m_hasRealDisks;
+    std::map<std::pair<NodeId, NodeId>, Link> m_links;
+    std::map<NodeId, std::vector<Mishap>> m_disks;
+    std::map<NodeId, RealDisk> m_realDisks;
+    std::map<NodeId, EventId> m_forced; ///< the newest forced write on a slow disk
+    std::map<EventId, EventId> m_delayed; ///< the act, by the message that it has delayed
+    std::map<EventId, std::vector<EventId>> m_hits; ///< by fault: the Drop or Deliver events
+    Duration m_travel{}; ///< the sum over m_travels messages that no fault has held up
+    std::int64_t m_travels = 0;
+};
+
+/// The Send of a message that has arrived or was dropped; none if the trace does not have it.
+EventId sendOf(const trace::Trace&, EventId arrival);
+
+} // namespace lightcone::analysis

@@ -1,0 +1,367 @@
+#include "engine/analysis/requests/requests.h"
+
+#include "engine/faults/actions/stored_act.h"
+#include "engine/trace/card_rows.h"
+#include "engine/trace/card_scope.h"
+#include "engine/trace/event_text.h"
+#include "engine/trace/late_record.h"
+#include "engine/trace/measured.h"
+#include "engine/trace/silence.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::analysis {
+namespace {
+
+bool beginsLateRecord(const trace::Event& event)
+{
+    return event.kind == trace::Kind::Note && trace::textOf(event) == trace::lateRecordNote;
+}
+
+/// Some sources give their requests no ids. A client then has one at a time.
+std::uint64_t requestKeyOf(const trace::Event& event)
+{
+    return node::Subject(event.request ? event.request : RequestId{event.node, 0}).number;
+}
+
+bool mayHarm(trace::Kind kind)
+{
+    using trace::Kind;
+    return kind == Kind::Crash || kind == Kind::Pause || kind == Kind::Cut || kind == Kind::Rule;
+}
+
+bool mayMend(trace::Kind kind)
+{
+    using trace::Kind;
+    return kind == Kind::Restart || kind == Kind::Resume || kind == Kind::Heal;
+}
+
+/// Where requests make and mend faults, a simulated operator does not ask for service.
+bool isOfOperator(const trace::Trace& trace, const trace::Event& request)
+{
+    const auto makesFault = [](const auto& row) {
+        return trace::meaningOf(row, "is") == "fault" && !trace::meaningOf(row, "reply").empty();
+    };
+    const auto& about = trace.about();
+    return request.cause && trace[request.cause].at == request.at
+        && trace[request.cause].kind == trace::Kind::Act && trace::capabilitiesOf(about).seesStart
+        && std::ranges::any_of(about.card.pictures.episodes, makesFault)
+        && acts::actOf(about, trace[request.cause]).isOfOperator;
+}
+
+/// The answer to a request that makes or mends a fault is no service, so it ends no outage.
+void tellEnd(Availability& availability, const Request& request, const trace::Trace& trace)
+{
+    const auto cause = trace[request.begin].cause;
+    const auto& payload = trace[request.end].payload;
+    const auto isItsRow = [&](const auto& row) {
+        auto reply = trace::meaningOf(row, "reply");
+        const auto is = trace::meaningOf(row, "is");
+        if (trace::takeUpTo(reply, " ") != payload->name()
+            || (is != "fault" && is != "mishap" && is != "recovery")) {
+            return false;
+        }
+        const auto value = payload->describe();
+        return trace::CardScope(trace.about(), &value, request.by).holds(reply);
+    };
+    if (payload && cause && trace[cause].kind == trace::Kind::Act
+        && trace[cause].at == request.wanted
+        && std::ranges::any_of(trace.about().card.pictures.episodes, isItsRow)) {
+        availability.abandon();
+    } else {
+        availability.end(request);
+    }
+}
+
+} // namespace
+
+std::string_view toText(Outcome outcome)
+{
+    constexpr std::array<std::string_view, 5> names{"succeeded", "failed", "refused", "unknown",
+                                                    "underWay"};
+    return names.at(static_cast<std::size_t>(outcome));
+}
+
+std::optional<std::uint16_t> failureOf(const trace::About& about, const node::Payload& reply)
+{
+    const auto& rows = about.card.pictures.failures;
+    if (rows.empty() || std::ranges::count(rows, reply.name(), &node::WordsCard::name) == 0) {
+        return std::nullopt;
+    }
+    const auto value = reply.describe();
+    const auto* row = trace::CardScope(about, &value).choose(rows, reply.name());
+    return row != nullptr ? std::optional(static_cast<std::uint16_t>(row - rows.data()))
+                          : std::nullopt;
+}
+
+std::string nameOf(RequestId id, const trace::About& about)
+{
+    return fmt::format("{}#{}", about.nameOf(id.client), id.sequence);
+}
+
+Requests::Requests(const trace::Trace& trace, std::optional<Duration> patience)
+    : m_trace(&trace)
+    , m_source(trace::capabilitiesOf(trace.about()))
+    , m_availability(m_source, patience)
+{
+}
+
+void Requests::grow(EventId last)
+{
+    trace::forEach(*m_trace, EventId(m_size.value + 1), last,
+                   [this](EventId id, const trace::Event& event) { see(id, event); });
+}
+
+const Request* Requests::see(EventId id, const trace::Event& event)
+{
+    using trace::Kind;
+    m_size = id;
+    if (!m_source.seesStart) {
+        seeContact(event);
+    }
+    if (!m_source.seesStart
+        && (event.at - m_sweptAt > Availability::leastPatience || beginsLateRecord(event))) {
+        abandonSilent(event.at);
+    }
+    if ((mayHarm(event.kind) || mayMend(event.kind) || !m_source.seesStart) && tellChange(event)) {
+        return nullptr;
+    }
+    const bool isOfClient = isClient(event.node);
+    const bool namesSilentPeer = event.kind == Kind::Note && event.peer;
+    if (!isOfClient && !(event.request && (isClient(event.peer) || namesSilentPeer))) {
+        return nullptr;
+    }
+    if (isOfClient && event.kind == Kind::Request) {
+        return &begin(id, event);
+    }
+    if (isOfClient && event.kind == Kind::Note && event.detail == trace::waitsInLine) {
+        auto& request = want(id, event);
+        m_inLine.emplace(id, request.number);
+        return &request;
+    }
+    const auto found = m_numbers.find(requestKeyOf(event));
+    if (found == m_numbers.end()) {
+        return nullptr;
+    }
+    auto& request = m_all[found->second];
+    if (!m_source.seesStart && isOfClient) {
+        // It was abandoned too early.
+        if (request.isOpen() && m_running.insert(request.number).second) {
+            m_availability.want({.first = request.first, .wanted = event.at});
+            seeWait(request, request.wanted, event.at);
+        }
+        if (const auto begun = trace::requestStartOf(event)) {
+            seeAge(request, *begun, event.at);
+            return nullptr;
+        }
+    }
+    if (!request.isOpen()) {
+        return nullptr;
+    }
+    if (isOfClient && event.kind == Kind::Reply) {
+        end(request, id, event);
+        return &request;
+    }
+    if (isOfClient && event.kind == Kind::Send) {
+        ++request.tries;
+        request.triedAt = event.at;
+        if (!m_source.seesStart && request.tries > 1) { // This much stays known if it is abandoned.
+            seeWait(request, request.wanted, event.at);
+        }
+    }
+    m_exchanged.push_back({static_cast<std::uint32_t>(id.value), m_newest[request.number]});
+    m_newest[request.number] = static_cast<std::uint32_t>(m_exchanged.size() - 1);
+    return nullptr;
+}
+
+/// A copy that waited for a frozen node can be read after another node has answered.
+void Requests::seeAge(Request& request, Instant begun, Instant now)
+{
+    if (begun >= request.wanted) {
+        return;
+    }
+    if (request.isOpen()) {
+        request.wanted = request.begun = begun;
+        m_maxAge = std::max(m_maxAge, (*m_trace)[request.first].at - begun);
+    }
+    seeWait(request, begun, now);
+}
+
+/// Clients were not served from the beginning of this request until the next success.
+void Requests::seeWait(const Request& request, Instant from, Instant now)
+{
+    const auto later = std::ranges::upper_bound(
+        m_ended, from, {}, [this](std::uint32_t number) { return m_all[number].ended; });
+    const auto next = std::find_if(later, m_ended.end(), [&](std::uint32_t number) {
+        return m_all[number].outcome == Outcome::Succeeded || number == request.number;
+    });
+    if (next == m_ended.end()) {
+        m_availability.seeOpenWait(from, now);
+    } else if (const auto& success = m_all[*next]; success.outcome == Outcome::Succeeded) {
+        m_availability.seePastWait({from, success.ended, false, request.first, success.end}, now);
+    }
+}
+
+/// Returns whether the event begins or ends a fault, or hides the clients of real nodes.
+bool Requests::tellChange(const trace::Event& event)
+{
+    if (mayMend(event.kind)) {
+        m_availability.seeRecovery(event.at);
+    } else if (mayHarm(event.kind)) {
+        m_availability.seeFault(event.at);
+    } else if (!m_source.seesStart && trace::isOfUnrecordedNode(event)) {
+        m_availability.seeUnrecordedNode(event.at);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+Request& Requests::want(EventId id, const trace::Event& event)
+{
+    m_all.push_back({.first = id,
+                     .wanted = event.at,
+                     .number = static_cast<std::uint32_t>(m_all.size()),
+                     .kind = event.tag});
+    m_newest.push_back(0);
+    if (!isOfOperator(*m_trace, event)) {
+        m_availability.want(m_all.back());
+    }
+    return m_all.back();
+}
+
+Request& Requests::begin(EventId id, const trace::Event& event)
+{
+    const auto queued = m_inLine.extract(event.cause);
+    auto& request = queued ? m_all[queued.mapped()] : want(id, event);
+    request.id = event.request ? event.request : RequestId{event.node, 0};
+    request.kind = event.tag;
+    request.begin = id;
+    request.begun = request.triedAt = event.at;
+    const auto [known, isNew] = m_numbers.try_emplace(requestKeyOf(event), request.number);
+    if (!isNew && m_running.erase(std::exchange(known->second, request.number)) > 0) {
+        m_availability.abandon();
+    }
+    m_running.insert(m_running.end(), request.number);
+    return request;
+}
+
+void Requests::end(Request& request, EventId id, const trace::Event& event)
+{
+    request.end = id;
+    request.ended = event.at;
+    request.by = event.peer;
+    request.answer = std::min(static_cast<node::Answer>(event.detail), node::Answer::Unknown);
+    const auto failure = request.isDone() && event.payload
+        ? failureOf(m_trace->about(), *event.payload)
+        : std::nullopt;
+    request.conclude(failure);
+    m_ended.push_back(request.number);
+    if (m_running.contains(request.number)) {
+        m_availability.seeWaiting(
+            event.at, m_source.seesStart ? oldest() : std::min(oldest(), request.wanted));
+        m_running.erase(request.number);
+        if (!isOfOperator(*m_trace, (*m_trace)[request.first])) {
+            tellEnd(m_availability, request, *m_trace);
+        }
+    }
+}
+
+/// A node that the observer does not hear may answer its requests, and those that others redirect.
+void Requests::seeContact(const trace::Event& event)
+{
+    const auto contact = trace::contactOf(m_trace->about(), event);
+    if (contact == trace::Contact::Heard || event.kind == trace::Kind::Crash) {
+        m_unheard.erase(event.node);
+        return;
+    }
+    const auto sender = m_unheard.find(event.kind == trace::Kind::Deliver ? event.peer : NodeId{});
+    if (sender != m_unheard.end() && event.at - sender->second > Availability::leastPatience) {
+        m_availability.seeUnrecordedNode(event.at); // it still runs
+    } else if (!contact || !m_unheard.emplace(event.node, event.at).second) {
+        return;
+    }
+    auto count = std::erase_if(m_running, [this](std::uint32_t number) {
+        const EventId newest(m_exchanged[m_newest[number]].event);
+        const auto holder = newest ? (*m_trace)[newest].node : NodeId{};
+        return isClient(holder) || m_unheard.contains(holder);
+    });
+    for (; count > 0; --count) {
+        m_availability.abandon();
+    }
+}
+
+void Requests::abandonSilent(Instant now)
+{
+    m_sweptAt = now;
+    // A node may have served a redirected client before its own record begins.
+    const bool wasUnseen = beginsLateRecord((*m_trace)[m_size]);
+    const auto hasLeft = [&](std::uint32_t number) {
+        if (m_all[number].tries >= m_trace->about().members.size() || m_newest[number] == 0) {
+            return false;
+        }
+        const auto& newest = (*m_trace)[EventId(m_exchanged[m_newest[number]].event)];
+        return newest.kind == trace::Kind::Deliver && isClient(newest.node);
+    };
+    auto count = std::erase_if(m_running, [&](std::uint32_t number) {
+        return now - m_all[number].triedAt > Availability::abandonedAfter
+            || (wasUnseen && hasLeft(number));
+    });
+    for (; count > 0; --count) {
+        m_availability.abandon();
+    }
+}
+
+Instant Requests::oldest() const
+{
+    const auto first = std::ranges::find_if(m_running, [this](std::uint32_t number) {
+        return !isOfOperator(*m_trace, (*m_trace)[m_all[number].first]);
+    });
+    const auto running = first == m_running.end() ? Instant::max() : m_all[*first].wanted;
+    return m_inLine.empty() ? running : std::min(running, m_all[m_inLine.begin()->second].wanted);
+}
+
+const Request* Requests::find(RequestId id) const
+{
+    const auto found = m_numbers.find(node::Subject(id).number);
+    return found != m_numbers.end() ? &m_all[found->second] : nullptr;
+}
+
+std::vector<EventId> Requests::exchangeOf(const Request& request) const
+{
+    std::vector<EventId> events;
+    events.reserve(4);
+    for (auto place = m_newest[request.number]; place != 0; place = m_exchanged[place].earlier) {
+        events.emplace_back(m_exchanged[place].event);
+    }
+    std::ranges::reverse(events);
+    return events;
+}
+
+EventId Requests::answerOf(const Request& request) const
+{
+    auto place = request.isAnswered() ? m_newest[request.number] : 0;
+    for (; place != 0; place = m_exchanged[place].earlier) {
+        const EventId id(m_exchanged[place].event);
+        if ((*m_trace)[id].kind == trace::Kind::Deliver && isClient((*m_trace)[id].node)) {
+            return id;
+        }
+    }
+    return {};
+}
+
+std::optional<Outage> Requests::currentOutage(Instant now) const
+{
+    return m_availability.current(now, oldest());
+}
+
+std::vector<Outage> Requests::outages(Instant now) const
+{
+    auto found = m_availability.ended();
+    if (const auto current = currentOutage(now)) {
+        found.push_back(*current);
+    }
+    return found;
+}
+
+} // namespace lightcone::analysis

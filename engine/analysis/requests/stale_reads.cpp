@@ -1,0 +1,96 @@
+#include "engine/analysis/requests/stale_reads.h"
+
+#include "engine/analysis/history/trace_history.h"
+#include "engine/trace/card_scope.h"
+
+namespace lightcone::analysis {
+namespace {
+
+/// FNV-1a, from that beginning. A value that is absent is the beginning itself.
+std::uint64_t hashOfText(std::uint64_t hash, const describe::Value* value)
+{
+    if (value == nullptr || !value->held().exists()
+        || value->held().kind() != describe::ShapeKind::Text) {
+        return hash;
+    }
+    constexpr std::uint64_t prime = 0x100000001b3;
+    for (const unsigned char letter : value->held().asText()) {
+        hash = (hash ^ letter) * prime;
+    }
+    return (hash ^ 0x100) * prime;
+}
+
+} // namespace
+
+StaleReads::StaleReads(const trace::Trace& trace)
+    : m_trace(&trace)
+    , m_isOn(history::hasHistory(trace.about()))
+    , m_coverage(trace.about())
+{
+}
+
+void StaleReads::begin(const Request& request)
+{
+    const auto& payload = (*m_trace)[request.begin].payload;
+    if (!m_isOn || !payload) {
+        return;
+    }
+    const auto type = payload->name();
+    const bool writes = type.starts_with("Put") || type == "Cas" || type.starts_with("Delete");
+    const auto body = payload->describe();
+    const auto* key = body.exists() ? body.find("key") : nullptr;
+    if (key == nullptr) {
+        return;
+    }
+    Running running{hashOfText(0xcbf29ce484222325, key)};
+    if (writes) {
+        running.written = hashOfText(running.key, body.find(type == "Cas" ? "desired" : "value"));
+        ++m_values[*running.written].undecided;
+    } else if (const auto known = m_keys.find(running.key);
+               type.starts_with("Get") && known != m_keys.end()) {
+        running.before = known->second;
+    } else {
+        return;
+    }
+    m_running.emplace(request.number, running);
+}
+
+std::optional<StaleReads::Miss> StaleReads::end(const Request& request)
+{
+    const auto entry = m_running.extract(request.number);
+    const auto& payload = (*m_trace)[request.end].payload;
+    if (!m_isOn || entry.empty() || !request.isDone() || !payload) {
+        return std::nullopt;
+    }
+    const auto& running = entry.mapped();
+    const auto reply = payload->describe();
+    const auto* result = reply.exists() ? reply.find("outcome") : nullptr;
+    const auto outcome = result != nullptr ? result->name() : std::string_view();
+    // A store with siblings returns them all, and its deletion can leave one.
+    const auto* siblings = result != nullptr ? reply.find("values") : nullptr;
+    if (running.written) {
+        auto& writes = m_values[*running.written];
+        writes.undecided -=
+            outcome == "done" || outcome == "mismatch" || outcome == "notFound" ? 1 : 0;
+        if (outcome == "done") {
+            writes.ended = request.end;
+        }
+        if (outcome == "done" && (siblings == nullptr || running.written != running.key)) {
+            auto& newest = m_keys[running.key];
+            newest = request.begin > newest.begun ? Newest{request.begin, request.number} : newest;
+        }
+        return std::nullopt;
+    }
+    if ((outcome != "found" && outcome != "notFound") || trace::elementsOf(siblings).size() > 1) {
+        return std::nullopt;
+    }
+    const auto writes = m_values.find(hashOfText(running.key, reply.find("value")));
+    // A key has no value at first. Any other value that nobody wrote is not known to be old.
+    const bool isReplaced = writes == m_values.end()
+        ? outcome == "notFound"
+        : writes->second.undecided == 0 && writes->second.ended <= running.before.begun;
+    const Miss miss{running.before.number, m_coverage.isCompleteSince(running.before.begun)};
+    return isReplaced ? std::optional(miss) : std::nullopt;
+}
+
+} // namespace lightcone::analysis

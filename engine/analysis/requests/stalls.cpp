@@ -1,0 +1,298 @@
+/// Why too few peers answered: the fewest faults that kept enough of them from it.
+
+#include "engine/analysis/requests/walk.h"
+
+namespace lightcone::analysis {
+
+/// How directly something shows that a peer could not answer. Weaker evidence counts only where the
+/// stronger does not suffice.
+enum class Strength : std::uint8_t {
+    Certain, ///< it was down, paused or cut off
+    Waiting, ///< it waited itself
+    Dropped,
+    Past, ///< one of those, earlier in this wait; the next try had not come yet
+    Delayed,
+    Earlier, ///< the last message before this wait was dropped
+    Clock,
+    Routine, ///< it was busy, and nothing was wrong
+    None,
+};
+
+/// Messages need about this long to meet a fault.
+constexpr Duration lead = std::chrono::milliseconds(20);
+
+namespace {
+
+/// Of a real node, without any act.
+bool isMeasuredDisk(const Obstacle& obstacle)
+{
+    return obstacle.kind == Obstacle::Kind::SlowDisk && !obstacle.fault;
+}
+
+} // namespace
+
+/// A time in which one peer was kept from answering.
+struct Walk::Block
+{
+    NodeId peer{};
+    Strength strength = Strength::Certain;
+    Instant from{};
+    Instant to{};
+    Leg leg{};
+
+    Block(NodeId whom, Strength how, Leg part)
+        : peer(whom)
+        , strength(how)
+        , from(part.from)
+        , to(part.to)
+        , leg(std::move(part))
+    {
+    }
+    Block(NodeId whom, Strength how, Instant begin, Instant end, const Obstacle& obstacle)
+        : Block(whom, how, {Leg::Kind::Silence, {}, {}, {}, causeOf(obstacle), begin, end})
+    {
+    }
+
+    [[nodiscard]] Strength strengthAt(Instant at) const
+    {
+        if (at < from || (at >= to && !hasObstacles(leg.cause))) {
+            return Strength::None;
+        }
+        return at < to ? strength : std::max(strength, Strength::Past);
+    }
+};
+
+void Walk::addBlocksOfNode(std::vector<Block>& blocks, const Stall& stall, NodeId peer,
+                           Instant to) const
+{
+    using Is = Condition::Kind;
+    using By = Obstacle::Kind;
+    const auto self = stall.wait.node;
+    const auto since = stall.since + Duration(1);
+    const auto add = [&](Is is, By by, Strength strength, NodeId node, NodeId other = {}) {
+        const auto all = m_in.conditions.during(since, to, is, node, other);
+        for (const auto& each : all.last(std::min<std::size_t>(all.size(), 8))) {
+            blocks.emplace_back(peer, strength, each.from, each.to,
+                                Obstacle{by, node, other, each.fault, each.event});
+        }
+    };
+    add(Is::Down, By::Down, Strength::Certain, peer);
+    add(Is::Paused, By::Paused, Strength::Certain, peer);
+    // A cut need not drop anything: a proxy holds the bytes, or the peer has sent nothing yet.
+    if (stall.isOneWay || !m_in.hasMarks) {
+        add(Is::Cut, By::Cut, m_in.hasMarks ? Strength::Earlier : Strength::Waiting, peer, self);
+    }
+    if (!stall.isOneWay && !m_in.hasMarks) {
+        add(Is::Cut, By::Cut, Strength::Waiting, self, peer);
+        add(Is::OfCard, By::Operator, Strength::Delayed, peer);
+    }
+    add(Is::Rejoining, By::Rejoining, Strength::Dropped, peer);
+    if (!stall.hasFailed) {
+        return;
+    }
+    for (const auto node : {self, peer}) {
+        for (const auto& each : m_in.conditions.during(since, to, Is::Clock, node)) {
+            const auto rate = node == self ? each.clock.rate : 1 / each.clock.rate;
+            const bool jumps = node == self && (each.from >= since || each.to <= to)
+                && std::chrono::abs(each.clock.offset) >= (to - since) / 4;
+            if (rate >= 1.5 || jumps) {
+                blocks.emplace_back(peer, Strength::Clock, stall.since, to,
+                                    Obstacle{By::Clock, node, {}, each.fault, each.event});
+            }
+        }
+    }
+}
+
+void Walk::addBlocksOfLink(std::vector<Block>& blocks, const Stall& stall, NodeId peer,
+                           Instant to) const
+{
+    const auto self = stall.wait.node;
+    const auto notable = std::min((to - stall.since) / 5, 2 * lead);
+    const auto add = [&](const Mishap& mishap) {
+        const auto& obstacle = mishap.obstacle;
+        if (obstacle.delays()) {
+            if (mishap.delay >= notable) {
+                const bool isEnough = (stall.hasFailed || mishap.delay > 10 * lead)
+                    && mishap.delay >= (to - stall.since) / 2;
+                blocks.emplace_back(peer, isEnough ? Strength::Waiting : Strength::Delayed,
+                                    mishap.from, mishap.to, obstacle);
+            }
+            return;
+        }
+        if (mishap.last >= stall.since) {
+            blocks.emplace_back(peer, Strength::Dropped, mishap.from, mishap.to, obstacle);
+        } else if (mishap.to > stall.since) {
+            blocks.emplace_back(peer, Strength::Earlier, mishap.from, mishap.to, obstacle);
+        }
+        for (const auto& cut : m_in.conditions.during(stall.since, to, Condition::Kind::Cut,
+                                                      obstacle.node, obstacle.peer)) {
+            if (cut.fault == obstacle.fault) {
+                blocks.emplace_back(peer, Strength::Certain, cut.from, cut.to, obstacle);
+            }
+        }
+    };
+    const auto addFrom = [&](NodeId sender, NodeId receiver) {
+        std::ranges::for_each(
+            m_in.mishaps.onLink(sender, receiver, stall.messages, stall.since, to), add);
+        for (const auto& sync : m_in.mishaps.onDisk(sender, stall.since, to)) {
+            // A node that waits for one peer, as for its leader, may have nothing to send.
+            const bool mayOnlyListen = sender != peer && stall.wait.peers.size() == 1;
+            if (!isMeasuredDisk(sync.obstacle)
+                || !(mayOnlyListen || m_in.mishaps.haveOvertaken(sync, receiver, stall.messages))) {
+                add(sync);
+            }
+        }
+    };
+    if (!stall.isOneWay && peer != self) {
+        addFrom(self, peer);
+    }
+    addFrom(peer, self);
+}
+
+void Walk::addBlocksOfWaits(std::vector<Block>& blocks, const Stall& stall, NodeId peer,
+                            const Way& way)
+{
+    const auto topic = stall.theirs->on(peer);
+    if (isVisiting(topic) || m_in.marks.before(topic, way.reached).empty()) {
+        return;
+    }
+    Way theirs{std::max(stall.since, way.floor - Mishaps::reach), way.reached};
+    spend(theirs, topic, {});
+    // A real node that stands still is not seen. Its peers then wait for each other's disks, which
+    // is not why it lacks a quorum.
+    const auto isOthersDisk = [&](const Obstacle& each) {
+        return isMeasuredDisk(each) && each.node != peer;
+    };
+    for (auto& leg : theirs.legs) {
+        if (leg.cause && stall.wait.peers.size() > stall.wait.needed
+            && std::ranges::any_of(leg.cause->obstacles, isOthersDisk)) {
+            continue;
+        }
+        const bool isBusy = leg.kind >= Leg::Kind::Work && leg.kind <= Leg::Kind::Lock;
+        if (leg.cause && leg.kind != Leg::Kind::Stopped) {
+            const auto strength = isBusy                                ? Strength::Waiting
+                : !hasObstacles(leg.cause)                              ? Strength::Routine
+                : leg.kind == Leg::Kind::Unknown || leg.length() < lead ? Strength::Earlier
+                                                                        : Strength::Waiting;
+            blocks.emplace_back(peer, strength, std::move(leg));
+        }
+    }
+}
+
+/// Without a cause if enough peers were free to answer.
+Leg Walk::coverOf(const std::vector<Block>& blocks, const Stall& stall, Instant at)
+{
+    const auto& wait = stall.wait;
+    const auto tooMany =
+        wait.peers.size() + 1 - std::clamp<std::size_t>(wait.needed, 1, wait.peers.size());
+    std::vector<const Block*> usable;
+    std::set<NodeId> blocked;
+    for (int strength = 0; strength < static_cast<int>(Strength::None) && blocked.size() < tooMany;
+         ++strength) {
+        const auto first = std::ssize(usable);
+        for (const auto& block : blocks) {
+            if (static_cast<int>(block.strengthAt(at)) == strength) {
+                usable.push_back(&block);
+                blocked.insert(block.peer);
+            }
+        }
+        // What still acts comes first, and of that the oldest: it was enough before the others.
+        std::stable_sort(usable.begin() + first, usable.end(),
+                         [&](const Block* one, const Block* other) {
+                             return std::pair(std::min(other->to, at), one->from)
+                                 < std::pair(std::min(one->to, at), other->from);
+                         });
+    }
+    Leg leg{Leg::Kind::Silence, wait.node, {}, wait.step};
+    if (blocked.size() < tooMany) {
+        return leg;
+    }
+    std::set<NodeId> hindered;
+    for (const auto* block : usable) {
+        if (hasObstacles(block->leg.cause)) {
+            hindered.insert(block->peer);
+        }
+    }
+    for (blocked.clear(); blocked.size() < tooMany;) {
+        std::map<Faults, std::set<NodeId>> reach;
+        for (const auto* block : usable) {
+            reach[block->leg.cause->faults].insert(block->peer);
+        }
+        const auto* best = *std::ranges::max_element(usable, {}, [&](const Block* block) {
+            return std::pair(
+                std::min(reach[block->leg.cause->faults].size(), tooMany - blocked.size()),
+                hasObstacles(block->leg.cause));
+        });
+        if (blocked.empty() && best->leg.node && at < best->to) {
+            leg = best->leg;
+        }
+        for (const auto* block : usable) {
+            if (block->leg.cause->faults == best->leg.cause->faults
+                && blocked.insert(block->peer).second) {
+                leg.cause = joined(leg.cause, block->leg.cause);
+            }
+        }
+        std::erase_if(usable, [&](const Block* block) { return blocked.contains(block->peer); });
+    }
+    // Real disks are often slow. If they stop too few peers, the cause is one that was not seen.
+    if (hindered.size() < tooMany && hasObstacles(leg.cause)
+        && std::ranges::all_of(leg.cause->obstacles, isMeasuredDisk)) {
+        return {Leg::Kind::Silence, wait.node, {}, wait.step};
+    }
+    return leg;
+}
+
+void Walk::explain(Way& way, const Stall& stall)
+{
+    constexpr std::size_t mostSlices = 24;
+    if (way.isDone() || stall.wait.peers.empty() || !mayGoOn()) {
+        way.add(way.floor,
+                {Leg::Kind::Silence, stall.wait.node, {}, stall.wait.step, within(stall.wait, {})});
+        return;
+    }
+    std::vector<Block> blocks;
+    for (const auto peer : stall.wait.peers) {
+        addBlocksOfNode(blocks, stall, peer, way.reached);
+        addBlocksOfLink(blocks, stall, peer, way.reached);
+        if (stall.theirs) {
+            addBlocksOfWaits(blocks, stall, peer, way);
+        }
+    }
+    std::set<Instant> edges{way.floor};
+    for (const auto& block : blocks) {
+        for (const auto edge : {block.from, block.to}) {
+            if (edge > way.floor && edge < way.reached) {
+                edges.insert(edge);
+            }
+        }
+    }
+    const auto shortest = edges.size() > mostSlices
+        ? (way.reached - way.floor) / static_cast<int>(mostSlices)
+        : Duration();
+    Way slices = way.backTo(way.floor);
+    for (auto edge = edges.rbegin(); edge != edges.rend(); ++edge) {
+        if (*edge > way.floor && slices.reached - *edge < shortest) {
+            continue;
+        }
+        auto leg = coverOf(blocks, stall, *edge + (slices.reached - *edge) / 2);
+        auto* later = slices.legs.empty() ? nullptr : &slices.legs.back();
+        const bool isSame = later != nullptr && later->kind == leg.kind && later->node == leg.node
+            && (leg.cause && later->cause
+                    ? std::ranges::is_permutation(leg.cause->obstacles, later->cause->obstacles,
+                                                  &Obstacle::isLike)
+                    : !leg.cause && (!later->cause || slices.reached - stall.since < lead));
+        if (isSame) {
+            slices.reached = later->from = *edge;
+        } else {
+            slices.add(*edge, std::move(leg));
+        }
+    }
+    const auto clock = std::ranges::find(blocks, Strength::Clock, &Block::strength);
+    for (auto& leg : slices.legs) {
+        leg.cause = within(stall.wait,
+                           besides(leg.cause, clock != blocks.end() ? clock->leg.cause : nullptr));
+    }
+    way.add(std::move(slices));
+}
+
+} // namespace lightcone::analysis

@@ -1,0 +1,104 @@
+#include "engine/analysis/requests/stated_path.h"
+
+namespace lightcone::analysis {
+namespace {
+
+// Files store these names of subjects. A subject's number is an event, and the first peer is the
+// node. The other number is a leg's nanoseconds, or a failure's row.
+constexpr std::string_view statedLeg = "leg";
+constexpr std::string_view statedFailedTry = "failedTry";
+constexpr std::string_view statedFailure = "failure";
+
+Leg::Kind legKindNamed(std::string_view name)
+{
+    auto kind = Leg::Kind::Travel;
+    while (kind != Leg::Kind::Unknown && toText(kind) != name) {
+        kind = static_cast<Leg::Kind>(static_cast<int>(kind) + 1);
+    }
+    return kind;
+}
+
+} // namespace
+
+void statePath(trace::Marks& marks, EventId request, const StatedPath& path)
+{
+    for (const auto& leg : path.legs) {
+        const std::array nodes{leg.node, leg.peer};
+        marks.at(request).add({node::MarkKind::Works,
+                               {leg.isOfFailedTry ? statedFailedTry : statedLeg, leg.event.value},
+                               toText(leg.kind),
+                               {"", static_cast<std::uint64_t>(leg.length().count())},
+                               std::span(nodes).first(leg.peer ? 2 : 1)});
+    }
+    if (const auto& failure = path.failure) {
+        auto nodes = failure->peers;
+        nodes.insert(nodes.begin(), failure->node);
+        marks.at(request).add({node::MarkKind::Infers,
+                               {statedFailure, failure->step.value},
+                               "",
+                               {"", failure->row},
+                               nodes});
+    }
+}
+
+std::optional<Path> statedPathOf(const trace::Trace& trace, const Request& request)
+{
+    const auto& marks = trace.marks();
+    const auto isOwn = [&](std::uint64_t i) {
+        return i < marks.size() && marks[i].step == request.begin.value
+            && !isQueueMark(marks, marks[i]);
+    };
+    const auto first = firstMarkOfEvent(marks, request.begin);
+    if (request.isOpen() || !isOwn(first)) {
+        return std::nullopt;
+    }
+    Path path{.home = trace[request.begin].peer};
+    auto reached = request.begun;
+    for (auto i = first; isOwn(i); ++i) {
+        const auto& mark = marks[i];
+        const auto& nodes = marks.peersOf(mark);
+        const auto& name = marks.word(mark.subjectName);
+        const auto event = mark.subject <= trace.size() ? EventId(mark.subject) : EventId{};
+        if (nodes.empty()) {
+            break;
+        }
+        if (name == statedFailure) {
+            path.failure = within({.kind = mark.kind,
+                                   .node = nodes.front(),
+                                   .row = static_cast<std::uint32_t>(mark.other),
+                                   .peers = {nodes.begin() + 1, nodes.end()},
+                                   .step = event},
+                                  nullptr);
+        } else if (reached < request.ended) {
+            const auto length = std::clamp(Duration(static_cast<std::int64_t>(mark.other)), {},
+                                           request.ended - reached);
+            path.legs.push_back({legKindNamed(marks.word(mark.what)), nodes.front(),
+                                 nodes.size() > 1 ? nodes[1] : NodeId{}, event, nullptr, reached,
+                                 reached + length, name == statedFailedTry});
+            reached += length;
+        }
+    }
+    // An import moves an event that would precede its cause, so a request may end later.
+    if (reached < request.ended) {
+        path.legs.push_back({.node = request.id.client, .from = reached, .to = request.ended});
+    }
+    return path;
+}
+
+/// A wait for an answer counts for the service that was asked.
+std::map<NodeId, Duration> timeAtServices(const trace::Trace& trace, const Request& request)
+{
+    using Is = Leg::Kind;
+    std::map<NodeId, Duration> spent;
+    const auto path = statedPathOf(trace, request).value_or(Path{});
+    for (const auto& leg : path.legs) {
+        if (leg.kind != Is::Unknown) {
+            spent[leg.kind == Is::Travel ? NodeId{}
+                      : leg.peer         ? leg.peer
+                                         : leg.node] += leg.length();
+        }
+    }
+    return spent;
+}
+
+} // namespace lightcone::analysis

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "engine/analysis/requests/path.h"
+#include "engine/analysis/requests/request.h"
+#include "engine/trace/trace.h"
+
+#include <map>
+#include <optional>
+
+/// An importer may know a path that its events do not show, as from a tree of spans. It states the
+/// path in marks of the Request event, so that a recording keeps it.
+namespace lightcone::analysis {
+
+struct StatedPath
+{
+    std::vector<Leg> legs{}; ///< in order and without causes; of their times only the length counts
+    std::optional<Wait> failure{}; ///< its node, peers, row and step
+};
+
+/// Call it in the order of the events.
+void statePath(trace::Marks&, EventId request, const StatedPath&);
+
+/// Nothing if none is stated, or the request is under way.
+std::optional<Path> statedPathOf(const trace::Trace&, const Request&);
+
+/// The time on that path by service; travel has no node.
+std::map<NodeId, Duration> timeAtServices(const trace::Trace&, const Request&);
+
+} // namespace lightcone::analysis

@@ -1,0 +1,351 @@
+/// The path of a request through the tries of its client.
+
+#include "engine/analysis/requests/walk.h"
+#include "engine/trace/request_index.h"
+
+namespace lightcone::analysis {
+
+namespace {
+
+/// No try has succeeded. The other faults that its tries met stand beside the main one.
+CausePtr whyUnanswered(std::span<const Leg> legs)
+{
+    auto cause = mainCauseOf(legs);
+    // A node's wait for the same faults says more than that a client waited for a node.
+    const auto ofNode = std::ranges::find_if(legs, [&](const Leg& leg) {
+        return hasObstacles(cause) && hasObstacles(leg.cause) && !leg.cause->waits.empty()
+            && !isClient(leg.cause->waits.front().node)
+            && std::ranges::includes(leg.cause->faults, cause->faults);
+    });
+    cause = ofNode != legs.end() ? ofNode->cause : cause;
+    for (const auto& share : sharesOf(legs)) {
+        cause = besides(cause, share.cause);
+    }
+    return cause;
+}
+
+/// Without marks, a refusal has the cause of the wait that it ends, if that cause still lasts.
+CausePtr whyTimedOut(std::span<const Leg> legs, const Conditions& conditions)
+{
+    const auto last = std::find_if(legs.rbegin(), legs.rend(),
+                                   [](const Leg& leg) { return leg.kind != Leg::Kind::Travel; });
+    const auto lasts = [&](EventId fault) { return conditions.lastsAt(fault, legs.back().to); };
+    return last != legs.rend() && hasObstacles(last->cause)
+            && std::ranges::all_of(last->cause->faults, lasts)
+        ? last->cause
+        : nullptr;
+}
+
+} // namespace
+
+struct Walk::Try
+{
+    const trace::Trace& trace;
+    const Request& request;
+    std::span<const EventId> exchange; ///< of the whole request, from shortly before this try
+    EventId sent{}; ///< the Request event, if the source shows no messages
+    EventId next{}; ///< the first event after it
+    EventId answer{}; ///< the Deliver that ended it
+
+    [[nodiscard]] NodeId asked() const { return trace[sent].peer; }
+    [[nodiscard]] Topic topicOn(NodeId node) const
+    {
+        return {node, 0, node::Subject(request.id).number};
+    }
+
+    template <class Fits>
+    [[nodiscard]] EventId first(trace::Kind kind, Fits fits) const
+    {
+        const auto found = std::ranges::find_if(exchange, [&](EventId id) {
+            return id > sent && trace[id].kind == kind && fits(id, trace[id]);
+        });
+        return found != exchange.end() ? *found : EventId{};
+    }
+
+    [[nodiscard]] EventId fateOf(EventId send, trace::Kind kind) const
+    {
+        return first(kind,
+                     [&](EventId id, const trace::Event&) { return sendOf(trace, id) == send; });
+    }
+
+    /// The peer that the asked node has noted as silent for this request.
+    [[nodiscard]] NodeId silentPeer() const
+    {
+        const auto note = first(trace::Kind::Note, [&](EventId id, const trace::Event& event) {
+            return id < next && event.node == asked() && event.peer && !isClient(event.peer);
+        });
+        return note ? trace[note].peer : NodeId{};
+    }
+
+    /// The newest one up to that event: at this node, or else at any.
+    [[nodiscard]] EventId arrivalBefore(EventId last, NodeId node) const
+    {
+        EventId there;
+        EventId anywhere;
+        for (const auto id : exchange) {
+            if (id <= last && trace[id].kind == trace::Kind::Deliver && !isClient(trace[id].node)) {
+                (trace[id].node == node ? there : anywhere) = id;
+            }
+        }
+        return there ? there : anywhere;
+    }
+};
+
+Path Walk::pathOf(const Request& request, Instant now)
+{
+    constexpr std::size_t near = 48; // events of the exchange that can concern one try
+    const auto& trace = m_in.trace;
+    const auto exchange = m_in.requests.exchangeOf(request);
+    std::vector<Try> tries;
+    for (std::size_t i = 0; i < exchange.size(); ++i) {
+        if (trace[exchange[i]].kind == trace::Kind::Send && isClient(trace[exchange[i]].node)) {
+            const auto around = std::span(exchange).first(std::min(i + near, exchange.size()));
+            tries.push_back({trace, request, around.subspan(i - std::min(i, near)), exchange[i]});
+        }
+    }
+    if (tries.empty()) {
+        tries.push_back({trace, request, exchange, request.begin});
+    }
+    Path path;
+    NodeId holder; // has taken an earlier try, and has not answered it
+    CausePtr cause; // of the newest try that has one
+    const auto end = request.isOpen() ? std::max(now, request.triedAt) : request.ended;
+    for (std::size_t i = 0; i < tries.size(); ++i) {
+        auto& each = tries[i];
+        const bool isLast = i + 1 == tries.size();
+        const bool isFinal = isLast && request.isAnswered();
+        each.next = isLast ? EventId(trace::Trace::mostEvents) : tries[i + 1].sent;
+        const auto endsIt = [&](EventId id, const trace::Event& event) {
+            return id < each.next && isClient(event.node) && event.peer == each.asked();
+        };
+        const auto timeOut = isFinal ? EventId{} : each.first(trace::Kind::Note, endsIt);
+        each.answer = isFinal ? m_in.requests.answerOf(request)
+            : timeOut         ? EventId{}
+                              : each.first(trace::Kind::Deliver, endsIt);
+        const auto until = isLast ? end : trace[each.next].at;
+        const auto over = isFinal ? EventId{} : std::max(timeOut, each.answer);
+        Way way{i == 0 ? request.begun : trace[each.sent].at, over ? trace[over].at : until};
+        const auto paused = way.reached;
+        m_work = mostWork;
+        followTry(way, each, path);
+        if (!isFinal && holder && holder != each.asked()) {
+            followHolder(way, each, holder);
+        }
+        if (!isFinal && !each.answer
+            && waitAfter(m_in.marks.before(each.topicOn(each.asked()), paused)) != nullptr) {
+            holder = each.asked();
+        }
+        for (auto& leg : way.legs) {
+            if (hasObstacles(leg.cause) && leg.cause->waits.empty()) {
+                leg.cause = within({.node = request.id.client,
+                                    .needed = 1,
+                                    .peers = {each.asked()},
+                                    .step = each.sent},
+                                   leg.cause);
+            }
+        }
+        if (over) {
+            const auto own = each.answer ? whyAnswered(each, false) : mainCauseOf(way.legs);
+            cause = hasObstacles(own) || !hasObstacles(cause) ? own : cause;
+            for (auto& leg : way.legs) { // The way to a node that says no is wasted.
+                leg.cause =
+                    each.answer && hasObstacles(own) && !hasObstacles(leg.cause) ? own : leg.cause;
+            }
+        }
+        if (paused < until) {
+            way.legs.insert(way.legs.begin(),
+                            {Leg::Kind::Retry, request.id.client, {}, over, cause, paused, until});
+        }
+        for (auto leg = way.legs.rbegin(); leg != way.legs.rend(); ++leg) {
+            leg->isOfFailedTry = !isLast || over || request.outcome == Outcome::Unknown;
+            path.legs.push_back(std::move(*leg));
+        }
+    }
+    m_work = mostWork;
+    if (request.outcome == Outcome::Unknown) {
+        path.failure = whyUnanswered(path.legs);
+    }
+    if (!request.isOpen() && request.outcome != Outcome::Succeeded && !path.failure) {
+        path.failure = whyAnswered(tries.back(), true);
+        if (!m_in.hasMarks && !hasObstacles(path.failure) && request.outcome == Outcome::Refused) {
+            path.failure = whyTimedOut(path.legs, m_in.conditions);
+        }
+    }
+    return path;
+}
+
+void Walk::followTry(Way& way, const Try& each, Path& path)
+{
+    using trace::Kind;
+    const auto& trace = m_in.trace;
+    const auto client = each.request.id.client;
+    const auto silence = [&](EventId send, EventId drop) {
+        way.add(trace[send].at,
+                {Leg::Kind::Silence, client, each.asked(), send,
+                 causeOf(m_in.mishaps.whyDropped(drop))});
+    };
+    const auto arrival = each.fateOf(each.sent, Kind::Deliver);
+    const auto sent = each.answer ? sendOf(trace, each.answer)
+        : !arrival                ? EventId{}
+                   : each.first(Kind::Send, [&](EventId id, const trace::Event& event) {
+                         const auto step = m_in.seesCauses ? event.cause : id;
+                         return !isClient(event.node) && step >= arrival && step < each.next
+                             && trace[step].at <= way.reached;
+                     });
+    path.home = each.asked();
+    if (sent) {
+        if (const auto drop = each.answer ? EventId{} : each.fateOf(sent, Kind::Drop)) {
+            silence(sent, drop);
+        }
+        followAnswer(way, each, sent, path);
+    } else if (arrival) {
+        followRequest(way, each, arrival, {}, path);
+    } else if (const auto drop = each.fateOf(each.sent, Kind::Drop);
+               drop && trace[drop].at <= way.reached) {
+        silence(each.sent, drop);
+    } else if (m_in.seesCauses && trace[each.sent].kind == Kind::Send) {
+        travel(way, each.sent, {});
+    } else {
+        spend(way, each.topicOn(each.asked()), {});
+    }
+    // Only its age tells of the time before a real node first read the request.
+    way.add(trace[each.request.begin].at, {Leg::Kind::Unknown, client});
+    auto unread = way.backTo(way.floor);
+    unread.add(way.floor, {Leg::Kind::Unknown, client});
+    addPauses(unread, each.asked());
+    way.add(std::move(unread));
+}
+
+/// While its client tries a node that is gone, a request goes on waiting at the node that holds it.
+void Walk::followHolder(Way& way, const Try& each, NodeId holder)
+{
+    const auto own = mainCauseOf(way.legs);
+    if (!hasObstacles(own) || !own->waits.empty()) {
+        return;
+    }
+    const auto& trace = m_in.trace;
+    const auto end = way.legs.front().to;
+    const auto step = each.first(trace::Kind::Send,
+                                 [&](EventId, const auto& event) { return event.node == holder; });
+    const bool hasAnswered = std::ranges::any_of(each.exchange, [&](EventId id) {
+        return id < each.sent && trace[id].kind == trace::Kind::Send && trace[id].node == holder
+            && id > each.arrivalBefore(each.sent, holder);
+    });
+    const auto until = step ? std::clamp(trace[step].at, way.floor, end) : end;
+    Way there{way.floor, until};
+    if (!hasAnswered) {
+        spend(there, each.topicOn(holder), {});
+    }
+    const auto theirs = mainCauseOf(there.legs);
+    if (hasObstacles(theirs) && !theirs->waits.empty()) {
+        Way both{way.floor, end};
+        for (const auto& leg : way.legs) {
+            both.add(std::max(leg.from, until), leg);
+        }
+        both.add(std::move(there));
+        way = std::move(both);
+    }
+}
+
+void Walk::followAnswer(Way& way, const Try& each, EventId sent, Path& path)
+{
+    const auto& send = m_in.trace[sent];
+    travel(way, sent, each.fateOf(sent, trace::Kind::Deliver));
+    const auto step = m_in.seesCauses ? send.cause : EventId{};
+    if (step) {
+        waitForDisk(way, sent);
+    }
+    if (const auto arrival = each.arrivalBefore(step ? step : sent, send.node)) {
+        followRequest(way, each, arrival, step, path);
+    }
+}
+
+void Walk::followRequest(Way& way, const Try& each, EventId arrival, EventId closing, Path& path)
+{
+    const auto& event = m_in.trace[arrival];
+    path.home = event.node;
+    auto part = way.backTo(event.at);
+    spend(part, each.topicOn(event.node), closing);
+    if (!m_in.hasMarks && !m_in.conditions.empty()) {
+        followUnmarked(part, each, arrival);
+    }
+    way.add(std::move(part));
+    if (const auto send = sendOf(m_in.trace, arrival)) {
+        travel(way, send, arrival);
+    }
+}
+
+/// Without marks, nobody knows which peers a node needs. So a time has a cause only if something
+/// held up all that it had asked for this request and not heard from, or else all members.
+void Walk::followUnmarked(Way& way, const Try& each, EventId arrival)
+{
+    constexpr std::uint64_t near = 256; // events
+    constexpr Duration shortest = std::chrono::milliseconds(20);
+    const auto& trace = m_in.trace;
+    const auto home = trace[arrival].node;
+    const auto silent = each.silentPeer();
+    for (auto& leg : way.legs) {
+        if (leg.kind != Leg::Kind::Unknown || (leg.length() < shortest && !silent)) {
+            continue;
+        }
+        std::set<NodeId> asked;
+        const auto last = std::min(EventId(arrival.value + near), m_in.requests.size());
+        trace::forEach(trace, arrival, last, [&](EventId id, const trace::Event& event) {
+            if (event.node != home || !event.peer || isClient(event.peer) || event.peer == home
+                || event.at > leg.from + leg.length() / 2
+                || !trace::wasMadeFor(trace, id, each.request.id)) {
+                return;
+            }
+            if (event.kind == trace::Kind::Send) {
+                asked.insert(event.peer);
+            } else if (event.kind == trace::Kind::Deliver) {
+                asked.erase(event.peer);
+            }
+        });
+        if (silent) {
+            asked = {silent};
+        }
+        Stall stall{{.node = home, .needed = 1, .peers = {asked.begin(), asked.end()}},
+                    trace[arrival].at};
+        for (const auto& member : trace.about().members) {
+            if (asked.empty() && member.id != home && !member.spare) {
+                stall.wait.peers.push_back(member.id);
+            }
+        }
+        Way part{leg.from, leg.to};
+        explain(part, stall);
+        if (const auto cause = mainCauseOf(part.legs); hasObstacles(cause)) {
+            leg.kind = Leg::Kind::Silence;
+            leg.cause = asked.empty() ? withoutWaits(cause) : cause;
+        }
+    }
+}
+
+/// Why a node said no. What only delayed a request is not why it failed, so that needs a ground.
+CausePtr Walk::whyAnswered(const Try& each, bool needsGround)
+{
+    const auto& trace = m_in.trace;
+    const auto sent = each.answer ? sendOf(trace, each.answer) : EventId{};
+    const auto step = sent && m_in.seesCauses ? trace[sent].cause : EventId{};
+    const auto node = sent ? trace[sent].node : each.asked();
+    const auto at = step ? trace[step].at
+        : each.answer    ? trace[each.answer].at
+                         : each.request.ended;
+    // A real client hears at once that nobody listens.
+    const auto absent = m_in.conditions.during(
+        at, at, step ? Condition::Kind::Rejoining : Condition::Kind::Down, node);
+    if (!absent.empty()) {
+        return causeOf({step ? Obstacle::Kind::Rejoining : Obstacle::Kind::Down,
+                        node,
+                        {},
+                        absent.back().fault,
+                        absent.back().event});
+    }
+    if (!step) {
+        return nullptr;
+    }
+    return needsGround ? whyFailed(each.topicOn(node), step).value_or(nullptr)
+                       : why(each.topicOn(node), step, at);
+}
+
+} // namespace lightcone::analysis

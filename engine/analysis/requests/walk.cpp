@@ -1,0 +1,412 @@
+/// Where the time of a topic went, on its node and on those that it waited for.
+
+#include "engine/analysis/requests/walk.h"
+
+namespace lightcone::analysis {
+
+using node::MarkKind;
+
+void Way::add(Instant from, Leg leg)
+{
+    leg.from = std::max(from, floor);
+    leg.to = reached;
+    if (leg.from < leg.to) {
+        reached = leg.from;
+        legs.push_back(std::move(leg));
+    }
+}
+
+void Way::add(Way part)
+{
+    for (auto& leg : part.legs) {
+        const auto from = leg.from;
+        add(from, std::move(leg));
+    }
+}
+
+Wait Walk::waitOf(const Topic& topic, const Mark& mark) const
+{
+    return {mark.kind,
+            topic.node,
+            m_in.marks.meaningOf(mark).row,
+            mark.needed,
+            m_in.trace.marks().peersOf(mark),
+            mark.subject,
+            mark.other,
+            EventId(mark.step)};
+}
+
+Stall Walk::stallOf(const Topic& topic, Entries entries) const
+{
+    const auto& mark = markOf(entries[entries.back().wait - 1]);
+    Stall stall{waitOf(topic, mark), timeOf(mark), m_in.marks.meaningOf(mark).messages,
+                m_in.marks.otherOf(topic, mark)};
+    constexpr std::size_t most = 1024;
+    const auto later = entries.subspan(entries.back().wait);
+    for (const auto& entry : later.first(std::min(later.size(), most))) {
+        const auto& heard = m_in.trace.marks().peersOf(markOf(entry));
+        if (markOf(entry).kind == MarkKind::Hears && !heard.empty()
+            && std::erase(stall.wait.peers, heard.front()) > 0 && stall.wait.needed > 1) {
+            --stall.wait.needed;
+        }
+    }
+    return stall;
+}
+
+/// A participant waits for the coordinator that waits for it. That explains nothing.
+bool Walk::waitsForVisitor(const Topic& topic, Entries entries) const
+{
+    const auto* mark = waitAfter(entries);
+    if (mark == nullptr || mark->kind != MarkKind::Waits) {
+        return false;
+    }
+    const auto theirs = m_in.marks.otherOf(topic, *mark);
+    const auto& peers = m_in.trace.marks().peersOf(*mark);
+    const auto visitors = std::ranges::count_if(
+        peers, [&](NodeId peer) { return peer != topic.node && isVisiting(theirs.on(peer)); });
+    return visitors > 0 && (visitors == std::ssize(peers) || mark->needed < peers.size());
+}
+
+/// `closing` is the step at which the way stands, if it stands at one. A nested call explains only
+/// the waits that lead up to it, and returns the step that began them.
+EventId Walk::spend(Way& way, const Topic& topic, EventId closing, bool isNested)
+{
+    const Visit visit(*this, topic);
+    auto entries =
+        closing ? m_in.marks.before(topic, closing) : m_in.marks.before(topic, way.reached);
+    while (!way.isDone() && mayGoOn()) {
+        const auto* wait = waitAfter(entries);
+        const bool isCircle = waitsForVisitor(topic, entries);
+        if (isNested && (wait == nullptr || isCircle)) {
+            break;
+        }
+        const auto* first = wait != nullptr || entries.empty() ? wait : &markOf(entries.back());
+        auto part = way.backTo(first != nullptr ? timeOf(*first) : way.floor);
+        if (isCircle) {
+            part.add(part.floor, {Leg::Kind::Unknown, topic.node});
+        } else if (!part.isDone()) {
+            spendWait(part, topic, entries, closing);
+        }
+        way.add(std::move(part));
+        if (first == nullptr) {
+            break;
+        }
+        closing = EventId(first->step);
+        entries = m_in.marks.before(topic, closing);
+    }
+    if (!isNested) {
+        way.add(way.floor, {Leg::Kind::Unknown, topic.node});
+    }
+    return closing;
+}
+
+/// Fills the way with the one wait that holds after these marks, or with the lack of one.
+void Walk::spendWait(Way& way, const Topic& topic, Entries entries, EventId closing)
+{
+    const auto* mark = waitAfter(entries);
+    const bool isForPeers = mark != nullptr && mark->kind == MarkKind::Waits;
+    if (mark == nullptr || isForPeers) {
+        followTriggers(way, isForPeers ? m_in.marks.otherOf(topic, *mark) : topic, closing);
+    }
+    if (isForPeers && std::ranges::any_of(way.legs, hasObstacles, &Leg::cause)) {
+        addJointCauses(way, stallOf(topic, entries));
+    }
+    if (mark != nullptr && mark->kind == MarkKind::ContinuesAs) {
+        const auto other = m_in.marks.otherOf(topic, *mark);
+        if (mark->needed > 0) {
+            spendAnywhere(way, other, closing);
+        } else if (!isVisiting(other)) {
+            spend(way, other, closing);
+        }
+    }
+    auto rest = way.backTo(way.floor);
+    if (!rest.isDone()) {
+        addCrash(rest, topic.node, mark != nullptr ? timeOf(*mark) : way.floor,
+                 EventId(mark != nullptr ? mark->step : 0));
+        spendRest(rest, topic, entries, rest.legs.empty() ? closing : EventId{});
+        addPauses(rest, topic.node);
+        way.add(std::move(rest));
+    }
+    // What a node does because of a belief or a failure has the cause of that.
+    const auto ground = entries.empty() ? 0 : entries.back().ground;
+    // The beliefs that a queue has inherited are as old as that queue.
+    const auto namesNodes = [](const Wait& wait) { return !wait.peers.empty(); };
+    const auto isDated = [&](const Leg& leg) {
+        return mark != nullptr && mark->kind == MarkKind::WaitsBehind && leg.cause
+            && std::ranges::any_of(leg.cause->beside, namesNodes);
+    };
+    const auto needsGround = [&](const Leg& leg) {
+        return !hasObstacles(leg.cause) || isDated(leg);
+    };
+    if (ground == 0 || std::ranges::none_of(way.legs, needsGround)) {
+        return;
+    }
+    const auto cause = groundOf(topic, entries.first(ground));
+    for (auto& leg : way.legs) {
+        if (hasObstacles(cause) && needsGround(leg)) {
+            leg.cause = cause;
+        } else if (isDated(leg)) {
+            auto plain = *leg.cause;
+            std::erase_if(plain.beside, namesNodes);
+            leg.cause = std::make_shared<const Cause>(std::move(plain));
+        }
+    }
+}
+
+/// The part of a wait in which nothing was on its way.
+void Walk::spendRest(Way& way, const Topic& topic, Entries entries, EventId closing)
+{
+    const auto* mark = waitAfter(entries);
+    if (way.isDone()) {
+        return;
+    }
+    if (mark == nullptr || mark->kind == MarkKind::ContinuesAs) {
+        // Its answer may wait for the disk.
+        const auto syncs = m_in.mishaps.onDisk(topic.node, way.floor, way.reached);
+        if (!syncs.empty() && syncs.back().from <= way.floor && syncs.back().to >= way.reached
+            && 4 * syncs.back().delay >= way.reached - way.floor) {
+            way.add(way.floor,
+                    {Leg::Kind::Disk, topic.node, {}, {}, causeOf(syncs.back().obstacle)});
+        }
+        way.add(way.floor, {Leg::Kind::Unknown, topic.node});
+    } else if (mark->kind == MarkKind::Waits) {
+        explain(way, stallOf(topic, entries));
+    } else if (mark->kind == MarkKind::WaitsBehind) {
+        spendBehind(way, topic, entries, closing);
+    } else {
+        Leg leg{mark->kind == MarkKind::Works ? Leg::Kind::Work : Leg::Kind::Timer,
+                topic.node,
+                {},
+                EventId(mark->step)};
+        if (mark->kind == MarkKind::BacksOff) {
+            leg.kind = Leg::Kind::Retry;
+            leg.cause = why(topic, entries.first(entries.back().wait - 1), timeOf(*mark));
+        }
+        const auto clocks =
+            m_in.conditions.during(way.floor, way.floor, Condition::Kind::Clock, topic.node);
+        if (!hasObstacles(leg.cause) && !clocks.empty() && clocks.back().clock.rate <= 0.5) {
+            leg.cause = causeOf(
+                {Obstacle::Kind::Clock, topic.node, {}, clocks.back().fault, clocks.back().event});
+        }
+        if (leg.kind != Leg::Kind::Retry || !leg.cause) {
+            leg.cause = within(waitOf(topic, *mark), leg.cause);
+        }
+        way.add(way.floor, std::move(leg));
+    }
+}
+
+void Walk::spendBehind(Way& way, const Topic& topic, Entries entries, EventId closing)
+{
+    const auto& mark = markOf(entries[entries.back().wait - 1]);
+    const auto other = m_in.marks.otherOf(topic, mark);
+    const auto wait = waitOf(topic, mark);
+    Leg own{m_in.marks.meaningOf(mark).isLock ? Leg::Kind::Lock : Leg::Kind::Queue,
+            topic.node,
+            {},
+            wait.step,
+            within(wait, {})};
+    auto theirs = way.backTo(way.floor);
+    if (!isVisiting(other)) {
+        spend(theirs, other, closing);
+    }
+    for (const auto& leg : theirs.legs) {
+        if (hasObstacles(leg.cause)) {
+            way.add(leg.to, own);
+            way.add(leg.from, {own.kind, own.node, {}, own.event, within(wait, leg.cause)});
+        }
+    }
+    way.add(way.floor, std::move(own));
+}
+
+/// Work that is handed on no longer depends on the nodes that it has left.
+void Walk::spendAnywhere(Way& way, const Topic& topic, EventId closing)
+{
+    while (!way.isDone() && mayGoOn()) {
+        const Mark* newest = nullptr;
+        Entries entries;
+        for (const auto& member : m_in.trace.about().members) {
+            const auto there = topic.on(member.id);
+            const auto all =
+                closing ? m_in.marks.before(there, closing) : m_in.marks.before(there, way.reached);
+            const auto* wait = waitAfter(all);
+            if (wait != nullptr && (newest == nullptr || wait->step > newest->step)) {
+                newest = wait;
+                entries = all;
+            }
+        }
+        if (newest == nullptr) {
+            return;
+        }
+        const auto there = topic.on(m_in.trace[EventId(newest->step)].node);
+        const Visit visit(*this, there);
+        auto part = way.backTo(timeOf(*newest));
+        spendWait(part, there, entries, closing);
+        way.add(std::move(part));
+        closing = EventId(newest->step);
+    }
+}
+
+/// Goes back along the messages that led to a step, until a timer or a client began them.
+void Walk::followTriggers(Way& way, const Topic& topic, EventId step)
+{
+    const auto& trace = m_in.trace;
+    while (step && m_in.seesCauses && !way.isDone() && mayGoOn()) {
+        if (const auto here = topic.on(trace[step].node); !isVisiting(here)) {
+            step = spend(way, here, step, true);
+        }
+        const auto& event = trace[step];
+        const auto send = event.kind == trace::Kind::Deliver && !isClient(event.peer)
+            ? sendOf(trace, step)
+            : EventId{};
+        if (!send) {
+            if (event.kind == trace::Kind::Timer) {
+                waitForCpu(way, event.node, step);
+            }
+            return;
+        }
+        travel(way, send, step);
+        waitForDisk(way, send);
+        step = trace[send].cause;
+    }
+}
+
+/// The peer that answered late mattered only because others did not answer at all.
+void Walk::addJointCauses(Way& way, const Stall& stall)
+{
+    for (auto& leg : way.legs) {
+        if (!hasObstacles(leg.cause)) {
+            continue;
+        }
+        Way others{leg.from, leg.to};
+        const auto& obstacle = leg.cause->obstacles.front();
+        const bool isOwn = obstacle.node == stall.wait.node && !obstacle.peer;
+        if (!isOwn && stall.wait.peers.size() > stall.wait.needed) {
+            explain(others, stall);
+        }
+        const auto joint = mainCauseOf(others.legs);
+        leg.cause = hasObstacles(joint) && std::ranges::includes(joint->faults, leg.cause->faults)
+            ? joint
+            : within(stall.wait, leg.cause);
+    }
+}
+
+/// The time from the arrival at a node until its step. `marked` has the waits.
+void Walk::waitForCpu(Way& way, NodeId node, EventId marked)
+{
+    for (const auto& wait : trace::queueWaitsOf(m_in.trace, marked)) {
+        auto part = way.backTo(wait.from);
+        if (wait.resource != trace::Resource::Cpu || part.isDone()) {
+            continue;
+        }
+        Leg leg{.kind = Leg::Kind::Work, .node = node, .event = marked, .resource = wait.resource};
+        const auto slow =
+            m_in.conditions.during(wait.from, part.reached, Condition::Kind::SlowCpu, node);
+        if (!slow.empty()) {
+            leg.cause =
+                causeOf({Obstacle::Kind::SlowCpu, node, {}, slow.back().fault, slow.back().event});
+        }
+        part.add(wait.to, leg);
+        leg.kind = Leg::Kind::Queue;
+        part.add(wait.from, std::move(leg));
+        addPauses(part, node);
+        way.add(std::move(part));
+    }
+}
+
+/// `delivery` is none if the message is still under way.
+void Walk::travel(Way& way, EventId id, EventId delivery)
+{
+    const auto& send = m_in.trace[id];
+    const auto lateOnLink = [&] {
+        const auto why = m_in.mishaps.whyLate(id, way.reached);
+        return why && why->kind == Obstacle::Kind::Late ? why : std::nullopt;
+    };
+    const auto marked = delivery ? delivery : id;
+    if (delivery || !lateOnLink()) { // A late message may not have arrived when it was expected.
+        waitForCpu(way, send.peer, marked);
+    }
+    const auto late = lateOnLink();
+    Leg leg{Leg::Kind::Travel, send.node, send.peer, id, late ? causeOf(*late) : nullptr};
+    const auto pauses =
+        m_in.conditions.during(way.reached, way.reached, Condition::Kind::Paused, send.peer);
+    for (const auto& pause : pauses) {
+        way.add(std::max(send.at, pause.from),
+                {Leg::Kind::Stopped,
+                 send.peer,
+                 {},
+                 id,
+                 causeOf({Obstacle::Kind::Paused, send.peer, {}, pause.fault, pause.event})});
+    }
+    for (const auto& wait : trace::queueWaitsOf(m_in.trace, marked)) {
+        if (wait.resource != trace::Resource::Cpu) {
+            way.add(wait.to, leg);
+            leg.resource = wait.resource;
+        }
+    }
+    way.add(send.at, std::move(leg));
+}
+
+/// Between a step and its message, the node's writes become durable.
+void Walk::waitForDisk(Way& way, EventId id)
+{
+    const auto& send = m_in.trace[id];
+    auto part = way.backTo(send.cause ? m_in.trace[send.cause].at : send.at);
+    if (part.isDone()) {
+        return;
+    }
+    const auto syncs = m_in.mishaps.onDisk(send.node, part.floor, part.reached);
+    part.add(part.floor,
+             {Leg::Kind::Disk,
+              send.node,
+              {},
+              send.cause,
+              syncs.empty() ? nullptr : causeOf(syncs.front().obstacle)});
+    addPauses(part, send.node);
+    way.add(std::move(part));
+}
+
+/// Replaces the times in which the node was paused.
+void Walk::addPauses(Way& way, NodeId node) const
+{
+    if (way.legs.empty()) {
+        return;
+    }
+    const auto end = way.legs.front().to;
+    const auto pauses = m_in.conditions.during(way.reached, end, Condition::Kind::Paused, node);
+    if (pauses.empty()) {
+        return;
+    }
+    Way result{way.reached, end};
+    auto pause = pauses.rbegin();
+    for (const auto& leg : way.legs) {
+        for (; pause != pauses.rend() && pause->to > leg.from; ++pause) {
+            result.add(pause->to, leg);
+            result.add(pause->from,
+                       {Leg::Kind::Stopped,
+                        node,
+                        {},
+                        pause->event,
+                        causeOf({Obstacle::Kind::Paused, node, {}, pause->fault, pause->event})});
+        }
+        result.add(leg.from, leg);
+    }
+    way.legs = std::move(result.legs);
+}
+
+/// A crash ends what the node was doing, so it also explains the time after its restart.
+void Walk::addCrash(Way& way, NodeId node, Instant since, EventId after) const
+{
+    const auto crashes = m_in.conditions.during(since, way.reached, Condition::Kind::Down, node);
+    for (auto crash = crashes.rbegin(); crash != crashes.rend() && !way.isDone(); ++crash) {
+        if (crash->event > after && (crash->to > since || crash->from == since)) {
+            way.add(crash->from,
+                    {Leg::Kind::Stopped,
+                     node,
+                     {},
+                     crash->event,
+                     causeOf({Obstacle::Kind::Down, node, {}, crash->fault, crash->event})});
+        }
+    }
+}
+
+} // namespace lightcone::analysis

@@ -1,0 +1,142 @@
+#include "engine/explain/compare/aligned_runs.h"
+
+#include "engine/session/replay/resumed.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/hash.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::session {
+namespace {
+
+/// Real nodes never start at the same instant. A later start means that old events were dropped.
+constexpr Duration startTolerance = std::chrono::seconds(1);
+
+/// A load that runs on beside an hour of another run must not take minutes.
+constexpr std::uint64_t mostAddedEvents = 10'000'000;
+
+/// As far towards the end of the other run as it can come, which may be no further.
+RunSoFar simulatedOn(const RunSoFar& run, const RunSoFar& other, const Progress& progress)
+{
+    const auto source = Resumable::of(run, progress);
+    if (!source) {
+        return run;
+    }
+    const auto simulation = source->forkAt(std::min(run.last(), EventId(source->view.events)));
+    simulation->setInterventions(*source->view.interventions);
+    const auto most = run.last().value + std::max(mostAddedEvents, other.last().value);
+    if (runThrough(*simulation, other.end, progress, most)) {
+        simulation->waitUntil(std::max(other.end, simulation->run().now()));
+    }
+    auto longer = source->resultOf(*simulation);
+    // The other run may have stopped between two steps of its last instant.
+    const bool onlyGoesFurther = longer.last() > other.last()
+        && longer.trace()[EventId(other.last().value + 1)].at == other.end
+        && !trace::firstDifference(longer.trace(), other.last(), other.trace(), other.last());
+    return onlyGoesFurther ? longer.cutAfter(other.last(), other.end) : longer;
+}
+
+void findFork(AlignedRuns& aligned)
+{
+    const auto& [left, right] = aligned.runs;
+    if (!aligned.overlap || !aligned.sameProtocol()
+        || !settingsThatDiffer(left.trace().about(), right.trace().about()).empty()) {
+        return;
+    }
+    const auto first =
+        trace::firstDifference(left.trace(), left.last(), right.trace(), right.last());
+    if (!first) {
+        return;
+    }
+    auto at = aligned.to;
+    for (const auto& run : aligned.runs) {
+        at = *first <= run.last() ? std::min(at, run.trace()[*first].at) : at;
+    }
+    if (first->value > 1 && at > left.begin()) {
+        aligned.fork = EventId(first->value - 1);
+        aligned.from = at;
+    }
+}
+
+} // namespace
+
+EventId AlignedRuns::before(std::size_t side) const
+{
+    return fork ? fork : trace::eventAt(runs.at(side).trace(), from - Duration(1));
+}
+
+Result<AlignedRuns> alignRuns(RunSoFar left, RunSoFar right, const Progress& progress)
+{
+    AlignedRuns aligned{.endedAt = {left.end, right.end}};
+    auto [shorter, longer] = left.end < right.end ? std::tie(left, right) : std::tie(right, left);
+    const bool haveTimes = trace::capabilitiesOf(left.trace().about()).seesTimes
+        && trace::capabilitiesOf(right.trace().about()).seesTimes;
+    if (haveTimes && shorter.end < longer.end) {
+        shorter = simulatedOn(shorter, longer, progress);
+    }
+    if (progress.cancelled()) {
+        return fail("cancelled");
+    }
+    const auto firstBegin = std::min(left.begin(), right.begin());
+    const auto lastBegin = std::max(left.begin(), right.begin());
+    aligned.overlap = haveTimes && shorter.end >= lastBegin;
+    aligned.from =
+        aligned.overlap && lastBegin - firstBegin > startTolerance ? lastBegin : firstBegin;
+    aligned.to = aligned.overlap ? std::min(shorter.end, longer.end) : longer.end;
+    for (auto* run : {&left, &right}) {
+        if (run->end > aligned.to) {
+            *run = run->cutAfter(trace::eventAt(run->trace(), aligned.to), aligned.to);
+        }
+    }
+    aligned.runs = {std::move(left), std::move(right)};
+    findFork(aligned);
+    return aligned;
+}
+
+std::vector<std::string> settingsThatDiffer(const trace::About& one, const trace::About& other)
+{
+    std::vector<std::string> names;
+    const auto add = [&](const std::string& name) {
+        if (std::ranges::count(names, name) == 0) {
+            names.push_back(name);
+        }
+    };
+    if (one.seed != other.seed) {
+        add("seed");
+    }
+    if (one.parameters.exists() && other.parameters.exists()) {
+        const auto& fields = one.parameters.shape()->fields;
+        for (std::size_t i = 0; i < fields.size(); ++i) {
+            const auto* there = other.parameters.find(fields[i].name);
+            if (there == nullptr || !(*there == one.parameters.children()[i])) {
+                add(fields[i].name);
+            }
+        }
+    }
+    // Only the cluster lines have the settings of the simulated world.
+    const auto left = scenario::parseScenario(one.scenario);
+    const auto right = scenario::parseScenario(other.scenario);
+    if (!left || !right) {
+        return names;
+    }
+    for (const auto& [here, there] : {std::pair(&*left, &*right), std::pair(&*right, &*left)}) {
+        for (const auto& setting : here->cluster.settings) {
+            if (std::ranges::count(there->cluster.settings, setting) == 0) {
+                add(setting.key);
+            }
+        }
+    }
+    return names;
+}
+
+measure::OfStates measureStates(const AlignedRuns& aligned, std::size_t side,
+                                const Progress& progress)
+{
+    const auto& run = aligned.runs.at(side);
+    return run.recording.states ? measure::ofStates(run.trace(), *run.recording.states, run.last(),
+                                                    aligned.before(side), progress)
+                                : measure::OfStates{};
+}
+
+} // namespace lightcone::session

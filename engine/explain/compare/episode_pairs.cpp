@@ -1,0 +1,99 @@
+#include "engine/explain/compare/episode_pairs.h"
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <tuple>
+
+namespace lightcone::session {
+namespace {
+
+using episodes::Episode;
+
+struct ListedEpisode
+{
+    const Episode* episode = nullptr;
+    std::vector<std::string> nodes{}; ///< sorted names, because ids differ between protocols
+    std::optional<std::size_t> cause{}; ///< the episode of which it is a consequence
+    std::optional<std::size_t> partner{}; ///< in the other run
+};
+
+using EpisodeList = std::vector<ListedEpisode>;
+
+void listEpisodes(const std::vector<Episode>& all, std::optional<std::size_t> cause,
+                  const trace::About& about, EpisodeList& into)
+{
+    for (const auto& episode : all) {
+        auto& listed = into.emplace_back(ListedEpisode{&episode, {}, cause});
+        for (const auto node : episode.nodes) {
+            listed.nodes.push_back(about.nameOf(node));
+        }
+        std::ranges::sort(listed.nodes);
+        listEpisodes(episode.consequences, into.size() - 1, about, into);
+    }
+}
+
+void findPartners(EpisodeList& left, EpisodeList& right)
+{
+    std::vector<std::tuple<Duration, std::size_t, std::size_t>> candidates;
+    for (std::size_t i = 0; i < left.size(); ++i) {
+        for (std::size_t j = 0; j < right.size(); ++j) {
+            const auto& one = *left[i].episode;
+            const auto& other = *right[j].episode;
+            if (one.kind == other.kind && one.name() == other.name()
+                && left[i].nodes == right[j].nodes) {
+                candidates.emplace_back(abs(one.from - other.from), i, j);
+            }
+        }
+    }
+    std::ranges::sort(candidates);
+    for (const auto& [distance, i, j] : candidates) {
+        if (!left[i].partner && !right[j].partner) {
+            left[i].partner = j;
+            right[j].partner = i;
+        }
+    }
+}
+
+std::vector<Episode> withoutPartner(const EpisodeList& list)
+{
+    std::vector<Episode> only;
+    for (const auto& each : list) {
+        if (!each.partner && (!each.cause || list[*each.cause].partner)) {
+            only.push_back(*each.episode);
+        }
+    }
+    std::ranges::stable_sort(only, {}, &Episode::from);
+    return only;
+}
+
+} // namespace
+
+EpisodePairs pairEpisodes(const episodes::Story& left, const trace::About& leftAbout,
+                          const episodes::Story& right, const trace::About& rightAbout)
+{
+    EpisodeList ofLeft;
+    EpisodeList ofRight;
+    listEpisodes(left.episodes, {}, leftAbout, ofLeft);
+    listEpisodes(right.episodes, {}, rightAbout, ofRight);
+    findPartners(ofLeft, ofRight);
+    EpisodePairs pairs{{withoutPartner(ofLeft), withoutPartner(ofRight)}};
+    for (const auto& each : ofLeft) {
+        if (!each.partner) {
+            continue;
+        }
+        const auto& other = ofRight[*each.partner];
+        const bool sameCause =
+            each.cause && other.cause && ofLeft[*each.cause].partner == other.cause;
+        if (!sameCause) {
+            for (auto& episode :
+                 pairs.both.emplace_back(std::array{*each.episode, *other.episode})) {
+                episode.consequences.clear();
+            }
+        }
+    }
+    std::ranges::stable_sort(pairs.both, {}, [](const auto& pair) { return pair[0].from; });
+    return pairs;
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,75 @@
+#include "engine/explain/compare/run_comparison.h"
+
+#include "engine/explain/episodes/finder.h"
+#include "engine/trace/hash.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::session {
+namespace {
+
+std::uint64_t electionsFrom(const std::vector<episodes::Episode>& all, Instant from)
+{
+    std::uint64_t count = 0;
+    for (const auto& each : all) {
+        const bool won = each.kind == episodes::Kind::Election
+            && each.is(episodes::Type::Elected, episodes::Type::Failover);
+        count += won && each.to >= from ? each.count : 0;
+        count += electionsFrom(each.consequences, from);
+    }
+    return count;
+}
+
+episodes::Story storyOfSide(const RunSoFar& run, const Progress& progress)
+{
+    constexpr std::uint64_t eventsAtOnce = 100'000;
+    episodes::Finder finder(run.recording.trace, run.recording.states);
+    for (EventId read; read < run.last() && !progress.cancelled();) {
+        read = std::min(run.last(), EventId(read.value + eventsAtOnce));
+        finder.grow(read);
+    }
+    return finder.story(run.end);
+}
+
+RunComparison::Side sideOf(const AlignedRuns& aligned, std::size_t which,
+                           std::optional<Duration> patience, const Progress& progress)
+{
+    const auto& run = aligned.runs.at(which);
+    const auto from = aligned.overlap ? aligned.from : run.begin();
+    RunComparison::Side side{storyOfSide(run, progress), judge::checksOf(run.trace())};
+    side.totals =
+        measure::totalsBetween(run.recording.trace, aligned.before(which), from, run.end, patience);
+    if (!progress.cancelled()) {
+        side.totals.staleReads =
+            measure::countStaleReads(run.trace(), aligned.before(which), run.last());
+    }
+    side.elections = electionsFrom(side.story.episodes, from);
+    return side;
+}
+
+} // namespace
+
+Result<RunComparison> compareRuns(AlignedRuns aligned, const ComparisonOptions& options,
+                                  const Progress& progress)
+{
+    RunComparison comparison{std::move(aligned)};
+    for (std::size_t i = 0; i < 2; ++i) {
+        comparison.sides.at(i) = sideOf(comparison.aligned, i, options.patience, progress);
+        if (progress.cancelled()) {
+            return fail("cancelled");
+        }
+    }
+    const auto& [left, right] = comparison.aligned.runs;
+    comparison.episodes = pairEpisodes(comparison.sides[0].story, left.trace().about(),
+                                       comparison.sides[1].story, right.trace().about());
+    comparison.divergences =
+        measure::divergencesOf(left.trace(), right.trace(), options.expectations);
+    if (comparison.aligned.sameProtocol()) {
+        comparison.firstDifference =
+            trace::firstDifference(left.trace(), left.last(), right.trace(), right.last());
+    }
+    return comparison;
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,45 @@
+#pragma once
+
+#include "engine/analysis/checkers/checks.h"
+#include "engine/analysis/metrics/comparison.h"
+#include "engine/analysis/metrics/divergence.h"
+#include "engine/explain/compare/aligned_runs.h"
+#include "engine/explain/compare/episode_pairs.h"
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+namespace lightcone::session {
+
+/// What two runs have in common, and where they differ.
+struct RunComparison
+{
+    struct Side
+    {
+        episodes::Story story{}; ///< of the whole run
+        std::vector<judge::Check> checks{}; ///< at its end
+
+        // From AlignedRuns::from on:
+        measure::Totals totals{}; ///< without `ofStates`, see measureStates()
+        std::uint64_t elections = 0; ///< that were won, and failovers
+    };
+
+    AlignedRuns aligned{};
+    std::array<Side, 2> sides{};
+    EpisodePairs episodes{};
+    std::vector<measure::Divergence> divergences{};
+    std::optional<EventId> firstDifference{}; ///< only for one protocol
+};
+
+struct ComparisonOptions
+{
+    std::optional<Duration> patience{}; ///< see analysis::Availability
+    measure::Expectations expectations = measure::Expectations::Compared;
+};
+
+/// The error says that this was cancelled.
+Result<RunComparison> compareRuns(AlignedRuns, const ComparisonOptions& = {}, const Progress& = {});
+
+} // namespace lightcone::session

@@ -1,0 +1,99 @@
+#pragma once
+
+#include "engine/explain/episodes/cluster.h"
+#include "engine/explain/episodes/findings.h"
+#include "engine/trace/card_rows.h"
+#include "engine/trace/state_source.h"
+
+#include <bitset>
+#include <functional>
+
+namespace lightcone::episodes {
+
+using trace::meaningOf;
+
+/// The first row of that name that fits the run's parameters; nullptr if there is none.
+const node::EpisodeCard* rowNamed(const trace::About&, std::string_view name);
+
+/// See Present::stuck.
+std::vector<Episode> stuckIn(const std::vector<Episode>& findings, const trace::About&);
+
+/// Finds the kinds of episodes that a protocol's card adds. A file brings its own card, so a row
+/// that makes no sense finds nothing.
+class RowTracker
+{
+public:
+    /// `changed` gets the episodes of rows that are faults or recoveries.
+    RowTracker(const Cluster&, Findings&, std::function<void(Episode)> changed);
+
+    [[nodiscard]] bool needsStates() const;
+    /// A copy that adds to other findings.
+    [[nodiscard]] RowTracker copyFor(Findings&) const;
+
+    /// Returns the episode of a reply that reports a failure, which is not yet a finding. `states`
+    /// may be nullptr.
+    std::optional<Episode> see(EventId, const trace::Event&, const trace::StateSource* states);
+    void seeLane(const trace::LaneChange& before, const trace::LaneChange& after);
+    void sample(EventId, Instant, const trace::MemberFields&);
+    void tick(Instant now, Duration patience);
+
+    void report(Instant now, std::vector<Episode>&) const;
+
+private:
+    /// "Type condition"
+    struct Pattern
+    {
+        std::string_view type{};
+        std::string_view condition{};
+    };
+
+    struct Row
+    {
+        const node::EpisodeCard* card = nullptr;
+        Pattern pattern{};
+        trace::Kind eventKind = trace::Kind::Write;
+        std::vector<bool> roles{}; ///< by enumerator
+        std::vector<std::string> waits{};
+        std::vector<std::string> paths{}; ///< that its words name
+    };
+
+    struct Running
+    {
+        Episode episode;
+        NodeId awaited{};
+        node::Subject subject{};
+        bool isTold = true; ///< it has lasted long enough
+    };
+
+    /// The row, the node, and the node that its state speaks of or the number of a subject.
+    using Key = std::tuple<std::size_t, NodeId, std::uint64_t>;
+
+    void addRow(const node::EpisodeCard&);
+    [[nodiscard]] Episode episodeOf(const Row&, EventId, Instant, NodeId,
+                                    const describe::Value*) const;
+    std::optional<Episode> match(const Row&, EventId, const trace::Event&,
+                                 const trace::StateSource*);
+    void seeMarks(EventId, const trace::Event&);
+    void seeMark(std::size_t row, const trace::Marks::Entry&);
+    [[nodiscard]] node::Subject subjectOf(const Row&, const describe::Value*,
+                                          std::uint64_t number) const;
+    void explain(Running&, NodeId, Instant now) const;
+    [[nodiscard]] bool isDeadlocked(const Row&, EventId, const trace::Event&,
+                                    const trace::StateSource*);
+    void sampleLocks(const Key&, Running&, EventId, const trace::MemberFields&) const;
+    void sampleRow(std::size_t row, NodeId, EventId, Instant, const trace::MemberFields&);
+    void end(const Key&, EventId, Instant);
+
+    const Cluster* m_cluster;
+    Findings* m_findings;
+    std::function<void(Episode)> m_changed;
+    std::vector<Row> m_rows;
+    std::bitset<256> m_eventKinds; ///< that rows are about
+    bool m_hasWaitRows = false;
+    std::uint64_t m_marks = 0; ///< that were read
+    std::map<Key, Running> m_running;
+    Duration m_patience{};
+    std::uint64_t m_statesRead = 0;
+};
+
+} // namespace lightcone::episodes

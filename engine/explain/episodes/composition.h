@@ -1,0 +1,17 @@
+#pragma once
+
+#include "engine/explain/episodes/cluster.h"
+
+namespace lightcone::episodes {
+
+/// Adds what only all findings together show, and orders them by time.
+void completeFindings(std::vector<Episode>&, const trace::Trace&);
+
+/// Nests the findings under the faults and recoveries that their evidence leads to, and folds
+/// repeats.
+std::vector<Episode> composed(std::vector<Episode> findings, const Cluster&);
+
+/// Replaces the oldest episodes of a long list by one digest.
+void shorten(std::vector<Episode>&);
+
+} // namespace lightcone::episodes

@@ -1,0 +1,442 @@
+#include "engine/explain/episodes/elections.h"
+
+#include "engine/faults/actions/stored_act.h"
+
+#include <algorithm>
+#include <bit>
+
+namespace lightcone::episodes {
+namespace {
+
+/// A single campaign is told as failed when it has lasted this long.
+constexpr Duration longCampaign = std::chrono::seconds(1);
+
+/// A campaign that began this shortly before a recovery did not wait for it.
+constexpr Duration shortCampaign = std::chrono::milliseconds(50);
+
+} // namespace
+
+ElectionTracker::ElectionTracker(Cluster& cluster, Findings& findings)
+    : m_cluster(&cluster)
+    , m_findings(&findings)
+{
+}
+
+void ElectionTracker::begin(EventId id, Instant at)
+{
+    m_start = {Kind::Start, Type::Start, at, at};
+    m_start.event = id;
+    m_start.evidence = {id};
+    m_start.amount = static_cast<std::uint64_t>(
+        std::ranges::count(m_cluster->about().members, false, &node::Member::spare));
+}
+
+void ElectionTracker::seeChange(const Episode& change)
+{
+    m_isDisturbed = m_isDisturbed || change.type != Type::Join;
+    if (change.kind != Kind::Recovery) {
+        return;
+    }
+    for (auto& [node, series] : m_series) {
+        noteHindrance(node, series, EventId(change.event.value - 1), change.from);
+        const auto& faults = series.hindrance ? series.hindrance->faults : series.episode.faults;
+        if (std::ranges::find_first_of(faults, change.faults) != faults.end()) {
+            blame(series.episode, series.hindrance, Duration(2));
+            series.recoveredAt = change.from;
+            series.recovery = change.id();
+        }
+    }
+}
+
+void ElectionTracker::noteHindrance(NodeId node, Series& series, EventId id, Instant at)
+{
+    const auto cause = m_cluster->facts().hasMarks() ? m_cluster->whyLeaderless(node, id, at)
+                                                     : m_cluster->shortage(at, at).cause;
+    // A node cannot know that it misses a leader of whom it has never heard.
+    const auto unheard = m_cluster->leads(m_cluster->leader)
+        ? m_cluster->silence(m_cluster->leader, node, at).cause
+        : nullptr;
+    if (unheard || analysis::hasObstacles(cause)) {
+        series.hindrance = unheard ? unheard : cause;
+    }
+}
+
+/// A repeated pre-vote changes neither role nor epoch.
+void ElectionTracker::seeTimer(EventId id, const trace::Event& event)
+{
+    const auto found = m_series.find(event.node);
+    if (found != m_series.end() && found->second.episode.open && found->second.timer == event.tag) {
+        auto& series = found->second;
+        if (std::has_single_bit(series.episode.amount) || series.episode.amount % 8 == 0) {
+            noteHindrance(event.node, series, EventId(id.value - 1), event.at);
+            blame(series.episode, series.hindrance,
+                  Duration(std::min<std::uint64_t>(series.episode.amount, 8)));
+        }
+        ++series.episode.amount;
+        series.newest = id;
+        series.newestAt = event.at;
+    }
+}
+
+/// A node that addresses a follower in a later epoch may lead. Without its record, nobody knows.
+void ElectionTracker::seeUnrecordedSend(const trace::Event& send)
+{
+    const auto* receiver = m_cluster->find(send.peer);
+    if (receiver == nullptr || !m_cluster->hasFacet(describe::Facet::Votes)
+        || m_cluster->rankOf(receiver->lane) != Rank::Other
+        || receiver->lane.epoch <= m_cluster->leaderEpoch) {
+        return;
+    }
+    m_unrecordedEpoch = receiver->lane.epoch;
+    m_isDisturbed = std::exchange(m_cluster->leader, {}) || m_isDisturbed;
+    endStepDown(send.at);
+    if (const auto series = m_series.find(send.peer); series != m_series.end()) {
+        series->second.hasFollowed = true;
+    }
+}
+
+bool ElectionTracker::seeLane(const trace::LaneChange& before, const trace::LaneChange& after)
+{
+    const auto& event = m_cluster->trace()[after.event];
+    const auto was = m_cluster->rankOf(before);
+    const auto rank = m_cluster->rankOf(after);
+    const auto series = m_series.find(after.node);
+    // A leader that learns of a later epoch, or whose view is changed, is deposed by others.
+    const bool byItself = event.kind == trace::Kind::Timer
+        ? m_cluster->source().seesRequests
+        : event.kind == trace::Kind::Deliver && before.epoch == after.epoch
+            && m_cluster->source().seesCauses && m_cluster->hasFacet(describe::Facet::Votes);
+    if (was == Rank::Leads && rank != Rank::Leads && after.node == m_cluster->leader
+        && after.life == trace::Life::Up && byItself) {
+        stepDown(after, event.at);
+    }
+    if (rank == Rank::Campaigns) {
+        const bool isCounted = series != m_series.end() && series->second.timer;
+        if (was != Rank::Campaigns
+            || (!isCounted && before.role == after.role && before.epoch != after.epoch)) {
+            campaign(after, event);
+        }
+        return false;
+    }
+    if (rank == Rank::Proposes) {
+        m_series.clear();
+    } else if (series != m_series.end() && series->second.episode.open) {
+        series->second.episode.open = false;
+        series->second.episode.to = event.at;
+        series->second.hasFollowed = rank != Rank::Leads && event.kind == trace::Kind::Deliver
+            && m_cluster->leads(m_cluster->leader) && after.epoch == m_cluster->leaderEpoch;
+    }
+    if (rank != Rank::Leads) {
+        return false;
+    }
+    if (!isNewLeader(before, after)) {
+        if (after.node == m_cluster->leader) {
+            m_cluster->leaderEpoch = std::max(m_cluster->leaderEpoch, after.epoch);
+            endStepDown(event.at);
+        }
+        return false;
+    }
+    const auto former = m_cluster->leader;
+    win(after, event.at, !before.event && !m_cluster->source().seesRequests);
+    return former && former != after.node;
+}
+
+bool ElectionTracker::isNewLeader(const trace::LaneChange& before,
+                                  const trace::LaneChange& after) const
+{
+    const auto& cluster = *m_cluster;
+    const bool isNewer = after.epoch > cluster.leaderEpoch;
+    const bool keepsRole = before.event && before.role == after.role;
+    if (!cluster.leader || m_series.contains(after.node)) {
+        return after.epoch >= m_unrecordedEpoch;
+    }
+    if (after.node == cluster.leader) { // a primary also stays through a change of the view
+        return isNewer && (cluster.hasFacet(describe::Facet::Votes) || cluster.source().readsLines);
+    }
+    if (cluster.hasShards || !before.event) {
+        return !keepsRole;
+    }
+    return isNewer || (!keepsRole && after.epoch == cluster.leaderEpoch);
+}
+
+void ElectionTracker::campaign(const trace::LaneChange& lane, const trace::Event& event)
+{
+    // A node that has followed a leader since its last campaign begins anew.
+    if (const auto old = m_series.find(lane.node);
+        old != m_series.end() && old->second.hasFollowed) {
+        m_findings->addRepeat(old->second.episode);
+        m_series.erase(old);
+    }
+    auto [entry, isNew] = m_series.try_emplace(lane.node);
+    auto& series = entry->second;
+    if (isNew) {
+        series.episode = {Kind::Election, Type::Unwon, event.at, event.at};
+        series.episode.event = lane.event;
+        series.episode.nodes = {lane.node};
+        series.episode.former = m_cluster->leader;
+        series.episode.evidence = {lane.event};
+        const auto why = whyCampaign(lane.node, lane.event, event);
+        why.explain(series.episode);
+        series.beginning = why.cause;
+    }
+    series.episode.open = true;
+    ++series.episode.amount;
+    series.newest = lane.event;
+    series.newestAt = event.at;
+    if (event.kind == trace::Kind::Timer && m_cluster->source().seesRequests) {
+        series.timer = event.tag;
+    }
+}
+
+Explained ElectionTracker::whyCampaign(NodeId node, EventId id, const trace::Event& step) const
+{
+    const auto& trace = m_cluster->trace();
+    const auto because = [&](Trigger::Kind kind, NodeId who, EventId evidence) {
+        return Explained{
+            {.kind = kind, .node = who, .from = step.at, .to = step.at, .evidence = evidence}};
+    };
+    if (m_cluster->source().seesCauses && step.kind == trace::Kind::Deliver) {
+        if (step.detail == static_cast<std::uint8_t>(trace::Channel::Request)) {
+            return because(Trigger::Kind::Request, node, id);
+        }
+        if (step.peer == m_cluster->leader && m_cluster->leads(step.peer)) {
+            return because(Trigger::Kind::HandOver, step.peer, id);
+        }
+    }
+    if (const EventId act(id.value - 1); act && step.kind == trace::Kind::Timer
+        && acts::actOf(trace.about(), trace[act]).verb == acts::Verb::FireTimer) {
+        return because(Trigger::Kind::Timer, node, act);
+    }
+    // Marks know which messages it has missed. Without them, only a complete silence shows.
+    auto found = whySilent(node, step.at);
+    const auto marked = m_cluster->whyLeaderless(node, id, step.at);
+    return marked && (!found.cause || found.cause->faults != marked->faults) ? Explained{{}, marked}
+                                                                             : found;
+}
+
+Explained ElectionTracker::whySilent(NodeId receiver, Instant now) const
+{
+    auto found = m_cluster->silence(m_cluster->leader, receiver, now);
+    if (!found.cause && m_stepDown) {
+        found = {{.kind = Trigger::Kind::SteppedDown,
+                  .node = m_cluster->leader,
+                  .from = m_stepDown->from,
+                  .to = now,
+                  .evidence = m_stepDown->event},
+                 m_stepDown->reasons.empty()
+                     ? nullptr
+                     : std::make_shared<const analysis::Cause>(m_stepDown->reasons.front().cause)};
+    }
+    return found;
+}
+
+void ElectionTracker::stepDown(const trace::LaneChange& lane, Instant at)
+{
+    endStepDown(at);
+    m_stepDown = Episode{Kind::Election, Type::StepDown, at, at, true};
+    m_stepDown->event = lane.event;
+    m_stepDown->nodes = {lane.node};
+    m_stepDown->evidence = {lane.event};
+    if (m_cluster->facts().hasMarks()) {
+        blame(*m_stepDown, m_cluster->whyLeaderless(lane.node, lane.event, at));
+        return;
+    }
+    analysis::CausePtr cause;
+    std::size_t silent = 0;
+    for (const auto& peer : m_cluster->members()) {
+        const auto why = m_cluster->silence(peer.id, lane.node, at).cause;
+        cause = analysis::joined(cause, why);
+        silent += why ? 1 : 0;
+    }
+    blame(*m_stepDown, 2 * silent >= m_cluster->members().size() ? cause : nullptr);
+}
+
+void ElectionTracker::endStepDown(Instant at)
+{
+    if (m_stepDown) {
+        m_stepDown->open = false;
+        m_stepDown->to = at;
+        m_findings->add(std::move(*m_stepDown));
+        m_stepDown.reset();
+    }
+}
+
+/// The campaigns that led to an election become part of it. Those that could not succeed, behind a
+/// cut or before a recovery, stay episodes of their own.
+void ElectionTracker::takeCampaigns(Episode& election)
+{
+    const auto winner = election.nodes.front();
+    std::optional<Episode> first;
+    analysis::CausePtr beginning;
+    EventId recovery; // that let a candidate through
+    bool hasWaited = false; // the winner itself
+    for (auto entry = m_series.begin(); entry != m_series.end();) {
+        auto& [node, series] = *entry;
+        auto episode = series.episode;
+        if (series.hasFollowed || m_cluster->isCut(node, winner)
+            || m_cluster->isCut(winner, node)) {
+            ++entry;
+            continue;
+        }
+        if (series.recoveredAt > episode.from + shortCampaign) {
+            const bool goesOn = node == winner || series.newestAt >= series.recoveredAt;
+            episode.amount -= goesOn && episode.amount > 1 ? 1 : 0;
+            episode.to = std::min(episode.open ? election.to : episode.to,
+                                  std::max(series.newestAt, *series.recoveredAt));
+            episode.open = false;
+            m_findings->add(episode);
+            recovery = series.recovery;
+            hasWaited = hasWaited || node == winner;
+            episode = {.from = std::max(series.newestAt, *series.recoveredAt),
+                       .event = series.newest,
+                       .amount = 1};
+            if (!goesOn) {
+                entry = m_series.erase(entry);
+                continue;
+            }
+        }
+        election.amount += episode.amount;
+        if (episode.event < election.event) {
+            election.event = episode.event;
+            election.from = episode.from;
+        }
+        const bool isKnown = episode.trigger.kind != Trigger::Kind::Unknown
+            || (series.beginning && !episode.reasons.empty());
+        if (isKnown && (!first || node == winner)) {
+            first = std::move(episode);
+            beginning = series.beginning;
+        }
+        entry = m_series.erase(entry);
+    }
+    election.follows = recovery;
+    if (first && !hasWaited) {
+        election.evidence.insert(election.evidence.begin(), first->evidence.begin(),
+                                 first->evidence.end());
+        election.trigger = first->trigger;
+        blame(election, beginning);
+    } else if (election.event != election.evidence.front()) {
+        election.evidence.insert(election.evidence.begin(), election.event);
+    }
+}
+
+/// No campaign was seen, so a monitor may have decided it. That, or the winner, may have missed the
+/// former leader.
+void ElectionTracker::explainTakeover(Episode& election) const
+{
+    const auto& cluster = *m_cluster;
+    const bool votes = cluster.hasFacet(describe::Facet::Votes) || cluster.source().readsLines;
+    election.type = votes ? Type::Elected : Type::Failover;
+    const auto winner = election.nodes.front();
+    // Where a node of another role decides, such as a monitor, only what that one missed counts.
+    const auto& members = cluster.about().members;
+    const auto self = std::ranges::find(members, winner, &node::Member::id);
+    const auto other = std::ranges::find_if(
+        members, [&](const node::Member& each) { return !votes && each.role != self->role; });
+    auto found =
+        cluster.silence(election.former, other != members.end() ? other->id : winner, election.to);
+    if (cluster.facts().hasMarks()) {
+        const auto marked = cluster.whyLeaderless(winner, election.event, election.to);
+        found = marked && found.cause && found.cause->faults == marked->faults
+            ? found
+            : Explained{{}, marked};
+    } else if (!votes && other == members.end() && found.trigger.kind != Trigger::Kind::Down) {
+        return; // a person may have promoted it
+    }
+    found.explain(election);
+}
+
+void ElectionTracker::win(const trace::LaneChange& lane, Instant at, bool isFirstSight)
+{
+    auto& cluster = *m_cluster;
+    Episode election{Kind::Election, Type::Elected, at, at};
+    election.event = lane.event;
+    election.nodes = {lane.node};
+    election.evidence = {lane.event};
+    election.former = cluster.hasShards ? NodeId{} : cluster.leader;
+    election.epoch = lane.epoch > cluster.leaderEpoch ? lane.epoch : 0;
+    takeCampaigns(election);
+    if (election.amount == 0 && election.former) {
+        explainTakeover(election);
+    }
+    const bool hasTerms = cluster.hasFacet(describe::Facet::Votes) || cluster.source().readsLines;
+    if (hasTerms && lane.epoch != 0 && lane.epoch == cluster.leaderEpoch
+        && election.former != lane.node && cluster.leads(election.former)) {
+        election.type = Type::Rival;
+        election.epoch = lane.epoch;
+    }
+    // The first polls of a cluster with shards find one leader after the other.
+    if (isFirstSight && cluster.leads(cluster.leader)
+        && !cluster.hasFacet(describe::Facet::Votes)) {
+        cluster.hasShards = true;
+    }
+    if (isFirstSight && (!cluster.leader || cluster.hasShards)) {
+        addNode(m_start.nodes, lane.node);
+    } else if (!cluster.leader && !m_isDisturbed
+               && election.amount <= 2 * cluster.members().size()) {
+        m_start.nodes = election.nodes;
+        m_start.isWon = election.amount > 0;
+        m_start.from = election.amount > 0 ? election.from : m_start.from;
+        m_start.to = at;
+        m_start.epoch = election.epoch;
+        m_start.evidence = election.evidence;
+    } else {
+        m_findings->add(std::move(election));
+    }
+    if (!isFirstSight || lane.epoch >= cluster.leaderEpoch) {
+        m_unrecordedEpoch = 0;
+        cluster.leader = lane.node;
+        cluster.leaderEpoch = std::max(cluster.leaderEpoch, lane.epoch);
+    }
+    endStepDown(at);
+}
+
+void ElectionTracker::tick(Instant now)
+{
+    std::erase_if(m_series, [&](auto& entry) {
+        const auto& episode = entry.second.episode;
+        // While nobody leads, a winner may still take these campaigns into its election.
+        const auto wait = Findings::repeatGap * (m_cluster->leads(m_cluster->leader) ? 1 : 5);
+        const bool isOver = !episode.open && now - episode.to > wait;
+        if (isOver) {
+            m_findings->add(episode);
+        }
+        return isOver;
+    });
+}
+
+void ElectionTracker::report(Instant now, std::vector<Episode>& episodes) const
+{
+    if (m_start.event) {
+        episodes.push_back(m_start);
+    }
+    for (const auto& [node, series] : m_series) {
+        if (series.episode.amount > 1 || now - series.episode.from > longCampaign) {
+            episodes.push_back(series.episode);
+            episodes.back().to = series.episode.open ? now : series.episode.to;
+        }
+    }
+    if (m_stepDown) {
+        episodes.push_back(*m_stepDown);
+        episodes.back().to = now;
+    }
+}
+
+void ElectionTracker::describe(Present& present) const
+{
+    const auto& cluster = *m_cluster;
+    // Some settings of a protocol have no leader, such as a quorum store or a single decree.
+    present.hasLeaders = cluster.leader || (!cluster.source().seesRequests && cluster.hasLeaders());
+    const auto* leader = cluster.find(cluster.leader);
+    for (const auto& member : cluster.members()) {
+        if (cluster.leads(member.id)) {
+            const bool isCurrent = cluster.hasShards || member.id == cluster.leader;
+            // What a real node believes is known only from a step after its successor's election.
+            if (isCurrent || !cluster.seesSilenceLate() || leader == nullptr
+                || member.step > leader->lane.event) {
+                (isCurrent ? present.leaders : present.staleLeaders).push_back(member.id);
+            }
+        }
+    }
+}
+
+} // namespace lightcone::episodes

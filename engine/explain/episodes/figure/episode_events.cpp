@@ -1,0 +1,315 @@
+/// Chooses the events of an episode's figure.
+
+#include "engine/analysis/requests/mishaps.h"
+#include "engine/explain/episodes/figure/figure.h"
+#include "engine/render/drawing/meaning.h"
+
+#include <algorithm>
+#include <set>
+
+namespace lightcone::episodes {
+namespace {
+
+class FigureEvents
+{
+public:
+    FigureEvents(const trace::Trace& trace, const Episode& episode, const RequestStory* witness,
+                 EventId last)
+        : m_trace(trace)
+        , m_episode(episode)
+        , m_witness(witness)
+        , m_last(last)
+    {
+    }
+
+    picture::StrandEvents choose()
+    {
+        if (m_episode.kind == Kind::Fault || m_episode.kind == Kind::Recovery) {
+            addChanges();
+        } else {
+            addResult(m_episode);
+        }
+        std::set<std::string> told;
+        for (const auto& each : m_episode.consequences) {
+            if (!each.dropped && told.insert(each.name()).second) {
+                addResult(each);
+            }
+        }
+        auto strand = m_witness != nullptr ? m_witness->strand : picture::StrandEvents{};
+        m_events.insert(strand.events.begin(), strand.events.end());
+        if (std::ranges::none_of(m_events,
+                                 [&](EventId id) { return m_trace[id].kind == Is::Send; })) {
+            addFirstMessage();
+        }
+        strand.events.assign(m_events.begin(), m_events.end());
+        strand.last = m_last;
+        if (m_episode.nodes.size() <= mostPeers) {
+            strand.nodes.insert(strand.nodes.end(), m_episode.nodes.begin(), m_episode.nodes.end());
+        }
+        if (m_witness != nullptr && !strand.waits.empty()) {
+            addGapsAround(*m_witness, strand);
+        }
+        return strand;
+    }
+
+private:
+    using Is = trace::Kind;
+
+    static constexpr std::size_t mostPeers = 8;
+    static constexpr int mostHops = 4;
+    static constexpr std::uint64_t mostRead = 20'000; ///< events, for each search
+
+    template <class Fits>
+    [[nodiscard]] std::vector<EventId> after(EventId first, Fits fits) const
+    {
+        std::vector<EventId> found;
+        trace::forEach(m_trace, EventId(first.value + 1),
+                       std::min(EventId(first.value + mostRead), m_last),
+                       [&](EventId id, const trace::Event& event) {
+                           if (fits(event)) {
+                               found.push_back(id);
+                           }
+                       });
+        return found;
+    }
+
+    [[nodiscard]] std::vector<EventId> effectsOf(EventId step, Is kind) const
+    {
+        return after(step, [&](const trace::Event& event) {
+            return event.cause == step && event.kind == kind;
+        });
+    }
+
+    /// What the act has done to nodes and links.
+    void addChanges()
+    {
+        const auto& begin = m_trace[m_episode.event];
+        auto changes = after(m_episode.id(), [&](const trace::Event& event) {
+            return (event.kind <= Is::Resume || (event.kind >= Is::Cut && event.kind <= Is::Disk))
+                && (event.cause == m_episode.id()
+                    || (event.at == begin.at && event.kind == begin.kind
+                        && event.cause == begin.cause));
+        });
+        changes.push_back(m_episode.event);
+        for (const auto id : changes) {
+            m_events.insert(id);
+            m_touched.insert(std::minmax(m_trace[id].node, m_trace[id].peer));
+        }
+    }
+
+    /// A result that the operator's request of this episode has asked for, such as a moved shard.
+    [[nodiscard]] bool isOperatorsWrite(EventId result) const
+    {
+        return m_episode.is(Type::Request) && m_trace[result].kind == Is::Write;
+    }
+
+    /// The witness stands for all requests, and for what happens to each of them.
+    [[nodiscard]] bool isOfRequests(const Episode& result) const
+    {
+        if (result.kind != Kind::OfProtocol || !result.event) {
+            return result.kind == Kind::Outage;
+        }
+        const auto& event = m_trace[result.event];
+        if (isOperatorsWrite(result.event)) {
+            return false;
+        }
+        const auto& own = m_witness->strand.events;
+        return result.count > 1 || result.cost.failed > 0 || event.request
+            || std::ranges::binary_search(own, event.kind == Is::Note ? event.cause : result.event);
+    }
+
+    void addResult(const Episode& result)
+    {
+        const bool isElection = result.kind == Kind::Election || result.isWon;
+        if (m_witness != nullptr && isOfRequests(result)) {
+            return;
+        }
+        auto evidence = result.evidence;
+        std::erase_if(evidence, [&](EventId id) { return !id || id > m_last; });
+        if (result.is(Type::CatchUp) && evidence.size() > 1 && !result.nodes.empty()) {
+            addCatchingUp(result.nodes.front(), evidence.front(), evidence.back());
+        }
+        if (!isElection && result.kind != Kind::BrokenCheck
+            && (result.count > 1 || m_witness != nullptr)) {
+            evidence.resize(std::min<std::size_t>(evidence.size(), 1));
+        }
+        // States are read only now and then, at an event that may be about something else.
+        if (result.kind == Kind::OfProtocol || result.kind == Kind::CatchUp) {
+            std::erase_if(evidence, [&](EventId id) {
+                return m_trace[id].kind != Is::Note
+                    && std::ranges::count(result.nodes, m_trace[id].node) == 0;
+            });
+        }
+        for (const auto id : evidence) {
+            m_events.insert(id);
+            if (!isElection && trace::isStep(m_trace[id])) {
+                const auto notes = effectsOf(id, Is::Note);
+                m_events.insert(notes.empty() ? id : notes.back());
+            }
+        }
+        if (!evidence.empty()) {
+            addWayTo(evidence.back(), isElection);
+        }
+    }
+
+    /// The node's first exchanges with the member that it heard last, and the last exchange.
+    void addCatchingUp(NodeId node, EventId begin, EventId end)
+    {
+        const auto steps = after(begin, [&](const trace::Event& event) {
+            return event.kind == Is::Deliver && event.node == node && !isClient(event.peer)
+                && event.at <= m_trace[end].at;
+        });
+        int taken = 0;
+        for (const auto step : steps) {
+            if (m_trace[step].peer == m_trace[steps.back()].peer
+                && (++taken <= mostHops || step == steps.back())) {
+                m_events.insert(step);
+                addRound(step, {});
+            }
+        }
+    }
+
+    /// The last messages that led there. A vote needs the answers of the others too.
+    void addWayTo(EventId result, bool isVote)
+    {
+        auto step = result;
+        if (const auto kind = m_trace[result].kind;
+            kind == Is::Note || kind == Is::Send || kind == Is::Write) {
+            step = m_trace[result].cause;
+        }
+        if (isVote && step && m_trace[step].kind == Is::Timer) {
+            addRound(step, result);
+        }
+        auto decided = result;
+        const auto goesOn = [&](int hop) {
+            return isOperatorsWrite(result) ? step >= m_episode.id() : hop < mostHops;
+        };
+        for (int hop = 0; goesOn(hop) && step && m_trace[step].kind == Is::Deliver; ++hop) {
+            const auto send = analysis::sendOf(m_trace, step);
+            if (!send) {
+                return;
+            }
+            m_events.insert({step, send});
+            step = m_trace[send].cause;
+            if (isVote && step && m_trace[send].node == m_trace[result].node) {
+                addRound(step, std::exchange(decided, step));
+            }
+        }
+    }
+
+    /// What a step has sent, and the answers that were back by `until`.
+    void addRound(EventId step, EventId until)
+    {
+        auto sends = effectsOf(step, Is::Send);
+        // A leader that steps down answers all its clients, and each would get a lane.
+        if (sends.size() > 1) {
+            std::erase_if(sends, [&](EventId id) { return isClient(m_trace[id].peer); });
+        }
+        m_events.insert(sends.begin(), sends.end());
+        const auto answers = [&](const trace::Event& event) {
+            if (event.kind != Is::Deliver || event.node != m_trace[step].node || !event.cause) {
+                return false;
+            }
+            const auto asked = m_trace[event.cause].cause;
+            return asked && std::ranges::binary_search(sends, m_trace[asked].cause);
+        };
+        for (const auto id : after(step, answers)) {
+            if (id <= until) {
+                m_events.insert(id);
+            }
+        }
+    }
+
+    /// Another message rule may have dropped it.
+    [[nodiscard]] bool fitsTheRule(const trace::Event& drop) const
+    {
+        const auto& payload = m_trace[m_episode.event].payload;
+        const auto rule = payload ? payload->describe() : describe::Value{};
+        const auto& about = m_trace.about();
+        const picture::Scope scope(about, &rule);
+        const auto fits = [&](const char* field, std::string_view value) {
+            return !scope.holds(field) || scope.text(field, {}) == value;
+        };
+        const auto sent = drop.cause ? m_trace[drop.cause].payload : nullptr;
+        return scope.holds("action=drop") && fits("from", about.nameOf(drop.node))
+            && fits("to", about.nameOf(drop.peer)) && sent && fits("message", sent->name());
+    }
+
+    /// Where nothing followed: the first message that met the change, and its answer.
+    void addFirstMessage()
+    {
+        const bool hasEnd = m_episode.kind == Kind::Fault && !m_episode.open;
+        const auto met = after(m_episode.event, [&](const trace::Event& event) {
+            const bool isByRule = event.kind == Is::Drop
+                && m_trace[m_episode.event].kind == Is::Rule
+                && event.detail == static_cast<std::uint8_t>(trace::DropReason::Rule)
+                && fitsTheRule(event);
+            return (event.kind == Is::Deliver || event.kind == Is::Drop)
+                && (!hasEnd || event.at <= m_episode.to)
+                && (isByRule || m_touched.contains(std::minmax(event.node, event.peer))
+                    || m_touched.contains(
+                        {NodeId{}, event.kind == Is::Drop ? event.peer : event.node}));
+        });
+        if (!met.empty()) {
+            m_events.insert(met.front());
+            addRound(met.front(), {});
+        }
+    }
+
+    /// A request's waits cover only its own time.
+    void addGapsAround(const RequestStory& witness, picture::StrandEvents& strand) const
+    {
+        const auto begin = witness.request.wanted;
+        std::set<Instant> instants{begin, begin + witness.latency};
+        for (const auto id : strand.events) {
+            instants.insert(m_trace[id].at);
+        }
+        // Faults begin and end between two gaps, and not within one.
+        const auto first = *instants.begin();
+        const auto& changes = m_trace.lanes();
+        std::set<NodeId> shown(strand.nodes.begin(), strand.nodes.end());
+        for (const auto id : strand.events) {
+            shown.insert({m_trace[id].node, m_trace[id].peer});
+        }
+        for (auto i = changes.after(strand.events.front());
+             i < changes.size() && changes[i].event < witness.request.first; ++i) {
+            if (const auto& event = m_trace[changes[i].event];
+                event.kind <= Is::Resume && shown.contains(event.node)) {
+                instants.insert(event.at);
+            }
+        }
+        for (const auto& [id, fault] : witness.faults) {
+            if (m_trace[id].at > first && m_trace[id].at < begin) {
+                instants.insert(m_trace[id].at);
+            }
+        }
+        const auto least = std::max<Duration>(witness.latency / 12, std::chrono::milliseconds(20));
+        for (auto from = instants.begin(), to = std::next(from); to != instants.end();
+             from = to++) {
+            if (*to - *from >= least && (*to <= begin || *from >= begin + witness.latency)) {
+                strand.waits.push_back({*from + Duration(1), *to - Duration(1)});
+            }
+        }
+        std::ranges::sort(strand.waits, {}, &picture::StrandEvents::Wait::from);
+    }
+
+    const trace::Trace& m_trace;
+    const Episode& m_episode;
+    const RequestStory* m_witness;
+    EventId m_last;
+    std::set<EventId> m_events{};
+    std::set<std::pair<NodeId, NodeId>> m_touched{}; ///< links, and nodes after no node
+};
+
+} // namespace
+
+picture::StrandEvents strandEventsOf(const Episode& episode, const RequestStory* witness,
+                                     const trace::Trace& trace, EventId last)
+{
+    if (episode.dropped || !episode.event || episode.event > last) {
+        return {};
+    }
+    return FigureEvents(trace, episode, witness, last).choose();
+}
+
+} // namespace lightcone::episodes

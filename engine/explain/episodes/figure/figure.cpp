@@ -1,0 +1,189 @@
+#include "engine/explain/episodes/figure/figure.h"
+
+#include "engine/analysis/requests/requests.h"
+#include "engine/explain/episodes/overview.h"
+#include "engine/explain/episodes/wording.h"
+
+#include <boost/algorithm/string/replace.hpp>
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <set>
+
+namespace lightcone::episodes {
+namespace {
+
+Figure withKeyOfGuesses(Figure figure, const picture::Words& words)
+{
+    if (std::ranges::any_of(figure.strand.rows, &picture::Strand::Row::isGuess)) {
+        figure.key += (figure.key.empty() ? "" : " ") + words.said("Dotted arrows are inferred.");
+    }
+    return figure;
+}
+
+/// The faults of a protocol's own that hit the request, such as a slow backend. A lane's other bars
+/// keep their place.
+void addFaultsOfProtocol(picture::Strand& strand, const RequestStory& request,
+                         const trace::Trace& trace, const picture::Words& words)
+{
+    Story faults;
+    for (const auto& each : request.faults) {
+        faults.episodes.push_back(each.second);
+    }
+    picture::OverviewOptions told{.words = words};
+    showInOverview(faults, trace.about(), told);
+    for (const auto& [node, span, text] : told.faults) {
+        if (span.to > request.request.wanted
+            && std::ranges::count(strand.lanes, node, &picture::Strand::Lane::node) > 0
+            && std::ranges::count(strand.bars, node, &picture::Strand::Bar::node) == 0) {
+            strand.bars.push_back({node, text, picture::Ink::Bad, span.event,
+                                   span.isOpen() ? EventId{} : trace::eventAt(trace, span.to)});
+        }
+    }
+}
+
+/// If the text names a client that waited, the figure shows the request of that one.
+std::optional<RequestPick> witnessOf(const Episode& episode, const trace::Trace& trace)
+{
+    auto pick = pickOf(episode, trace.about());
+    const Episode* longest = nullptr;
+    for (const auto& each : episode.consequences) {
+        if (each.is(Type::Outage)
+            && (longest == nullptr || each.to - each.from > longest->to - longest->from)) {
+            longest = &each;
+        }
+    }
+    const auto& told = longest != nullptr ? *longest : episode;
+    if (pick && !told.dropped && !told.reasons.empty()
+        && !told.reasons.front().cause.waits.empty()) {
+        const auto& wait = told.reasons.front().cause.waits.front();
+        if (isClient(wait.node) && wait.step && trace[wait.step].request) {
+            pick->name = analysis::nameOf(trace[wait.step].request, trace.about());
+        }
+    }
+    if (!pick && !episode.dropped && episode.event
+        && trace[episode.event].kind == trace::Kind::Reply) {
+        pick = RequestPick{.name = analysis::nameOf(trace[episode.event].request, trace.about())};
+    }
+    return pick;
+}
+
+} // namespace
+
+Figure figureOf(const RequestStory& story, const trace::Trace& trace, const picture::Words& words)
+{
+    const auto wording = wordingOf(story, trace, words);
+    Figure figure{wording.title,
+                  {{wording.outcome, {}, wording.ink}, {wording.remarks}},
+                  picture::strandOf(trace, story.strand, words)};
+    std::set<EventId> linked;
+    const auto add = [&](RequestWording::Part part, picture::Ink ink) {
+        for (const auto& link : part.links) {
+            part.text += linked.insert(link.event).second ? " (" + link.text + ")" : "";
+        }
+        figure.lines.push_back({part.text, part.time, ink});
+    };
+    addFaultsOfProtocol(figure.strand, story, trace, words);
+    add(wording.failure, picture::Ink::Text);
+    for (std::size_t i = 0; i < wording.passages.size(); ++i) {
+        add(wording.passages[i], inkOf(story.passages.at(i)));
+    }
+    figure.lines.push_back({wording.alike});
+    return withKeyOfGuesses(std::move(figure), words);
+}
+
+Figure figureOf(const Episode& episode, const Finder& finder, const trace::Trace& trace,
+                Instant now, const picture::Words& words)
+{
+    const auto& about = trace.about();
+    const auto pick = witnessOf(episode, trace);
+    const auto witness = pick ? finder.requestStory(*pick, now) : nullptr;
+    const auto wording = wordingOf(episode, about, words);
+    const auto when = boost::replace_all_copy(instantText(episode.from, about), " ", "\u00A0");
+    Figure figure{wording.title + (when.empty() ? "" : " · " + when),
+                  {},
+                  picture::strandOf(
+                      trace, strandEventsOf(episode, witness.get(), trace, finder.size()), words)};
+    for (const auto& line : wording.lines) {
+        figure.lines.push_back({line});
+    }
+    if (witness) {
+        addFaultsOfProtocol(figure.strand, *witness, trace, words);
+        figure.key = picture::fill(words.said("Of the requests, only {} is drawn."),
+                                   {analysis::nameOf(witness->request.id, about)});
+    }
+    return withKeyOfGuesses(std::move(figure), words);
+}
+
+Figures::Figures(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> states,
+                 EventId last, Instant now, picture::Words words, const Progress& progress)
+    : m_trace(std::move(trace))
+    , m_words(std::move(words))
+    , m_finder(m_trace, std::move(states))
+{
+    constexpr std::uint64_t portion = 50'000;
+    for (EventId read; read < last && !progress.cancelled();) {
+        read = std::min(EventId(read.value + portion), last);
+        m_finder.grow(read);
+        progress.report(static_cast<double>(read.value) / static_cast<double>(last.value));
+    }
+    m_story = m_finder.story(now);
+}
+
+std::vector<Episode> Figures::episodesFrom(EventId first) const
+{
+    auto all = m_story.episodes;
+    std::erase_if(all, [&](const Episode& each) {
+        return first.value > 1 && !each.open && each.to < (*m_trace)[first].at;
+    });
+    return all;
+}
+
+Figure Figures::of(const Episode& episode) const
+{
+    return figureOf(episode, m_finder, *m_trace, m_story.now, m_words);
+}
+
+Result<std::vector<Figure>> Figures::named(const std::string& request,
+                                           const std::string& episode) const
+{
+    if (!request.empty()) {
+        const auto found = m_finder.requestStory({.name = request}, m_story.now);
+        const auto story = found ? Result<RequestStory>(*found)
+                                 : requestStoryOf(m_trace, request, m_story.last, m_story.now);
+        if (!story) {
+            return story.error();
+        }
+        return std::vector{figureOf(*story, *m_trace, m_words)};
+    }
+    const auto& all = m_story.episodes;
+    const auto time = episode.ends_with('s') || episode.ends_with("min") ? parseDuration(episode)
+                                                                         : fail("no time");
+    const auto when = time ? instantText(Instant(*time), m_trace->about()) : episode;
+    const auto isThen = [&](Instant at) {
+        return !when.empty() && when == instantText(at, m_trace->about());
+    };
+    const auto beginsThen = [&](const Episode& each) { return isThen(each.from); };
+    const auto endsThen = [&](const Episode& each) { return isThen(each.to); };
+    std::vector<Figure> figures;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (episode == "all" || episode == std::to_string(i + 1) || beginsThen(all[i])) {
+            figures.push_back(of(all[i]));
+        }
+    }
+    for (auto each = all.begin(); each != all.end() && figures.empty(); ++each) {
+        if (std::ranges::any_of(each->consequences, beginsThen)
+            || std::ranges::any_of(each->consequences, endsThen)) {
+            figures.push_back(of(*each));
+        }
+    }
+    if (figures.empty()) {
+        return fail(all.empty() ? "the run has no episodes"
+                                : fmt::format("the run has no episode '{}': expected a number from "
+                                              "1 to {}, a time that explain lists, or all",
+                                              episode, all.size()));
+    }
+    return figures;
+}
+
+} // namespace lightcone::episodes

@@ -1,0 +1,87 @@
+#pragma once
+
+#include "engine/core/progress.h"
+#include "engine/explain/episodes/finder.h"
+#include "engine/explain/episodes/request/request_story.h"
+
+#include <span>
+
+namespace lightcone::episodes {
+
+/// A request or an episode for people who do not have the run. Its texts are translated.
+struct Figure
+{
+    struct Line
+    {
+        std::string text{};
+        std::string time{}; ///< that this part of a request took
+        picture::Ink ink = picture::Ink::Text; ///< of the time, or else of the text
+    };
+
+    std::string title{};
+    std::vector<Line> lines{};
+    picture::Strand strand{};
+    std::string key{}; ///< what a reader must know about the strand; may be empty
+
+    [[nodiscard]] bool hasMessages() const;
+};
+
+Figure figureOf(const RequestStory&, const trace::Trace&, const picture::Words&);
+
+/// The finder has read the trace up to `now`.
+Figure figureOf(const Episode&, const Finder&, const trace::Trace&, Instant now,
+                const picture::Words&);
+
+/// Reads a run once, and makes its figures.
+class Figures
+{
+public:
+    /// If the work is cancelled, it knows only the beginning of the run.
+    Figures(trace::TracePtr, std::shared_ptr<const trace::StateSource>, EventId last, Instant now,
+            picture::Words, const Progress& = {});
+
+    [[nodiscard]] const Story& story() const { return m_story; }
+    [[nodiscard]] const Finder& finder() const { return m_finder; }
+
+    /// The episodes that have not ended before that event.
+    [[nodiscard]] std::vector<Episode> episodesFrom(EventId first) const;
+
+    [[nodiscard]] Figure of(const Episode&) const;
+
+    /// `request` is "c2#4". If it is empty, `episode` is a place in the list from 1, the time at
+    /// which episodes begin, or "all".
+    [[nodiscard]] Result<std::vector<Figure>> named(const std::string& request,
+                                                    const std::string& episode) const;
+
+private:
+    trace::TracePtr m_trace;
+    picture::Words m_words;
+    Finder m_finder;
+    Story m_story;
+};
+
+/// The few events that show an episode: what was done, the messages that led to each result, and
+/// those of one request that suffered. `witness` may be nullptr.
+picture::StrandEvents strandEventsOf(const Episode&, const RequestStory* witness,
+                                     const trace::Trace&, EventId last);
+
+/// Where figures come from.
+struct Imprint
+{
+    std::string line{}; ///< "Fallen leader · Raft · seed 1 · Lightcone 0.5.0"
+    std::string scenario{}; ///< that repeats the run; may be empty
+};
+
+/// A strand in that width. One that needs more goes on in further bands, as a text does in lines.
+std::vector<picture::Drawing> bandsOf(const picture::Strand&, double width,
+                                      const picture::TextMeasure&);
+
+constexpr double figureWidth = 900; ///< about the column of a page
+
+/// Below each other.
+picture::Drawing drawFigures(std::span<const Figure>, const Imprint&, const picture::TextMeasure&);
+
+/// One sequence diagram. A scenario of a usual length follows in comments.
+std::string mermaidOf(std::span<const Figure>, const Imprint&);
+
+} // namespace lightcone::episodes

@@ -1,0 +1,124 @@
+#include "engine/explain/episodes/figure/figure.h"
+#include "engine/render/drawing/fitting.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lightcone::episodes {
+namespace {
+
+/// The rows from `begin` to before `end`, with the bars that reach into them.
+picture::Strand partOfStrand(const picture::Strand& whole, std::ptrdiff_t begin, std::ptrdiff_t end)
+{
+    picture::Strand part{whole.lanes, {whole.rows.begin() + begin, whole.rows.begin() + end}};
+    const auto first = std::ranges::min(part.rows, {}, &picture::Strand::Row::event).event;
+    const auto last = std::ranges::max(part.rows, {}, &picture::Strand::Row::event).event;
+    const bool goesOn = end < std::ssize(whole.rows);
+    for (auto bar : whole.bars) {
+        if ((!goesOn || bar.from <= last) && (begin == 0 || !bar.to || bar.to >= first)) {
+            bar.to = goesOn && bar.to > last ? EventId{} : bar.to;
+            part.bars.push_back(std::move(bar));
+        }
+    }
+    return part;
+}
+
+/// The row near the middle before which the fewest arrows and waits are unfinished.
+std::ptrdiff_t breakOfStrand(const picture::Strand& strand)
+{
+    const auto& rows = strand.rows;
+    const auto size = std::ssize(rows);
+    const auto costAt = [&](std::ptrdiff_t place) {
+        const auto next = std::ranges::min_element(rows.begin() + place, rows.end(), {},
+                                                   &picture::Strand::Row::event)
+                              ->event;
+        return std::pair(
+            std::count_if(rows.begin(), rows.begin() + place,
+                          [&](const auto& row) { return std::max(row.event, row.end) > next; }),
+            std::abs(2 * place - size));
+    };
+    auto best = size / 2;
+    for (auto place = size / 4 + 1; place < size - size / 4; ++place) {
+        best = costAt(place) < costAt(best) ? place : best;
+    }
+    return best;
+}
+
+} // namespace
+
+std::vector<picture::Drawing> bandsOf(const picture::Strand& strand, double width,
+                                      const picture::TextMeasure& measure)
+{
+    constexpr double mostShrunk = 0.9;
+    if (strand.rows.empty() || strand.lanes.empty()) {
+        return {};
+    }
+    auto whole = picture::drawStrand(strand, {width}, measure);
+    if (const double factor = width / whole.width; factor >= mostShrunk || strand.rows.size() < 2) {
+        whole.enlarge(factor, {});
+        whole.width = width;
+        whole.height = std::ceil(whole.height * factor);
+        return {std::move(whole)};
+    }
+    const auto middle = breakOfStrand(strand);
+    auto bands = bandsOf(partOfStrand(strand, 0, middle), width, measure);
+    std::ranges::move(
+        bandsOf(partOfStrand(strand, middle, std::ssize(strand.rows)), width, measure),
+        std::back_inserter(bands));
+    return bands;
+}
+
+picture::Drawing drawFigures(std::span<const Figure> figures, const Imprint& imprint,
+                             const picture::TextMeasure& measure)
+{
+    using picture::Ink;
+    using picture::Typeface;
+    constexpr double margin = 18;
+    constexpr double room = figureWidth - 2 * margin;
+    picture::Drawing all{figureWidth, 0, {}};
+    const auto write = [&](const std::string& text, double size, Ink ink, Typeface face,
+                           double indent = 0) {
+        // Other people's fonts may be wider.
+        for (auto& line : picture::wrapped(measure, text, face, size, 0.94 * room - indent)) {
+            all.height += std::round(1.45 * size);
+            all.add(
+                picture::TextItem{{margin + indent, all.height}, std::move(line), ink, size, face});
+        }
+    };
+    for (const auto& figure : figures) {
+        all.height += all.items.empty() ? 6 : margin;
+        write(figure.title, 18, Ink::Text, Typeface::UiBold);
+        all.height += 4;
+        for (const auto& line : figure.lines) {
+            if (line.time.empty()) {
+                write(line.text, 13.5, line.ink,
+                      line.ink == Ink::Text ? Typeface::Ui : Typeface::UiBold);
+                continue;
+            }
+            all.add(picture::TextItem{{margin + 60, all.height + 20},
+                                      line.time,
+                                      line.ink,
+                                      12.5,
+                                      Typeface::UiBold,
+                                      picture::Align::Right});
+            write(line.text, 13.5, Ink::Text, Typeface::Ui, 72);
+        }
+        for (auto& band : bandsOf(figure.strand, room, measure)) {
+            const double top = all.height + margin;
+            all.height = top + band.height;
+            all.place(std::move(band), {margin, top});
+        }
+        write(figure.key, 11.5, Ink::Muted, Typeface::Ui);
+    }
+    write(imprint.line, 11.5, Ink::Muted, Typeface::Ui);
+    all.height += margin;
+    return all;
+}
+
+bool Figure::hasMessages() const
+{
+    using Row = picture::Strand::Row;
+    return std::ranges::count(strand.rows, Row::Kind::Message, &Row::kind) > 0;
+}
+
+} // namespace lightcone::episodes

@@ -1,0 +1,81 @@
+#pragma once
+
+#include "engine/explain/episodes/episode.h"
+
+#include <deque>
+#include <map>
+
+namespace lightcone::episodes {
+
+/// Adds a repeat to an episode of the same kind and name. The first one's trigger and words stay.
+void fold(Episode& into, const Episode& repeat);
+
+/// Adds a reason, unless `cause` is nullptr. The episode then follows the newest fault of its
+/// largest reason: the one that completed a joint cause.
+void blame(Episode&, const analysis::CausePtr& cause, Duration weight = Duration(1));
+
+/// An episode that begins at that event, which is its first evidence.
+Episode episodeAt(Kind, Type, EventId, Instant from, Instant to);
+
+void addCost(Cost& into, const Cost&);
+
+/// Adds the cost, the clients and the keys of another episode.
+void addRequestsOf(Episode& into, const Episode&);
+
+/// Inserts into an ordered list without duplicates.
+void addNode(std::vector<NodeId>& nodes, NodeId);
+
+/// Faults and recoveries, under which other episodes are told.
+inline bool isChange(const Episode& episode)
+{
+    return episode.kind == Kind::Fault || episode.kind == Kind::Recovery;
+}
+
+inline bool isCost(const Episode& episode)
+{
+    return episode.kind == Kind::Outage || episode.kind == Kind::LostWrite
+        || (episode.cost.failed > 0 && !isChange(episode));
+}
+
+inline std::uint64_t failuresIn(const Cost& cost)
+{
+    return cost.failed + cost.refused + cost.unanswered;
+}
+
+inline bool isRepeatOf(const Episode& first, const Episode& second)
+{
+    return first.kind == second.kind && first.type == second.type && first.label == second.label;
+}
+
+/// Adds an episode and its consequences to a digest, folded by kind and name.
+void addToDigest(Episode& digest, const Episode&);
+
+/// The episodes that have ended, not yet nested. Its size is bounded.
+class Findings
+{
+public:
+    void add(Episode);
+
+    /// Folds it into the previous one of its name and fault, if that has just ended and no fault or
+    /// recovery came between.
+    void addRepeat(Episode);
+    void noteChange() { m_repeats.clear(); }
+
+    [[nodiscard]] const std::vector<Episode>& all() const { return m_all; }
+
+    /// See Story::spells.
+    void addSpell(const Episode&);
+    [[nodiscard]] const std::deque<Episode>& spells() const { return m_spells; }
+
+    static constexpr Duration repeatGap = std::chrono::seconds(2);
+
+private:
+    static constexpr std::size_t most = 8192;
+
+    std::vector<Episode> m_all;
+    std::deque<Episode> m_spells;
+    /// Indices of m_all, by name, by what they follow, and by the faults that a cost has met.
+    std::map<std::tuple<Type, std::string, EventId, analysis::Faults>, std::size_t> m_repeats;
+};
+
+} // namespace lightcone::episodes

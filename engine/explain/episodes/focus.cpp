@@ -1,0 +1,68 @@
+#include "engine/explain/episodes/focus.h"
+
+#include "engine/explain/episodes/request/request_story.h"
+
+#include <algorithm>
+
+namespace lightcone::episodes {
+namespace {
+
+void addTimeOfCosts(const Episode& episode, const trace::About& about,
+                    std::optional<RequestPick>& pick)
+{
+    const bool isFailure = episode.cost.failed > 0
+        || std::ranges::count(about.card.pictures.failures, episode.label, &node::WordsCard::words)
+            > 0;
+    if (!episode.dropped
+        && (episode.kind == Kind::Outage || (episode.kind == Kind::OfProtocol && isFailure))) {
+        pick = RequestPick{.from = pick ? std::min(pick->from, episode.from) : episode.from,
+                           .to = pick ? std::max(pick->to, episode.to) : episode.to};
+    }
+    for (const auto& each : episode.consequences) {
+        addTimeOfCosts(each, about, pick);
+    }
+    for (const auto& each : episode.shared) {
+        addTimeOfCosts(each, about, pick);
+    }
+}
+
+} // namespace
+
+std::optional<RequestPick> pickOf(const Episode& episode, const trace::About& about)
+{
+    std::optional<RequestPick> pick;
+    if (episode.kind != Kind::Start) {
+        addTimeOfCosts(episode, about, pick);
+    }
+    if (pick) {
+        pick->prefersFailed = true;
+        pick->faults = episode.kind == Kind::Fault ? episode.parts : episode.faults;
+        analysis::addFaults(pick->faults, {episode.id()});
+    }
+    return pick;
+}
+
+Focus focusOf(const Episode& episode, const trace::Trace& trace)
+{
+    if (episode.dropped || !episode.event || episode.event.value > trace.size()) {
+        return {};
+    }
+    // An election explains more than the outage around it.
+    const auto& all = episode.consequences;
+    auto shown = std::ranges::find(all, Kind::Election, &Episode::kind);
+    shown = shown != all.end() ? shown : std::ranges::find(all, Kind::OfProtocol, &Episode::kind);
+    const auto& evidence = (shown != all.end() && !shown->dropped ? *shown : episode).evidence;
+    const auto last = evidence.empty()
+        ? episode.event
+        : std::clamp(evidence.back(), episode.event, EventId(trace.size()));
+
+    // Over a longer time, single messages cannot be told apart.
+    constexpr Duration longest = std::chrono::milliseconds(600);
+    constexpr Duration leastMargin = std::chrono::milliseconds(25);
+    const auto end = trace[last].at;
+    const auto begin = std::max(trace[episode.event].at, end - longest);
+    const auto margin = std::max((end - begin) / 8, leastMargin);
+    return {last, std::max(begin - margin, Instant{}), end + margin};
+}
+
+} // namespace lightcone::episodes

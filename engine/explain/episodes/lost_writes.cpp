@@ -1,0 +1,69 @@
+#include "engine/explain/episodes/lost_writes.h"
+
+#include "engine/explain/episodes/findings.h"
+#include "engine/render/drawing/meaning.h"
+
+namespace lightcone::episodes {
+namespace {
+
+/// Why the node that had acknowledged a write no longer counted.
+analysis::CausePtr whyGone(const Cluster& cluster, const analysis::Request& write, EventId step)
+{
+    using Wrong = analysis::Condition::Kind;
+    const auto& event = cluster.trace()[step];
+    const auto& conditions = cluster.facts().conditions();
+    for (const auto kind : {Wrong::Rejoining, Wrong::Down}) {
+        for (const auto& each : conditions.during(write.triedAt, event.at, kind, write.by)) {
+            if (each.from >= write.triedAt && (kind == Wrong::Rejoining || each.to >= event.at)) {
+                return analysis::causeOf({kind == Wrong::Down ? analysis::Obstacle::Kind::Down
+                                                              : analysis::Obstacle::Kind::Rejoining,
+                                          write.by,
+                                          {},
+                                          each.fault,
+                                          each.event});
+            }
+        }
+    }
+    return analysis::withoutWaits(cluster.whyLeaderless(event.node, step, event.at));
+}
+
+} // namespace
+
+Episode episodeOfLoss(const Cluster& cluster, const trace::Loss& loss)
+{
+    const auto& facts = cluster.facts();
+    const auto& about = cluster.about();
+    const auto& event = cluster.trace()[loss.at];
+    auto episode = episodeAt(Kind::LostWrite, Type::LostWrite, loss.at, event.at, event.at);
+    episode.amount = loss.writes.size();
+    episode.values = {{"remark", loss.text}};
+    addNode(episode.nodes, event.node);
+    const analysis::Request* first = nullptr;
+    for (const auto id : loss.writes) {
+        const auto* write = facts.requests().find(analysis::shownId(id, about));
+        if (write != nullptr && write->end && (first == nullptr || write->end < first->end)) {
+            first = write;
+        }
+    }
+    if (first == nullptr || !cluster.trace()[first->begin].payload) {
+        return episode;
+    }
+    episode.former = first->by;
+    episode.text =
+        picture::entryText(cluster.trace()[first->begin].payload->describe(), about.names());
+    analysis::CausePtr cause;
+    const auto self = std::ranges::find(about.members, first->by, &node::Member::id);
+    const auto isPeer = [&](const node::Member& each) {
+        return self != about.members.end() && each.id != self->id && each.role == self->role;
+    };
+    for (const auto& member : about.members) {
+        if (isPeer(member)) {
+            cause = analysis::joined(
+                cause, facts.whyUnreplicated(*first, member.id, std::max(event.at, first->ended)));
+        }
+    }
+    blame(episode, analysis::joined(cause, whyGone(cluster, *first, loss.at)));
+    return episode;
+}
+
+} // namespace lightcone::episodes

@@ -1,0 +1,12 @@
+#pragma once
+
+#include "engine/explain/episodes/cluster.h"
+#include "engine/trace/losses.h"
+
+namespace lightcone::episodes {
+
+/// A loss with its joint cause: what kept the writes from the others, and what took their node
+/// away.
+Episode episodeOfLoss(const Cluster&, const trace::Loss&);
+
+} // namespace lightcone::episodes

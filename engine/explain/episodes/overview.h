@@ -1,0 +1,12 @@
+#pragma once
+
+#include "engine/explain/episodes/wording.h"
+#include "engine/render/timeline/overview.h"
+
+namespace lightcone::episodes {
+
+/// Adds what the overview takes from the story, in the options' words: gaps, slow and stale
+/// answers, and the faults and states that only a card knows.
+void showInOverview(const Story&, const trace::About&, picture::OverviewOptions&);
+
+} // namespace lightcone::episodes

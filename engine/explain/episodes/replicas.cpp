@@ -1,0 +1,407 @@
+#include "engine/explain/episodes/replicas.h"
+
+#include "engine/explain/episodes/lost_writes.h"
+#include "engine/render/drawing/meaning.h"
+#include "engine/trace/silence.h"
+
+#include <algorithm>
+
+namespace lightcone::episodes {
+namespace {
+
+using describe::Facet;
+using namespace std::chrono_literals;
+
+constexpr Duration toleratedLag = 600ms;
+
+std::string fieldName(const trace::About& about, Facet facet)
+{
+    const auto& state = about.card.state;
+    const auto field = state ? state->fieldWith(facet) : std::nullopt;
+    return field ? state->fields[*field].name : "";
+}
+
+std::optional<std::uint64_t> numberOf(const describe::Value& value)
+{
+    return value.exists() ? picture::numberIn(&value) : std::nullopt;
+}
+
+/// The index of the last entry from before that epoch; nothing if a snapshot hides it.
+std::optional<std::uint64_t> lastBefore(const describe::Value::List& log, std::uint64_t start,
+                                        std::uint64_t epoch)
+{
+    const auto first = std::ranges::partition_point(
+        log, [&](const describe::Value& entry) { return picture::entryEpoch(entry) < epoch; });
+    if (start == 0 || (first == log.begin() && !log.empty() && start > 1)) {
+        return std::nullopt;
+    }
+    return start - 1 + static_cast<std::uint64_t>(first - log.begin());
+}
+
+/// A node has not caught up. It had fallen behind by the fault, and not by its end.
+void makeLag(Episode& episode)
+{
+    if (std::exchange(episode.type, Type::Lag) == Type::CatchUp) {
+        episode.follows = episode.parts.size() == 1 ? episode.parts.front() : EventId{};
+    }
+}
+
+RequestId requestOfEntry(const describe::Value& entry)
+{
+    for (const auto& field : picture::elementsOf(&entry)) {
+        if (field.exists() && field.kind() == describe::ShapeKind::Request) {
+            return field.asRequest();
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+ReplicaTracker::ReplicaTracker(Cluster& cluster, Findings& findings)
+    : m_cluster(&cluster)
+    , m_findings(&findings)
+    , m_log(fieldName(cluster.about(), Facet::Log))
+    , m_logStart(fieldName(cluster.about(), Facet::LogStart))
+{
+    const auto& about = cluster.about();
+    if (!cluster.source().readsLines) { // a log tells a node's position only now and then
+        m_position =
+            fieldName(about, cluster.hasFacet(Facet::Applied) ? Facet::Applied : Facet::Committed);
+    }
+    if (cluster.hasLeaders() && cluster.hasFacet(Facet::Votes) && cluster.source().seesCrashes) {
+        m_quorum = fieldName(about, Facet::Quorum);
+    }
+    m_tellsDivergence = !m_log.empty() && !m_logStart.empty()
+        && std::ranges::count(about.card.pictures.episodes, "divergence", &node::EpisodeCard::name)
+            > 0;
+}
+
+std::uint64_t ReplicaTracker::topBefore(Instant at) const
+{
+    const auto after =
+        std::ranges::upper_bound(m_tops, at, {}, [](auto each) { return each.first; });
+    return after == m_tops.begin() ? 0 : std::prev(after)->second;
+}
+
+/// A monitor keeps no data, and a spare gets none before it is added.
+bool ReplicaTracker::replicates(NodeId node) const
+{
+    const auto& members = m_cluster->about().members;
+    const auto self = std::ranges::find(members, node, &node::Member::id);
+    const auto hasData = [&](const node::Member& member) {
+        const auto found = m_replicas.find(member.id);
+        return found != m_replicas.end() && found->second.position > 0U;
+    };
+    if (self == members.end() || m_cluster->hasShards) {
+        return false;
+    }
+    return hasData(*self)
+        || (!self->spare && m_cluster->find(node)->lane.tone != describe::Tone::Neutral
+            && std::ranges::any_of(members, [&](const node::Member& other) {
+                   return other.role == self->role && hasData(other);
+               }));
+}
+
+void ReplicaTracker::close(std::optional<Episode>& episode, Instant at)
+{
+    if (episode) {
+        episode->open = false;
+        episode->to = at;
+        episode->sample = m_sample;
+        m_findings->addSpell(*episode);
+        m_findings->add(std::move(*episode));
+        episode.reset();
+    }
+}
+
+ReplicaTracker ReplicaTracker::copyFor(Findings& findings) const
+{
+    auto copy = *this;
+    copy.m_findings = &findings;
+    return copy;
+}
+
+bool ReplicaTracker::isUnsettled() const
+{
+    return std::ranges::any_of(m_replicas, [](const auto& each) {
+        return each.second.episode || each.second.divergence || each.second.mayDiverge;
+    });
+}
+
+/// The position that the node should have had before a change that lets it catch up; nothing for
+/// other changes.
+std::optional<std::uint64_t> ReplicaTracker::missedBefore(const Episode& change, NodeId node) const
+{
+    const auto type = change.type;
+    const bool isNamed = std::ranges::count(change.nodes, node) > 0;
+    const bool boots = type == Type::DiskReplaced || type == Type::Restart || type == Type::Resume
+        || type == Type::Answer;
+    if (boots || !m_cluster->find(node)->isUp()) {
+        return boots && isNamed ? std::optional(topBefore(change.from)) : std::nullopt;
+    }
+    if (change.kind != Kind::Recovery || m_cluster->isCut(m_cluster->leader, node)
+        || ((type == Type::Disk || type == Type::Clock || type == Type::Cpu || type == Type::Join)
+            && !isNamed)) {
+        return std::nullopt;
+    }
+    // A node that nothing kept from its leader is still a heartbeat behind.
+    const bool wasCut = m_cluster->isHealedAt(m_cluster->leader, node, change.from);
+    const auto why =
+        m_cluster->facts().whySilent(node, {m_cluster->leader}, change.from - 200ms, change.from);
+    if (!wasCut && why
+        && std::ranges::find_first_of(why->faults, change.faults) == why->faults.end()) {
+        return std::nullopt; // another fault holds it back
+    }
+    return topBefore(wasCut ? change.from : change.from - 200ms);
+}
+
+void ReplicaTracker::seeChange(const Episode& change)
+{
+    const bool isEmptied = change.verb == acts::Verb::ReplaceDisk;
+    for (auto& [node, replica] : m_replicas) {
+        const bool isNamed = std::ranges::count(change.nodes, node) > 0;
+        if (isNamed && isEmptied) {
+            replica.position = 0;
+        }
+        if (isNamed && change.type == Type::Silence && m_cluster->seesSilenceLate()
+            && replica.episode && replica.episode->event > m_cluster->find(node)->step) {
+            replica.episode.reset(); // its position was already unknown
+        }
+        if (isNamed && change.kind == Kind::Fault && replica.episode
+            && !m_cluster->find(node)->isUp()) {
+            makeLag(*replica.episode);
+            close(replica.episode, change.from);
+        }
+        if (!replica.position || *replica.position >= missedBefore(change, node).value_or(0)
+            || !replicates(node) || (replica.episode && replica.episode->type != Type::Lag)) {
+            continue;
+        }
+        // It replaces the episode of the lag, which has the same number.
+        replica.target = topBefore(change.from);
+        replica.episode = Episode{Kind::CatchUp, Type::CatchUp, change.from, change.from, true};
+        replica.episode->event = change.event;
+        replica.episode->follows = change.id();
+        replica.episode->parts = change.kind == Kind::Recovery ? change.faults : change.parts;
+        replica.episode->nodes = {node};
+        replica.episode->evidence = {change.event};
+        replica.episode->amount = m_log.empty() ? 0 : replica.target - *replica.position;
+    }
+}
+
+void ReplicaTracker::follow(NodeId node, Replica& replica, std::uint64_t position, EventId id,
+                            Instant at)
+{
+    const Duration tolerance = m_cluster->source().seesEachState ? toleratedLag : 3s;
+    const auto top = m_tops.back().second;
+    auto& episode = replica.episode;
+    if (episode && episode->type == Type::CatchUp) {
+        // Without votes, a promoted node passes the target with writes of its own.
+        if (m_cluster->leads(node) && !m_cluster->hasFacet(Facet::Votes)) {
+            makeLag(*episode);
+            close(episode, at);
+        } else if (position >= replica.target) {
+            episode->evidence.push_back(id);
+            close(episode, at);
+        }
+        return;
+    }
+    if (*replica.position >= topBefore(at - tolerance) || !m_cluster->find(node)->isUp()) {
+        close(episode, at);
+        return;
+    }
+    const bool mayBeSilent = m_cluster->seesSilenceLate()
+        && at - m_cluster->find(node)->steppedAt >= tolerance
+        && *replica.position >= topBefore(at - trace::silentAfter - 2s);
+    // While nobody leads, nobody moves ahead.
+    const bool isLed = !m_cluster->leader || m_cluster->leads(m_cluster->leader);
+    if (!episode && !mayBeSilent && isLed && replicates(node)) {
+        const auto passed = std::ranges::upper_bound(m_tops, *replica.position, {},
+                                                     [](auto each) { return each.second; });
+        episode = Episode{Kind::CatchUp, Type::Lag, passed->first, at, true};
+        episode->event = id;
+        episode->nodes = {node};
+        episode->evidence = {id};
+        const auto why = m_cluster->silence(m_cluster->leader, node, at);
+        if (2 * (why.trigger.to - why.trigger.from) >= tolerance) {
+            why.explain(*episode);
+        } else { // some messages still arrive, or its answers do not
+            const auto& facts = m_cluster->facts();
+            const auto there = facts.whySilent(node, {m_cluster->leader}, passed->first, at);
+            const auto cause =
+                there ? there : facts.whySilent(m_cluster->leader, {node}, passed->first, at);
+            blame(*episode,
+                  cause ? analysis::withoutWaits(cause) : m_cluster->whyLeaderless(node, id, at));
+        }
+    }
+    if (episode && !m_log.empty()) {
+        episode->amount = std::max(episode->amount, top - *replica.position);
+    }
+}
+
+void ReplicaTracker::sample(EventId id, Instant at, const trace::MemberFields& fields)
+{
+    if (!needsStates()) {
+        return;
+    }
+    std::vector<std::pair<NodeId, std::uint64_t>> positions;
+    auto top = m_tops.empty() ? 0 : m_tops.back().second;
+    if (m_log.empty() && m_cluster->leader) { // offsets of different histories do not compare
+        top = numberOf(fields.field(m_cluster->leader, m_position)).value_or(top);
+    }
+    for (const auto& member : m_cluster->members()) {
+        // A real node's record may begin late, with a restart after which it applies its log anew.
+        if (m_cluster->seesSilenceLate() && !m_replicas.contains(member.id)
+            && (!member.step || at - member.listensSince < toleratedLag)) {
+            continue;
+        }
+        if (const auto position = numberOf(fields.field(member.id, m_position))) {
+            positions.emplace_back(member.id, *position);
+            auto& known = m_replicas[member.id].position;
+            known = std::max(known.value_or(0), *position);
+            top = m_log.empty() && m_cluster->leader ? top : std::max(top, *position);
+        }
+    }
+    // A failover can lose entries, so the highest position can fall.
+    if (const auto led =
+            std::ranges::find(positions, m_cluster->leader, [](auto each) { return each.first; });
+        led != positions.end() && !m_cluster->hasFacet(Facet::Votes)
+        && m_cluster->leads(led->first)) {
+        top = *m_replicas[led->first].position;
+    }
+    for (auto each = m_tops.rbegin(); each != m_tops.rend() && each->second > top; ++each) {
+        each->second = top;
+    }
+    m_tops.emplace_back(at, top);
+    while (m_tops.size() > 2 && at - m_tops[1].first > 5s) {
+        m_tops.pop_front();
+    }
+    m_sample = id;
+    std::uint64_t highest = 0;
+    for (const auto& [node, position] : positions) {
+        highest = std::max(highest, position);
+    }
+    for (const auto& [node, position] : positions) {
+        m_replicas[node].behind = m_log.empty() ? 0 : highest - position;
+        follow(node, m_replicas[node], position, id, at);
+    }
+    compareLogs(id, at, fields);
+}
+
+/// Nodes can disagree about it; the least one never claims too much.
+void ReplicaTracker::readQuorum(Instant at, const trace::MemberFields& fields)
+{
+    std::uint64_t least = 0;
+    for (const auto& member : m_cluster->members()) {
+        const auto quorum =
+            m_quorum.empty() ? std::nullopt : numberOf(fields.field(member.id, m_quorum));
+        least = quorum > 0U && (least == 0 || *quorum < least) ? *quorum : least;
+    }
+    if (least != 0 && least != m_cluster->quorum) {
+        m_cluster->quorum = least;
+        m_cluster->review(at);
+    }
+}
+
+void ReplicaTracker::compareLogs(EventId id, Instant at, const trace::MemberFields& fields)
+{
+    const auto mayDiverge = [](const auto& each) { return each.second.mayDiverge; };
+    if (std::ranges::none_of(m_replicas, mayDiverge)) {
+        return;
+    }
+    const auto lastOld = [&](NodeId node, std::uint64_t epoch) -> std::optional<std::uint64_t> {
+        const auto log = fields.field(node, m_log);
+        const auto start = numberOf(fields.field(node, m_logStart));
+        return log.exists() && start ? lastBefore(picture::elementsOf(&log), *start, epoch)
+                                     : std::nullopt;
+    };
+    if (!m_inherited && m_cluster->leads(m_cluster->leader)) {
+        m_inherited = lastOld(m_cluster->leader, m_cluster->leaderEpoch);
+    }
+    for (auto& [node, replica] : m_replicas) {
+        const auto position = numberOf(fields.field(node, m_position));
+        if (!replica.mayDiverge || !m_inherited || !position
+            || std::ranges::count(fields.changed(), node) == 0) {
+            continue;
+        }
+        // A later leader does not change which entries the first one lacked.
+        auto& divergence = replica.divergence;
+        const auto epoch = divergence ? divergence->epoch : m_cluster->leaderEpoch;
+        replica.common = divergence ? replica.common : *m_inherited;
+        const auto last = lastOld(node, epoch).value_or(0);
+        if (last <= replica.common || *position > replica.common) {
+            if (last > replica.common) { // a later leader has kept them
+                divergence.reset();
+            }
+            close(divergence, at);
+            replica.mayDiverge = m_cluster->find(node)->lane.epoch < m_cluster->leaderEpoch
+                && *position <= *m_inherited;
+            continue;
+        }
+        if (!divergence) {
+            divergence = episodeAt(Kind::CatchUp, Type::Divergence, id, at, at);
+            divergence->open = true;
+            divergence->nodes = {node};
+            divergence->epoch = epoch;
+            blame(*divergence, m_failover);
+        }
+        divergence->amount = last - replica.common;
+    }
+}
+
+void ReplicaTracker::seeFailover(EventId id, NodeId former, const trace::StateSource& states)
+{
+    const auto& cluster = *m_cluster;
+    m_inherited.reset();
+    const auto at = cluster.trace()[id].at;
+    m_failover = analysis::withoutWaits(cluster.silence(former, cluster.leader, at).cause);
+    for (auto& [node, replica] : m_replicas) {
+        replica.mayDiverge = m_tellsDivergence;
+    }
+    // With votes, the winner has all acknowledged entries or a check breaks. A run with marks has
+    // its losses beside its events.
+    if (cluster.facts().hasMarks() || m_log.empty() || cluster.hasFacet(Facet::Votes)
+        || !cluster.source().seesEachState) {
+        return;
+    }
+    const auto state = states.at(id);
+    const auto field = [&](NodeId node, const std::string& name) {
+        const auto* found = state.node(node);
+        return found != nullptr && found->state.exists() ? found->state.find(name) : nullptr;
+    };
+    const auto& kept = picture::elementsOf(field(cluster.leader, m_log));
+    const auto end = picture::numberIn(field(cluster.leader, m_logStart)).value_or(1) + kept.size();
+    auto index = picture::numberIn(field(former, m_logStart)).value_or(1);
+    const auto applied = picture::numberIn(field(former, m_position)).value_or(0);
+    trace::Loss loss{id};
+    for (const auto& entry : picture::elementsOf(field(former, m_log))) {
+        const auto request = requestOfEntry(entry);
+        const auto isIt = [&](const auto& each) { return requestOfEntry(each) == request; };
+        const auto* asked = cluster.facts().requests().find(request);
+        if (index >= end && index <= applied && asked != nullptr && asked->isDone()
+            && asked->by == former && std::ranges::none_of(kept, isIt)) {
+            loss.writes.push_back(request);
+        }
+        ++index;
+    }
+    if (!loss.writes.empty()) {
+        m_findings->add(episodeOfLoss(cluster, loss));
+    }
+}
+
+void ReplicaTracker::report(Instant now, std::vector<Episode>& episodes) const
+{
+    for (const auto& [node, replica] : m_replicas) {
+        for (const auto* episode : {&replica.episode, &replica.divergence}) {
+            if (*episode) {
+                episodes.push_back(**episode);
+                episodes.back().to = now;
+                episodes.back().sample = m_sample;
+                episodes.back().amount =
+                    episode == &replica.episode ? replica.behind : (*episode)->amount;
+            }
+        }
+    }
+}
+
+} // namespace lightcone::episodes

@@ -1,0 +1,67 @@
+#pragma once
+
+#include "engine/explain/episodes/cluster.h"
+#include "engine/explain/episodes/findings.h"
+#include "engine/trace/state_source.h"
+
+#include <deque>
+
+namespace lightcone::episodes {
+
+/// Finds in samples of the states which nodes lag or catch up, and which entries a failover loses.
+class ReplicaTracker
+{
+public:
+    ReplicaTracker(Cluster&, Findings&);
+
+    /// Whether the states have anything for it.
+    [[nodiscard]] bool needsStates() const { return !m_position.empty(); }
+
+    void seeChange(const Episode&);
+    void sample(EventId, Instant, const trace::MemberFields&);
+    void readQuorum(Instant, const trace::MemberFields&);
+
+    /// Whether a node lags, or may have entries that will be replaced.
+    [[nodiscard]] bool isUnsettled() const;
+    /// A copy that adds to other findings.
+    [[nodiscard]] ReplicaTracker copyFor(Findings&) const;
+
+    /// The cluster's leader has just replaced `former`.
+    void seeFailover(EventId, NodeId former, const trace::StateSource&);
+
+    void report(Instant now, std::vector<Episode>&) const;
+
+private:
+    struct Replica
+    {
+        std::optional<std::uint64_t> position{}; ///< the highest that it has had
+        std::optional<Episode> episode{}; ///< it lags, or catches up
+        std::uint64_t target = 0; ///< where that ends
+        bool mayDiverge = false; ///< it has not committed an entry of the newest leader
+        std::optional<Episode> divergence{}; ///< its `epoch` is that of the leader who lacks them
+        std::uint64_t common = 0; ///< the last entry before that divergence
+        std::uint64_t behind = 0; ///< in the newest sample
+    };
+
+    void follow(NodeId, Replica&, std::uint64_t position, EventId, Instant);
+    void close(std::optional<Episode>&, Instant);
+    void compareLogs(EventId, Instant, const trace::MemberFields&);
+    [[nodiscard]] std::optional<std::uint64_t> missedBefore(const Episode& change, NodeId) const;
+    [[nodiscard]] std::uint64_t topBefore(Instant) const;
+    [[nodiscard]] bool replicates(NodeId) const;
+
+    Cluster* m_cluster;
+    Findings* m_findings;
+    std::string m_position; ///< the names of fields
+    std::string m_log;
+    std::string m_logStart;
+    std::string m_quorum;
+    bool m_tellsDivergence = false;
+    std::map<NodeId, Replica> m_replicas;
+    EventId m_sample{};
+    std::deque<std::pair<Instant, std::uint64_t>> m_tops; ///< the highest position, by sample
+    analysis::CausePtr m_failover; ///< why the newest leader has replaced another
+    std::optional<std::uint64_t> m_inherited; ///< the leader's last entry of an earlier epoch
+};
+
+} // namespace lightcone::episodes

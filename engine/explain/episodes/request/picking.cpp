@@ -1,0 +1,74 @@
+/// Finds the request that a click or a name means.
+
+#include "engine/explain/episodes/finder.h"
+#include "engine/explain/episodes/request/telling.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::episodes {
+namespace {
+
+auto rankOfRequest(const analysis::Analysis& facts, const analysis::Request& request,
+                   const RequestPick& pick, Instant now)
+{
+    const auto harm = pick.prefersFailed ? facts.harmOf(request, now) : analysis::Harm{};
+    const auto hits = [&](const analysis::Faults& faults) {
+        return std::ranges::find_first_of(faults, pick.faults) != faults.end();
+    };
+    const bool hasFailed = pick.prefersFailed
+        && (harm.isStale || (!request.isOpen() && request.outcome != analysis::Outcome::Succeeded));
+    const auto& cause = hasFailed ? harm.failure : harm.delay;
+    const bool endsThere = !request.isOpen() && request.ended <= pick.to;
+    // One that only waited in line shows little of a fault.
+    const auto line = pick.prefersFailed ? request.begun - request.wanted : Duration::zero();
+    return std::tuple(cause && hits(cause->faults), hits(harm.faults()), hasFailed,
+                      endsThere && (hasFailed || !pick.prefersFailed), request.latency(now) - line);
+}
+
+} // namespace
+
+const analysis::Request* pickedRequest(const analysis::Analysis& facts, const RequestPick& pick,
+                                       Instant now)
+{
+    const analysis::Request* best = nullptr;
+    std::tuple<bool, bool, bool, bool, Duration> highest;
+    for (const auto& each : facts.requests().all()) {
+        if (!each.begin) {
+            continue;
+        }
+        if (pick.event) {
+            best = each.begin == pick.event ? &each : best;
+        } else if (!pick.name.empty()) {
+            best = analysis::nameOf(each.id, facts.trace().about()) == pick.name
+                    || std::to_string(each.begin.value) == pick.name
+                ? &each
+                : best;
+        } else if (each.wanted <= pick.to && (each.isOpen() || each.ended >= pick.from)) {
+            if (const auto rank = rankOfRequest(facts, each, pick, now);
+                best == nullptr || rank > highest) {
+                best = &each;
+                highest = rank;
+            }
+        }
+    }
+    return best;
+}
+
+Result<RequestStory> requestStoryOf(const trace::TracePtr& trace, std::string_view name,
+                                    EventId last, Instant now)
+{
+    Finder finder(trace, nullptr);
+    finder.grow(last);
+    if (const auto story =
+            name.empty() ? nullptr : finder.requestStory({.name = std::string(name)}, now)) {
+        return *story;
+    }
+    const auto slowest = finder.requestStory({.to = Instant::max()}, now);
+    return Error{slowest
+                     ? fmt::format("the run has no request '{}': expected a name such as {}, its "
+                                   "slowest",
+                                   name, analysis::nameOf(slowest->request.id, trace->about()))
+                     : "the run shows no requests"};
+}
+
+} // namespace lightcone::episodes

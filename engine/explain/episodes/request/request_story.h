@@ -1,0 +1,95 @@
+#pragma once
+
+#include "engine/analysis/requests/request.h"
+#include "engine/core/error.h"
+#include "engine/explain/episodes/episode.h"
+#include "engine/explain/episodes/request/passages.h"
+#include "engine/render/boards/shown_request.h"
+#include "engine/render/strand/strand.h"
+
+namespace lightcone::episodes {
+
+/// Which request somebody means.
+struct RequestPick
+{
+    EventId event{}; ///< its Request event
+    std::string name{}; ///< or "c2#4"
+
+    // Or else the slowest one of a time. Those that have ended in it come first.
+    Instant from{};
+    Instant to{};
+    bool prefersFailed = false;
+    analysis::Faults faults{}; ///< those that these have hit come before all others
+};
+
+/// The request that shows an episode's cost best; nothing if no request has suffered.
+std::optional<RequestPick> pickOf(const Episode&, const trace::About&);
+
+/// How one request ended, where its time went, and why.
+struct RequestStory
+{
+    analysis::Request request{};
+    Duration latency{};
+    Duration usual{}; ///< zero: not known
+    bool isSlow = false;
+    bool isStale = false;
+    analysis::CausePtr failure{};
+    std::vector<Passage> passages{}; ///< they add up to its latency; none if the run has no times
+
+    /// All that it names, the weightiest first. One that no episode tells has only its `event`.
+    std::vector<std::pair<EventId, Episode>> faults{};
+
+    std::uint64_t alike = 0; ///< other requests with the same outcome and faults, if it suffered
+    EventId nextAlike{}; ///< its Request event
+
+    picture::StrandEvents strand{};
+    picture::ShownRequest shown{};
+    bool isWhole = true; ///< otherwise these two lack the middle of its events
+    std::vector<EventId> stops{}; ///< of stepping within it, in order; never empty
+
+    std::optional<analysis::Sequel> sequel{}; ///< if its outcome is unknown, and the run can tell
+    EventId refusal{}; ///< the step that refused it
+    std::map<EventId, Instant> pastFaults{}; ///< those that were over before it began, and when
+
+    [[nodiscard]] bool wentWrong() const
+    {
+        return isStale || (!request.isOpen() && request.outcome != analysis::Outcome::Succeeded);
+    }
+};
+
+/// Reads the whole run. `name` is "c2#4", or the number of a Request event.
+Result<RequestStory> requestStoryOf(const trace::TracePtr&, std::string_view name, EventId last,
+                                    Instant now);
+
+picture::Ink inkOf(const Passage&);
+
+struct RequestWording
+{
+    struct Link
+    {
+        std::string text; ///< "You crashed hotels, 3.0 s"
+        EventId event;
+    };
+    struct Part
+    {
+        std::string time{};
+        std::string text{};
+        std::vector<Link> links{};
+    };
+
+    std::string title{}; ///< "c2#4: start trip"
+    std::string outcome{}; ///< "Undone after 2.3 s"
+    picture::Ink ink = picture::Ink::Good;
+    std::string remarks{}; ///< its answer and tries, and the usual latency
+    Part failure{}; ///< why it went wrong; without a text if it did not
+    std::vector<Part> passages{};
+    std::string alike{}; ///< "3 more requests ended like this."
+    std::string mainFault{}; ///< "You crashed hotels"
+
+    /// All that follows the title, as plain text.
+    [[nodiscard]] std::vector<std::string> lines() const;
+};
+
+RequestWording wordingOf(const RequestStory&, const trace::Trace&, const picture::Words&);
+
+} // namespace lightcone::episodes

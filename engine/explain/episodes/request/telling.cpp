@@ -1,0 +1,361 @@
+#include "engine/explain/episodes/request/telling.h"
+
+#include "engine/analysis/requests/involvement.h"
+#include "engine/render/drawing/label.h"
+#include "engine/render/drawing/meaning.h"
+
+namespace lightcone::episodes {
+namespace {
+
+/// Gives a path the causes that episodes find in a run without marks.
+void addUnmarkedCauses(RequestStory& story, analysis::Path& path, const ServiceTracker& service,
+                       const trace::Trace& trace)
+{
+    const auto& request = story.request;
+    for (auto& leg : path.legs) {
+        if (story.isSlow && !analysis::hasObstacles(leg.cause)
+            && leg.length() > story.latency / 8) {
+            const auto cause = service.whyUnmarked(&request, leg.from, leg.to).cause;
+            leg.cause = analysis::hasObstacles(cause) ? cause : leg.cause;
+        }
+    }
+    const bool isRefused = request.outcome == analysis::Outcome::Refused;
+    if (!analysis::hasObstacles(story.failure)
+        && (isRefused ? reasonOfRefusal(trace[request.end]).empty()
+                      : request.outcome == analysis::Outcome::Unknown)) {
+        const auto cause =
+            service.whyUnmarked(isRefused ? nullptr : &request, request.wanted, request.ended)
+                .cause;
+        story.failure = analysis::hasObstacles(cause) ? cause : story.failure;
+    }
+}
+
+/// How often the node asked, and how its wait ended.
+void addTries(Passage& passage, Instant toldUntil, const analysis::Involvement& involved,
+              const trace::Trace& trace)
+{
+    const auto& cause = passage.main.cause;
+    const auto* wait = cause && !cause->waits.empty() ? &cause->waits.back() : nullptr;
+    const auto nearItsEnd = passage.to - passage.length() / 8;
+    std::map<std::pair<NodeId, std::uint16_t>, std::uint64_t> asks;
+    for (const auto id : involved.events) {
+        const auto& event = trace[id];
+        if (event.kind != trace::Kind::Send || event.at < passage.from || event.at > passage.to) {
+            continue;
+        }
+        const bool isWaiter = wait != nullptr && wait->kind == node::MarkKind::Waits
+            && event.node == wait->node && std::ranges::count(wait->peers, event.peer) > 0;
+        if (isWaiter && event.at < passage.to && involved.isWhole) {
+            passage.asks = std::max(passage.asks, ++asks[{event.peer, event.tag}]);
+        }
+        if (isClient(event.node) && event.at < passage.to
+            && passage.kind != Passage::Kind::Routine) {
+            addNode(passage.route, event.peer);
+        }
+        const bool needsClient =
+            isClient(passage.main.node) || passage.main.kind == analysis::Leg::Kind::Stopped;
+        if (event.at > nearItsEnd
+            && (isClient(event.node)
+                    ? needsClient
+                    : isWaiter && event.cause && trace[event.cause].kind == trace::Kind::Timer)) {
+            passage.triedAgain = event.node;
+        }
+    }
+    for (const auto step : involved.givenUp) {
+        if (trace[step].at <= toldUntil && trace[step].at > nearItsEnd) {
+            passage.gaveUp = trace[step].node;
+            passage.triedAgain = {};
+        }
+    }
+}
+
+/// The steps that were in a processor's queue when the stay began.
+std::vector<EventId> stepsAhead(const QueueStay& stay, const trace::Trace& trace, EventId last)
+{
+    const auto at = stay.overflow ? trace[stay.overflow].at : stay.from;
+    std::vector<EventId> steps;
+    for (EventId id(trace::eventAt(trace, at).value + 1); id <= last; ++id.value) {
+        if (trace[id].node != stay.node || !trace::isStep(trace[id])) {
+            continue;
+        }
+        const auto waits = trace::queueWaitsOf(trace, id);
+        const bool isOwn = id == stay.event
+            || (trace[id].kind == trace::Kind::Deliver && trace[id].cause == stay.event);
+        if (isOwn || waits.empty() || waits.back().resource != trace::Resource::Cpu
+            || waits.back().from > at) {
+            break;
+        }
+        steps.push_back(id);
+    }
+    return steps;
+}
+
+/// The Send events of messages that were in this queue when the stay began.
+std::vector<EventId> messagesAhead(const QueueStay& stay, const trace::Trace& trace, EventId last)
+{
+    std::vector<EventId> ahead;
+    EventId leaving; // the Send of the one whose bytes were leaving then
+    for (EventId id(trace::eventAt(trace, stay.from).value + 1); id <= last; ++id.value) {
+        const auto& event = trace[id];
+        if (event.kind != trace::Kind::Deliver || event.peer != stay.node || event.node == stay.node
+            || !event.cause || event.cause >= stay.event
+            || (stay.resource == trace::Resource::Link && event.node != stay.peer)) {
+            continue;
+        }
+        const auto waits = trace::queueWaitsOf(trace, id);
+        if (!waits.empty() && waits.front().resource != trace::Resource::Cpu
+            && waits.front().to > stay.from) {
+            ahead.push_back(event.cause);
+        } else {
+            leaving = std::max(leaving, event.cause);
+        }
+    }
+    if (leaving) {
+        ahead.push_back(leaving);
+    }
+    return ahead;
+}
+
+void addAhead(QueueStay& stay, const trace::Trace& trace, EventId last)
+{
+    const bool isCpu = stay.resource == trace::Resource::Cpu;
+    const auto events = isCpu ? stepsAhead(stay, trace, last) : messagesAhead(stay, trace, last);
+    std::map<std::string, std::uint64_t> counts;
+    std::map<std::string, std::uint64_t> weights;
+    for (const auto id : events) {
+        const auto& payload = trace[id].payload;
+        const std::string type(payload ? payload->name() : "");
+        Bytes bytes;
+        if (!isCpu && payload) {
+            payload->encode(bytes);
+        }
+        ++counts[type];
+        weights[type] += isCpu ? 1 : bytes.size();
+    }
+    for (const auto& [type, count] : counts) {
+        stay.ahead.push_back({type, count});
+    }
+    std::ranges::stable_sort(stay.ahead, std::ranges::greater{},
+                             [&](const auto& group) { return weights[group.type]; });
+}
+
+void nameFaults(RequestStory& story, const std::vector<Episode>& findings)
+{
+    std::map<EventId, Duration> weights;
+    for (const auto& passage : story.passages) {
+        for (const auto fault : passage.faults) {
+            weights[fault] += passage.length();
+        }
+    }
+    for (const auto fault : story.failure ? story.failure->faults : analysis::Faults{}) {
+        weights[fault] += story.latency;
+    }
+    for (const auto& each : weights) {
+        const auto found = std::ranges::find_if(findings, [&](const Episode& episode) {
+            return isChange(episode) && !episode.is(Type::Earlier)
+                && (episode.id() == each.first
+                    || std::ranges::count(episode.parts, each.first) > 0);
+        });
+        story.faults.emplace_back(each.first,
+                                  found != findings.end() ? *found : Episode{.event = each.first});
+    }
+    std::ranges::stable_sort(story.faults, {},
+                             [&](const auto& each) { return -weights[each.first]; });
+}
+
+void addEnding(RequestStory& story, const analysis::Analysis& facts)
+{
+    const auto& trace = facts.trace();
+    const auto& request = story.request;
+    for (const auto& [fault, episode] : story.faults) {
+        if (const auto end = facts.conditions().endOf(fault); end <= request.wanted) {
+            story.pastFaults[fault] = end;
+        }
+    }
+    if (!facts.hasMarks()) {
+        return;
+    }
+    if (request.outcome == analysis::Outcome::Unknown) {
+        story.sequel = sequelOf(facts, request);
+    } else if (request.outcome == analysis::Outcome::Refused) {
+        const auto answer = facts.requests().answerOf(request);
+        const auto sent = answer ? analysis::sendOf(trace, answer) : answer;
+        story.refusal = sent ? trace[sent].cause : sent;
+    }
+}
+
+void countAlike(RequestStory& story, const analysis::Analysis& facts)
+{
+    const auto& own = story.request;
+    const picture::Words words;
+    const auto endOf = [&](const analysis::Request& request) {
+        const auto harm = facts.harmOf(request, {});
+        const auto& why = harm.failure;
+        // Answers that differ only in the number of a saga or a transaction are alike.
+        auto reason = request.outcome == analysis::Outcome::Failed
+            ? picture::labelOf(facts.trace(), request.end, words).text
+            : "";
+        std::erase_if(reason, [](char letter) { return letter >= '0' && letter <= '9'; });
+        if (request.outcome == analysis::Outcome::Refused) {
+            reason = reasonOfRefusal(facts.trace()[request.end]);
+        }
+        return std::tuple(reason, request.failure, harm.isStale,
+                          harm.isSlow() && !story.wentWrong(), why ? why->faults : harm.faults(),
+                          why && !why->waits.empty() ? why->waits.back().row : 0);
+    };
+    const auto end = endOf(own);
+    for (const auto& each : facts.requests().all()) {
+        if (each.outcome == own.outcome && each.number != own.number && endOf(each) == end) {
+            const bool isNext = story.nextAlike < own.begin && each.begin > own.begin;
+            story.nextAlike = story.alike++ == 0 || isNext ? each.begin : story.nextAlike;
+        }
+    }
+}
+
+/// While the node that will answer holds a request, its client's further tries mostly lead to
+/// nothing. Their arrows would hide what matters.
+void setIdleTriesAside(picture::StrandEvents& strand, const RequestStory& story,
+                       const trace::Trace& trace)
+{
+    const auto questionOf = [&](EventId send) {
+        const auto step = trace[send].cause;
+        return step && trace[step].kind == trace::Kind::Deliver ? analysis::sendOf(trace, step)
+                                                                : EventId{};
+    };
+    const auto holder = story.request.isAnswered() ? story.request.by : NodeId{};
+    std::set<EventId> idle;
+    bool holds = false;
+    for (const auto id : strand.events) {
+        const auto& event = trace[id];
+        if (event.kind != trace::Kind::Send) {
+            continue;
+        }
+        if (isClient(event.node) && holds) {
+            idle.insert(id);
+        } else if (!isClient(event.node) && (event.node == holder || !isClient(event.peer))) {
+            idle.erase(questionOf(id));
+            holds = event.node == holder ? !isClient(event.peer) : holds;
+        }
+    }
+    // A try that the story blames is no idle one.
+    for (const auto& passage : story.passages) {
+        if (const auto& cause = passage.main.cause; cause && !cause->waits.empty()) {
+            idle.erase(cause->waits.front().step);
+        }
+    }
+    strand.idleTries.assign(idle.begin(), idle.end());
+    std::erase_if(strand.events, [&](EventId id) {
+        return trace[id].kind == trace::Kind::Send && idle.contains(questionOf(id));
+    });
+}
+
+/// Its messages, and the changes of the network, the disks and the clocks that its story names.
+picture::StrandEvents strandOfRequest(const RequestStory& story, const analysis::Analysis& facts)
+{
+    using Is = trace::Kind;
+    const auto& trace = facts.trace();
+    picture::StrandEvents strand{story.shown.events, facts.size()};
+    std::erase_if(strand.events, [&](EventId id) {
+        return trace[id].kind == Is::Note || trace[id].kind == Is::Deliver;
+    });
+    setIdleTriesAside(strand, story, trace);
+    for (const auto& passage : story.passages) {
+        const auto& cause = passage.main.cause;
+        if (passage.kind != Passage::Kind::Routine) {
+            strand.waits.push_back({passage.from, passage.to, inkOf(passage)});
+        }
+        if (passage.kind == Passage::Kind::Hindered) {
+            for (const auto& obstacle : cause->obstacles) {
+                addNode(strand.nodes, obstacle.peer ? NodeId{} : obstacle.node);
+            }
+        }
+    }
+    const auto addChangesAt = [&](Instant at) {
+        if (at <= story.request.begun || at > story.request.wanted + story.latency) {
+            return;
+        }
+        trace::forEach(trace, EventId(trace::eventAt(trace, at - Duration(1)).value + 1),
+                       std::min(trace::eventAt(trace, at), facts.size()),
+                       [&](EventId id, const trace::Event& event) {
+                           if ((event.kind >= Is::Cut && event.kind <= Is::Disk)
+                               || event.kind == Is::Cpu) {
+                               strand.events.push_back(id);
+                           }
+                       });
+    };
+    for (const auto& [fault, episode] : story.faults) {
+        addChangesAt(trace[fault].at);
+        addChangesAt(facts.conditions().endOf(fault));
+    }
+    std::ranges::sort(strand.events);
+    strand.events.erase(std::unique(strand.events.begin(), strand.events.end()),
+                        strand.events.end());
+    return strand;
+}
+
+void addEventsOfRequest(RequestStory& story, analysis::Involvement involved,
+                        const trace::Trace& trace)
+{
+    auto& shown = story.shown;
+    shown = {story.request.id, std::move(involved.events), std::move(involved.work)};
+    for (const auto id : shown.events) {
+        const auto& event = trace[id];
+        if (event.kind == trace::Kind::Send && !isClient(event.peer)) {
+            addNode(shown.nodes, event.peer);
+        }
+        if (event.kind != trace::Kind::Write) {
+            story.stops.push_back(id);
+        }
+    }
+    const auto& payload = trace[story.request.begin].payload;
+    const auto body = payload ? payload->describe() : describe::Value();
+    const auto* key = body.exists() ? picture::findDeep(body, describe::Facet::Key) : nullptr;
+    if (key != nullptr && key->held().exists()) {
+        shown.key = key->held().kind() == describe::ShapeKind::Text ? key->held().asText()
+                                                                    : describe::brief(*key, {});
+    }
+}
+
+} // namespace
+
+RequestStory tellRequest(const analysis::Analysis& facts, const ServiceTracker& service,
+                         const analysis::Request& request, const std::vector<Episode>& findings,
+                         Instant now)
+{
+    const auto& trace = facts.trace();
+    const auto harm = facts.harmOf(request, now);
+    auto path = facts.pathOf(request, now);
+    RequestStory story{request,
+                       request.latency(now),
+                       harm.usual > Duration::zero() ? harm.usual : facts.usualLatency(),
+                       harm.isSlow(),
+                       harm.isStale,
+                       harm.failure};
+    story.failure = withAllMet(story.failure, request.wanted, facts.conditions());
+    addUnmarkedCauses(story, path, service, trace);
+    auto involved = analysis::involvementOf(facts, request, path);
+    if (trace::capabilitiesOf(trace.about()).seesTimes) {
+        story.passages = passagesOf(path.legs, facts.conditions(),
+                                    std::max(story.usual, analysis::Availability::leastPatience));
+    }
+    for (auto each = story.passages.begin(); each != story.passages.end(); ++each) {
+        // A routine tells no time-out, so the wait before it does.
+        const bool routineFollows =
+            each + 1 != story.passages.end() && each[1].kind == Passage::Kind::Routine;
+        addTries(*each, each[routineFollows ? 1 : 0].to, involved, trace);
+        if (each->queue.resource != trace::Resource::None) {
+            addAhead(each->queue, trace, facts.size());
+        }
+    }
+    nameFaults(story, findings);
+    addEnding(story, facts);
+    if (!request.isOpen() && (story.wentWrong() || story.isSlow)) {
+        countAlike(story, facts);
+    }
+    story.isWhole = involved.isWhole;
+    addEventsOfRequest(story, std::move(involved), trace);
+    story.strand = strandOfRequest(story, facts);
+    return story;
+}
+
+} // namespace lightcone::episodes

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "engine/explain/episodes/cluster.h"
+#include "engine/explain/episodes/findings.h"
+
+#include <set>
+
+namespace lightcone::episodes {
+
+/// Empty if the reply gives none.
+std::string reasonOfRefusal(const trace::Event& reply);
+
+/// Turns what the analysis knows of requests into episodes: outages, requests that fail or are
+/// slow, and those that wait in line. Each request is told at most once.
+class ServiceTracker
+{
+public:
+    ServiceTracker(const Cluster&, Findings&);
+
+    /// `request` is what the analysis has returned for the event. `failure` is the card's episode.
+    void see(EventId, const trace::Event&, const analysis::Request* request,
+             std::optional<Episode> failure);
+    void seeChange(const Episode&);
+
+    [[nodiscard]] Explained whyUnmarked(const analysis::Request*, Instant from, Instant to) const;
+
+    void report(Instant now, std::vector<Episode>&) const;
+    void describe(Instant now, Story&) const;
+
+private:
+    /// The time for which the line has not been empty.
+    struct Line
+    {
+        Episode episode;
+        std::uint32_t longest = 0; ///< the request that has waited longest
+    };
+
+    void queue(EventId, const analysis::Request&);
+    void end(const analysis::Request&, std::optional<Episode> failure);
+    void blameFor(Episode&, const analysis::Request&, const analysis::Harm&,
+                  analysis::CausePtr) const;
+    [[nodiscard]] std::optional<std::string> keyOf(const analysis::Request&) const;
+    void noteOwner(const analysis::Request&);
+    [[nodiscard]] Episode episodeOf(const Outage&) const;
+    [[nodiscard]] std::vector<analysis::Leg> legsIn(const Outage&) const;
+    [[nodiscard]] std::optional<Episode> episodeOfLine(Instant now) const;
+    [[nodiscard]] Duration patience() const { return m_requests->availability().patience(); }
+
+    static constexpr std::size_t mostKeys = 1000;
+
+    const Cluster* m_cluster;
+    const analysis::Requests* m_requests;
+    Findings* m_findings;
+    std::set<NodeId> m_owners; ///< of keys
+    std::size_t m_outages = 0; ///< that are told
+    std::optional<Line> m_line;
+    std::vector<Instant> m_slow;
+    std::vector<Instant> m_stale;
+    std::map<std::string, std::vector<NodeId>> m_keys; ///< with the owners that have answered
+    std::optional<Instant> m_servedAt;
+    std::optional<Instant> m_failedAt;
+    EventId m_untestedFault{}; ///< the newest one, until a request that began after it succeeds
+};
+
+} // namespace lightcone::episodes

@@ -1,0 +1,66 @@
+#include "engine/explain/episodes/step_ground.h"
+
+#include "engine/analysis/requests/involvement.h"
+#include "engine/explain/episodes/wording.h"
+#include "engine/trace/queues.h"
+
+namespace lightcone::episodes {
+namespace {
+
+std::vector<node::Subject> subjectsOfStep(const trace::Marks& marks, EventId step, bool ofGrounds)
+{
+    constexpr std::size_t most = 16;
+    std::vector<node::Subject> subjects;
+    for (auto i = trace::firstMarkOfEvent(marks, step);
+         i < marks.size() && marks[i].step == step.value && subjects.size() < most; ++i) {
+        if (analysis::isGround(marks[i].kind) == ofGrounds && !isQueueMark(marks, marks[i])) {
+            subjects.emplace_back(marks.word(marks[i].subjectName), marks[i].subject);
+        }
+    }
+    return subjects;
+}
+
+} // namespace
+
+picture::StepGround groundOfStep(analysis::Analysis& known, EventId step, EventId last,
+                                 const picture::Words& words)
+{
+    const auto& run = known.trace();
+    const auto faultOf = [](const analysis::CausePtr& cause) {
+        return cause->faults.empty() ? EventId() : cause->faults.back();
+    };
+    // A mere list of beliefs is about other nodes than those of this step too.
+    const auto rankOf = [&](const analysis::CausePtr& cause) {
+        return cause->waits.empty() && !cause->beside.empty() ? EventId() : faultOf(cause);
+    };
+    analysis::CausePtr newest;
+    for (const bool ofGrounds : {true, false}) {
+        if (newest || run[step].kind == trace::Kind::Restart) {
+            break;
+        }
+        for (const auto& subject : subjectsOfStep(run.marks(), step, ofGrounds)) {
+            if (known.size() < last) {
+                known.grow(last);
+            }
+            auto cause = ofGrounds ? known.why(run[step].node, subject, step, run[step].at)
+                                   : known.whyBefore(step, subject);
+            if (analysis::hasObstacles(cause) && faultOf(cause) < step
+                && cause->obstacles.front().evidence != step
+                && (!newest || rankOf(cause) > rankOf(newest))) {
+                newest = std::move(cause);
+            }
+        }
+    }
+    if (!newest) {
+        return {};
+    }
+    newest = withAllMet(newest, run[step].at - Duration(1), known.conditions());
+    // Beliefs hold at the step itself, however old their faults are.
+    const bool isPast = (newest->beside.empty() || newest->waits.empty())
+        && std::ranges::any_of(newest->faults, [&](EventId fault) {
+                            return known.conditions().endOf(fault) < run[step].at;
+                        });
+    return {causeText(*newest, run.about(), words), newest->obstacles.front().evidence, isPast};
+}
+
+} // namespace lightcone::episodes

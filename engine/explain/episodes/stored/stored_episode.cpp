@@ -1,0 +1,82 @@
+#include "engine/explain/episodes/stored/stored_episode.h"
+
+#include "engine/describe/described.h"
+#include "engine/explain/episodes/wording.h"
+
+#include <algorithm>
+
+namespace lightcone::episodes {
+namespace {
+
+Episode episodeOfLines(LoggedEpisode logged)
+{
+    constexpr std::array<std::pair<Kind, Type>, 10> kinds{{{Kind::Election, Type::Elected},
+                                                           {Kind::Election, Type::Leads},
+                                                           {Kind::Election, Type::Unwon},
+                                                           {Kind::Election, Type::StepDown},
+                                                           {Kind::Fault, Type::Stop},
+                                                           {Kind::Fault, Type::Crash},
+                                                           {Kind::OfProtocol, Type::Added},
+                                                           {Kind::OfProtocol, Type::Removed},
+                                                           {Kind::Fault, Type::Full},
+                                                           {Kind::OfProtocol, Type::FailedSpan}}};
+    const auto& [kind, type] = kinds.at(static_cast<std::size_t>(logged.kind));
+    Episode episode{kind, type};
+    episode.nodes = {logged.node};
+    episode.former = logged.former;
+    episode.epoch = logged.term.value_or(0);
+    episode.amount = logged.campaigns;
+    episode.grain = logged.grain;
+    episode.logged = std::move(logged);
+    return episode;
+}
+
+} // namespace
+
+node::PayloadPtr payloadOf(const LoggedEpisode& logged, const trace::About& about,
+                           const trace::Logged& line)
+{
+    static const auto shape = [] {
+        auto record = *describe::shapeOf<node::Text>();
+        record.fields.push_back({std::string(loggedEpisodeField),
+                                 describe::shapeOf<LoggedEpisode>(), describe::Facet::Detail});
+        record.fields.push_back({std::string(trace::loggedField),
+                                 describe::shapeOf<trace::Logged>(), describe::Facet::Detail});
+        return std::make_shared<const describe::Shape>(std::move(record));
+    }();
+    auto wording = wordingOf(episodeOfLines(logged), about, {});
+    for (const auto& sentence : wording.lines) {
+        wording.title += "\n" + sentence;
+    }
+    Bytes bytes;
+    ByteWriter writer(bytes);
+    describe::encode(wording.title, writer);
+    describe::encode(logged, writer);
+    describe::encode(line, writer);
+    return node::recordedPayload(shape, std::move(bytes)).value();
+}
+
+std::optional<Episode> storedEpisodeOf(const trace::Trace& trace, EventId id)
+{
+    const auto& event = trace[id];
+    const auto value = event.payload ? event.payload->describe() : describe::Value();
+    const auto* field = value.exists() ? value.find(loggedEpisodeField) : nullptr;
+    if (field == nullptr) {
+        return std::nullopt;
+    }
+    auto logged = describe::fromValue<LoggedEpisode>(*field);
+    if (!logged) {
+        return std::nullopt;
+    }
+    auto evidence = std::move(logged->evidence);
+    std::erase_if(evidence, [id](EventId each) { return !each || each >= id; });
+    std::ranges::sort(evidence);
+    auto episode = episodeOfLines(std::move(*logged));
+    episode.evidence = evidence.empty() ? std::vector{id} : std::move(evidence);
+    episode.event = episode.evidence.front();
+    episode.from = trace[episode.event].at;
+    episode.to = event.at;
+    return episode;
+}
+
+} // namespace lightcone::episodes

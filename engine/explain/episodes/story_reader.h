@@ -1,0 +1,43 @@
+#pragma once
+
+#include "engine/explain/episodes/finder.h"
+#include "engine/session/session.h"
+
+#include <optional>
+
+namespace lightcone::session {
+
+/// Follows the story of a session's current branch. When a live run drops its old events, their
+/// episodes stay. Use it on one thread, which need not be the session's.
+class StoryReader
+{
+public:
+    /// Reads some more events, up to those that the branch has published. Returns whether it has
+    /// read them all.
+    bool read(const Branch&);
+
+    /// Of the events that were read. Call read() first.
+    [[nodiscard]] episodes::Story story() const { return m_current->finder.story(m_now); }
+    [[nodiscard]] auto requestStory(const episodes::RequestPick& pick) const
+    {
+        return m_current->finder.requestStory(pick, m_now);
+    }
+    [[nodiscard]] const episodes::Finder& finder() const { return m_current->finder; }
+
+private:
+    struct Reading
+    {
+        BranchId branch;
+        trace::TracePtr trace;
+        episodes::Finder finder;
+        bool isLive = false;
+    };
+
+    void turnTo(const Branch&);
+
+    std::optional<Reading> m_current;
+    std::optional<Reading> m_live; ///< waits while a simulation that continues it is current
+    Instant m_now{};
+};
+
+} // namespace lightcone::session

@@ -1,0 +1,431 @@
+#include "engine/explain/episodes/symptoms.h"
+
+#include "engine/trace/silence.h"
+#include "engine/trace/symptom_log.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::episodes {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr Duration symptomsTogether = 5s;
+constexpr std::string_view heardByPeers =
+    "Still heard by other nodes; whether clients waited is not known";
+constexpr std::string_view nobodyHeard =
+    "The explorer has lost all nodes; whether clients waited is not known";
+
+/// Whether a wait of the effect could not end without the fault's nodes.
+bool waitsForNodesOf(const Episode& effect, const Episode& fault)
+{
+    const auto isSpared = [&](NodeId node) { return std::ranges::count(fault.nodes, node) == 0; };
+    const auto isBlocked = [&](const analysis::Wait& wait) {
+        const auto free = std::ranges::count_if(wait.peers, isSpared);
+        return free < std::ssize(wait.peers) && std::cmp_less(free, std::max(wait.needed, 1U))
+            && (fault.label != trace::disconnectedSymptom || !isSpared(wait.node));
+    };
+    return std::ranges::any_of(effect.reasons, [&](const Reason& each) {
+        return std::ranges::any_of(each.cause.waits, isBlocked);
+    });
+}
+
+/// Whether one of the fault's nodes is the effect's subject, waits in it, or is waited for.
+bool involves(const Episode& effect, const Episode& fault)
+{
+    const auto isHit = [&](NodeId node) { return std::ranges::count(fault.nodes, node) > 0; };
+    const auto waitsThere = [&](const Reason& each) {
+        return std::ranges::any_of(each.cause.waits, isHit, &analysis::Wait::node);
+    };
+    return std::ranges::any_of(effect.nodes, isHit) || waitsForNodesOf(effect, fault)
+        || std::ranges::any_of(effect.reasons, waitsThere);
+}
+
+/// Whether the effect had brought answers or was over before the silent node took its last step.
+bool precedes(const Episode& effect, const Episode& silence)
+{
+    if (!silence.is(Type::Silence) || silence.evidence.size() < 2
+        || effect.event > silence.evidence.front()) {
+        return false;
+    }
+    return effect.cost.failed > 0
+        || (effect.kind == Kind::OfProtocol && !effect.open && effect.to <= silence.from);
+}
+
+/// In the order of their beginnings.
+std::vector<Episode*> silencesIn(std::vector<Episode>& findings, Type type = Type::Silence)
+{
+    std::vector<Episode*> silences;
+    for (auto& each : findings) {
+        if (each.is(type)) {
+            silences.push_back(&each);
+        }
+    }
+    std::ranges::stable_sort(silences, {}, &Episode::from);
+    return silences;
+}
+
+/// The nodes of one host fall silent together, and return together. That is one fault.
+void joinSilences(std::vector<Episode>& findings, Type type)
+{
+    Episode* first = nullptr;
+    for (auto* each : silencesIn(findings, type)) {
+        if (first == nullptr || each->from - first->from > 1s || each->text != first->text
+            || std::chrono::abs(each->to - first->to) > symptomsTogether
+            || involves(*each, *first)) {
+            first = each;
+            continue;
+        }
+        first->to = std::max(first->to, each->to);
+        first->open = first->open || each->open;
+        analysis::addFaults(first->parts, each->parts);
+        for (const auto node : std::exchange(each->nodes, {})) {
+            addNode(first->nodes, node);
+        }
+    }
+    std::erase_if(findings,
+                  [type](const Episode& each) { return each.is(type) && each.nodes.empty(); });
+}
+
+bool isEffectOf(const Episode& effect, const Episode& fault)
+{
+    const Duration lateBy = fault.is(Type::Condition) ? trace::disconnectedAfter
+        : fault.is(Type::Silence)                     ? trace::silentAfter
+                                                      : 0s;
+    const auto onset = fault.from - lateBy;
+    // A long wait may begin a while before a silence, whose onset is only estimated.
+    const auto wait = effect.is(Type::Outage) ? effect.to - effect.from : effect.cost.latency;
+    const auto lead = std::clamp<Duration>(wait / 2, 1s, fault.is(Type::Silence) ? 2s : 1s);
+    if (effect.from < onset - lead || effect.to < onset || effect.from > fault.to
+        || precedes(effect, fault)) {
+        return false;
+    }
+    const bool beginsWithIt = effect.from < std::max(fault.from, onset + 5s);
+    const bool isOfItsNodes = effect.is(Type::Elected, Type::Failover)
+        ? beginsWithIt && std::ranges::count(fault.nodes, effect.former) > 0
+        : std::ranges::find_first_of(effect.nodes, fault.nodes) != effect.nodes.end();
+    return ((effect.is(Type::Outage) || (effect.is(Type::Slow, Type::Hanging) && !isHiccup(effect)))
+            && beginsWithIt)
+        || (lateBy > 0s && (isOfItsNodes || waitsForNodesOf(effect, fault)));
+}
+
+/// A leader that the observer does not hear may still serve.
+bool mayStillLead(Cluster& cluster)
+{
+    const auto* leader = cluster.find(cluster.leader);
+    return cluster.leads(cluster.leader)
+        || (cluster.seesSilenceLate() && leader != nullptr && leader->unheard);
+}
+
+/// How long the node was neither paused nor down.
+Duration runningTimeOf(const Cluster& cluster, NodeId node, Instant from, Instant to)
+{
+    using Condition = analysis::Condition::Kind;
+    auto ran = to - from;
+    for (const auto kind : {Condition::Paused, Condition::Down}) {
+        for (const auto& each : cluster.facts().conditions().during(from, to, kind, node)) {
+            ran -= std::min(each.to, to) - std::max(each.from, from);
+        }
+    }
+    return ran;
+}
+
+/// A record that came late can show that the node's peers had lost it too: they sent to it, and no
+/// message passed either way. Nodes that were also `late` may share its host, and do not count.
+std::vector<Episode> isolationsBetween(const Cluster& cluster, EventId begin, EventId end,
+                                       std::map<NodeId, EventId> late)
+{
+    const auto& trace = cluster.trace();
+    const auto node = trace[begin].node;
+    trace::forEach(trace, begin, end, [&](EventId id, const trace::Event& event) {
+        if (trace::contactOf(cluster.about(), event)) {
+            late.emplace(event.node, id);
+        }
+    });
+    std::vector<Episode> found;
+    EventId firstSent;
+    auto peerSentAt = Instant::max();
+    const auto endAt = [&](Instant at) {
+        if (peerSentAt < at && runningTimeOf(cluster, node, peerSentAt, at) >= trace::silentAfter) {
+            auto& episode = found.emplace_back(
+                episodeAt(Kind::Fault, Type::Silence, firstSent, trace[firstSent].at, at));
+            episode.nodes = {node};
+            episode.evidence = episode.parts = {firstSent};
+            episode.values = {{"measured", "true"}};
+        }
+        firstSent = {};
+        peerSentAt = Instant::max();
+    };
+    trace::forEach(trace, begin, end, [&](EventId id, const trace::Event& event) {
+        const auto peer = event.node == node ? event.peer : event.node;
+        if ((event.node != node && event.peer != node) || isClient(peer) || late.contains(peer)) {
+            return;
+        }
+        const auto reason = static_cast<trace::DropReason>(event.detail);
+        const bool isInjected = event.kind == trace::Kind::Drop
+            && (reason == trace::DropReason::Cut || reason == trace::DropReason::Rule);
+        if (event.kind == trace::Kind::Send) {
+            firstSent = firstSent ? firstSent : id;
+            peerSentAt = event.node == node ? peerSentAt : std::min(peerSentAt, event.at);
+        } else if (event.kind == trace::Kind::Deliver || isInjected) {
+            endAt(event.at);
+        }
+    });
+    endAt(trace[end].at);
+    return found;
+}
+
+} // namespace
+
+SymptomTracker::SymptomTracker(Cluster& cluster, Findings& findings)
+    : m_cluster(&cluster)
+    , m_findings(&findings)
+{
+}
+
+/// Whether it only repeats that its node is down or silent, or that the observer had no contact.
+/// A node that has restarted meanwhile has no note of that.
+bool SymptomTracker::isAbsent(const trace::Symptom& symptom) const
+{
+    const auto* member = m_cluster->find(trace::memberNamed(m_cluster->about(), symptom.node));
+    return symptom.name == trace::unreachedSymptom && member != nullptr
+        && (member->unheard || (!m_heardLate.empty() && member->lane.event)
+            || member->lane.life == trace::Life::Crashed);
+}
+
+/// Tells of a time whose record came late, unless the node itself stood still.
+void SymptomTracker::seeContact(EventId id, const trace::Event& event)
+{
+    if (const auto note = m_heardLate.extract(event.node)) {
+        const auto from = m_cluster->trace()[note.mapped()].at;
+        for (auto& each : isolationsBetween(*m_cluster, note.mapped(), id, m_heardLate)) {
+            m_findings->add(std::move(each));
+        }
+        if (trace::contactOf(m_cluster->about(), event) == trace::Contact::Heard
+            && runningTimeOf(*m_cluster, event.node, from, event.at) >= trace::silentAfter) {
+            auto episode =
+                episodeAt(Kind::OfProtocol, Type::HeardLate, note.mapped(), from, event.at);
+            episode.nodes = {event.node};
+            m_findings->add(std::move(episode));
+        }
+    }
+    if (trace::textOf(event).starts_with(trace::heardLatePrefix)) {
+        m_heardLate[event.node] = id;
+    }
+}
+
+void SymptomTracker::seeDelivery(const trace::Event& event)
+{
+    const auto* sender = m_cluster->find(event.peer);
+    if (sender == nullptr || !sender->unheard) {
+        return;
+    }
+    auto& times = m_heard[event.peer];
+    const bool goesOn = !times.empty() && event.at - times.rbegin()->second < trace::silentAfter;
+    times[goesOn ? times.rbegin()->first : event.at] = event.at;
+}
+
+bool SymptomTracker::wasHeardIn(const Episode& silence) const
+{
+    const auto known = silence.nodes.empty() ? m_heard.end() : m_heard.find(silence.nodes.front());
+    if (known == m_heard.end()) {
+        return false;
+    }
+    const auto later = known->second.upper_bound(silence.from + trace::silentAfter);
+    if (later == known->second.begin()) {
+        return false;
+    }
+    const auto [from, to] = *std::prev(later);
+    return to - std::max(from, silence.from) > 1s && silence.to - to < trace::silentAfter;
+}
+
+void SymptomTracker::see(EventId id, const trace::Event& event)
+{
+    if (event.kind == trace::Kind::Deliver && m_cluster->seesSilenceLate()) {
+        return seeDelivery(event);
+    }
+    if (trace::contactOf(m_cluster->about(), event)) {
+        return seeContact(id, event);
+    }
+    const auto note = trace::symptomNoteOf(m_cluster->about(), event);
+    if (!note) {
+        return;
+    }
+    const auto& symptom = note->symptom;
+    m_cluster->review(event.at);
+    std::erase_if(m_recent, [&](const Episode& each) {
+        const bool isDone = !each.open && event.at - each.from > symptomsTogether;
+        if (isDone) {
+            m_findings->add(each);
+        }
+        return isDone;
+    });
+    if (note->says != trace::SymptomNote::Says::Lasts) {
+        end(id, symptom, note->says == trace::SymptomNote::Says::Over);
+    } else if (m_cluster->facts().conditions().symptoms().contains(id) && !isAbsent(symptom)
+               && symptom.name != trace::injectedSymptom
+               && (symptom.name != trace::leaderlessSymptom || !mayStillLead(*m_cluster))) {
+        const bool isFault =
+            symptom.name == trace::disconnectedSymptom || symptom.name == trace::asideSymptom;
+        auto episode = episodeAt(isFault ? Kind::Fault : Kind::OfProtocol, Type::Condition, id,
+                                 event.at, event.at);
+        episode.open = true;
+        episode.label = symptom.name;
+        add(std::move(episode), symptom).parts.push_back(id);
+        m_told.insert(id);
+    }
+}
+
+Episode& SymptomTracker::add(Episode episode, const trace::Symptom& symptom)
+{
+    auto same = std::ranges::find_if(m_recent, [&](const Episode& each) {
+        const auto& first = each.symptoms.front();
+        return isRepeatOf(each, episode) && each.open == episode.open && first.name == symptom.name
+            && first.level == symptom.level && episode.from - each.from <= symptomsTogether
+            && std::ranges::count(each.symptoms, symptom) == 0;
+    });
+    if (same == m_recent.end()) {
+        if (m_recent.size() > 4 * trace::mostSymptoms) { // only a senseless file has so many
+            m_recent.erase(m_recent.begin());
+        }
+        same = m_recent.insert(m_recent.end(), std::move(episode));
+    }
+    same->symptoms.push_back(symptom);
+    for (const auto& name : {symptom.node, symptom.peer}) {
+        addNode(same->nodes, trace::memberNamed(m_cluster->about(), name));
+    }
+    return *same;
+}
+
+void SymptomTracker::end(EventId id, const trace::Symptom& symptom, bool isSeen)
+{
+    const auto lasts = [&](EventId note) {
+        return m_cluster->facts().conditions().symptoms().contains(note);
+    };
+    const auto told = std::ranges::find_if_not(m_told, lasts);
+    if (told == m_told.end()) {
+        return;
+    }
+    const auto at = m_cluster->trace()[id].at;
+    auto begun = symptom; // its words may have changed since
+    for (auto& each : m_recent) {
+        if (const auto part = std::ranges::find(each.parts, *told); part != each.parts.end()) {
+            begun = each.symptoms.at(static_cast<std::size_t>(part - each.parts.begin()));
+        }
+        if (each.open && std::ranges::none_of(each.parts, lasts)) {
+            each.open = false;
+            each.to = at;
+        }
+    }
+    auto episode =
+        episodeAt(isSeen ? Kind::Recovery : Kind::OfProtocol, Type::Condition, id, at, at);
+    episode.label = isSeen ? "over" : "unseen";
+    add(std::move(episode), begun);
+    m_told.erase(told);
+}
+
+void SymptomTracker::report(Instant now, std::vector<Episode>& episodes) const
+{
+    // A closed connection counts as a silence only after a while, but that begins at its note.
+    for (auto& each : episodes) {
+        if (each.is(Type::Silence) && m_cluster->seesSilenceLate()) {
+            each.from = m_cluster->trace()[each.evidence.back()].at;
+        }
+    }
+    const auto silences = silencesIn(episodes);
+    const auto members = m_cluster->members().size();
+    for (std::size_t i = 0; i < silences.size(); ++i) {
+        if (wasHeardIn(*silences[i])) {
+            silences[i]->text = heardByPeers;
+            silences[i]->kind = Kind::OfProtocol;
+        }
+        // One tunnel to all nodes has stalled, or all have stopped. Nobody can tell which.
+        if (m_cluster->seesSilenceLate() && members > 1 && i + 1 >= members
+            && silences[i]->from - silences[i + 1 - members]->from <= 1s) {
+            for (auto* each : std::span(silences).subspan(i + 1 - members, members)) {
+                each->text = nobodyHeard;
+                each->kind = Kind::OfProtocol;
+            }
+        }
+    }
+    for (const auto& each : m_recent) {
+        episodes.emplace_back(each).to = each.open ? now : each.to;
+    }
+}
+
+/// Steps are newer than polls, but they do not show that a node has stepped aside.
+void SymptomTracker::describe(Present& present) const
+{
+    for (const auto& [note, symptom] : m_cluster->facts().conditions().symptoms()) {
+        if (symptom.name == trace::asideSymptom) {
+            const auto node = trace::memberNamed(m_cluster->about(), symptom.node);
+            std::erase(present.leaders, node);
+            std::erase(present.staleLeaders, node);
+        }
+        if (symptom.name == trace::disconnectedSymptom) {
+            present.cutLinks = 0; // each is named
+        }
+        if (symptom.name != trace::unreachedSymptom || m_told.contains(note) || isAbsent(symptom)) {
+            present.symptoms.push_back(symptom);
+        }
+    }
+    std::ranges::stable_sort(present.symptoms, {}, &trace::Symptom::level);
+}
+
+bool isHiccup(const Episode& episode)
+{
+    return episode.faults.empty() && episode.is(Type::Outage, Type::Slow, Type::Hanging, Type::Lag)
+        && (episode.is(Type::Slow) ? episode.cost.latency : episode.to - episode.from)
+        < longestHiccup;
+}
+
+void explainByLateFaults(std::vector<Episode>& findings, Instant now)
+{
+    joinSilences(findings, Type::Silence);
+    joinSilences(findings, Type::HeardLate);
+    std::vector<const Episode*> faults;
+    std::vector<const Episode*> failures; // too many for a routine conflict
+    for (const auto& each : findings) {
+        if (each.cost.failed > 2 && !each.follows) {
+            failures.push_back(&each);
+        }
+        if (each.kind == Kind::Fault
+            && each.is(Type::Crash, Type::Stop, Type::Pause, Type::Silence, Type::Condition)) {
+            faults.push_back(&each);
+        }
+    }
+    std::ranges::stable_sort(faults, {}, &Episode::from);
+    for (auto& each : findings) {
+        if (isChange(each) || each.follows
+            || each.is(Type::Start, Type::Condition, Type::LostWrite, Type::Silence,
+                       Type::HeardLate)
+            || each.kind == Kind::BrokenCheck
+            || (each.kind == Kind::Election && each.trigger.kind >= Trigger::Kind::HandOver)) {
+            continue;
+        }
+        constexpr std::ptrdiff_t mostSearched = 64;
+        const auto last = std::ranges::upper_bound(
+            faults, each.from + trace::disconnectedAfter + 1s, {}, &Episode::from);
+        // Of several faults at that time, one that it has met comes first.
+        const Episode* fault = nullptr;
+        for (auto one = last - std::min(last - faults.begin(), mostSearched); one != last; ++one) {
+            if (isEffectOf(each, **one)
+                && (fault == nullptr || (involves(each, **one) && !involves(each, *fault)))) {
+                fault = *one;
+            }
+        }
+        const auto beganIt = [&](const Episode* failure) {
+            return failure->from >= each.from && precedes(*failure, *fault);
+        };
+        if (fault != nullptr
+            && !(each.is(Type::Outage) && std::ranges::any_of(failures, beganIt))) {
+            each.follows = fault->id();
+            analysis::addFaults(each.faults, {each.follows});
+        } else if (now - each.from < trace::disconnectedAfter && !each.isCondition) {
+            each.values.emplace_back("cause", "awaited");
+        }
+    }
+}
+
+} // namespace lightcone::episodes

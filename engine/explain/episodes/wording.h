@@ -1,0 +1,41 @@
+#pragma once
+
+#include "engine/describe/facet.h"
+#include "engine/explain/episodes/episode.h"
+#include "engine/render/drawing/words.h"
+#include "engine/trace/trace.h"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::episodes {
+
+struct Wording
+{
+    std::string title; ///< "You crashed n3"
+    std::vector<std::string> lines{}; ///< "n1 took over in term 2.", "No answers for 212 ms."
+    describe::Tone tone = describe::Tone::Neutral; ///< Bad: fault; Good: recovery; Strong: election
+};
+
+/// The episode with its consequences.
+Wording wordingOf(const Episode&, const trace::About&, const picture::Words&);
+
+/// "n1 waited for a backup, but n2 was paused". Empty if there are no words for it.
+std::string causeText(const analysis::Cause&, const trace::About&, const picture::Words&);
+
+/// "n4 leads.", "Clients are served.", "n1 and n2 are cut off."
+std::vector<std::string> presentOf(const Story&, const trace::About&, const picture::Words&);
+
+/// "212 ms", "1.3 s": no more exact than the source of the run. Empty if it has no times.
+std::string durationText(Duration, const trace::About&, const picture::Words&);
+
+/// When an episode begins, for a list: "0.2 s", "58.0 s", "12:05". Empty if the run has no times.
+std::string instantText(Instant, const trace::About&);
+
+/// The words of JSON: "brokenCheck", "noQuorum".
+std::string_view toText(Kind);
+std::string_view toText(Trigger::Kind);
+std::string_view toText(Present::Service);
+
+} // namespace lightcone::episodes

@@ -1,0 +1,224 @@
+/// The words of waits and obstacles.
+
+#include "engine/explain/episodes/findings.h"
+#include "engine/explain/episodes/wording/narrator.h"
+#include "engine/trace/capabilities.h"
+
+#include <algorithm>
+#include <functional>
+
+namespace lightcone::episodes {
+
+using analysis::Obstacle;
+
+namespace {
+
+/// The first and the last wait say enough. A node that only waits for the next one is left out.
+std::vector<analysis::Wait> tellingWaitsOf(const analysis::Cause& cause)
+{
+    using node::MarkKind;
+    auto waits = cause.waits;
+    std::erase_if(waits, [&](const analysis::Wait& wait) {
+        const bool isMoot = wait.kind == MarkKind::Waits && cause.obstacles.size() == 1
+            && cause.obstacles.front().kind == Obstacle::Kind::Down
+            && cause.obstacles.front().node == wait.node;
+        return isMoot || cause.isDeed(wait) || (wait.row == 0 && wait.peers.empty());
+    });
+    while (
+        waits.size() > 1 && waits[0].kind == MarkKind::Waits
+        && (waits[0].peers.size() == 1 || (waits.size() > 2 && waits[1].kind != MarkKind::Waits))) {
+        waits.erase(waits.begin());
+    }
+    const bool hasBeliefs =
+        std::ranges::any_of(cause.beside, [](const auto& each) { return !each.peers.empty(); });
+    if (waits.size() > 1) {
+        waits.erase(waits.begin() + 1, waits.end() - (hasBeliefs ? 0 : 1));
+    }
+    return waits;
+}
+
+} // namespace
+
+std::string Narrator::clause(const analysis::Wait& wait) const
+{
+    const auto& rows = m_about.card.pictures.waits;
+    auto peers = wait.peers;
+    std::ranges::sort(peers);
+    Places places{{"node", m_about.nameOf(wait.node)},
+                  {"peers", names(peers)},
+                  {"subject", std::to_string(wait.subject)},
+                  {"other", std::to_string(wait.other)}};
+    if (wait.row > 0 && wait.row <= rows.size()) {
+        places.emplace_back("name", rows[wait.row - 1].name);
+        return say(rows[wait.row - 1].words, places);
+    }
+    return peers.empty()
+        ? ""
+        : say(wait.kind == node::MarkKind::Misses ? "{node} waited to hear from {peers}"
+                                                  : "{node} waited for {peers}",
+              places);
+}
+
+/// All are of one kind.
+std::string Narrator::clauseOfLinks(std::span<const Obstacle> all) const
+{
+    const auto& first = all.front();
+    const auto touchesAll = [&](NodeId node) {
+        return std::ranges::all_of(
+            all, [&](const Obstacle& each) { return each.node == node || each.peer == node; });
+    };
+    const auto hub = touchesAll(first.node) ? first.node
+        : touchesAll(first.peer)            ? first.peer
+                                            : NodeId{};
+    std::vector<NodeId> senders;
+    std::vector<NodeId> receivers;
+    for (const auto& each : all) {
+        addNode(senders, each.node);
+        addNode(receivers, each.peer);
+    }
+    const bool isDirected = senders.size() == 1 || receivers.size() == 1;
+    Places places{{"from", names(senders)}, {"to", names(receivers)}, {"hub", m_about.nameOf(hub)}};
+    places = {{"where",
+               isDirected ? say("from {from} to {to}", places)
+                   : hub  ? say("to and from {hub}", places)
+                          : say("between several nodes")}};
+    // From outside, a frozen peer looks like a cut, and so does a drop in the other direction.
+    if (first.kind == Obstacle::Kind::Lost && !trace::capabilitiesOf(m_about).seesStart) {
+        return say("messages {where} did not arrive", places);
+    }
+    return say(first.kind == Obstacle::Kind::Lost           ? "messages {where} were lost"
+                   : first.kind == Obstacle::Kind::Late     ? "messages {where} were late"
+                   : senders.size() + receivers.size() == 2 ? "the link {where} was cut"
+                                                            : "links {where} were cut",
+               places);
+}
+
+std::string Narrator::clause(std::span<const Obstacle> obstacles) const
+{
+    // By Obstacle::Kind: of one node, and of several. Those of links are empty.
+    constexpr std::array<std::pair<const char*, const char*>, 12> patterns{
+        {{"{who} had gone down", "{who} had gone down"},
+         {"{who} was paused", "{who} were paused"},
+         {"{who} had lost its disk", "{who} had lost their disks"},
+         {"the disk of {who} was slow", "the disks of {who} were slow"},
+         {"the clock of {who} was wrong", "the clocks of {who} were wrong"},
+         {"an operator had intervened at {who}", "an operator had intervened at {who}"},
+         {"a connection of {who} was closed", "connections of {who} were closed"},
+         {},
+         {},
+         {},
+         {"the processor of {who} was slow", "the processors of {who} were slow"},
+         {"the queue of {who} was full", "the queues of {who} were full"}}};
+    std::map<Obstacle::Kind, std::vector<Obstacle>> byKind;
+    for (auto each : obstacles) {
+        if (each.kind == Obstacle::Kind::Cut && !trace::capabilitiesOf(m_about).seesStart) {
+            each.kind = Obstacle::Kind::Lost;
+        }
+        byKind[each.kind].push_back(each);
+    }
+    std::string text;
+    for (const auto& [kind, all] : byKind) {
+        std::vector<NodeId> nodes;
+        for (const auto& each : all) {
+            addNode(nodes, each.node);
+        }
+        const auto index = static_cast<std::size_t>(kind);
+        const auto part = patterns.at(index).first == nullptr
+            ? clauseOfLinks(all)
+            : say(nodes.size() == 1 ? patterns[index].first : patterns[index].second,
+                  {{"who", names(nodes)}});
+        text = text.empty() ? part : say("{one}, and {other}", {{"one", text}, {"other", part}});
+    }
+    return text;
+}
+
+/// The waits, then what was believed of other nodes, then the obstacles.
+std::string Narrator::clause(const analysis::Cause& cause) const
+{
+    const auto extend = [this](std::string& text, const char* pattern, const std::string& more) {
+        text = text.empty() || more.empty() || text == more
+            ? std::max(text, more)
+            : say(pattern, {{"one", text}, {"other", more}});
+    };
+    const auto waits = tellingWaitsOf(cause);
+    std::string text;
+    for (const auto& wait : waits) {
+        extend(text, "{one}; {other}", clause(wait));
+    }
+    auto obstacles = cause.obstacles;
+    std::string beliefs;
+    std::string lastBelief;
+    std::string why;
+    for (const auto* list : {&cause.waits, &cause.beside}) {
+        for (auto each : *list) {
+            std::erase(each.peers, waits.empty() ? NodeId{} : waits.back().node);
+            const auto isSaid = [&](const Obstacle& one) { return one.evidence == each.step; };
+            if (cause.isDeed(each) && std::erase_if(obstacles, isSaid) > 0) {
+                extend(why, "{one}, and {other}", clause(each));
+            } else if (list == &cause.beside && !each.peers.empty()) {
+                extend(beliefs, "{one}, {other}", std::exchange(lastBelief, clause(each)));
+            }
+        }
+    }
+    extend(beliefs, "{one}, and {other}", lastBelief);
+    const auto aside =
+        std::stable_partition(obstacles.begin(), obstacles.end(), std::not_fn(&Obstacle::isAside));
+    extend(why, "{one}, and {other}", clause(std::span<const Obstacle>(obstacles.begin(), aside)));
+    extend(why, "{one}; besides, {other}",
+           clause(std::span<const Obstacle>(aside, obstacles.end())));
+    if (!beliefs.empty() && !text.empty()) {
+        extend(text, "{one}, while {other}", beliefs);
+        extend(text, "{one}. It came to that because {other}", why);
+        return text;
+    }
+    text += beliefs;
+    if (text.empty() || why.empty()) {
+        return text + why;
+    }
+    return say(!waits.empty()
+                       && (waits.back().kind == node::MarkKind::Waits || waits.back().row == 0)
+                   ? "{what}, but {why}"
+                   : "{what}, because {why}",
+               {{"what", text}, {"why", why}});
+}
+
+std::string Narrator::reason() const
+{
+    const auto& all = m_episode.reasons;
+    const auto text = all.empty() ? "" : clause(all.front().cause);
+    // One request stands for many, which may have met the same faults in other ways.
+    const bool isExample = all.size() > 1 || m_episode.count > 1;
+    return text.empty()
+        ? text
+        : say(isExample ? "For example, {text}." : "The cause: {text}.", {{"text", text}});
+}
+
+std::string Narrator::waitClause(const analysis::Cause& cause) const
+{
+    const auto waits = tellingWaitsOf(cause);
+    return waits.empty() ? "" : clause(waits.front());
+}
+
+std::string Narrator::spent() const
+{
+    std::vector<std::pair<NodeId, Duration>> all(m_episode.spent.begin(), m_episode.spent.end());
+    std::ranges::stable_sort(all, {}, [](const auto& each) { return -each.second; });
+    std::vector<std::string> shares;
+    shares.reserve(all.size());
+    for (const auto& [node, length] : all) {
+        shares.push_back(say(node ? "{who} ({time})" : "travel ({time})",
+                             {{"who", m_about.nameOf(node)}, {"time", time(length)}}));
+    }
+    return say(m_episode.count == 1 ? "Its time went to {list}."
+                                    : "In all, their time went to {list}.",
+               {{"list", listed(shares)}});
+}
+
+std::string causeText(const analysis::Cause& cause, const trace::About& about,
+                      const picture::Words& words)
+{
+    const Episode none;
+    return Narrator(none, about, words).clause(cause);
+}
+
+} // namespace lightcone::episodes

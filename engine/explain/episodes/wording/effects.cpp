@@ -1,0 +1,296 @@
+/// The words of what a cluster did, and of what its clients noticed.
+
+#include "engine/explain/episodes/card_rows.h"
+#include "engine/explain/episodes/wording/narrator.h"
+#include "engine/trace/capabilities.h"
+
+namespace lightcone::episodes {
+
+using describe::Tone;
+
+Wording Narrator::start() const
+{
+    const auto source = trace::capabilitiesOf(m_about);
+    if (m_episode.isWon) {
+        return {say("{node} is elected"), {}, Tone::Strong};
+    }
+    if (!m_episode.nodes.empty()) {
+        return {say(isOne() ? "{node} leads at first" : "{node} lead at first"), {}, Tone::Strong};
+    }
+    return {say(source.readsLines           ? "The record begins"
+                    : !source.seesStart     ? "The watch begins"
+                    : m_episode.amount == 1 ? "The node starts"
+                                            : "{amount} nodes start")};
+}
+
+/// The sentence with the evidence; empty if there is none, or if the title has it.
+std::string Narrator::because() const
+{
+    using Why = Trigger::Kind;
+    const auto& cause = m_episode.trigger;
+    const auto* why = cause.kind == Why::Down ? "{who} had gone down"
+        : cause.kind == Why::Paused           ? "{who} was paused"
+        : cause.kind == Why::Cut              ? "the link was cut"
+        : cause.kind == Why::Late             ? "its messages were late"
+        : cause.kind == Why::Lost             ? "messages were lost"
+                                              : nullptr;
+    Places places{{"who", m_about.nameOf(cause.node)}};
+    if (why != nullptr) {
+        places = {{"why", say(why, places)},
+                  {"receiver", m_about.nameOf(cause.receiver)},
+                  {"sender", m_about.nameOf(cause.sender)},
+                  {"time", time(cause.to - cause.from)}};
+        const auto line =
+            say("{receiver} heard nothing from {sender} for {time}, because {why}.", places);
+        return m_episode.count > 1 && m_episode.kind == Kind::Election && !is(Type::Unwon)
+            ? say("The first time: {sentence}", {{"sentence", line}})
+            : line;
+    }
+    switch (cause.kind) {
+    case Why::SteppedDown:
+        return say("{who} had stepped down.", places);
+    case Why::HandOver:
+        return say("{who} handed over.", places);
+    case Why::Request:
+        return say("A client asked {who} to campaign.", places);
+    case Why::Timer:
+        return say("The timer of {who} was fired by hand.", places);
+    default:
+        return {};
+    }
+}
+
+std::string Narrator::winTitle(bool isNested) const
+{
+    const bool hasEpoch = m_episode.epoch != 0;
+    if (m_episode.count > 1) {
+        return say(hasDuration() ? "{count} changes of the leader in {duration}"
+                                 : "{count} changes of the leader");
+    }
+    if (!isNested) {
+        return say(is(Type::Failover) ? "{node} takes over" : "{node} is elected");
+    }
+    if (!m_episode.former || m_episode.nodes == std::vector{m_episode.former}) {
+        return say(!hasEpoch                ? "{node} became the leader"
+                       : is(Type::Failover) ? "{node} leads in {epoch}"
+                                            : "{node} won {epoch}");
+    }
+    return say(hasEpoch ? "{node} took over in {epoch}" : "{node} took over");
+}
+
+Wording Narrator::election(bool isNested) const
+{
+    const auto& episode = m_episode;
+    Wording wording{{}, {}, Tone::Busy};
+    if (is(Type::Rival)) {
+        return {say("{node} leads in {epoch}, and so does {former}"), {}, Tone::Bad};
+    }
+    if (is(Type::StepDown)) {
+        wording.title =
+            say(episode.count > 1 ? "{node} stepped down {count} times" : "{node} stepped down");
+    } else if (is(Type::Unwon)) {
+        // Only a source that sees timers sees a repeated pre-vote.
+        const auto source = trace::capabilitiesOf(m_about);
+        const bool isCounted = episode.amount > 1 && source.seesEachState && source.seesCauses;
+        wording.title = say(isCounted && episode.isBound ? "{node} lost {amount} campaigns"
+                                : isCounted && hasDuration()
+                                ? "{node} campaigned {amount} times in {duration}, and never won"
+                                : episode.open && hasDuration()
+                                ? "{node} campaigned for {duration} without winning"
+                                : "{node} campaigned without winning");
+    } else {
+        wording = {winTitle(isNested), {}, Tone::Strong};
+        if (episode.count > 1) {
+            wording.lines.push_back(say("The winners: {node}."));
+        } else if (!isNested && episode.former && episode.nodes != std::vector{episode.former}) {
+            wording.lines.push_back(say(episode.epoch != 0
+                                            ? "It leads in {epoch}. {former} led before."
+                                            : "{former} led before."));
+        } else if (!isNested && episode.epoch != 0) {
+            wording.lines.push_back(say("It leads in {epoch}."));
+        }
+    }
+    return wording;
+}
+
+Wording Narrator::outage() const
+{
+    using Why = Trigger::Kind;
+    const auto& episode = m_episode;
+    const bool hasAnswers = episode.amount > 0; // refusals
+    const auto* pattern = episode.count > 1
+        ? (hasAnswers ? "No request succeeded for a total of {time}, in {count} stretches"
+                      : "No answers for a total of {time}, in {count} stretches")
+        : episode.open
+        ? (hasAnswers ? "No request has succeeded for {time}" : "No answers for {time} so far")
+        : (hasAnswers ? "No request succeeded for {time}" : "No answers for {time}");
+    if (!hasAnswers && !trace::capabilitiesOf(m_about).seesStart) {
+        pattern = episode.count > 1
+            ? "No answers were seen for a total of {time}, in {count} stretches"
+            : episode.open ? "No answers were seen for {time} so far"
+                           : "No answers were seen for {time}";
+    }
+    Wording wording{say(pattern, {{"time", time(episode.cost.unserved)}}), {}, Tone::Bad};
+    const auto why = episode.trigger.kind;
+    if (why == Why::NoQuorum || why == Why::NoLeader) {
+        wording.title =
+            say("{what}: {why}",
+                {{"what", wording.title},
+                 {"why",
+                  say(why == Why::NoQuorum ? "too few nodes were up and connected for a quorum"
+                                           : "nobody led")}});
+    }
+    return wording;
+}
+
+Wording Narrator::requests() const
+{
+    const auto& episode = m_episode;
+    const bool isSingle = episode.count == 1;
+    const Places times{{"time", time(episode.cost.latency)},
+                       {"failure", m_words.said(episode.label)}};
+    const auto* pattern = is(Type::Stale)
+        ? (isSingle ? "A client read an old value from {node}"
+                    : "{count} reads from {node} returned an old value")
+        : is(Type::Failed)
+        ? (isSingle ? "A request was {failure}" : "{count} requests were {failure}")
+        : is(Type::Slow)
+        ? (isSingle ? "A request took {time}" : "{count} requests were slow, up to {time}")
+        : is(Type::Refused) ? (isSingle ? "A request was refused" : "{count} requests were refused")
+        : is(Type::Unanswered)
+        ? (isSingle ? "A request got no answer" : "{count} requests got no answer")
+        : is(Type::Hanging)
+        ? (episode.amount == 1 ? "A request has waited for {duration}"
+                               : "{amount} requests still wait, one for {duration}")
+        : is(Type::Overload)  ? "Requests come faster than answers"
+        : episode.amount == 1 ? "A request waited in line for {time}"
+                              : "Up to {amount} requests waited in line, one for {time}";
+    Wording wording{say(pattern, times), {}, Tone::Bad};
+    if (is(Type::Overload)) {
+        wording.lines.push_back(say(episode.amount == 1
+                                        ? "A request waited in line for {time}"
+                                        : "Up to {amount} requests waited in line, one for {time}",
+                                    times));
+        wording.lines.back() = sentence(wording.lines.back());
+    } else if (is(Type::Refused) && !episode.text.empty()) {
+        wording.lines.push_back(
+            sentence(say(isSingle ? "The reason: {text}" : "The first reason: {text}")));
+    }
+    return wording;
+}
+
+Wording Narrator::replica(bool isNested) const
+{
+    const auto& episode = m_episode;
+    const auto amount = episode.amount;
+    const auto entries = say(amount == 1 ? "1 entry" : "{amount} entries");
+    // Of several nodes, the number is that of the one that lacked most.
+    const Places places{
+        {"entries",
+         episode.isBound ? say("as many as {entries}", {{"entries", entries}}) : entries}};
+    if (is(Type::Divergence)) {
+        const auto* pattern = episode.open ? "The new leader lacks {entries} of {node}"
+                                           : "The new leader replaced {entries} on {node}";
+        return {say(pattern, places), {}, Tone::Busy};
+    }
+    if (is(Type::Lag) && !episode.open) {
+        return {say(amount > 0 ? "{node} fell {entries} behind" : "{node} fell behind", places),
+                {},
+                Tone::Busy};
+    }
+    if (episode.open) {
+        return {say(amount > 0
+                        ? (isOne() ? "{node} is {entries} behind" : "{node} are {entries} behind")
+                        : isOne() ? "{node} has not caught up yet"
+                                  : "{node} have not caught up yet",
+                    places),
+                {},
+                Tone::Busy};
+    }
+    // States are sampled, so the time is a bound. Folded ones have only their whole span.
+    const bool isTimed = isNested && hasDuration() && episode.count <= episode.nodes.size()
+        && episode.to - episode.from >= episode.grain;
+    return {say(amount == 0 ? (isTimed ? "{node} caught up within {duration}" : "{node} caught up")
+                    : isTimed ? "{node} caught up {entries} within {duration}"
+                              : "{node} caught up {entries}",
+                places),
+            {},
+            Tone::Good};
+}
+
+Wording Narrator::lostWrite() const
+{
+    const Places first{{"text", m_episode.text}};
+    Wording wording{say(m_episode.text.empty() ? "Acknowledged writes are lost"
+                            : m_episode.amount == 1
+                            ? "An acknowledged write is lost: {text}"
+                            : "{amount} acknowledged writes are lost, the first is {text}",
+                        first),
+                    {},
+                    Tone::Bad};
+    if ((m_episode.text.empty() || m_episode.reasons.empty()) && !valueOf("remark").empty()) {
+        wording.lines.push_back(sentence(say("The check says: {remark}")));
+    }
+    return wording;
+}
+
+Wording Narrator::ofProtocol() const
+{
+    const auto& episode = m_episode;
+    const auto* row = rowNamed(m_about, episode.name());
+    if (row == nullptr && is(Type::SilentAddress)) {
+        return {say("No member answers at {address}"),
+                {sentence(say("The reason: {text}"))},
+                Tone::Bad};
+    }
+    if (is(Type::MissedWrite)) {
+        return {say(episode.count == 1 ? "A read from {node} missed an acknowledged write"
+                                       : "{count} reads from {node} missed an acknowledged write"),
+                {say("That is a stale read, unless the key was written again while a node was not "
+                     "seen.")},
+                Tone::Busy};
+    }
+    if (is(Type::Silence)) {
+        return {say("The explorer loses contact with {node}"), {sentence(say("{text}"))}};
+    }
+    if (is(Type::HeardLate)) {
+        return {say("The explorer had no contact with {node} for {duration}"),
+                {say("Contact is back, and that time is filled in.")}};
+    }
+    if (row == nullptr && is(Type::Unasked)) {
+        return {say(isOne() ? "{node} is not asked" : "{node} are not asked")};
+    }
+    if (row == nullptr) {
+        return {m_words.named(episode.name())};
+    }
+    const auto tone = meaningOf(*row, "tone");
+    const auto many = meaningOf(*row, "many");
+    const bool isMany = episode.count > 1 && !many.empty();
+    Wording wording{say(isMany ? many : meaningOf(*row, "title")),
+                    {},
+                    episode.kind == Kind::Recovery || tone == "good"   ? Tone::Good
+                        : episode.kind == Kind::Fault || tone == "bad" ? Tone::Bad
+                                                                       : Tone::Busy};
+    if (const auto line = say(meaningOf(*row, "reason")); !line.empty()) {
+        wording.lines.push_back(sentence(
+            say(isMany ? "The first reason: {text}" : "The reason: {text}", {{"text", line}})));
+    }
+    if (!episode.keys.empty() && !meaningOf(*row, "locks").empty()) {
+        wording.lines.push_back(say("That kept {keys} locked.", {{"keys", listed(episode.keys)}}));
+    }
+    return wording;
+}
+
+std::string Narrator::band() const
+{
+    if (m_episode.is(Type::Lag, Type::CatchUp)) {
+        return say(m_episode.amount > 0 ? "behind by {amount}" : "lags behind");
+    }
+    const auto* row = rowNamed(m_about, m_episode.label);
+    auto words = row != nullptr ? say(meaningOf(*row, "band")) : "";
+    return words.empty() || m_episode.keys.empty()
+        ? words
+        : say("{what}, locks {keys}", {{"what", words}, {"keys", listed(m_episode.keys)}});
+}
+
+} // namespace lightcone::episodes

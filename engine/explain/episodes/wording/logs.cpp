@@ -1,0 +1,147 @@
+/// The words of the episodes that an import has found in logs.
+
+#include "engine/explain/episodes/wording/narrator.h"
+
+namespace lightcone::episodes {
+
+std::string Narrator::loggedTitle() const
+{
+    const auto& logged = *m_episode.logged;
+    const bool hasTerm = logged.term.has_value();
+    switch (logged.kind) {
+    case LoggedKind::Elected:
+        return say(!hasTerm                   ? "{node} became the leader"
+                       : logged.campaigns > 0 ? "{node} won {epoch}"
+                                              : "{node} leads in {epoch}");
+    case LoggedKind::Leads:
+        return say(hasTerm ? "{node} leads in {epoch}" : "{node} leads");
+    case LoggedKind::Unwon:
+        return say(hasTerm ? "{node} campaigned for {epoch}, with no known winner"
+                           : "{node} campaigned, with no known winner");
+    case LoggedKind::StepDown:
+        return say("{node} stepped down");
+    case LoggedKind::Stop:
+        return say("{node} was shut down");
+    case LoggedKind::Crash:
+        return say("{node} died");
+    case LoggedKind::Added:
+        return say("{node} was added to the cluster");
+    case LoggedKind::Removed:
+        return say("{node} was removed from the cluster");
+    case LoggedKind::FailedSpan:
+        return say(logged.failures > 1 ? "The span “{span}” of {node} failed {times} times"
+                                       : "The span “{span}” of {node} failed",
+                   {{"span", logged.span}, {"times", std::to_string(logged.failures)}});
+    case LoggedKind::Full:
+        break;
+    }
+    return say("{node} reports a full database or disk");
+}
+
+std::string Narrator::loggedReason() const
+{
+    const auto& logged = *m_episode.logged;
+    // By LoggedReason.
+    constexpr std::array<std::string_view, 17> patterns{
+        "No reason was found in the lines.",
+        "{witness} had just started, and knew no leader.",
+        "{who} was shut down.",
+        "{who} was shut down, and handed over.",
+        "{who} handed over.",
+        "Somebody asked for another leader.",
+        "{who} was removed from the cluster.",
+        "{who} died.",
+        "{who} started again, and no line says why it had ended.",
+        "{who} lost its quorum, and stepped down.",
+        "{who} could not keep its lock, and stepped down.",
+        "{who} waited for a slow disk.",
+        "{who} sent its heartbeats late.",
+        "{who} could not be reached by {witness}.",
+        "The heartbeats of {who} stopped reaching {witness}.",
+        "{who} was deposed by the higher term of {witness}, which had campaigned alone.",
+        "{who} gave up, and says why."};
+    if (!logged.former && logged.reason == LoggedReason::HeartbeatsStopped) {
+        return say(logged.unreached.empty() && logged.refusedConnections.empty()
+                       ? "{witness} heard no leader in time, and no line says why."
+                       : "{witness} heard no leader in time.",
+                   {{"witness", m_about.nameOf(logged.witness)}});
+    }
+    const auto term = epochText(logged.formerTerm.value_or(0));
+    const auto who = say(!logged.former          ? "The leader before"
+                             : logged.formerTerm ? "{former}, the leader of {term},"
+                                                 : "{former}, the leader before,",
+                         {{"term", term}});
+    return say(patterns.at(static_cast<std::size_t>(logged.reason)),
+               {{"who", who}, {"witness", m_about.nameOf(logged.witness)}});
+}
+
+/// Votes, refusals and durations.
+void Narrator::addLoggedFigures(std::vector<std::string>& lines) const
+{
+    const auto& logged = *m_episode.logged;
+    if (logged.campaigns > 1) {
+        lines.push_back(say("There were {amount} campaigns, by {names}.",
+                            {{"names", names(logged.candidates)}}));
+    } else if (logged.candidates.size() > 1) {
+        lines.push_back(say("{names} campaigned.", {{"names", names(logged.candidates)}}));
+    }
+    if (!logged.voters.empty()) {
+        lines.push_back(say("{names} voted for {node}.", {{"names", names(logged.voters)}}));
+    }
+    for (const auto& refusal : logged.refusals) {
+        lines.push_back(sentence(say(refusal.why.empty() ? "{voter} refused {candidate}"
+                                                         : "{voter} refused {candidate}: {why}",
+                                     {{"voter", m_about.nameOf(refusal.voter)},
+                                      {"candidate", m_about.nameOf(refusal.candidate)},
+                                      {"why", m_words.said(refusal.why)}})));
+    }
+    if (logged.leaderless) {
+        lines.push_back(say("Nobody led for {time}.", {{"time", time(*logged.leaderless)}}));
+    } else if (logged.campaigned) {
+        lines.push_back(say("{node} campaigned for {time}.", {{"time", time(*logged.campaigned)}}));
+    }
+}
+
+Wording Narrator::ofLog() const
+{
+    using describe::Tone;
+    const auto& logged = *m_episode.logged;
+    const bool leads = logged.kind == LoggedKind::Elected || logged.kind == LoggedKind::Leads;
+    Wording wording{loggedTitle(),
+                    {},
+                    leads                               ? Tone::Strong
+                        : m_episode.kind == Kind::Fault ? Tone::Bad
+                                                        : Tone::Busy};
+    auto& lines = wording.lines;
+    if (m_episode.kind == Kind::Election && logged.kind != LoggedKind::Leads) {
+        lines.push_back(loggedReason());
+    }
+    if (!logged.refusedConnections.empty()) {
+        lines.push_back(say("{names} refused the connections of {node}.",
+                            {{"names", names(logged.refusedConnections)}}));
+    }
+    if (!logged.unreached.empty()) {
+        lines.push_back(
+            say("{node} failed to reach {names}.", {{"names", names(logged.unreached)}}));
+    }
+    if (logged.gap != LogGap::None) {
+        lines.push_back(say(logged.gap == LogGap::Missing ? "The log of {who} would tell why."
+                                : logged.gap == LogGap::Silent || logged.gapTime.empty()
+                                ? "The log of {who} does not say why."
+                                : logged.gap == LogGap::Ends
+                                ? "The log of {who} ends at {time}, and does not say why."
+                                : "The log of {who} goes on with a start at {time}.",
+                            {{"who", m_about.nameOf(logged.gapOf)}, {"time", logged.gapTime}}));
+    }
+    if (logged.skipsTerms) {
+        lines.push_back(say("The lines do not show who led in between."));
+    }
+    for (const auto& quote : logged.quotes) {
+        lines.push_back((quote.time.empty() ? "" : quote.time + " ") + m_about.nameOf(quote.node)
+                        + ": “" + quote.text + "” (" + quote.place + ")");
+    }
+    addLoggedFigures(lines);
+    return wording;
+}
+
+} // namespace lightcone::episodes

@@ -1,0 +1,56 @@
+#include "engine/explain/episodes/overview.h"
+
+#include "engine/explain/episodes/findings.h"
+#include "engine/explain/episodes/wording/narrator.h"
+#include "engine/trace/capabilities.h"
+
+#include <algorithm>
+
+namespace lightcone::episodes {
+
+void showInOverview(const Story& story, const trace::About& about,
+                    picture::OverviewOptions& options)
+{
+    const auto add = [&](std::vector<picture::ToldSpan>& spans, const Episode& episode) {
+        auto text = Narrator(episode, about, options.words).band();
+        if (!text.empty() && !episode.nodes.empty() && !episode.dropped) {
+            spans.push_back(
+                {episode.nodes.front(),
+                 {episode.from, episode.open ? Instant::max() : episode.to, episode.event},
+                 std::move(text)});
+        }
+    };
+    for (const auto& episode : story.episodes) {
+        if (episode.kind == Kind::Fault && episode.is(Type::Labelled)) {
+            add(options.faults, episode);
+        }
+    }
+    for (const auto& spell : story.spells) {
+        add(options.states, spell);
+    }
+    std::ranges::stable_sort(options.states, {}, [](const auto& each) { return each.span.from; });
+    for (const auto& outage : story.outages) {
+        const auto length = outage.to - outage.from;
+        const auto covers = [&](const Episode* each) {
+            return each->from <= outage.from && each->to >= outage.to;
+        };
+        const auto tellsIt = [&](const Episode& each) {
+            return each.cost.unserved > Duration::zero()
+                && (covers(&each)
+                    || std::ranges::any_of(each.consequences, [&](const Episode& part) {
+                           return part.from < outage.to && part.to > outage.from;
+                       }));
+        };
+        // On real nodes, a short wait without a fault is routine.
+        const bool isTold =
+            trace::capabilitiesOf(about).seesStart || std::ranges::any_of(story.episodes, tellsIt);
+        if (length >= std::chrono::seconds(1) || isTold) {
+            options.gaps.push_back(
+                {outage.from, outage.to, durationText(length, about, options.words)});
+        }
+    }
+    options.slow = story.slow;
+    options.stale = story.stale;
+}
+
+} // namespace lightcone::episodes

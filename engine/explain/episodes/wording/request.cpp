@@ -1,0 +1,449 @@
+/// The words of one request's story.
+
+#include "engine/analysis/requests/requests.h"
+#include "engine/core/ascii.h"
+#include "engine/explain/episodes/findings.h"
+#include "engine/explain/episodes/request/request_story.h"
+#include "engine/explain/episodes/wording/narrator.h"
+#include "engine/render/algorithm/step_rules.h"
+#include "engine/render/algorithm/told.h"
+#include "engine/render/drawing/label.h"
+#include "engine/trace/duration_text.h"
+#include "engine/trace/event_text.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::episodes {
+namespace {
+
+class RequestNarrator
+{
+public:
+    RequestNarrator(const RequestStory& story, const trace::Trace& trace,
+                    const picture::Words& words)
+        : m_story(story)
+        , m_request(story.request)
+        , m_trace(trace)
+        , m_about(trace.about())
+        , m_words(words)
+        // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): Narrator sets them
+        , m_narrator(m_none, m_about, words)
+    {
+    }
+
+    [[nodiscard]] RequestWording told() const
+    {
+        using picture::Ink;
+        RequestWording wording{analysis::nameOf(m_request.id, m_about) + ": "
+                                   + picture::labelOf(m_trace, m_request.begin, m_words).text,
+                               outcome(),
+                               m_story.wentWrong()      ? Ink::Bad
+                                   : m_story.isSlow     ? Ink::Cursor
+                                   : m_request.isOpen() ? Ink::Muted
+                                                        : Ink::Good,
+                               remarks()};
+        if (m_story.wentWrong()) {
+            const auto why = clause(m_story.failure);
+            // Why its client asked that node, and did not wait longer, is not known.
+            const bool wasGivenUp = m_request.outcome == analysis::Outcome::Unknown;
+            wording.failure = {
+                {},
+                say(why.empty()      ? "The cause is not known."
+                        : wasGivenUp ? "Meanwhile, {text}."
+                                     : "The cause: {text}.",
+                    {{"text", why}}),
+                linksTo(m_story.failure ? m_story.failure->faults : analysis::Faults{})};
+            addSequel(wording.failure);
+            addRefusal(wording.failure);
+        }
+        analysis::Faults linked;
+        for (const auto& passage : m_story.passages) {
+            auto faults = passage.faults;
+            std::erase_if(faults,
+                          [&](EventId each) { return std::ranges::count(linked, each) > 0; });
+            analysis::addFaults(linked, faults);
+            wording.passages.push_back({time(passage.length()), textOf(passage), linksTo(faults)});
+        }
+        if (m_story.alike > 0) {
+            wording.alike =
+                say(m_story.sequel           ? "{number} more got no answer after the same waits."
+                        : m_story.alike == 1 ? "1 more request ended like this."
+                                             : "{number} more requests ended like this.",
+                    {{"number", picture::grouped(m_story.alike)}});
+        }
+        wording.mainFault = m_story.faults.empty() ? "" : titleOf(m_story.faults.front().second);
+        return wording;
+    }
+
+private:
+    using Is = analysis::Leg::Kind;
+
+    [[nodiscard]] std::string say(std::string_view pattern,
+                                  const Narrator::Places& places = {}) const
+    {
+        return m_narrator.say(pattern, places);
+    }
+
+    [[nodiscard]] std::string sayOf(NodeId node, std::string_view pattern) const
+    {
+        return say(pattern, {{"who", m_about.nameOf(node)}});
+    }
+
+    [[nodiscard]] std::string clause(const analysis::CausePtr& cause) const
+    {
+        return cause ? m_narrator.clause(*cause) : "";
+    }
+
+    static std::string time(Duration length)
+    {
+        return trace::durationText(length,
+                                   length < std::chrono::milliseconds(1)
+                                       ? trace::Precision::ThreeDigits
+                                       : trace::Precision::Running);
+    }
+
+    /// Chinese has no blank between its sentences.
+    static void append(std::string& text, const std::string& sentence)
+    {
+        text += (text.empty() || text.ends_with("。") ? "" : " ") + sentence;
+    }
+
+    /// The names of nodes keep their small letters.
+    [[nodiscard]] std::string capitalised(std::string text) const
+    {
+        const auto begins = [&](const std::string& name) { return text.starts_with(name + " "); };
+        if (!text.empty() && text.find_first_of("0123456789") >= text.find(' ')
+            && std::ranges::none_of(m_about.members, begins, &node::Member::name)
+            && !begins(m_about.nameOf(m_request.id.client))) {
+            text[0] = ascii::toUpper(text[0]);
+        }
+        return text;
+    }
+
+    [[nodiscard]] std::string outcome() const
+    {
+        constexpr std::array names{"Succeeded", "", "Refused", "Outcome unknown",
+                                   "Still under way"};
+        auto what = m_request.outcome == analysis::Outcome::Failed
+            ? capitalised(m_words.said(m_about.card.pictures.failures[m_request.failure].words))
+            : say(m_story.isStale ? "Read a stale value"
+                                  : names.at(static_cast<std::size_t>(m_request.outcome)));
+        return trace::capabilitiesOf(m_about).seesTimes
+            ? say("{what} after {time}", {{"what", what}, {"time", time(m_story.latency)}})
+            : what;
+    }
+
+    [[nodiscard]] std::string remarks() const
+    {
+        std::string text;
+        if (m_request.outcome == analysis::Outcome::Unknown) {
+            append(text,
+                   say(picture::gotNoAnswer(m_trace, m_request.end)
+                           ? "Its client gave up, and does not know whether it took effect."
+                           : "Its client does not know whether it took effect."));
+        }
+        if (m_request.end && m_trace[m_request.end].payload
+            && !picture::gotNoAnswer(m_trace, m_request.end)) {
+            append(text,
+                   say("The answer was “{text}”.",
+                       {{"text", picture::labelOf(m_trace, m_request.end, m_words).text}}));
+        }
+        if (m_request.tries > 1) {
+            append(text,
+                   say("Its client tried {number} times.",
+                       {{"number", picture::grouped(m_request.tries)}}));
+        }
+        if (m_story.usual > Duration::zero() && trace::capabilitiesOf(m_about).seesTimes) {
+            append(text, say("A request usually takes {time}.", {{"time", time(m_story.usual)}}));
+        }
+        if (!m_story.isWhole) {
+            append(text, say("Only its first and last messages are shown."));
+        }
+        return text;
+    }
+
+    [[nodiscard]] std::string dated(const std::string& what, EventId event) const
+    {
+        const auto when = instantText(m_trace[event].at, m_about);
+        return when.empty() ? what : say("{what}, at {time}", {{"what", what}, {"time", when}});
+    }
+
+    void addSequel(RequestWording::Part& part) const
+    {
+        if (!m_story.sequel) {
+            return;
+        }
+        const auto& sequel = *m_story.sequel;
+        const auto event = sequel.effect ? sequel.effect->step : sequel.answer;
+        if (!event) {
+            append(part.text,
+                   say(sequel.hasArrived ? "So far, nothing shows that it took effect."
+                                         : "It never reached a node, so it had no effect."));
+            return;
+        }
+        const auto what = sequel.effect
+            ? m_narrator.clause(analysis::Cause{{*sequel.effect}})
+            : say("{who} answered “{text}”",
+                  {{"who", m_about.nameOf(m_trace[event].node)},
+                   {"text", picture::labelOf(m_trace, event, m_words).text}});
+        append(part.text,
+               say(event > m_request.end ? "After its client had given up, {text}."
+                                         : "Its client did not hear in time that {text}.",
+                   {{"text", what}}));
+        part.links.push_back({dated(what, event), event});
+    }
+
+    /// The rule says why the node did not go on trying.
+    void addRefusal(RequestWording::Part& part) const
+    {
+        const auto step = m_story.refusal;
+        const auto rules =
+            step ? picture::rulesOfStep(m_trace, step) : std::vector<picture::StepRule>();
+        if (const auto* rule = mainRuleOf(rules)) {
+            const auto told = fillTold(rule->row->told, m_trace, step, rule->values, {}, m_words);
+            if (told.isWhole && !told.text.empty()) {
+                part.links.push_back({told.text, step});
+            }
+        }
+    }
+
+    [[nodiscard]] std::string titleOf(const Episode& fault) const
+    {
+        const auto title = isChange(fault) ? Narrator(fault, m_about, m_words).alone().title
+                                           : trace::textOf(m_trace[fault.event]);
+        return title.empty() ? say("An earlier fault") : title;
+    }
+
+    [[nodiscard]] std::vector<RequestWording::Link> linksTo(const analysis::Faults& faults) const
+    {
+        std::vector<RequestWording::Link> links;
+        for (const auto& [fault, episode] : m_story.faults) {
+            if (std::ranges::count(faults, fault) > 0
+                && std::ranges::count(links, episode.event, &RequestWording::Link::event) == 0) {
+                auto text = dated(titleOf(episode), fault);
+                if (const auto past = m_story.pastFaults.find(fault);
+                    past != m_story.pastFaults.end()) {
+                    text = say("{what} (over since {time})",
+                               {{"what", text}, {"time", instantText(past->second, m_about)}});
+                }
+                links.push_back({text, episode.event});
+            }
+        }
+        return links;
+    }
+
+    [[nodiscard]] std::string routine(const Passage& passage) const
+    {
+        constexpr std::size_t longest = 12;
+        std::string route;
+        std::vector<NodeId> nodes;
+        for (const auto node : passage.route) {
+            route += (route.empty() ? "" : " → ") + m_about.nameOf(node);
+            addNode(nodes, node);
+        }
+        return say(nodes.size() < 2                     ? "it was at {who}"
+                       : passage.route.size() > longest ? "its messages passed between {who}"
+                                                        : "it went {route}",
+                   {{"route", route}, {"who", m_narrator.names(nodes)}});
+    }
+
+    [[nodiscard]] std::string queueClause(const QueueStay& stay) const
+    {
+        return say(stay.resource == trace::Resource::Cpu
+                       ? "it stood in the queue for the processor of {from}"
+                       : stay.resource == trace::Resource::Uplink
+                       ? "it stood in the send queue of {from}"
+                       : "it stood in the queue of the link from {from} to {to}",
+                   {{"from", m_about.nameOf(stay.node)}, {"to", m_about.nameOf(stay.peer)}});
+    }
+
+    void appendAhead(std::string& text, const QueueStay& stay) const
+    {
+        constexpr std::size_t maxGroups = 3;
+        std::vector<std::string> groups;
+        std::uint64_t others = 0;
+        for (const auto& [type, count] : stay.ahead) {
+            if (groups.size() < maxGroups) {
+                groups.push_back(picture::grouped(count) + " × "
+                                 + (type.empty() ? say("timer") : type));
+            } else {
+                others += count;
+            }
+        }
+        if (others > 0) {
+            groups.push_back(say("{number} more", {{"number", picture::grouped(others)}}));
+        }
+        if (!groups.empty()) {
+            append(text, say("Served ahead of it: {list}.", {{"list", m_narrator.listed(groups)}}));
+        }
+    }
+
+    /// What is known of a leg that has no cause.
+    [[nodiscard]] std::string plain(const analysis::Leg& leg) const
+    {
+        const auto asked = isClient(leg.node) ? m_trace[m_request.begin].peer : leg.node;
+        switch (leg.kind) {
+        case Is::Travel:
+            return say("a message from {from} to {to} took long to arrive",
+                       {{"from", m_about.nameOf(leg.node)}, {"to", m_about.nameOf(leg.peer)}});
+        case Is::Disk:
+            return sayOf(leg.node, "{who} waited for its disk");
+        case Is::Work:
+            return sayOf(leg.node, "{who} worked on it");
+        case Is::Queue:
+        case Is::Lock:
+            return sayOf(leg.node, "it waited for its turn at {who}");
+        case Is::Retry:
+            return sayOf(leg.node, "{who} waited for its next try");
+        default:
+            return leg.peer
+                ? say("{node} waited for {peers}",
+                      {{"node", m_about.nameOf(leg.node)}, {"peers", m_about.nameOf(leg.peer)}})
+                : asked ? sayOf(asked, "it was at {who}; the run does not show what it waited for")
+                        : say("the run does not show where this time went");
+        }
+    }
+
+    [[nodiscard]] std::string aftermath(const Passage& passage) const
+    {
+        using analysis::Obstacle;
+        auto cause = *passage.main.cause;
+        const auto first = cause.obstacles.front();
+        const bool isOfNode = cause.obstacles.size() == 1 && first.kind != Obstacle::Kind::Cut;
+        const auto over = sayOf(first.node,
+                                isOfNode                                ? "{who} was back"
+                                    : cause.faults.size() > 1           ? "the faults were over"
+                                    : first.kind == Obstacle::Kind::Cut ? "the cut had healed"
+                                                                        : "the fault was over");
+        cause.obstacles.clear();
+        const auto& leg = passage.main;
+        const auto waiter = leg.kind == Is::Retry ? leg.node : passage.triedAgain;
+        const bool wasLost = leg.kind == Is::Silence && first.kind != Obstacle::Kind::Paused
+            && cause.waits.size() == 1 && cause.waits.front().kind == node::MarkKind::Waits;
+        const auto rest = waiter ? sayOf(waiter, "{who} waited for its next try")
+            : wasLost ? sayOf(leg.node, "{who} still waited for an answer to its last try")
+                      : m_narrator.clause(cause);
+        return rest.empty() ? over : say("{what}, but {why}", {{"what", over}, {"why", rest}});
+    }
+
+    /// A node is not named again if the sentence has begun with it.
+    void appendTries(std::string& text, const Passage& passage) const
+    {
+        const auto add = [&](NodeId node, const char* unnamed, const char* named) {
+            const auto who = m_about.nameOf(node);
+            append(text,
+                   say(text.starts_with(who + " ") ? unnamed : named,
+                       {{"who", who}, {"number", picture::grouped(passage.asks)}}));
+        };
+        if (passage.asks > 2) {
+            add(passage.main.cause->waits.back().node, "It asked {number} times.",
+                "{who} asked {number} times.");
+        }
+        if (passage.gaveUp) {
+            add(passage.gaveUp, "Then it gave up.", "Then {who} gave up.");
+        }
+    }
+
+    /// A long cause is told once.
+    [[nodiscard]] std::string newPartOf(const Passage& passage) const
+    {
+        const auto& cause = passage.main.cause;
+        const auto tellsIt = [&](const analysis::CausePtr& told) {
+            return cause && told && !cause->beside.empty() && !told->beside.empty()
+                && !cause->waits.empty() && cause->faults == told->faults;
+        };
+        if (!tellsIt(m_story.failure)
+            && std::none_of(m_story.passages.data(), &passage, [&](const Passage& each) {
+                   return each.kind != Passage::Kind::Routine && tellsIt(each.main.cause);
+               })) {
+            return clause(cause);
+        }
+        return passage.main.kind == Is::Retry ? ""
+                                              : m_narrator.clause(analysis::Cause{cause->waits});
+    }
+
+    [[nodiscard]] std::string textOf(const Passage& passage) const
+    {
+        const auto& leg = passage.main;
+        const bool isRoutine = passage.kind == Passage::Kind::Routine;
+        const bool isOver = passage.kind == Passage::Kind::Aftermath;
+        auto text = isRoutine ? routine(passage) : isOver ? aftermath(passage) : newPartOf(passage);
+        if (!isRoutine && leg.kind == Is::Line) {
+            return say(text.empty() ? "It waited for a free client."
+                                    : "It waited for a free client. Since the line began, others "
+                                      "had been held up. For example, {text}.",
+                       {{"text", text}});
+        }
+        const bool pauses = !isRoutine && !isOver && !text.empty() && leg.kind == Is::Retry;
+        if (passage.queue.resource != trace::Resource::None && !passage.queue.overflow) {
+            text = text.empty()
+                ? queueClause(passage.queue)
+                : say("{one}; {other}", {{"one", text}, {"other", queueClause(passage.queue)}});
+        }
+        text = text.empty() ? plain(leg) : text;
+        text = passage.told < passage.length() / 4 * 3
+            ? say(passage.told < passage.length() / 2 ? "Among other things, {text}."
+                                                      : "Above all, {text}.",
+                  {{"text", text}})
+            : m_narrator.sentence(m_words.phrases ? text : capitalised(text));
+        appendAhead(text, passage.queue);
+        if (isRoutine && passage.disks > passage.length() / 10) {
+            append(text, say("Disks took {time}.", {{"time", time(passage.disks)}}));
+        }
+        if (pauses && isClient(leg.node) && passage.route.size() > 1) {
+            append(text,
+                   say(passage.route.size() > 4 ? "Its client tried {number} nodes."
+                                                : "Its client tried {who}.",
+                       {{"number", picture::grouped(passage.route.size())},
+                        {"who", m_narrator.names(passage.route)}}));
+        } else if (pauses && isClient(leg.node) && leg.length() > passage.length() / 2) {
+            append(text, m_narrator.sentence(plain(leg)));
+        }
+        if (!isRoutine) {
+            appendTries(text, passage);
+        }
+        return text;
+    }
+
+    const RequestStory& m_story;
+    const analysis::Request& m_request;
+    const trace::Trace& m_trace;
+    const trace::About& m_about;
+    const picture::Words& m_words;
+    Episode m_none;
+    Narrator m_narrator;
+};
+
+} // namespace
+
+picture::Ink inkOf(const Passage& passage)
+{
+    using picture::Ink;
+    constexpr std::array inks{Ink::Good, Ink::Muted, Ink::Bad, Ink::Cursor};
+    return inks.at(static_cast<std::size_t>(passage.kind));
+}
+
+std::vector<std::string> RequestWording::lines() const
+{
+    std::vector<std::string> all{outcome, remarks, failure.text};
+    for (const auto& link : failure.links) {
+        all.push_back("→ " + link.text);
+    }
+    for (const auto& part : passages) {
+        all.push_back(fmt::format("{:>9}  {}", part.time, part.text));
+        for (const auto& link : part.links) {
+            all.push_back(fmt::format("{:11}→ {}", "", link.text));
+        }
+    }
+    all.push_back(alike);
+    std::erase(all, "");
+    return all;
+}
+
+RequestWording wordingOf(const RequestStory& story, const trace::Trace& trace,
+                         const picture::Words& words)
+{
+    return RequestNarrator(story, trace, words).told();
+}
+
+} // namespace lightcone::episodes

@@ -1,0 +1,73 @@
+#include "engine/explain/incidents/impact.h"
+
+#include "engine/analysis/requests/stale_reads.h"
+#include "engine/trace/losses.h"
+
+#include <algorithm>
+
+namespace lightcone::incidents {
+
+std::int64_t Impact::of(Column column) const
+{
+    const std::array values{lostWrites,     static_cast<std::uint64_t>(tally.outage.count()),
+                            tally.errors(), staleReads,
+                            slow,           waiting,
+                            tally.succeeded};
+    return static_cast<std::int64_t>(values.at(static_cast<std::size_t>(column)));
+}
+
+bool isAwaited(const analysis::Requests& requests, const analysis::Request& request)
+{
+    return request.isOpen() && (!request.begin || requests.running().contains(request.number));
+}
+
+Impact impactOf(const trace::Trace& trace, const analysis::Requests& requests,
+                std::span<const Instant> stale, const Range& range, Instant now)
+{
+    Impact impact{measure::tallyOf(requests, range.from, range.to, now)};
+    const auto& all = requests.all();
+    for (const auto index : measure::endedBetween(requests, range.from, range.to)) {
+        const auto& request = all[index];
+        impact.slow +=
+            request.outcome == analysis::Outcome::Succeeded && request.latency() > range.slowAfter
+            ? 1
+            : 0;
+    }
+    // An older request was slow before the range began, so an incident would have begun with it.
+    const auto seenAt = [&](const analysis::Request& request) { return trace[request.first].at; };
+    const auto from = range.from - range.slowAfter;
+    const auto to = range.to - range.slowAfter;
+    for (auto each = std::ranges::lower_bound(all, from, {}, seenAt);
+         each != all.end() && seenAt(*each) - requests.maxAge() < to; ++each) {
+        if (each->wanted >= from && each->wanted < to) {
+            impact.waiting += isAwaited(requests, *each) || each->ended > range.to ? 1 : 0;
+        }
+    }
+    impact.staleReads = static_cast<std::uint64_t>(std::ranges::upper_bound(stale, range.to)
+                                                   - std::ranges::lower_bound(stale, range.from));
+    for (const auto& loss : trace.losses().upTo(requests.size())) {
+        if (trace[loss.at].at >= range.from && trace[loss.at].at <= range.to) {
+            impact.lostWrites += std::max<std::size_t>(loss.writes.size(), 1);
+        }
+    }
+    return impact;
+}
+
+Impact impactOf(const trace::Trace& trace, const Range& range, Instant now)
+{
+    analysis::Requests requests(trace);
+    analysis::StaleReads reads(trace);
+    std::vector<Instant> stale;
+    trace::forEach(trace, EventId(1), EventId(trace.size()),
+                   [&](EventId id, const trace::Event& event) {
+                       const auto* request = requests.see(id, event);
+                       if (request != nullptr && request->begin == id) {
+                           reads.begin(*request);
+                       } else if (request != nullptr && request->end == id && reads.end(*request)) {
+                           stale.push_back(event.at);
+                       }
+                   });
+    return impactOf(trace, requests, stale, range, now);
+}
+
+} // namespace lightcone::incidents

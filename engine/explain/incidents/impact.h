@@ -1,0 +1,56 @@
+#pragma once
+
+#include "engine/analysis/metrics/tally.h"
+
+#include <array>
+
+namespace lightcone::incidents {
+
+/// The columns of a cost table, the gravest first.
+enum class Column : std::uint8_t {
+    LostWrites,
+    Outage,
+    Errors,
+    StaleReads,
+    Slow,
+    Waiting,
+    Successes
+};
+inline constexpr std::array allColumns{Column::LostWrites, Column::Outage, Column::Errors,
+                                       Column::StaleReads, Column::Slow,   Column::Waiting,
+                                       Column::Successes};
+
+/// A range of time with both its bounds, and the latency above which a request is slow in it.
+struct Range
+{
+    Instant from{};
+    Instant to{};
+    Duration slowAfter{};
+    friend bool operator==(const Range&, const Range&) = default;
+};
+
+/// What clients met in a range.
+struct Impact
+{
+    measure::Tally tally{};
+    std::uint64_t slow = 0; ///< of those that succeeded
+    std::uint64_t waiting = 0; ///< slow, and not ended at the range's end
+    std::uint64_t staleReads = 0;
+    std::uint64_t lostWrites = 0;
+
+    /// A count, or nanoseconds.
+    [[nodiscard]] std::int64_t of(Column) const;
+    friend bool operator==(const Impact&, const Impact&) = default;
+};
+
+/// Whether a client may still wait for a request. Clients of real nodes can vanish.
+bool isAwaited(const analysis::Requests&, const analysis::Request&);
+
+/// `stale` has the instants of stale reads, in order. The run ends at `now`.
+Impact impactOf(const trace::Trace&, const analysis::Requests&, std::span<const Instant> stale,
+                const Range&, Instant now);
+
+/// The same for a run that has not been read.
+Impact impactOf(const trace::Trace&, const Range&, Instant now);
+
+} // namespace lightcone::incidents

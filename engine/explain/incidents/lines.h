@@ -1,0 +1,22 @@
+#pragma once
+
+#include "engine/analysis/requests/analysis.h"
+#include "engine/explain/incidents/incident.h"
+
+namespace lightcone::incidents {
+
+/// A `load` act.
+struct LoadChange
+{
+    Line line{};
+    bool changesRate = false; ///< of a load that was running
+    bool isClosed = false;
+};
+
+std::vector<LoadChange> loadChangesOf(const trace::Trace&, EventId last);
+
+/// Gives an incident, whose range is known, its lines and its suspects.
+void addLines(Incident&, const analysis::Analysis&, const episodes::Story&,
+              std::span<const LoadChange>);
+
+} // namespace lightcone::incidents

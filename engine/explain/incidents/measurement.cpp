@@ -1,0 +1,87 @@
+#include "engine/explain/incidents/cost_table.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace lightcone::incidents {
+
+Measurement::Measurement(const session::RunSoFar& run, const Result<session::Resumable>& source,
+                         const Incident& incident)
+    : m_range(incident.range)
+    , m_suspects(incident.suspects)
+    , m_eventsOfRow(trace::eventAt(run.trace(), m_range.to).value)
+{
+    std::vector<std::size_t> all(m_suspects.size());
+    std::iota(all.begin(), all.end(), 0);
+    m_table.rows.emplace_back();
+    for (std::size_t i = 0; i < all.size() && all.size() > 1 && all.size() <= maxSuspectRows; ++i) {
+        m_table.rows.push_back({i});
+    }
+    m_table.rows.push_back(std::move(all));
+    if (m_eventsOfRow * (m_table.rows.size() - 1) > maxRerunEvents) {
+        m_table.state = CostTable::State::TooLong;
+        return;
+    }
+    auto first = m_suspects.front().acts.front();
+    for (const auto& suspect : m_suspects) {
+        first = std::min(first, suspect.acts.front());
+    }
+    auto reruns = source ? session::Reruns::of(run, *source, first, m_range.to) : source.error();
+    if (!reruns) {
+        m_table.state = CostTable::State::NotRepeatable;
+        m_table.problem = reruns.error().message;
+        return;
+    }
+    m_reruns = std::move(*reruns);
+    m_seed = {incident.impact};
+}
+
+void Measurement::step(const Progress& progress)
+{
+    if (m_table.state != CostTable::State::Measuring) {
+        return;
+    }
+    session::Reruns::Variant variant{.seed = m_table.seeds.size(), .maxEvents = m_eventsLeft};
+    for (const auto suspect : m_table.rows[m_seed.size()]) {
+        std::ranges::copy(m_suspects[suspect].acts, std::back_inserter(variant.omitted));
+    }
+    const auto rerun = m_reruns->run(variant, progress);
+    if (progress.cancelled()) {
+        return;
+    }
+    if (!rerun) {
+        m_table.state = m_table.seeds.empty() ? CostTable::State::TooLong : CostTable::State::Done;
+        return;
+    }
+    m_eventsLeft -= std::min(m_eventsLeft, rerun->run.last().value);
+    m_seed.push_back(impactOf(rerun->run.trace(), m_range, rerun->run.end));
+    if (m_seed.size() < m_table.rows.size()) {
+        return;
+    }
+    m_table.seeds.push_back(std::exchange(m_seed, {}));
+    if (m_table.seeds.size() > otherSeeds || m_eventsOfRow * m_table.rows.size() > m_eventsLeft) {
+        m_table.state = CostTable::State::Done;
+    }
+}
+
+CostTable costTableOf(const session::RunSoFar& run, const Incident& incident,
+                      const Progress& progress, const std::function<void(const CostTable&)>& grown)
+{
+    // A recording is first repeated as a whole.
+    if (!session::Resumable::behind(run.recording.states.get())
+        && run.last().value > maxRerunEvents) {
+        return {CostTable::State::TooLong};
+    }
+    Measurement measurement(run, session::Resumable::of(run, progress), incident);
+    const auto& table = measurement.table();
+    while (table.state == CostTable::State::Measuring && !progress.cancelled()) {
+        const auto seeds = table.seeds.size();
+        measurement.step(progress);
+        if (grown && table.seeds.size() > seeds) {
+            grown(table);
+        }
+    }
+    return table;
+}
+
+} // namespace lightcone::incidents

@@ -1,0 +1,339 @@
+#include "engine/explain/episodes/findings.h"
+#include "engine/explain/incidents/lines.h"
+#include "engine/explain/incidents/stretches.h"
+#include "engine/node/catalog.h"
+
+#include <algorithm>
+
+namespace lightcone::incidents {
+
+namespace {
+
+using analysis::Outcome;
+using analysis::Request;
+using episodes::Episode;
+using episodes::Type;
+
+/// Of an even number, the later one of the middle two.
+const Request* middleOf(std::vector<const Request*> all, Instant now)
+{
+    const auto middle = all.begin() + std::ssize(all) / 2;
+    std::ranges::nth_element(all, middle, {}, [&](const Request* each) {
+        return std::pair(each->latency(now), each->number);
+    });
+    return all.empty() ? nullptr : *middle;
+}
+
+/// The time of the legs that end in the same kind of wait as the cause, and for the same nodes.
+Duration timeOfWait(const analysis::Cause& cause, const analysis::Path& path)
+{
+    Duration time{};
+    for (const auto& leg : path.legs) {
+        if (leg.cause && !leg.cause->waits.empty() && !cause.waits.empty()) {
+            const auto& own = leg.cause->waits.back();
+            const auto& told = cause.waits.back();
+            const bool isSame = own.row == told.row && (own.row != 0 || own.peers == told.peers);
+            time += isSame ? leg.length() : Duration::zero();
+        }
+    }
+    return time;
+}
+
+class IncidentFinder
+{
+public:
+    IncidentFinder(const analysis::Analysis& facts, const episodes::Story& story)
+        : m_facts(facts)
+        , m_requests(facts.requests())
+        , m_story(story)
+        , m_source(trace::capabilitiesOf(facts.trace().about()))
+    {
+    }
+
+    std::vector<Incident> find()
+    {
+        std::vector<Incident> all;
+        const auto stretches = stretchesOf(m_facts, m_story);
+        const auto digest = std::ranges::find(m_story.episodes, Type::Earlier, &Episode::type);
+        auto earliest = Instant::min();
+        for (const auto& stretch : stretches) {
+            const bool isInDigest = digest != m_story.episodes.end() && stretch.to <= digest->to;
+            if (!isInDigest && (stretch.repaired || hasCostEpisode(stretch))) {
+                if (auto incident = incidentOf(stretch, earliest, &stretch == &stretches.back());
+                    isKnown(incident)) {
+                    all.push_back(std::move(incident));
+                }
+            }
+            // The wait for the first leader is no incident, and does not keep a load from being
+            // one.
+            earliest = isInDigest || !all.empty() ? stretch.to + Duration(1) : earliest;
+        }
+        return all;
+    }
+
+private:
+    /// Episodes leave out what is routine, such as the wait for the first leader.
+    [[nodiscard]] bool hasCostEpisode(const Stretch& stretch) const
+    {
+        return std::ranges::any_of(m_story.episodes, [&](const Episode& each) {
+            return isCost(each) && each.from <= stretch.to && each.to >= stretch.from;
+        });
+    }
+
+    /// Nothing is known of clients if none asked. A wait at real nodes counts only if the findings
+    /// have it, because a node that is not heard may have answered.
+    [[nodiscard]] bool isKnown(const Incident& incident) const
+    {
+        const auto isFound = [&](auto... types) {
+            return m_source.seesStart
+                || std::ranges::any_of(m_story.findings, [&](const Episode& each) {
+                       return each.is(types...) && each.from <= incident.range.to
+                           && each.to >= incident.range.from;
+                   });
+        };
+        const auto& impact = incident.impact;
+        return impact != Impact{} && (incident.outages.empty() || isFound(Type::Outage))
+            && (impact.slow + impact.waiting == 0
+                || isFound(Type::Slow, Type::Hanging, Type::Overload, Type::Backlog));
+    }
+
+    /// `earliest` is just after the incident before it.
+    Incident incidentOf(const Stretch& stretch, Instant earliest, bool isLast)
+    {
+        if (!m_loads) {
+            m_loads = loadChangesOf(m_facts.trace(), m_story.last);
+        }
+        const auto& about = m_facts.trace().about();
+        Incident incident{.event = stretch.event, .begins = stretch.from};
+        const auto later = std::ranges::upper_bound(*m_loads, stretch.from, {},
+                                                    [](const auto& each) { return each.line.at; });
+        if (later != m_loads->begin()) {
+            const auto& [line, changesRate, isClosed] = *std::prev(later);
+            incident.hasClosedLoad = isClosed;
+            if (changesRate && line.kind == Line::Kind::LoadRise && line.at >= earliest
+                && !beginsWithFault(stretch)) {
+                incident.event = line.event;
+                incident.begins = line.at;
+            }
+        }
+        const auto from = std::min(
+            incident.begins, std::max(stretch.outageFrom.value_or(incident.begins), earliest));
+        incident.range = {from, stretch.to, slowAfterOf(m_facts)};
+        incident.open = stretch.hasOpenFault || (isLast && m_story.now - stretch.to < settlingTime);
+        incident.isSimulated = !about.scenario.empty() && m_source.seesEachState
+            && m_source.seesCauses && !m_source.hasWorkload
+            && node::findProtocol(about.card.id) != nullptr;
+        addFigures(incident);
+        addLines(incident, m_facts, m_story, *m_loads);
+        addEnd(incident, stretch);
+        incident.typical = typicalOf(incident);
+        return incident;
+    }
+
+    [[nodiscard]] bool beginsWithFault(const Stretch& stretch) const
+    {
+        return std::ranges::any_of(m_story.findings, [&](const Episode& each) {
+            return each.kind == episodes::Kind::Fault && each.id() == stretch.event;
+        });
+    }
+
+    void addFigures(Incident& incident) const
+    {
+        const auto& range = incident.range;
+        auto& impact = incident.impact;
+        impact = impactOf(m_facts.trace(), m_requests, m_story.stale, range, m_story.now);
+        // Without marks, only states show a loss.
+        for (const auto& each : m_story.findings) {
+            if (!m_facts.hasMarks() && each.is(Type::LostWrite) && each.from >= range.from
+                && each.from <= range.to) {
+                impact.lostWrites = std::max(impact.lostWrites, each.amount);
+            }
+        }
+        addRanking(incident);
+        const auto* middle = middleOf(
+            endedIn(range, [](const Request& each) { return each.outcome == Outcome::Succeeded; }),
+            {});
+        incident.median = middle != nullptr ? middle->latency() : Duration::zero();
+        incident.usual = m_facts.usualLatency();
+        incident.keysAsked = m_story.keysAsked;
+    }
+
+    /// An outage leads, unless more requests failed outside of it than it has hit. Failures count
+    /// only beyond their share before any fault.
+    void addRanking(Incident& incident) const
+    {
+        const auto& range = incident.range;
+        const auto& impact = incident.impact;
+        std::uint64_t inOutages = 0;
+        for (const auto& outage : m_story.outages) {
+            if (outage.from < range.to && outage.to > range.from) {
+                incident.outages.push_back(outage);
+                inOutages += endedIn({outage.from, outage.to}, [](const Request& each) {
+                                 return each.outcome != Outcome::Succeeded;
+                             }).size();
+            }
+        }
+        const auto fault =
+            std::ranges::find(m_story.findings, episodes::Kind::Fault, &Episode::kind);
+        if (impact.tally.failed > 0 && fault != m_story.findings.end()
+            && fault->from <= incident.begins) {
+            incident.before =
+                measure::tallyOf(m_requests, {}, fault->from - Duration(1), m_story.now);
+        }
+        const auto usual = incident.before.failed * (impact.tally.succeeded + impact.tally.errors())
+            / std::max<std::uint64_t>(incident.before.succeeded + incident.before.errors(), 1);
+        incident.areFailuresUsual = impact.tally.failed <= usual;
+        incident.outageLeads =
+            impact.tally.errors() <= usual + 2 * inOutages + impact.slow + impact.waiting;
+    }
+
+    void addEnd(Incident& incident, const Stretch& stretch) const
+    {
+        const bool endsWithRepair = std::ranges::any_of(incident.lines, [&](const Line& each) {
+            return each.episode.kind == episodes::Kind::Recovery && each.at == stretch.repaired;
+        });
+        // Harm under a load that is still higher may be that of the load.
+        bool isLoadHigher = false;
+        for (const auto& line : incident.lines) {
+            isLoadHigher = line.kind == Line::Kind::LoadRise
+                || (isLoadHigher && line.kind != Line::Kind::LoadFall);
+        }
+        if (endsWithRepair && !stretch.hasOpenFault && !isLoadHigher
+            && stretch.to > *stretch.repaired + settlingTime) {
+            const bool hasErrors = stretch.lastError > *stretch.repaired + settlingTime;
+            const auto errors = endedIn(incident.range, [](const Request& each) {
+                return each.outcome != Outcome::Succeeded;
+            });
+            incident.aftermath = {
+                (hasErrors ? errors.back()->ended : stretch.to) - *stretch.repaired, hasErrors};
+        }
+        // Only an answer to a later request shows that, and clients of real nodes wait unseen.
+        const auto later =
+            endedIn({stretch.to, stretch.to + settlingTime}, [&](const Request& each) {
+                return each.outcome == Outcome::Succeeded && each.wanted > stretch.to;
+            });
+        if (stretch.harmEnds && m_story.now - stretch.to >= settlingTime && !incident.open
+            && m_source.seesStart && !later.empty()) {
+            const auto after = std::ranges::find_if(incident.lines, [&](const Line& each) {
+                return each.kind == Line::Kind::State || each.at > *stretch.harmEnds;
+            });
+            const auto index = static_cast<std::size_t>(after - incident.lines.begin());
+            incident.lines.insert(after,
+                                  {Line::Kind::Recovered, *stretch.harmEnds,
+                                   trace::eventAt(m_facts.trace(), *stretch.harmEnds)});
+            for (auto& suspect : incident.suspects) {
+                suspect.line += suspect.line >= index ? 1 : 0;
+            }
+        }
+    }
+
+    template <class Fits>
+    [[nodiscard]] std::vector<const Request*> endedIn(const Range& range, Fits fits) const
+    {
+        std::vector<const Request*> found;
+        for (const auto index : measure::endedBetween(m_requests, range.from, range.to)) {
+            if (fits(m_requests.all()[index])) {
+                found.push_back(&m_requests.all()[index]);
+            }
+        }
+        return found;
+    }
+
+    /// Of the largest group among errors, stale reads and slow requests: the one of median latency.
+    [[nodiscard]] std::optional<TypicalRequest> typicalOf(const Incident& incident) const
+    {
+        const auto& range = incident.range;
+        const auto now = m_story.now;
+        const auto isSlow = [&](const Request& each) {
+            return (each.isOpen() || each.outcome == Outcome::Succeeded)
+                && each.latency(now) > range.slowAfter;
+        };
+        std::array groups{
+            endedIn(range,
+                    [&](const Request& each) {
+                        return isHarmfulError(m_facts, each)
+                            || (each.outcome == Outcome::Refused && !incident.outages.empty());
+                    }),
+            endedIn(range,
+                    [&](const Request& each) {
+                        return incident.impact.staleReads > 0 && m_facts.harmOf(each, {}).isStale;
+                    }),
+            endedIn(range, isSlow)};
+        for (const auto index : m_requests.running()) {
+            if (range.to == now && isSlow(m_requests.all()[index])) {
+                groups.back().push_back(&m_requests.all()[index]);
+            }
+        }
+        const auto* request = middleOf(
+            std::ranges::max(groups, {}, [](const auto& each) { return each.size(); }), now);
+        if (request == nullptr) {
+            return std::nullopt;
+        }
+        const auto harm = m_facts.harmOf(*request, now);
+        const bool isLate = isSlow(*request) && !harm.isStale;
+        const auto cause = isLate ? harm.delay : harm.failure;
+        return TypicalRequest{
+            *request,
+            request->latency(now),
+            harm.isStale,
+            isLate && 2 * (request->begun - request->wanted) > request->latency(now),
+            cause ? std::optional(*cause) : std::nullopt,
+            isLate && cause
+                && 2 * timeOfWait(*cause, m_facts.pathOf(*request, now)) <= request->latency(now)};
+    }
+
+    const analysis::Analysis& m_facts;
+    const analysis::Requests& m_requests;
+    const episodes::Story& m_story;
+    trace::Capabilities m_source;
+    std::optional<std::vector<LoadChange>> m_loads; ///< read for the first incident
+};
+
+/// A broken check and what a log says keep their own words.
+bool isToldBy(const Incident& incident, const Episode& episode)
+{
+    if (episode.logged || episode.isCondition || episode.dropped
+        || episode.kind == episodes::Kind::Start || episode.kind == episodes::Kind::BrokenCheck) {
+        return false;
+    }
+    const auto& range = incident.range;
+    const bool beginsWithin = episode.from >= range.from && episode.from <= range.to;
+    if (episode.is(Type::Earlier)) {
+        return beginsWithin;
+    }
+    // A slow request begins before it is slow.
+    return beginsWithin
+        || (episode.kind == episodes::Kind::Outage && episode.to >= range.from
+            && episode.to <= range.to);
+}
+
+} // namespace
+
+Outline outlineOf(const episodes::Finder& finder, const episodes::Story& story)
+{
+    const auto& facts = finder.facts();
+    const bool seesClients =
+        trace::capabilitiesOf(facts.trace().about()).seesTimes && !facts.requests().all().empty();
+    auto incidents = seesClients ? IncidentFinder(facts, story).find() : std::vector<Incident>();
+    Outline outline;
+    for (std::size_t i = 0; i < story.episodes.size(); ++i) {
+        const auto teller = std::ranges::find_if(
+            incidents, [&](const Incident& each) { return isToldBy(each, story.episodes[i]); });
+        if (teller != incidents.end()) {
+            teller->episodes.push_back(i);
+        } else {
+            outline.entries.emplace_back(story.episodes[i]);
+        }
+    }
+    for (auto& incident : incidents) {
+        const auto later = std::ranges::find_if(outline.entries, [&](const Outline::Entry& each) {
+            const auto* episode = std::get_if<Episode>(&each);
+            return episode != nullptr && episode->kind != episodes::Kind::Start
+                && episode->from >= incident.begins;
+        });
+        outline.entries.emplace(later, std::move(incident));
+    }
+    return outline;
+}
+
+} // namespace lightcone::incidents

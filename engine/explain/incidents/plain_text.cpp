@@ -1,0 +1,95 @@
+/// Incidents for terminals and scripts.
+
+#include "engine/explain/incidents/wording.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace lightcone::incidents {
+
+namespace {
+
+void addTable(std::vector<std::string>& lines, const TableText& table)
+{
+    lines.emplace_back();
+    lines.push_back(table.conclusion);
+    if (table.rows.empty()) {
+        return;
+    }
+    std::size_t width = 0;
+    for (const auto& row : table.rows) {
+        width = std::max(width, row.label.size());
+    }
+    const auto add = [&](const std::string& label, const std::vector<std::string>& cells) {
+        auto& line = lines.emplace_back(fmt::format("  {:<{}}", label, width));
+        for (std::size_t i = 0; i < cells.size(); ++i) {
+            line += fmt::format("  {:>{}}", cells[i],
+                                std::max<std::size_t>(table.columns[i].size(), 7));
+        }
+    };
+    add("", table.columns);
+    for (const auto& row : table.rows) {
+        add(row.label, row.cells);
+    }
+    lines.push_back(table.seeds);
+}
+
+} // namespace
+
+std::vector<std::string> plainLinesOf(const IncidentText& text, const TableText* table,
+                                      bool isUnfolded)
+{
+    std::vector<std::string> lines;
+    if (!text.summary.empty()) {
+        lines.push_back(fmt::to_string(fmt::join(text.summary, " ")));
+    }
+    for (const auto& row : text.lines) {
+        if (isUnfolded || !row.isFolded) {
+            lines.push_back(fmt::format("{:>7}  {}", row.time, row.text));
+            for (const auto& detail : row.details) {
+                lines.push_back(fmt::format("{:11}{}", "", detail));
+            }
+        }
+    }
+    if (!isUnfolded && !text.more.empty()) {
+        lines.push_back(fmt::format("{:9}{} (--all)", "", text.more));
+    }
+    if (!text.typical.empty()) {
+        lines.push_back(text.typical);
+    }
+    if (table != nullptr) {
+        addTable(lines, *table);
+    }
+    return lines;
+}
+
+std::string_view toText(Column column)
+{
+    constexpr std::array<std::string_view, allColumns.size()> names{
+        "lostWrites", "outage", "errors", "staleReads", "slow", "waiting", "successes"};
+    return names.at(static_cast<std::size_t>(column));
+}
+
+std::string_view toText(Line::Kind kind)
+{
+    constexpr std::array<std::string_view, 6> names{"change",   "loadRise", "loadFall",
+                                                    "reaction", "state",    "recovered"};
+    return names.at(static_cast<std::size_t>(kind));
+}
+
+std::string_view toText(CostTable::State state)
+{
+    constexpr std::array<std::string_view, 4> names{"measuring", "done", "tooLong",
+                                                    "notRepeatable"};
+    return names.at(static_cast<std::size_t>(state));
+}
+
+std::string_view toText(Conclusion::Kind kind)
+{
+    constexpr std::array<std::string_view, 5> names{"noWorse", "chance", "needed", "noneNeeded",
+                                                    "together"};
+    return names.at(static_cast<std::size_t>(kind));
+}
+
+} // namespace lightcone::incidents

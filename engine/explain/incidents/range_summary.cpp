@@ -1,0 +1,169 @@
+#include "engine/explain/incidents/range_summary.h"
+
+#include "engine/analysis/requests/model.h"
+#include "engine/explain/episodes/wording/narrator.h"
+
+#include <algorithm>
+#include <map>
+
+namespace lightcone::incidents {
+
+namespace {
+
+std::string labelOfLeg(const analysis::Leg& leg, const episodes::Narrator& narrator)
+{
+    using Kind = analysis::Leg::Kind;
+    if (leg.kind == Kind::Line) { // its cause is that of other requests
+        return narrator.say("it waited for a free client");
+    }
+    const auto who = leg.node ? narrator.names(std::span(&leg.node, 1)) : "";
+    if (leg.kind == Kind::Travel || leg.kind == Kind::Disk) {
+        return narrator.say(leg.kind == Kind::Disk ? "{who} waited for its disk"
+                                                   : "its messages were under way",
+                            {{"who", who}});
+    }
+    if (leg.cause) {
+        auto wait = narrator.waitClause(*leg.cause);
+        if (wait = wait.empty() ? narrator.clause(*leg.cause) : wait; !wait.empty()) {
+            return wait;
+        }
+    }
+    return narrator.say(leg.kind == Kind::Work        ? "{who} worked on it"
+                            : leg.kind == Kind::Retry ? "{who} waited for its next try"
+                            : leg.kind == Kind::Queue || leg.kind == Kind::Lock
+                            ? "it waited for its turn at {who}"
+                            : "the run does not show where this time went",
+                        {{"who", who}});
+}
+
+/// Without what differs between requests that wait for the same thing: clients, and the numbers of
+/// entries and transactions.
+analysis::Leg anonymousLeg(analysis::Leg leg)
+{
+    const auto hideClient = [](NodeId& node) {
+        node = isClient(node) ? NodeId(firstClient) : node;
+    };
+    hideClient(leg.node);
+    if (leg.cause) {
+        auto cause = *leg.cause;
+        for (auto& wait : cause.waits) {
+            hideClient(wait.node);
+            if (leg.isOfFailedTry && wait.row != 0 && wait.peers.empty()) {
+                wait.node =
+                    NodeId(firstClient); // a client hears "no leader" from each node in turn
+            }
+            wait.subject = wait.other = 0;
+        }
+        leg.cause = std::make_shared<const analysis::Cause>(std::move(cause));
+    }
+    return leg;
+}
+
+/// The key of the wait that took the most time within the range, and one of its legs.
+std::pair<std::string, analysis::Leg> longestWaitIn(const analysis::Path& path, const Range& range,
+                                                    const episodes::Narrator& narrator)
+{
+    std::pair longest(labelOfLeg({}, narrator), analysis::Leg{});
+    std::map<std::string, Duration> times;
+    for (const auto& leg : path.legs) {
+        if (leg.to >= range.from && leg.from <= range.to) {
+            const auto key = labelOfLeg(anonymousLeg(leg), narrator);
+            times[key] += std::min(leg.to, range.to) - std::max(leg.from, range.from);
+            if (times[key] >= times[longest.first]) {
+                longest = {key, leg};
+            }
+        }
+    }
+    return longest;
+}
+
+bool endedInError(const analysis::Request& request)
+{
+    return !request.isOpen() && request.outcome != analysis::Outcome::Succeeded;
+}
+
+WaitGroup waitGroupOf(std::vector<const analysis::Request*>& requests, Instant now)
+{
+    std::ranges::stable_sort(requests, std::greater(),
+                             [now](const auto* each) { return each->latency(now); });
+    WaitGroup group{.count = requests.size(),
+                    .median = requests[requests.size() / 2]->latency(now)};
+    for (const auto* request : requests) {
+        group.errors += endedInError(*request) ? 1 : 0;
+        if (group.examples.size() < WaitGroup::maxExamples) {
+            group.examples.push_back(*request);
+        }
+    }
+    return group;
+}
+
+} // namespace
+
+RangeSummary summarizeRange(analysis::Analysis& facts, EventId last, Instant now, Instant from,
+                            Instant to, const picture::Words& words, const Progress& progress)
+{
+    constexpr std::uint64_t slice = 20'000;
+    while (facts.size() < last && !progress.cancelled()) {
+        facts.grow(std::min(last, EventId(facts.size().value + slice)));
+    }
+    const Range range{from, to, facts.slowAfter()};
+    const auto& requests = facts.requests();
+    const episodes::Episode none;
+    const episodes::Narrator narrator(none, facts.trace().about(), words);
+    const auto waitOf = [&](const analysis::Request& request) {
+        return longestWaitIn(facts.pathOf(request, now), range, narrator);
+    };
+
+    std::map<std::string, std::vector<const analysis::Request*>> byWait;
+    std::vector<Instant> stale;
+    for (const auto& request : requests.all()) {
+        if (request.wanted - requests.maxAge() > to || progress.cancelled()) {
+            break;
+        }
+        if (request.wanted <= to
+            && (request.isOpen() ? isAwaited(requests, request) : request.ended >= from)) {
+            const bool isHarmed = endedInError(request) || request.latency(now) > range.slowAfter;
+            byWait[isHarmed ? waitOf(request).first : ""].push_back(&request);
+            if (!request.isOpen() && facts.harmOf(request, now).isStale) {
+                stale.push_back(request.ended);
+            }
+        }
+    }
+    std::ranges::sort(stale);
+    RangeSummary summary{impactOf(facts.trace(), requests, stale, range, now)};
+    for (auto& [key, members] : byWait) {
+        auto& group = summary.groups.emplace_back(waitGroupOf(members, now));
+        group.label =
+            key.empty() ? "" : labelOfLeg(waitOf(group.examples.front()).second, narrator);
+    }
+    std::ranges::stable_sort(summary.groups, std::greater(), [](const WaitGroup& each) {
+        return std::pair(!each.label.empty(), each.count);
+    });
+    return summary;
+}
+
+RunCost runCostOf(const trace::Trace& trace, Instant now, std::optional<Duration> slowAfter)
+{
+    const EventId last(trace.size());
+    if (!slowAfter) {
+        analysis::Analysis facts(trace);
+        facts.grow(last);
+        slowAfter = facts.slowAfter();
+    }
+    analysis::Requests requests(trace);
+    requests.grow(last);
+    episodes::Story story{.last = last, .now = now, .outages = requests.outages(now)};
+    for (const auto index : requests.ended()) {
+        const auto& request = requests.all()[index];
+        if (!endedInError(request) && request.latency() > *slowAfter) {
+            story.slow.push_back(request.ended);
+        }
+    }
+    for (const auto reply : analysis::Model(trace, last).staleReads()) {
+        story.stale.push_back(trace[reply].at);
+    }
+    const auto impact = impactOf(trace, requests, story.stale, {{}, now, *slowAfter}, now);
+    return {impact, *slowAfter, std::move(story)};
+}
+
+} // namespace lightcone::incidents

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "engine/analysis/requests/analysis.h"
+#include "engine/core/progress.h"
+#include "engine/explain/episodes/episode.h"
+#include "engine/explain/incidents/impact.h"
+#include "engine/render/drawing/words.h"
+
+namespace lightcone::incidents {
+
+/// Requests that spent the largest part of their time within a range on the same wait.
+struct WaitGroup
+{
+    static constexpr std::size_t maxExamples = 6;
+
+    std::uint64_t count = 0;
+    std::uint64_t errors = 0;
+    Duration median{}; ///< of their whole latencies
+    std::string label{}; ///< the wait of the first example; empty: neither slow nor failed
+    std::vector<analysis::Request> examples{}; ///< the slowest first
+};
+
+struct RangeSummary
+{
+    Impact impact{}; ///< of the requests that ended in the range
+    /// Each request that was under way in the range is in one. The largest comes first, and the one
+    /// without a label last.
+    std::vector<WaitGroup> groups{};
+};
+
+/// Grows the analysis to `last`; the run ends at `now`. The result is incomplete if cancelled.
+RangeSummary summarizeRange(analysis::Analysis&, EventId last, Instant now, Instant from,
+                            Instant to, const picture::Words&, const Progress& = {});
+
+/// What clients met in a whole run.
+struct RunCost
+{
+    Impact impact{};
+    Duration slowAfter{};
+    episodes::Story story{}; ///< only its outages, and its slow and stale answers
+};
+
+/// Pass the `slowAfter` of the run that this one is compared with. Finding it takes a whole
+/// Analysis, so that is also faster.
+RunCost runCostOf(const trace::Trace&, Instant now, std::optional<Duration> slowAfter);
+
+/// The heading and the cell that a cost table has for this figure: "outage", "3.3 s".
+std::pair<std::string, std::string> figureText(const Impact&, Column, const trace::About&,
+                                               const picture::Words&);
+
+} // namespace lightcone::incidents

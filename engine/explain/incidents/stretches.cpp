@@ -1,0 +1,133 @@
+#include "engine/explain/incidents/stretches.h"
+
+#include <algorithm>
+
+namespace lightcone::incidents {
+
+namespace {
+
+using namespace std::chrono_literals;
+using analysis::Outcome;
+using episodes::Episode;
+using episodes::Type;
+
+Stretch stretchOfFault(const Episode& fault, const analysis::Conditions& conditions, Instant now)
+{
+    // A replaced disk acts until its node has caught up.
+    const bool rejoins = fault.is(Type::DiskReplaced) && conditions.lasts(fault.id());
+    const auto rejoined =
+        fault.is(Type::DiskReplaced) ? conditions.endOf(fault.id()) : Instant::max();
+    const auto to = rejoins ? now : rejoined != Instant::max() ? rejoined : fault.to;
+    return {fault.from, to, fault.id(), to, fault.open || rejoins};
+}
+
+/// Harm begins when it shows. So a request that is under way at a fault does not come before it.
+void addRequests(std::vector<Stretch>& all, const analysis::Analysis& facts, Instant now)
+{
+    const auto slowAfter = slowAfterOf(facts);
+    for (const auto& request : facts.requests().all()) {
+        const auto end = request.isOpen() ? now : request.ended;
+        const bool isSlow = request.latency(now) > slowAfter
+            && (request.outcome == Outcome::Succeeded || isAwaited(facts.requests(), request));
+        const bool isError = isHarmfulError(facts, request);
+        if (isSlow || isError) {
+            all.push_back({.from = std::min(end, request.wanted + slowAfter),
+                           .to = end,
+                           .event = request.first,
+                           .lastError = isError ? std::optional(end) : std::nullopt,
+                           .harmEnds = end});
+        }
+    }
+}
+
+/// Where many transactions abort without any fault, some do in a row.
+bool isRoutine(const analysis::Outage& outage, const analysis::Analysis& facts)
+{
+    const auto& requests = facts.requests();
+    const auto slowAfter = slowAfterOf(facts);
+    bool hasFailures = false;
+    for (const auto index : measure::endedBetween(requests, outage.from, outage.to)) {
+        const auto& request = requests.all()[index];
+        if (request.outcome == Outcome::Failed
+                ? isHarmfulError(facts, request)
+                : request.outcome != Outcome::Succeeded || request.latency() > slowAfter) {
+            return false;
+        }
+        hasFailures = hasFailures || request.outcome == Outcome::Failed;
+    }
+    return hasFailures;
+}
+
+void join(Stretch& into, const Stretch& later)
+{
+    into.to = std::max(into.to, later.to);
+    into.repaired = std::max(into.repaired, later.repaired);
+    into.hasOpenFault = into.hasOpenFault || later.hasOpenFault;
+    into.lastError = std::max(into.lastError, later.lastError);
+    into.outageFrom = into.outageFrom ? into.outageFrom : later.outageFrom;
+    into.harmEnds = std::max(into.harmEnds, later.harmEnds);
+}
+
+} // namespace
+
+Duration slowAfterOf(const analysis::Analysis& facts)
+{
+    const auto limit = std::min<Duration>(facts.slowAfter(), 24h);
+    const Duration unit = limit < 1s ? 1ms : limit < 10s ? 100ms : 1s;
+    return (limit + unit - 1ns) / unit * unit;
+}
+
+bool isHarmfulError(const analysis::Analysis& facts, const analysis::Request& request)
+{
+    if (request.outcome == Outcome::Failed) { // healthy transactions conflict too
+        return !facts.hasMarks() || analysis::hasObstacles(facts.harmOf(request, {}).failure);
+    }
+    return request.outcome == Outcome::Unknown
+        || (request.outcome == Outcome::Refused
+            && !analysis::refusesRoutinely(trace::capabilitiesOf(facts.trace().about())));
+}
+
+std::vector<Stretch> stretchesOf(const analysis::Analysis& facts, const episodes::Story& story)
+{
+    std::vector<Stretch> all;
+    for (const auto& each : story.findings) {
+        if (each.kind == episodes::Kind::Fault && !each.is(Type::Earlier) && !each.logged) {
+            all.push_back(stretchOfFault(each, facts.conditions(), story.now));
+        } else if (each.is(Type::LostWrite)) {
+            all.push_back(
+                {.from = each.from, .to = each.to, .event = each.event, .harmEnds = each.to});
+        }
+    }
+    for (const auto& outage : story.outages) {
+        if (isRoutine(outage, facts)) {
+            continue;
+        }
+        const auto shows = std::min(outage.to, outage.from + analysis::Availability::leastPatience);
+        all.push_back({.from = shows,
+                       .to = outage.to,
+                       .event = outage.first,
+                       .outageFrom = outage.from,
+                       .harmEnds = outage.to});
+    }
+    for (const auto at : story.stale) {
+        all.push_back(
+            {.from = at, .to = at, .event = trace::eventAt(facts.trace(), at), .harmEnds = at});
+    }
+    addRequests(all, facts, story.now);
+    std::ranges::stable_sort(all, {}, &Stretch::from);
+
+    // The harm of one fault may not have shown yet when the next one comes.
+    const auto slowAfter = slowAfterOf(facts);
+    std::vector<Stretch> joined;
+    for (const auto& each : all) {
+        if (!joined.empty()
+            && each.from <= joined.back().to + (each.harmEnds ? settlingTime : slowAfter)) {
+            join(joined.back(), each);
+        } else {
+            joined.push_back(each);
+        }
+    }
+    return joined;
+}
+
+} // namespace lightcone::incidents

@@ -1,0 +1,30 @@
+#pragma once
+
+#include "engine/analysis/requests/analysis.h"
+#include "engine/explain/incidents/incident.h"
+
+namespace lightcone::incidents {
+
+/// A time in which faults act or harm lasts.
+struct Stretch
+{
+    Instant from{};
+    Instant to{};
+    EventId event{}; ///< with which it begins
+    std::optional<Instant> repaired{}; ///< the end of its last fault; nothing without a fault
+    bool hasOpenFault = false;
+    std::optional<Instant> lastError{};
+    std::optional<Instant> outageFrom{}; ///< of its first outage
+    std::optional<Instant> harmEnds{};
+};
+
+/// The latency above which a request is slow, rounded up to the digits with which it is told.
+Duration slowAfterOf(const analysis::Analysis&);
+
+/// Whether a request has ended without success, and not as it could have without any fault.
+bool isHarmfulError(const analysis::Analysis&, const analysis::Request&);
+
+/// By time. They do not overlap.
+std::vector<Stretch> stretchesOf(const analysis::Analysis&, const episodes::Story&);
+
+} // namespace lightcone::incidents

@@ -1,0 +1,196 @@
+/// The words of a cost table.
+
+#include "engine/explain/episodes/wording/narrator.h"
+#include "engine/explain/incidents/range_summary.h"
+#include "engine/explain/incidents/wording.h"
+
+#include <algorithm>
+
+namespace lightcone::incidents {
+
+namespace {
+
+using episodes::Narrator;
+
+const char* patternOfSuspect(const Line& line)
+{
+    using episodes::Type;
+    const auto& fault = line.episode;
+    if (line.kind == Line::Kind::LoadRise) {
+        return "the rise of the load";
+    }
+    switch (fault.type) {
+    case Type::Crash:
+    case Type::Stop:
+        return "the crash of {node}";
+    case Type::Pause:
+        return "the pause of {node}";
+    case Type::Partition:
+        return fault.groups.size() == 2 ? "the isolation of {node}" : "the partition";
+    case Type::Cut:
+        return "the cut";
+    case Type::Link:
+        return "the changed link";
+    case Type::Network:
+        return "the changed network";
+    case Type::Rule:
+        return "the message rule";
+    case Type::Clock:
+        return "the wrong clock of {node}";
+    case Type::Cpu:
+        return "the slow processor of {node}";
+    case Type::Disk:
+        return "the bad disk of {node}";
+    case Type::DiskReplaced:
+        return fault.verb == acts::Verb::RestoreDisk ? "the older disk" : "the new disk";
+    case Type::Close:
+        return "the closed connection";
+    case Type::Message:
+        return "the act on a message";
+    default:
+        return fault.nodes.empty() ? "the operator's request" : "the fault of {node}";
+    }
+}
+
+/// Two of one name get their times, and two of one time their numbers.
+std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::About& about,
+                                         const picture::Words& words)
+{
+    std::vector<std::string> names;
+    for (const auto& suspect : incident.suspects) {
+        const auto& line = incident.lines[suspect.line];
+        names.push_back(Narrator(line.episode, about, words).say(patternOfSuspect(line)));
+    }
+    const episodes::Episode none;
+    for (const bool byTime : {true, false}) {
+        const auto before = names;
+        for (std::size_t i = 0; i < names.size(); ++i) {
+            const auto& line = incident.lines[incident.suspects[i].line];
+            if (std::ranges::count(before, before[i]) > 1) {
+                names[i] = Narrator(none, about, words)
+                               .say(byTime ? "{what} at {time}" : "{what} (#{event})",
+                                    {{"what", before[i]},
+                                     {"time", episodes::instantText(line.at, about)},
+                                     {"event", std::to_string(line.episode.id().value)}});
+            }
+        }
+    }
+    return names;
+}
+
+/// By Column: its heading, and the harm within a sentence.
+constexpr std::array<std::pair<const char*, const char*>, allColumns.size()> columnLabels{
+    {{"lost writes", "The added lost writes took {what}"},
+     {"outage", "The added outage took {what}"},
+     {"errors", "The added errors took {what}"},
+     {"stale reads", "The added stale reads took {what}"},
+     {"slow", "The added slow requests took {what}"},
+     {"waiting", "The added waiting requests took {what}"},
+     {"successes", "The drop in successes took {what}"}}};
+
+std::string conclusionText(const Conclusion& conclusion, const Incident& incident,
+                           const std::vector<std::string>& names, const Narrator& narrator)
+{
+    using Kind = Conclusion::Kind;
+    const Narrator::Places places{{"what", names.front()},
+                                  {"number", picture::grouped(names.size())}};
+    if (conclusion.kind == Kind::NoWorse) {
+        return narrator.say(names.size() == 1 ? "It goes no better without {what}"
+                                              : "It goes no better without the faults",
+                            places);
+    }
+    if (conclusion.kind == Kind::Chance) {
+        return narrator.say("The differences may be chance");
+    }
+    if (conclusion.kind == Kind::NoneNeeded) {
+        return narrator.say("Without any one fault, much of the harm remains");
+    }
+    std::vector<std::string> needed;
+    for (const auto index : conclusion.needed) {
+        needed.push_back(names[index]);
+    }
+    const bool areAllFaults = needed.size() == names.size()
+        && std::ranges::none_of(incident.suspects, [&](const Suspect& each) {
+                                  return incident.lines[each.line].kind == Line::Kind::LoadRise;
+                              });
+    const auto what = conclusion.kind == Kind::Together
+        ? narrator.say("some of the {number} faults", places)
+        : areAllFaults && needed.size() == 2 ? narrator.say("both faults")
+        : areAllFaults && needed.size() > 2  ? narrator.say("all {number} faults", places)
+                                             : narrator.listed(needed);
+    return narrator.say(conclusion.isOfAllHarm
+                            ? "It took {what}"
+                            : columnLabels.at(static_cast<std::size_t>(conclusion.column)).second,
+                        {{"what", what}});
+}
+
+} // namespace
+
+std::pair<std::string, std::string> figureText(const Impact& impact, Column column,
+                                               const trace::About& about,
+                                               const picture::Words& words)
+{
+    const episodes::Episode none;
+    const auto value = impact.of(column);
+    return {words.said(columnLabels.at(static_cast<std::size_t>(column)).first),
+            column == Column::Outage && value > 0
+                ? Narrator(none, about, words).time(Duration(value))
+                : picture::grouped(static_cast<std::uint64_t>(value))};
+}
+
+TableText textOf(const Incident& incident, const CostTable& table, const trace::About& about,
+                 const picture::Words& words)
+{
+    using State = CostTable::State;
+    const episodes::Episode none;
+    const Narrator narrator(none, about, words);
+    if (table.seeds.empty()) {
+        return {
+            narrator.say(table.state == State::Measuring ? "Measuring what each fault cost…"
+                             : table.state == State::TooLong
+                             ? "The run is too long to measure what each fault cost."
+                             : "The run cannot be repeated to measure what each fault cost: {why}.",
+                         {{"why", words.said(table.problem)}})};
+    }
+    const auto names = namesOfSuspects(incident, about, words);
+    const auto columns = columnsOf(incident, table);
+    TableText text;
+    for (const auto column : columns) {
+        text.columns.push_back(words.said(columnLabels.at(static_cast<std::size_t>(column)).first));
+    }
+    for (std::size_t i = 0; i < table.rows.size(); ++i) {
+        const auto& omitted = table.rows[i];
+        auto& row = text.rows.emplace_back();
+        row.label = narrator.say(omitted.empty()           ? "as it ran"
+                                     : omitted.size() == 1 ? "without {what}"
+                                     : omitted.size() == 2 ? "without both"
+                                                           : "without any of them",
+                                 {{"what", omitted.empty() ? "" : names[omitted.front()]}});
+        if (omitted.size() == 1 && incident.suspects[omitted.front()].acts.size() == 1) {
+            row.act = incident.suspects[omitted.front()].acts.front();
+        }
+        for (const auto column : columns) {
+            row.cells.push_back(figureText(table.seeds.front()[i], column, about, words).second);
+        }
+    }
+    const auto conclusion = conclusionOf(incident, table);
+    const auto others = table.seeds.size() - 1;
+    const bool isChance = conclusion.kind == Conclusion::Kind::Chance;
+    const bool isConfirmed =
+        others > 0 && conclusion.agreeing + (others == otherSeeds ? 1 : 0) >= others;
+    text.conclusion =
+        narrator.say(isChance || isConfirmed ? "{sentence}." : "{sentence}, in this run.",
+                     {{"sentence", conclusionText(conclusion, incident, names, narrator)}});
+    text.seeds = narrator.say(
+        table.state == State::Measuring     ? "Trying other seeds…"
+            : others == 0                   ? "The run is too long to try other seeds."
+            : isChance                      ? "With {number} of {all} other seeds it is worse too."
+            : others == 1                   ? (conclusion.agreeing == 1 ? "One other seed agrees."
+                                                                        : "One other seed does not agree.")
+            : conclusion.agreeing == others ? "{all} other seeds agree."
+                                            : "{number} of {all} other seeds agree.",
+        {{"number", std::to_string(conclusion.agreeing)}, {"all", std::to_string(others)}});
+    return text;
+}
+
+} // namespace lightcone::incidents

@@ -1,0 +1,306 @@
+/// The words of an incident.
+
+#include "engine/explain/incidents/wording.h"
+
+#include "engine/analysis/requests/requests.h"
+#include "engine/explain/episodes/wording/narrator.h"
+#include "engine/trace/capabilities.h"
+
+#include <algorithm>
+
+namespace lightcone::incidents {
+
+namespace {
+
+using describe::Tone;
+using episodes::Episode;
+using episodes::Narrator;
+using episodes::Type;
+
+/// Each has its own share, so that a new line never displaces one that is shown.
+constexpr std::size_t shownChanges = 4;
+constexpr std::size_t shownReactions = 1;
+
+class IncidentWriter
+{
+public:
+    IncidentWriter(const Incident& incident, const trace::About& about, const picture::Words& words)
+        : m_incident(incident)
+        , m_about(about)
+        , m_words(words)
+        , m_narrator(m_none, about, words)
+        // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): Narrator sets them
+        , m_seesClients(trace::capabilitiesOf(about).seesStart)
+    {
+    }
+
+    [[nodiscard]] IncidentText write() const
+    {
+        IncidentText text;
+        auto figures = harm();
+        if (figures.empty()) {
+            text.tone = Tone::Neutral;
+            figures = {say(m_seesClients ? "No request failed or was slow"
+                                         : "No request was seen to fail or to be slow"),
+                       successes()};
+            std::erase(figures, "");
+        }
+        text.headline = figures.front();
+        for (const auto& each : std::span(figures).subspan(1)) {
+            text.summary.push_back(m_narrator.sentence(each));
+        }
+        std::array<std::size_t, 3> counts{};
+        for (const auto& line : m_incident.lines) {
+            const std::size_t group = line.kind == Line::Kind::Reaction ? 1
+                : line.kind == Line::Kind::State                        ? 2
+                                                                        : 0;
+            auto& row = text.lines.emplace_back(rowOf(line));
+            row.time =
+                line.kind == Line::Kind::State ? "" : episodes::instantText(line.at, m_about);
+            row.isFolded = ++counts.at(group) > (group == 0 ? shownChanges : shownReactions);
+        }
+        const auto folded = std::ranges::count(text.lines, true, &IncidentText::Row::isFolded);
+        text.more = folded > 0
+            ? counted(static_cast<std::uint64_t>(folded), "1 more", "{number} more")
+            : "";
+        text.typical = m_incident.typical ? m_narrator.sentence(typical(*m_incident.typical)) : "";
+        return text;
+    }
+
+private:
+    [[nodiscard]] std::string say(std::string_view pattern,
+                                  const Narrator::Places& places = {}) const
+    {
+        return m_narrator.say(pattern, places);
+    }
+    [[nodiscard]] std::string timed(std::string_view pattern, Duration time) const
+    {
+        return say(pattern, {{"time", episodes::durationText(time, m_about, m_words)}});
+    }
+
+    /// Empty for none.
+    [[nodiscard]] std::string counted(std::uint64_t number, const char* one,
+                                      const char* several) const
+    {
+        const auto& failures = m_about.card.pictures.failures;
+        const bool hasOneWord = !failures.empty()
+            && std::ranges::count(failures, failures.front().words, &node::WordsCard::words)
+                == std::ssize(failures);
+        return number == 0
+            ? ""
+            : say(number == 1 ? one : several,
+                  {{"number", picture::grouped(number)},
+                   {"failure",
+                    m_words.said(hasOneWord ? std::string_view(failures.front().words)
+                                            : "answered with a failure")},
+                   {"time", episodes::durationText(m_incident.range.slowAfter, m_about, m_words)}});
+    }
+
+    [[nodiscard]] std::string outage() const
+    {
+        const auto& all = m_incident.outages;
+        if (all.empty()) {
+            return {};
+        }
+        const bool hasAnswers =
+            std::ranges::any_of(all, [](const auto& each) { return each.answers > 0; });
+        const auto text = timed(!m_seesClients   ? (hasAnswers ? "No success was seen for {time}"
+                                                               : "No answers were seen for {time}")
+                                    : hasAnswers ? "No request succeeded for {time}"
+                                                 : "No answers for {time}",
+                                m_incident.impact.tally.outage);
+        return all.size() > 1 ? say("{what}, in {number} gaps",
+                                    {{"what", text}, {"number", picture::grouped(all.size())}})
+            : all.back().open ? say("{what} so far", {{"what", text}})
+                              : text;
+    }
+
+    [[nodiscard]] std::string aftermath() const
+    {
+        const auto& found = m_incident.aftermath;
+        if (!found) {
+            return {};
+        }
+        return timed(found->hasErrors
+                         ? (m_incident.open ? "Requests still fail {time} after the last repair"
+                                            : "Requests still failed {time} after the last repair")
+                         : m_incident.open ? "Service is still worse {time} after the last repair"
+                                           : "Service was still worse {time} after the last repair",
+                     found->length);
+    }
+
+    [[nodiscard]] std::string failures() const
+    {
+        const auto& tally = m_incident.impact.tally;
+        const auto& before = m_incident.before;
+        auto text =
+            counted(tally.failed, "A request was {failure}", "{number} requests were {failure}");
+        return before.failed == 0
+            ? text
+            : say("{what}, of {all} (before any fault: {number} of {earlier})",
+                  {{"what", text},
+                   {"all", picture::grouped(tally.succeeded + tally.errors())},
+                   {"number", picture::grouped(before.failed)},
+                   {"earlier", picture::grouped(before.succeeded + before.errors())}});
+    }
+
+    /// A sentence for each kind of harm, the gravest first.
+    [[nodiscard]] std::vector<std::string> harm() const
+    {
+        const auto& impact = m_incident.impact;
+        const auto& tally = impact.tally;
+        const auto failures = this->failures();
+        std::array errors{std::pair(tally.unanswered,
+                                    counted(tally.unanswered, "A request got no answer",
+                                            "{number} requests got no answer")),
+                          std::pair(tally.refused,
+                                    counted(tally.refused, "A request was refused",
+                                            "{number} requests were refused")),
+                          std::pair(tally.failed, m_incident.areFailuresUsual ? "" : failures)};
+        std::ranges::stable_sort(errors, std::greater(),
+                                 [](const auto& each) { return each.first; });
+        const bool outageLeads = m_incident.outageLeads;
+        std::vector all{m_incident.open ? aftermath() : "",
+                        counted(impact.lostWrites, "An acknowledged write is lost",
+                                "{number} acknowledged writes are lost"),
+                        outageLeads ? outage() : "",
+                        errors[0].second,
+                        errors[1].second,
+                        errors[2].second,
+                        outageLeads ? "" : outage(),
+                        counted(impact.staleReads, "A read returned an old value",
+                                "{number} reads returned an old value"),
+                        counted(impact.slow, "A successful request took over {time}",
+                                "{number} successful requests took over {time}"),
+                        counted(impact.waiting, "A request was still waiting",
+                                "{number} requests were still waiting"),
+                        m_incident.areFailuresUsual ? failures : "",
+                        m_incident.open ? "" : aftermath()};
+        std::erase(all, "");
+        return all;
+    }
+
+    [[nodiscard]] std::string successes() const
+    {
+        const auto count = m_incident.impact.tally.succeeded;
+        if (count == 0) {
+            return {};
+        }
+        return say(m_incident.usual > Duration::zero()
+                       ? "{number} succeeded, with a median of {time}; {usual} is usual"
+                       : "{number} succeeded, with a median of {time}",
+                   {{"number", picture::grouped(count)},
+                    {"time", episodes::durationText(m_incident.median, m_about, m_words)},
+                    {"usual", episodes::durationText(m_incident.usual, m_about, m_words)}});
+    }
+
+    [[nodiscard]] IncidentText::Row rowOf(const Line& line) const
+    {
+        if (line.kind == Line::Kind::Recovered) {
+            return {.text = say("Clients are served as before"), .tone = Tone::Good};
+        }
+        if (line.kind == Line::Kind::LoadRise || line.kind == Line::Kind::LoadFall) {
+            return {.text = say(line.kind == Line::Kind::LoadRise ? "The load rose to {rate}"
+                                                                  : "The load fell to {rate}",
+                                {{"rate", line.episode.text}}),
+                    .tone = Tone::Busy};
+        }
+        const auto& episode = line.episode;
+        const Narrator narrator(episode, m_about, m_words);
+        auto wording = narrator.told(true);
+        IncidentText::Row row{.text = std::move(wording.title), .tone = wording.tone};
+        if (line.kind == Line::Kind::Change) {
+            row.details = std::move(wording.lines);
+        } else if (episode.is(
+                       Type::Divergence)) { // samples of states do not know the exact figures
+            row.text = narrator.say(episode.open ? "{node} has entries that the new leader lacks"
+                                                 : "The new leader replaced entries of {node}");
+        } else if (episode.is(Type::CatchUp) && !episode.open) {
+            row.text = narrator.say("{node} caught up");
+        } else if (episode.is(Type::Labelled) && episode.sample && !episode.keys.empty()) {
+            row.text = say(episode.keys.size() == 1 ? "{what}, on 1 key"
+                                                    : "{what}, on {number} keys at once",
+                           {{"what", row.text}, {"number", picture::grouped(episode.keys.size())}});
+        }
+        if (line.keys > 0) {
+            row.details.push_back(narrator.say("{node} has answered for {number} of {all} keys.",
+                                               {{"number", picture::grouped(line.keys)},
+                                                {"all", picture::grouped(m_incident.keysAsked)}}));
+        }
+        row.text =
+            line.hasRepeats ? say("{what} (first of several)", {{"what", row.text}}) : row.text;
+        return row;
+    }
+
+    /// The nodes that were out of reach in a request's time. That claims no cause.
+    [[nodiscard]] std::string meanwhile(const TypicalRequest& typical) const
+    {
+        std::vector<std::string> all;
+        for (const auto& line : m_incident.lines) {
+            const auto& fault = line.episode;
+            const bool isOne = fault.nodes.size() == 1;
+            const auto* pattern = fault.is(Type::Crash, Type::Stop, Type::DiskFull)
+                ? (isOne ? "{node} was down" : "{node} were down")
+                : fault.is(Type::Pause)     ? (isOne ? "{node} was paused" : "{node} were paused")
+                : fault.is(Type::Partition) ? (isOne ? "{node} was cut off" : "{node} were cut off")
+                : fault.is(Type::Silence)   ? "{node} did not answer"
+                                            : nullptr;
+            if (pattern != nullptr && fault.from <= typical.request.wanted + typical.latency
+                && fault.to >= typical.request.wanted) {
+                all.push_back(Narrator(fault, m_about, m_words).say(pattern));
+            }
+        }
+        return all.empty() ? "" : m_narrator.listed(all);
+    }
+
+    [[nodiscard]] std::string typical(const TypicalRequest& typical) const
+    {
+        using analysis::Outcome;
+        const auto& request = typical.request;
+        const auto& failures = m_about.card.pictures.failures;
+        const auto outcome = request.outcome;
+        auto text = say(
+            typical.isStale                     ? "A typical request, {name}, read an old value"
+                : outcome == Outcome::Succeeded ? "A typical request, {name}, took {time}"
+                : outcome == Outcome::Failed
+                ? "A typical request, {name}, was {failure} after {time}"
+                : outcome == Outcome::Refused
+                ? "A typical request, {name}, was refused after {time}"
+                : outcome == Outcome::Unknown
+                ? "A typical request, {name}, was given up after {time}"
+                : "A typical request, {name}, has waited for {time}",
+            {{"name", analysis::nameOf(request.id, m_about)},
+             {"failure",
+              outcome == Outcome::Failed ? m_words.said(failures.at(request.failure).words) : ""},
+             {"time", episodes::durationText(typical.latency, m_about, m_words)}});
+        auto wait = typical.cause ? m_narrator.waitClause(*typical.cause) : "";
+        if (typical.waitedInLine) { // its cause is that of other requests, and may be long past
+            wait = say("it waited for a free client");
+        } else if (typical.hasOtherWaits && !wait.empty()) {
+            wait = say("among other things, {why}", {{"why", wait}});
+        }
+        // For a simulation, the table tells more than the faults of that time.
+        if (const auto faults = wait.empty() || !m_incident.isSimulated ? meanwhile(typical) : "";
+            !faults.empty()) {
+            text = say("{what}, while {faults}", {{"what", text}, {"faults", faults}});
+        }
+        return wait.empty() ? text : say("{what}: {why}", {{"what", text}, {"why", wait}});
+    }
+
+    const Incident& m_incident;
+    const trace::About& m_about;
+    const picture::Words& m_words;
+    const Episode m_none{};
+    Narrator m_narrator;
+    bool m_seesClients;
+};
+
+} // namespace
+
+IncidentText textOf(const Incident& incident, const trace::About& about,
+                    const picture::Words& words)
+{
+    return IncidentWriter(incident, about, words).write();
+}
+
+} // namespace lightcone::incidents

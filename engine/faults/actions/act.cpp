@@ -1,0 +1,95 @@
+#include "engine/faults/actions/act.h"
+
+#include "engine/faults/actions/suggestion.h"
+#include "engine/faults/actions/verbs.h"
+#include "engine/faults/actions/word_reader.h"
+
+namespace lightcone::acts {
+
+namespace {
+
+struct VerbOfForm
+{
+    Verb operator()(const auto& act) const { return act.verb; }
+    Verb operator()(const Partition&) const { return Verb::Partition; }
+    Verb operator()(const Link& act) const
+    {
+        if (act.settings.empty()) {
+            return act.from ? Verb::ResetLink : Verb::ResetNetwork;
+        }
+        return act.from ? Verb::ChangeLink : Verb::ChangeNetwork;
+    }
+    Verb operator()(const Fire& act) const { return act.picked ? Verb::Pick : Verb::FireTimer; }
+    Verb operator()(const AddRule&) const { return Verb::AddRule; }
+    Verb operator()(const RemoveRule&) const { return Verb::RemoveRule; }
+    Verb operator()(const SetClock&) const { return Verb::SetClock; }
+    Verb operator()(const SetDisk& act) const
+    {
+        return act.state == DiskState::Replaced ? Verb::ReplaceDisk
+            : act.state == DiskState::Saved     ? Verb::SaveDisk
+            : act.state == DiskState::Restored  ? Verb::RestoreDisk
+                                                : Verb::SetDisk;
+    }
+    Verb operator()(const SetCpu&) const { return Verb::SetCpu; }
+    Verb operator()(const Request&) const { return Verb::Request; }
+    Verb operator()(const Load&) const { return Verb::Load; }
+    Verb operator()(const Reseed&) const { return Verb::Reseed; }
+};
+
+} // namespace
+
+Verb verbOf(const Act& act)
+{
+    return std::visit(VerbOfForm{}, act);
+}
+
+std::optional<Act> parseAct(std::string_view line)
+try {
+    const auto* card = findVerb(splitVerb(line).word);
+    const auto read = card != nullptr ? readText(line) : fail({});
+    if (!read || read->sentences.size() != 1) {
+        return std::nullopt;
+    }
+    WordReader words(read->sentences.front());
+    words.goTo(1);
+    return card->read(words, card->verb);
+} catch (const Error&) {
+    return std::nullopt;
+}
+
+Result<faults::LinkChange> changeOf(const Link& act)
+try {
+    faults::LinkChange change;
+    const auto take = [](const Setting& setting, auto parsed, auto& into) {
+        if (!parsed) {
+            throw failAt(setting.valuePlace, setting.key + ": " + parsed.error().message);
+        }
+        into = *parsed;
+    };
+    for (const auto& setting : act.settings) {
+        if (setting.key == "latency") {
+            take(setting, faults::parseLatency(setting.value), change.latency);
+        } else if (setting.key == "loss") {
+            take(setting, faults::parseChance(setting.value), change.loss);
+        } else if (setting.key == "duplicate") {
+            take(setting, faults::parseChance(setting.value), change.duplicate);
+        } else if (setting.key == "reorder") {
+            take(setting, faults::parseChance(setting.value), change.reorder);
+        } else if (setting.key == "reorderBy") {
+            take(setting, parseDuration(setting.value), change.reorderBy);
+        } else if (setting.key == "bandwidth") {
+            take(setting, faults::parseBandwidth(setting.value), change.bandwidth);
+        } else {
+            throw failAt(setting.place,
+                         "'" + setting.key + "' is not a setting of a link: "
+                             + suggestion(setting.key,
+                                          {"latency", "loss", "duplicate", "reorder", "reorderBy",
+                                           "bandwidth"}));
+        }
+    }
+    return change;
+} catch (const Error& error) {
+    return error;
+}
+
+} // namespace lightcone::acts

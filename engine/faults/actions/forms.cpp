@@ -1,0 +1,464 @@
+#include "engine/faults/actions/forms.h"
+
+#include "engine/faults/actions/suggestion.h"
+
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+#include <utility>
+
+namespace lightcone::acts::forms {
+namespace {
+
+template <class T>
+T parseNumber(const WordReader& words, const Setting& setting, std::string_view expected)
+{
+    T value{};
+    const auto* begin = setting.value.data();
+    const auto* end = begin + setting.value.size();
+    const auto [last, error] = std::from_chars(begin, end, value);
+    if (error != std::errc{} || last != end) {
+        words.wrong("expected " + std::string(expected) + " for '" + setting.key + "', found '"
+                        + setting.value.substr(0, 40) + "'",
+                    setting.valuePlace);
+    }
+    return value;
+}
+
+/// 0.2 or 20%
+double parseChance(const WordReader& words, Setting setting)
+{
+    constexpr std::string_view expected = "a chance such as 0.2 or 20%";
+    const bool percent = setting.value.ends_with('%');
+    if (percent) {
+        setting.value.pop_back();
+    }
+    const auto value = parseNumber<double>(words, setting, expected) / (percent ? 100 : 1);
+    if (!(value >= 0 && value <= 1)) {
+        words.wrong("expected " + std::string(expected) + ", found '" + setting.value
+                        + (percent ? "%'" : "'"),
+                    setting.valuePlace);
+    }
+    return value;
+}
+
+double parseReal(const WordReader& words, const Setting& setting, double least, double most,
+                 std::string_view expected)
+{
+    const auto value = parseNumber<double>(words, setting, expected);
+    if (!std::isfinite(value) || value < least || value > most) {
+        words.wrong("expected " + std::string(expected) + " for '" + setting.key + "', found '"
+                        + setting.value.substr(0, 40) + "'",
+                    setting.valuePlace);
+    }
+    return value;
+}
+
+/// "a b" or "a -> b"
+LinkAction ends(WordReader& words, Verb verb)
+{
+    auto from = words.who();
+    const bool oneWay = words.takeIf("->");
+    return {verb, std::move(from), words.who(), oneWay};
+}
+
+MessageName messageName(WordReader& words)
+{
+    MessageName name;
+    name.type = words.take("a message's type");
+    words.take("from");
+    name.from = words.who();
+    if (!words.takeIf("to")) {
+        words.expect("to");
+    }
+    name.to = words.who();
+    if (words.takeIf("number")) {
+        const auto where = words.place();
+        const Setting number{"number", std::string(words.take("a number")), where, where};
+        name.number = parseNumber<std::uint32_t>(words, number, "a number");
+        if (name.number == 0) {
+            words.wrong("expected a number from 1", where);
+        }
+    }
+    return name;
+}
+
+void ruleOption(WordReader& words, AddRule& rule)
+{
+    const auto where = words.place();
+    const auto word = words.take("an option");
+    const auto value = [&](std::string_view expected) {
+        const auto at = words.place();
+        return Setting{std::string(word), std::string(words.take(expected)), where, at};
+    };
+    if (word == "from") {
+        rule.from = words.who();
+    } else if (word == "to") {
+        rule.to = words.who();
+    } else if (word == "times") {
+        rule.times = parseNumber<std::uint32_t>(words, value("a number"), "a number");
+        if (*rule.times == 0) {
+            words.wrong("expected at least one time", where);
+        }
+    } else if (word == "chance") {
+        rule.chance = parseChance(words, value("a chance"));
+    } else if (word == "as") {
+        const auto name = value("a name");
+        if (!isName(name.value)) {
+            words.wrong("expected a name, found '" + name.value.substr(0, 40) + "'",
+                        name.valuePlace);
+        }
+        rule.name = name.value;
+    } else {
+        words.wrong("expected from, to, times, chance or as, found '"
+                        + std::string(word.substr(0, 40)) + "'",
+                    where);
+    }
+}
+
+/// The parts between these characters, also empty ones. Parentheses keep a query together.
+LogicalLine splitAt(std::string_view separators, SourceText source)
+{
+    LogicalLine parts{std::move(source), {{0, 0}}};
+    const auto& text = parts.piece.text;
+    std::size_t depth = 0;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        depth += text[i] == '(' ? 1 : 0;
+        depth -= text[i] == ')' && depth > 0 ? 1 : 0;
+        if (depth == 0 && separators.find(text[i]) != std::string_view::npos) {
+            parts.words.push_back({i + 1, i + 1});
+        } else {
+            parts.words.back().end = i + 1;
+        }
+    }
+    return parts;
+}
+
+/// "n1 n2", "n1,n2" or "{n1 n2}"
+std::vector<NodeReference> groupIn(SourceText source)
+{
+    auto& text = source.text;
+    const auto first = text.find_first_not_of(' ');
+    const auto last = text.find_last_not_of(' ');
+    if (first != std::string::npos && text[first] == '{' && text[last] == '}') {
+        text[first] = ' ';
+        text.resize(last);
+    }
+    std::ranges::replace(text, ',', ' ');
+    auto inner = splitAt(" ", std::move(source));
+    std::erase_if(inner.words, [](const auto& word) { return word.begin == word.end; });
+    WordReader names(inner);
+    std::vector<NodeReference> group;
+    do {
+        group.push_back(names.who());
+    } while (!names.atEnd());
+    return group;
+}
+
+} // namespace
+
+Act onNode(WordReader& words, Verb verb)
+{
+    auto node = words.who();
+    words.end();
+    return NodeAction{verb, std::move(node)};
+}
+
+Act onLink(WordReader& words, Verb verb)
+{
+    auto act = ends(words, verb);
+    words.end();
+    return act;
+}
+
+Act onLinkOrNode(WordReader& words, Verb verb)
+{
+    return words.left() <= 1 ? LinkAction{verb, words.who()} : onLink(words, verb);
+}
+
+Act onAnyLinks(WordReader& words, Verb verb)
+{
+    return words.atEnd() ? LinkAction{verb} : onLinkOrNode(words, verb);
+}
+
+Act partition(WordReader& words, Verb)
+{
+    constexpr std::string_view expected = "groups such as {n1 n2} {n3 n4 n5}";
+    Partition split;
+    const auto first = words.position();
+    if (!words.atEnd()) {
+        const auto sides = splitAt("|", words.upTo(words.count(), expected));
+        words.goTo(first);
+        if (sides.words.size() > 1) {
+            for (const auto& side : sides.words) {
+                split.groups.push_back(groupIn(sides.part(side.begin, side.end)));
+            }
+            words.goTo(words.count());
+        }
+    }
+    while (!words.atEnd()) {
+        const auto word = words.peek();
+        if (word.front() != '{' || word.back() != '}' || word.size() < 3) {
+            words.expect(expected);
+        }
+        split.groups.push_back(groupIn(words.upTo(words.position() + 1, expected)));
+    }
+    if (split.groups.empty()) {
+        words.expect(expected);
+    }
+    return split;
+}
+
+Act link(WordReader& words, Verb verb)
+{
+    Link link;
+    if (verb == Verb::ChangeLink) {
+        auto between = ends(words, verb);
+        link.from = std::move(between.from);
+        link.to = std::move(between.to);
+        link.oneWay = between.oneWay;
+    }
+    constexpr std::string_view expected = "a setting such as latency=50ms or loss=20%, or reset";
+    if (words.takeIf("reset")) {
+        words.end();
+        return link;
+    }
+    link.settings = words.settings(expected);
+    if (link.settings.empty()) {
+        words.expect(expected);
+    }
+    return link;
+}
+
+Act pickOrFire(WordReader& words, Verb verb)
+{
+    const bool picked = verb == Verb::Pick;
+    if (picked && words.peek().starts_with('#')) {
+        const auto message = words.number("a message's number such as #812");
+        words.end();
+        return MessageAction{Verb::Pick, message, {}};
+    }
+    if (picked && words.atEnd()) {
+        words.expect("a message such as #812, or a node and its timer");
+    }
+    Fire fire;
+    fire.picked = picked;
+    fire.node = words.who();
+    fire.timerPlace = words.place();
+    fire.timer = words.take("a timer's name");
+    if (!isName(fire.timer)) {
+        words.wrong("expected a timer's name, found '" + fire.timer.substr(0, 40) + "'",
+                    fire.timerPlace);
+    }
+    if (!words.atEnd()) {
+        const auto about = words.setting("about=NUMBER");
+        if (about.key != "about") {
+            words.wrong("expected about=NUMBER, found '" + about.key + "'", about.place);
+        }
+        fire.about = parseNumber<std::uint64_t>(words, about, "a number");
+    }
+    words.end();
+    return fire;
+}
+
+Act onMessage(WordReader& words, Verb verb)
+{
+    MessageAction act{verb};
+    if (words.peek(1) == "from" && isName(words.peek())) {
+        act.name = messageName(words);
+    } else {
+        act.message = words.number("a message's number such as #812");
+    }
+    if (verb == Verb::DelayMessage) {
+        const auto where = words.place();
+        act.by = words.duration("a duration such as 20ms");
+        if (act.by <= Duration::zero()) {
+            words.wrong("the delay must be above 0", where);
+        }
+    }
+    words.end();
+    return act;
+}
+
+Act addRule(WordReader& words, Verb)
+{
+    constexpr std::string_view expected = "hold, drop, delay or duplicate";
+    AddRule rule{};
+    const auto where = words.place();
+    const auto verb = words.take(expected);
+    if (verb == "hold") {
+        rule.verb = faults::RuleAction::Hold;
+    } else if (verb == "drop") {
+        rule.verb = faults::RuleAction::Drop;
+    } else if (verb == "delay") {
+        rule.verb = faults::RuleAction::Delay;
+        rule.by = words.duration("a duration such as 20ms");
+    } else if (verb == "duplicate") {
+        rule.verb = faults::RuleAction::Duplicate;
+    } else {
+        words.wrong("expected " + std::string(expected) + ", found '"
+                        + std::string(verb.substr(0, 40)) + "'",
+                    where);
+    }
+    rule.typePlace = words.place();
+    rule.type = words.take("a message's type, or any");
+    if (!isName(rule.type)) {
+        words.wrong("expected a message's type, or any, found '" + rule.type.substr(0, 40) + "'",
+                    rule.typePlace);
+    }
+    while (!words.atEnd()) {
+        ruleOption(words, rule);
+    }
+    return rule;
+}
+
+Act removeRule(WordReader& words, Verb)
+{
+    if (words.atEnd()) {
+        return RemoveRule{};
+    }
+    const auto where = words.place();
+    RemoveRule act{std::string(words.take("a rule's name"))};
+    if (!isName(act.name) && !std::ranges::all_of(act.name, isDigit)) {
+        words.wrong("expected a rule's name, found '" + act.name.substr(0, 40) + "'", where);
+    }
+    words.end();
+    return act;
+}
+
+Act setClock(WordReader& words, Verb)
+{
+    constexpr std::string_view expected = "skew=DURATION or drift=FACTOR";
+    SetClock act{words.who()};
+    for (const auto& setting : words.settings(expected)) {
+        if (setting.key == "skew") {
+            act.skew = words.durationOf(setting.value, setting.valuePlace);
+        } else if (setting.key == "drift") {
+            act.drift = parseReal(words, setting, 0.01, 100.0, "a factor from 0.01 to 100");
+        } else {
+            words.wrong("expected " + std::string(expected) + ", found '" + setting.key + "'",
+                        setting.place);
+        }
+    }
+    if (!act.skew && !act.drift) {
+        words.expect(expected);
+    }
+    return act;
+}
+
+Act setCpu(WordReader& words, Verb)
+{
+    constexpr std::string_view expected = "slow=FACTOR, slow=DURATION or ok";
+    SetCpu act{words.who()};
+    if (!words.takeIf("ok")) {
+        const auto setting = words.setting(expected);
+        if (setting.key != "slow") {
+            words.wrong("expected " + std::string(expected) + ", found '" + setting.key + "'",
+                        setting.place);
+        } else if (const auto time = parseDuration(setting.value);
+                   time && *time > Duration::zero()) {
+            act.condition.time = *time;
+        } else {
+            act.condition.factor =
+                parseReal(words, setting, 1.0, 1e6, "a duration or a factor from 1 to 1000000");
+        }
+    }
+    words.end();
+    return act;
+}
+
+Act setDisk(WordReader& words, Verb)
+{
+    constexpr std::string_view expected =
+        "slow=FACTOR, slow=DURATION, full, forgets=COUNT, replace, save, restore or ok";
+    SetDisk act{words.who()};
+    if (words.takeIf("ok")) {
+        act.state = DiskState::Ok;
+    } else if (words.takeIf("full")) {
+        act.state = DiskState::Full;
+    } else if (words.takeIf("replace")) {
+        act.state = DiskState::Replaced;
+    } else if (words.takeIf("save")) {
+        act.state = DiskState::Saved;
+    } else if (words.takeIf("restore")) {
+        act.state = DiskState::Restored;
+    } else {
+        const auto setting = words.setting(expected);
+        if (setting.key == "forgets") {
+            act.state = DiskState::Forgets;
+            act.writes = parseNumber<std::uint32_t>(words, setting, "a number of writes");
+        } else if (setting.key != "slow") {
+            words.wrong("expected " + std::string(expected) + ", found '" + setting.key + "'",
+                        setting.place);
+        } else if (const auto latency = parseDuration(setting.value);
+                   latency && *latency > Duration::zero()) {
+            act.state = DiskState::Slow;
+            act.latency = *latency;
+        } else {
+            act.state = DiskState::Slow;
+            act.factor =
+                parseReal(words, setting, 1.0, 1e6, "a duration or a factor from 1 to 1000000");
+        }
+    }
+    words.end();
+    return act;
+}
+
+Act request(WordReader& words, Verb)
+{
+    Request act;
+    constexpr std::string_view expected = "a request such as put x 1";
+    auto end = words.count();
+    const auto first = words.position() + 1;
+    while (end >= first + 2 && (words.at(end - 2) == "from" || words.at(end - 2) == "to")) {
+        end -= 2;
+    }
+    act.words = words.upTo(std::min(end, words.count()), expected);
+    while (!words.atEnd()) {
+        const auto where = words.place();
+        const bool from = words.take("from") == "from";
+        auto& side = from ? act.from : act.to;
+        if (side) {
+            words.wrong(std::string(from ? "'from'" : "'to'") + " is given twice", where);
+        }
+        side = words.who();
+    }
+    return act;
+}
+
+Act reseed(WordReader& words, Verb)
+{
+    const auto where = words.place();
+    const Setting seed{"reseed", std::string(words.take("a seed such as 7")), where, where};
+    const Reseed act{parseNumber<std::uint64_t>(words, seed, "a whole number")};
+    words.end();
+    return act;
+}
+
+const std::vector<std::string>& loadSettings()
+{
+    static const std::vector<std::string> known{"clients",      "loop",     "rate", "arrivals",
+                                                "think",        "duration", "mix",  "keys",
+                                                "distribution", "length",   "seed"};
+    return known;
+}
+
+Act load(WordReader& words, Verb)
+{
+    const auto& known = loadSettings();
+    if (words.takeIf("stop")) {
+        words.end();
+        return Load{true};
+    }
+    Load act{false, words.settings("a setting such as clients=3 or rate=200/s, or stop")};
+    for (const auto& setting : act.settings) {
+        if (std::ranges::find(known, setting.key) == known.end()) {
+            words.wrong("'" + setting.key
+                            + "' is not a setting of a load: " + suggestion(setting.key, known),
+                        setting.place);
+        }
+    }
+    return act;
+}
+
+} // namespace lightcone::acts::forms

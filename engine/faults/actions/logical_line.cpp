@@ -1,0 +1,365 @@
+#include "engine/faults/actions/logical_line.h"
+
+#include "engine/faults/actions/word_reader.h"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <optional>
+#include <utility>
+
+namespace lightcone::acts {
+namespace {
+
+constexpr std::string_view blanks = " \t";
+
+/// What word processors type, and what is meant. Each replacement is one character, so that columns
+/// stay right.
+struct Typed
+{
+    std::string_view typed;
+    char meant;
+};
+constexpr std::array typographic{
+    Typed{"\u201C", '"'}, Typed{"\u201D", '"'}, Typed{"\u201E", '"'}, Typed{"\u00A0", ' '},
+    Typed{"\u2002", ' '}, Typed{"\u2003", ' '}, Typed{"\u2009", ' '}, Typed{"\u202F", ' '},
+    Typed{"\u3000", ' '}, Typed{"\u2212", '-'},
+};
+
+const Typed* typographicAt(std::string_view text, std::size_t at)
+{
+    if (static_cast<unsigned char>(text[at]) < 0x80U) {
+        return nullptr;
+    }
+    const auto rest = text.substr(at);
+    const auto found = std::ranges::find_if(
+        typographic, [&](const Typed& each) { return rest.starts_with(each.typed); });
+    return found == typographic.end() ? nullptr : &*found;
+}
+
+bool isBlank(char c)
+{
+    return c == ' ' || c == '\t';
+}
+
+std::size_t codePoints(std::string_view text)
+{
+    return static_cast<std::size_t>(std::ranges::count_if(
+        text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0) != 0x80; }));
+}
+
+char closing(char opening)
+{
+    return opening == '(' ? ')' : opening == '[' ? ']' : '}';
+}
+
+/// Joins physical lines to logical ones, byte by byte.
+class Joiner
+{
+public:
+    std::optional<Error> line(std::string_view line)
+    {
+        ++m_line;
+        m_text = line;
+        const auto first = line.find_first_not_of(blanks);
+        if (first == std::string_view::npos) {
+            return std::nullopt; // also in a text over several lines
+        }
+        if (line[first] == '#' && !m_quote) {
+            comment(line.substr(first + 1));
+            return std::nullopt;
+        }
+        if (auto wrong = place(first)) {
+            return wrong;
+        }
+        return scan(first);
+    }
+
+    Result<LogicalLines> finish()
+    {
+        if (m_quote) {
+            return unclosedQuote();
+        }
+        if (!m_open.empty()) {
+            const auto [bracket, where] = m_open.back();
+            return fail(fmt::format("this '{}' is never closed", bracket), where.line,
+                        where.column);
+        }
+        close();
+        return LogicalLines{std::move(m_sentences), std::move(m_opening),
+                            std::move(m_laterComments)};
+    }
+
+private:
+    struct Open
+    {
+        char bracket;
+        SourcePosition where;
+    };
+
+    void comment(std::string_view text)
+    {
+        // Title and summary are one block of lines.
+        const bool opens = m_sentences.empty() && !m_current
+            && (m_opening.empty() || m_line == m_opening.back().number + 1);
+        (opens ? m_opening : m_laterComments).emplace_back(openingLine(text)).number = m_line;
+    }
+
+    /// Adds the physical line that begins at this byte to a logical line.
+    std::optional<Error> place(std::size_t first)
+    {
+        const bool goesOn = first > 0 || !m_open.empty();
+        if (m_quote && first == 0) {
+            return unclosedQuote();
+        }
+        if (goesOn && !m_current) {
+            return fail("an indented line continues the one above it, and there is none", m_line,
+                        first + 1);
+        }
+        if (!goesOn) {
+            close();
+            m_current.emplace();
+        } else {
+            m_current->piece.text += ' ';
+        }
+        m_current->piece.marks.push_back(
+            {m_current->piece.text.size(),
+             SourcePosition{m_line, codePoints(m_text.substr(0, first)) + 1}});
+        return std::nullopt;
+    }
+
+    std::optional<Error> scan(std::size_t first)
+    {
+        for (auto i = first; i < m_text.size(); ++i) {
+            char c = m_text[i];
+            if (const auto* typed = typographicAt(m_text, i); typed != nullptr && means(*typed)) {
+                m_curly = !m_quote && typed->meant == '"';
+                c = typed->meant;
+                i += typed->typed.size() - 1;
+            }
+            if (m_quote) {
+                if (c == '\\' && i + 1 < m_text.size()) {
+                    put(c);
+                    put(m_text[++i]);
+                    continue;
+                }
+                if (c == '"') {
+                    m_quote.reset();
+                }
+            } else if (c == '#' && isBlank(m_text[i - 1])
+                       && (i + 1 == m_text.size() || !isDigit(m_text[i + 1]))) {
+                break;
+            } else if (c == '"') {
+                m_quote = here(i);
+            } else if (auto wrong = bracket(c, i)) {
+                return wrong;
+            }
+            put(c);
+        }
+        auto& text = m_current->piece.text;
+        while (!text.empty() && isBlank(text.back())) {
+            text.pop_back();
+        }
+        if (text.size() > longestSentence) {
+            return fail("this line is too long: at most " + std::to_string(longestSentence)
+                            + " bytes",
+                        m_line, 1);
+        }
+        return std::nullopt;
+    }
+
+    std::optional<Error> bracket(char c, std::size_t at)
+    {
+        if (c == '(' || c == '[' || c == '{') {
+            m_open.push_back({c, here(at)});
+            if (m_open.size() > deepestBrackets) {
+                return fail("brackets are nested too deeply: at most "
+                                + std::to_string(deepestBrackets),
+                            m_line, here(at).column);
+            }
+        } else if (c == ')' || c == ']' || c == '}') {
+            if (m_open.empty() || closing(m_open.back().bracket) != c) {
+                return fail(m_open.empty() ? fmt::format("this '{}' has no opening bracket", c)
+                                           : fmt::format("this '{}' found where '{}' was expected",
+                                                         c, closing(m_open.back().bracket)),
+                            m_line, here(at).column);
+            }
+            m_open.pop_back();
+        }
+        return std::nullopt;
+    }
+
+    /// Whether to replace a typographic character. Inside a quoted text it stays, unless it closes
+    /// a text that a typographic quote opened.
+    [[nodiscard]] bool means(const Typed& typed) const
+    {
+        return !m_quote || (m_curly && typed.meant == '"');
+    }
+
+    void put(char c) { m_current->piece.text += c == '\t' && !m_quote ? ' ' : c; }
+
+    [[nodiscard]] SourcePosition here(std::size_t at) const
+    {
+        return {m_line, codePoints(m_text.substr(0, at)) + 1};
+    }
+
+    [[nodiscard]] Error unclosedQuote() const
+    {
+        return fail("this text has no closing quote on this line or on the indented lines below",
+                    m_quote->line, m_quote->column);
+    }
+
+    void close();
+
+    std::size_t m_line = 0;
+    std::string_view m_text{};
+    std::optional<LogicalLine> m_current{};
+    std::optional<SourcePosition> m_quote{};
+    bool m_curly = false; ///< the open text began with a typographic quote
+    std::vector<Open> m_open{};
+    std::vector<LogicalLine> m_sentences{};
+    std::vector<OpeningLine> m_opening{};
+    std::vector<OpeningLine> m_laterComments{};
+};
+
+void cutIntoWords(LogicalLine& sentence)
+{
+    const std::string_view text = sentence.piece.text;
+    std::size_t depth = 0;
+    bool quoted = false;
+    bool inside = false;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        const char c = text[i];
+        if (!inside && !isBlank(c)) {
+            sentence.words.push_back({i, text.size()});
+            inside = true;
+        }
+        if (quoted) {
+            i += c == '\\' ? 1 : 0;
+            quoted = c != '"';
+        } else if (c == '"') {
+            quoted = true;
+        } else if (c == '(' || c == '[' || c == '{') {
+            ++depth;
+        } else if (c == ')' || c == ']' || c == '}') {
+            --depth;
+        } else if (inside && isBlank(c) && depth == 0) {
+            sentence.words.back().end = i;
+            inside = false;
+        }
+    }
+}
+
+void Joiner::close()
+{
+    if (m_current) {
+        cutIntoWords(*m_current);
+        m_sentences.push_back(std::move(*m_current));
+        m_current.reset();
+    }
+}
+
+/// The first byte that a text may not contain: a control character or invalid UTF-8.
+std::size_t firstBad(std::string_view line)
+{
+    for (std::size_t i = 0; i < line.size();) {
+        const auto c = static_cast<unsigned char>(line[i]);
+        const std::size_t length = c < 0x80 ? 1 : c >= 0xF0 ? 4 : c >= 0xE0 ? 3 : 2;
+        const bool lead = (c >= 0x20 && c < 0x7F) || c == '\t' || (c >= 0xC2 && c <= 0xF4);
+        if (!lead || i + length > line.size()) {
+            return i;
+        }
+        for (std::size_t k = 1; k < length; ++k) {
+            if ((static_cast<unsigned char>(line[i + k]) & 0xC0) != 0x80) {
+                return i;
+            }
+        }
+        i += length;
+    }
+    return std::string_view::npos;
+}
+
+} // namespace
+
+SourcePosition SourceText::placeOf(std::size_t offset) const
+{
+    const Mark* before = nullptr;
+    for (const auto& mark : marks) {
+        if (mark.offset <= offset || before == nullptr) {
+            before = &mark;
+        }
+    }
+    if (before == nullptr) {
+        return {};
+    }
+    const auto end = std::min(offset, text.size());
+    const auto begin = std::min(before->offset, end);
+    return {before->place.line,
+            before->place.column + codePoints(std::string_view(text).substr(begin, end - begin))};
+}
+
+bool LogicalLine::beginsContinuation(std::size_t index) const
+{
+    return index < words.size()
+        && std::ranges::any_of(piece.marks, [&](const SourceText::Mark& mark) {
+               return mark.offset > 0 && mark.offset == words[index].begin;
+           });
+}
+
+SourceText LogicalLine::part(std::size_t begin, std::size_t end) const
+{
+    SourceText result{piece.text.substr(begin, end - begin), {{0, piece.placeOf(begin)}}};
+    for (const auto& mark : piece.marks) {
+        if (mark.offset > begin && mark.offset < end) {
+            result.marks.push_back({mark.offset - begin, mark.place});
+        }
+    }
+    return result;
+}
+
+OpeningLine openingLine(std::string_view comment)
+{
+    constexpr std::string_view commentBlanks = " \t\r";
+    const auto first = comment.find_first_not_of(commentBlanks);
+    if (first == std::string_view::npos) {
+        return {};
+    }
+    const auto last = comment.find_last_not_of(commentBlanks);
+    return {std::string(comment.substr(first, last - first + 1)), first};
+}
+
+Error tooLong()
+{
+    return fail("the scenario is too long: at most " + std::to_string(longestText) + " bytes");
+}
+
+Result<LogicalLines> readText(std::string_view text)
+{
+    if (text.size() > longestText) {
+        return tooLong();
+    }
+    if (text.starts_with("\xEF\xBB\xBF")) {
+        text.remove_prefix(3);
+    }
+    Joiner joiner;
+    std::size_t number = 0;
+    while (!text.empty()) {
+        ++number;
+        const auto end = text.find('\n');
+        auto line = text.substr(0, end);
+        text = end == std::string_view::npos ? std::string_view{} : text.substr(end + 1);
+        if (line.ends_with('\r')) {
+            line.remove_suffix(1);
+        }
+        if (const auto bad = firstBad(line); bad != std::string_view::npos) {
+            return fail("this byte is not text: a scenario is UTF-8 without control characters",
+                        number, codePoints(line.substr(0, bad)) + 1);
+        }
+        if (auto wrong = joiner.line(line)) {
+            return *wrong;
+        }
+    }
+    return joiner.finish();
+}
+
+} // namespace lightcone::acts

@@ -1,0 +1,69 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/faults/actions/source_text.h"
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::acts {
+
+/// A line of a scenario with its continuation lines, split into words. A word ends at a blank
+/// outside quotes and brackets: `(role == leader)`, `mix="put get"` and `"a text"` are one word
+/// each.
+struct LogicalLine
+{
+    struct Word
+    {
+        std::size_t begin;
+        std::size_t end;
+    };
+    SourceText piece;
+    std::vector<Word> words{};
+
+    [[nodiscard]] std::string_view word(std::size_t index) const
+    {
+        return std::string_view(piece.text)
+            .substr(words[index].begin, words[index].end - words[index].begin);
+    }
+
+    /// Whether the word begins an indented line.
+    [[nodiscard]] bool beginsContinuation(std::size_t index) const;
+
+    /// The text between two offsets. It remembers its source position.
+    [[nodiscard]] SourceText part(std::size_t begin, std::size_t end) const;
+};
+
+/// A comment line. Those before the first statement and the first blank line are the opening.
+struct OpeningLine
+{
+    std::string text; ///< without the blanks around it
+    std::size_t indent = 0; ///< the number of blanks between # and the text
+    std::size_t number = 0; ///< of the line in the scenario's text
+};
+
+/// Reads what follows the # of a comment line.
+OpeningLine openingLine(std::string_view comment);
+
+struct LogicalLines
+{
+    std::vector<LogicalLine> sentences;
+    std::vector<OpeningLine> opening; ///< one block: the title and what follows it
+    std::vector<OpeningLine> laterComments; ///< all other comment lines
+};
+
+/// Splits a text into logical lines. Indented lines and lines inside brackets continue the line
+/// above. A comment begins with `#` after a blank, unless a digit follows. Word processors replace
+/// quotes and blanks by others; outside of texts these count as the plain ones.
+Result<LogicalLines> readText(std::string_view text);
+
+/// The error for a text of more than longestText bytes.
+Error tooLong();
+
+constexpr std::size_t longestText = 1 << 20;
+constexpr std::size_t longestSentence = 1 << 15;
+constexpr std::size_t deepestBrackets = 64;
+
+} // namespace lightcone::acts

@@ -1,0 +1,180 @@
+#include "engine/faults/actions/narration.h"
+
+#include "engine/faults/actions/verbs.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace lightcone::acts {
+
+namespace {
+
+struct ActNarrator
+{
+    const Aftermath& after;
+
+    std::string operator()(const NodeAction& act) const
+    {
+        return fmt::format(fmt::runtime(cardOf(act.verb).narrated.one), toText(act.node));
+    }
+    std::string operator()(const LinkAction& act) const
+    {
+        const bool heals = act.verb == Verb::Heal;
+        if (heals && !after.cuts) {
+            return after.disturbed ? "No link is cut any more, but messages are still disturbed."
+                                   : "The network is repaired.";
+        }
+        const auto& told = cardOf(act.verb).narrated;
+        const auto pattern = !act.to ? told.one : act.oneWay ? told.oneWay : told.both;
+        return fmt::format(fmt::runtime(pattern), toText(act.from.value()),
+                           act.to ? toText(*act.to) : "")
+            + (heals ? " Other links are still cut." : "");
+    }
+    std::string operator()(const Partition& act) const
+    {
+        std::vector<std::string> groups;
+        for (const auto& group : act.groups) {
+            auto& names = groups.emplace_back();
+            for (const auto& node : group) {
+                names += (names.empty() ? "" : ", ") + toText(node);
+            }
+        }
+        if (groups.size() == 1) {
+            groups.emplace_back("…");
+        }
+        return fmt::format("The network now keeps these groups apart: {}.",
+                           fmt::join(groups, " | "));
+    }
+    std::string operator()(const Link& act) const
+    {
+        const auto what = !act.from || !act.to ? "Each link"
+            : act.oneWay
+            ? fmt::format("The link from {} to {}", toText(*act.from), toText(*act.to))
+            : fmt::format("The link between {} and {}", toText(*act.from), toText(*act.to));
+        return act.settings.empty() ? what + " gets its usual settings back."
+                                    : what + " now has " + toText(act.settings) + ".";
+    }
+    std::string operator()(const MessageAction& act) const
+    {
+        const auto message = act.name ? fmt::format("{} from {} to {}", act.name->type,
+                                                    toText(act.name->from), toText(act.name->to))
+                                      : after.message;
+        const auto pattern = cardOf(act.verb).narrated.one;
+        return pattern.empty()
+            ? message + (after.dropped ? " cannot reach its receiver." : " arrives.")
+            : fmt::format(fmt::runtime(pattern), message, lightcone::toText(act.by));
+    }
+    std::string operator()(const Fire& act) const
+    {
+        return act.timer == "disk"
+            ? "The writes of " + toText(act.node) + " become durable."
+            : "The timer " + act.timer + " of " + toText(act.node) + " fires.";
+    }
+    std::string operator()(const AddRule& act) const
+    {
+        const auto count = act.times.value_or(0);
+        auto text = count == 0 ? std::string("From now on each ")
+            : count == 1       ? "The next "
+                               : fmt::format("Each of the next {} ", count);
+        text += act.type == "any" ? "message" : act.type;
+        text += act.from ? " from " + toText(*act.from) : "";
+        text += act.to ? " to " + toText(*act.to) : "";
+        text += " is";
+        const auto end = act.chance.value_or(1) < 1
+            ? fmt::format(", with a chance of {:.4g}%.", 100 * *act.chance)
+            : ".";
+        switch (act.verb) {
+        case faults::RuleAction::Drop:
+            return text + " lost" + end;
+        case faults::RuleAction::Duplicate:
+            return text + " doubled" + end;
+        case faults::RuleAction::Delay:
+            return text + " late by " + lightcone::toText(act.by) + end;
+        case faults::RuleAction::Hold:
+            break;
+        }
+        return text + " held back" + end;
+    }
+    std::string operator()(const Reseed&) const { return "The run goes on with another seed."; }
+    std::string operator()(const RemoveRule& act) const
+    {
+        if (!after.cuts && !after.disturbed) {
+            return "Messages travel as usual again.";
+        }
+        return act.name.empty() ? "All rules for messages end." : "The rule " + act.name + " ends.";
+    }
+    std::string operator()(const SetClock& act) const
+    {
+        std::vector<std::string> changes;
+        if (act.skew) {
+            changes.push_back(*act.skew == Duration::zero()
+                                  ? "is set right"
+                                  : fmt::format("is set {} {}",
+                                                lightcone::toText(std::chrono::abs(*act.skew)),
+                                                *act.skew > Duration::zero() ? "ahead" : "behind"));
+        }
+        if (act.drift) {
+            changes.push_back(*act.drift == 1
+                                  ? "runs at the right speed"
+                                  : fmt::format("runs at {} times the right speed", *act.drift));
+        }
+        return fmt::format("The clock of {} {}.", toText(act.node), fmt::join(changes, " and "));
+    }
+    std::string operator()(const SetCpu& act) const
+    {
+        const auto& [factor, time] = act.condition;
+        const auto cpu = "The processor of " + toText(act.node);
+        return time != Duration::zero()
+            ? cpu + " now takes " + lightcone::toText(time) + " for a step."
+            : factor != 1 ? fmt::format("{} becomes {} times slower.", cpu, factor)
+                          : cpu + " is as fast as before.";
+    }
+    std::string operator()(const SetDisk& act) const
+    {
+        const auto disk = "The disk of " + toText(act.node);
+        switch (act.state) {
+        case DiskState::Ok:
+            return disk + " is well again.";
+        case DiskState::Full:
+            return disk + " is full.";
+        case DiskState::Slow:
+            return act.latency > Duration::zero()
+                ? disk + " now takes " + lightcone::toText(act.latency) + " for a sync."
+                : fmt::format("{} becomes {} times slower.", disk, act.factor);
+        case DiskState::Replaced:
+            return disk + " is replaced by an empty one.";
+        case DiskState::Saved:
+            return disk + " is saved.";
+        case DiskState::Restored:
+            return disk + " is restored from its saved copy.";
+        case DiskState::Forgets:
+            break;
+        }
+        return act.writes == 1
+            ? disk + " will lose its newest write in a crash."
+            : fmt::format("{} will lose its {} newest writes in a crash.", disk, act.writes);
+    }
+    std::string operator()(const Request& act) const
+    {
+        return fmt::format("{} asks{}: {}.", act.from ? toText(*act.from) : "c1",
+                           act.to ? " " + toText(*act.to) : "", act.words.text);
+    }
+    std::string operator()(const Load& act) const
+    {
+        if (act.stop) {
+            return "The clients stop.";
+        }
+        return act.settings.empty()
+            ? "Clients begin to send one request after another."
+            : "Clients begin to send requests, with " + toText(act.settings) + ".";
+    }
+};
+
+} // namespace
+
+std::string narrationOf(const Act& act, const Aftermath& after)
+{
+    return std::visit(ActNarrator{after}, act);
+}
+
+} // namespace lightcone::acts

@@ -1,0 +1,21 @@
+#pragma once
+
+#include "engine/faults/actions/act.h"
+
+#include <string>
+
+namespace lightcone::acts {
+
+/// What is true right after an act.
+struct Aftermath
+{
+    bool cuts = false; ///< some link is cut
+    bool disturbed = false; ///< a link is changed, or a rule can still meet a message
+    bool dropped = false; ///< the line has made a message disappear
+    std::string message{}; ///< the one that the line names by its number: "Vote from n2 to n1"
+};
+
+/// Says what an act does: "n1 crashes."
+std::string narrationOf(const Act&, const Aftermath&);
+
+} // namespace lightcone::acts

@@ -1,0 +1,10 @@
+#pragma once
+
+#include "engine/faults/network/link_model.h"
+
+namespace lightcone::acts {
+
+/// How links treat messages at the start of a scenario. Nothing if the text has no cluster line.
+std::optional<faults::LinkModel> plannedLinkOf(std::string_view scenario);
+
+} // namespace lightcone::acts

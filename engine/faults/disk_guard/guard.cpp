@@ -1,0 +1,139 @@
+#include "engine/faults/disk_guard/guard.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::ancestry {
+
+namespace {
+
+/// Far more than any cluster has.
+constexpr std::size_t maxMembers = 4096;
+
+/// Of one member. A replaced disk is kept, because peers may have worked with two copies of it.
+constexpr std::size_t maxDisks = 8;
+
+/// An operator who readmits a copy gives up all other histories of that member.
+void dropSupersededDisks(std::vector<Ancestry>& disks)
+{
+    auto first = disks.size() - std::min(disks.size(), maxDisks);
+    for (auto i = first; i < disks.size(); ++i) {
+        first = disks[i].isReadmitted ? i : first;
+    }
+    disks.erase(disks.begin(), disks.begin() + static_cast<std::ptrdiff_t>(first));
+}
+
+} // namespace
+
+bool isValid(const Knowledge& knowledge)
+{
+    const auto isOutOfOrder = [](const Ancestry& a, const Ancestry& b) { return a.disk >= b.disk; };
+    return knowledge.size() <= maxMembers && std::ranges::all_of(knowledge, [&](const auto& each) {
+               const auto& disks = each.second;
+               return each.first && !disks.empty() && disks.size() <= maxDisks
+                   && std::ranges::all_of(disks, &Ancestry::isValid)
+                   && std::ranges::adjacent_find(disks, isOutOfOrder) == disks.end();
+           });
+}
+
+Guard::Guard(NodeId self, Knowledge stored)
+    : m_self(self)
+    , m_known(std::move(stored))
+{
+}
+
+void Guard::boot(std::int64_t disk, Boot boot, bool isReadmitted)
+{
+    auto& disks = m_known[m_self];
+    if (disks.empty() || disks.back().disk != disk) {
+        // Only an operator gives a new number to a disk that has booted before.
+        disks = {Ancestry{disk, isReadmitted || !disks.empty()}};
+    }
+    auto& own = disks.back();
+    own.boots.push_back(boot);
+    own.records = boot.records;
+    own.keepNewest(maxBoots);
+}
+
+std::string Guard::whyRefused(std::string_view name, NodeId peer, const Ancestry& now) const
+{
+    const auto found = m_known.find(peer);
+    return found == m_known.end() ? std::string() : whyOutdated(name, found->second.back(), now);
+}
+
+Guard::Heard Guard::hear(const Knowledge& theirs)
+{
+    for (const auto& [member, disks] : theirs) {
+        for (const auto& disk : disks) {
+            if (contradicts(member, disk)) {
+                return {member};
+            }
+        }
+    }
+    Heard heard;
+    for (const auto& [member, disks] : theirs) {
+        for (const auto& disk : disks) {
+            heard.hasNewBoots = learn(member, disk) || heard.hasNewBoots;
+        }
+    }
+    return heard;
+}
+
+bool Guard::contradicts(NodeId member, const Ancestry& theirs) const
+{
+    if (member == m_self && theirs.disk >= own().disk) {
+        return !own().descendsFrom(theirs);
+    }
+    const auto found = m_known.find(member);
+    if (found == m_known.end()) {
+        return false;
+    }
+    const auto known = std::ranges::find(found->second, theirs.disk, &Ancestry::disk);
+    return known != found->second.end() && !known->descendsFrom(theirs)
+        && !theirs.descendsFrom(*known);
+}
+
+/// Returns whether it had a boot that was not known.
+bool Guard::learn(NodeId member, const Ancestry& theirs)
+{
+    if (m_known.size() >= maxMembers && !m_known.contains(member)) {
+        return false;
+    }
+    auto& disks = m_known[member];
+    const auto known = std::ranges::lower_bound(disks, theirs.disk, {}, &Ancestry::disk);
+    if (known == disks.end() || known->disk != theirs.disk) {
+        disks.insert(known, theirs);
+        dropSupersededDisks(disks);
+        return disks.front().disk <= theirs.disk;
+    }
+    if (theirs.bootCount() > known->bootCount()) {
+        *known = theirs;
+        return true;
+    }
+    if (theirs.bootCount() == known->bootCount()) {
+        known->records = std::max(known->records, theirs.records);
+    }
+    return false;
+}
+
+bool Guard::advance(NodeId member, std::uint64_t boot, std::uint64_t records)
+{
+    const auto found = m_known.find(member);
+    if (found == m_known.end()) {
+        return true;
+    }
+    auto& known = found->second.back();
+    if (known.boots.back().id == boot) {
+        known.records = std::max(known.records, records);
+        return true;
+    }
+    const auto earlier = std::ranges::find(known.boots, boot, &Boot::id);
+    return earlier == known.boots.end() || records <= std::next(earlier)->records;
+}
+
+void Guard::forgetOthers()
+{
+    m_known = Knowledge{{m_self, {own()}}};
+}
+
+} // namespace lightcone::ancestry

@@ -1,0 +1,35 @@
+#pragma once
+
+#include "engine/core/ids.h"
+#include "engine/faults/network/faults.h"
+
+#include <span>
+#include <vector>
+
+namespace lightcone::faults {
+
+/// A link that a fault cuts or heals.
+struct LinkCut
+{
+    NodeId from;
+    NodeId to;
+    bool cut = true;
+    trace::Direction direction = trace::Direction::Both;
+};
+
+/// The nodes whose links a fault can change.
+struct Ends
+{
+    std::span<const NodeId> members;
+    std::span<const NodeId> clients{};
+};
+
+// Which links a fault cuts or heals, in a fixed order.
+std::vector<LinkCut> linksOf(const Cut&, const Ends&);
+std::vector<LinkCut> linksOf(const Heal&, const Ends&);
+std::vector<LinkCut> linksOf(const Partition&, const Ends&);
+std::vector<LinkCut> linksOf(const Isolate&, const Ends&);
+std::vector<LinkCut> linksOf(const Rejoin&, const Ends&);
+std::vector<LinkCut> linksOf(const HealAll&, const Ends&);
+
+} // namespace lightcone::faults

@@ -1,9 +1,0 @@
-#include "engine/find/module.h"
-
-extern "C" const void* lightconeModule()
-{
-    namespace find = lightcone::find;
-    static constexpr find::Module module{find::search, find::shrink, find::reenact,
-                                         find::budgetCards};
-    return &module;
-}

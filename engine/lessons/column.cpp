@@ -1,0 +1,422 @@
+#include "engine/lessons/column.h"
+
+#include "engine/core/ascii.h"
+#include "engine/render/drawing/label.h"
+#include "engine/render/drawing/staging.h"
+#include "engine/scenario/parser/line_kind.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <sstream>
+
+namespace lightcone::course {
+namespace {
+
+using session::LineResult;
+
+/// A task without buttons offers the requests of its solution below the hint.
+std::vector<std::string> requestsOf(const scenario::Task& task)
+{
+    std::vector<std::string> lines;
+    for (const auto& line : task.solution) {
+        const bool sends =
+            scenario::isLineOf<scenario::Request>(line) || scenario::isLineOf<scenario::Load>(line);
+        if (sends && task.buttons.empty() && std::ranges::count(lines, line) == 0) {
+            lines.push_back(line);
+        }
+    }
+    return lines;
+}
+
+class ColumnWriter
+{
+public:
+    ColumnWriter(const LessonMachine& machine, const ColumnHost& host)
+        : m_machine(machine)
+        , m_host(host)
+        , m_trial(machine.trial())
+        , m_wording{machine.offers(), m_trial, machine.words().translate, host.words}
+    {
+    }
+
+    Column write()
+    {
+        if (!m_machine.isTelling()) {
+            tellTrial();
+        } else if (m_machine.hasEnded()) {
+            tellEnd();
+        } else if (const auto* line = m_machine.line()) {
+            m_machine.stop()->kind == Stop::Kind::Verdict ? tellVerdict(*line) : tellText(*line);
+            tellRefusal();
+        }
+        return std::move(m_column);
+    }
+
+private:
+    using Kind = Entry::Kind;
+
+    [[nodiscard]] std::string told(const std::string& text) const { return m_wording.told(text); }
+    [[nodiscard]] const trace::Trace& run() const { return *m_machine.snapshot().branch().trace; }
+    [[nodiscard]] std::string own(std::string_view pattern,
+                                  std::initializer_list<std::string_view> values = {}) const
+    {
+        return phrased(m_host.words, pattern, values);
+    }
+
+    void add(Kind kind, std::string text, std::string input = {})
+    {
+        if (!text.empty() || !input.empty()) {
+            m_column.entries.push_back({kind, std::move(text), std::move(input)});
+        }
+    }
+
+    void addList(std::string_view heading, const std::vector<std::string>& texts)
+    {
+        add(Kind::Heading, texts.empty() ? std::string() : own(heading));
+        for (const auto& text : texts) {
+            add(Kind::Item, text);
+        }
+    }
+
+    void addText(const std::string& text)
+    {
+        add(Kind::Text, text);
+        if (text.find("§") != std::string::npos && !run().about().card.sources.empty()) {
+            add(Kind::Paper, "§ " + run().about().card.sources.front());
+        }
+    }
+
+    void addOutcome(const std::string& text, bool isExpected)
+    {
+        addText(!text.empty() ? told(text)
+                              : own(isExpected ? "That is what happened."
+                                               : "This time it went differently."));
+    }
+
+    void addFigures()
+    {
+        m_column.compared = m_wording.comparison();
+        if (m_column.compared) {
+            m_column.entries.push_back({Kind::Figures});
+        }
+    }
+
+    void tellText(const LineResult& line)
+    {
+        if (m_machine.place() > 0) {
+            const auto& before = m_machine.story().stops()[m_machine.place() - 1];
+            const auto& earlier = m_machine.lines()[before.line];
+            add(Kind::Earlier,
+                told(before.kind == Stop::Kind::Verdict ? earlier.because : earlier.text));
+        }
+        addText(told(line.text));
+        if (m_machine.asksNow()) {
+            for (std::size_t i = 0; i < line.choices.size(); ++i) {
+                add(Kind::Choice, told(line.choices[i]), fmt::format("answer {}", i));
+            }
+        } else if (const auto given = m_machine.given(m_machine.stop()->line)) {
+            add(Kind::Note, own("You said: {answer}", {told(*given)}));
+        }
+    }
+
+    void tellVerdict(const LineResult& line)
+    {
+        const auto given = m_machine.given(m_machine.stop()->line);
+        const bool isWrong = given && given != line.answer;
+        const auto answer = told(line.answer.value_or(""));
+        add(Kind::Earlier, told(line.text));
+        if (isWrong) {
+            add(Kind::Wrong, own("You said: {answer}", {told(*given)}));
+        }
+        add(Kind::Right, given && !isWrong ? own("Right: {answer}", {answer}) : answer);
+        addOutcome(line.because, !isWrong);
+    }
+
+    void tellRefusal()
+    {
+        const auto refusal = m_machine.refusal();
+        const auto& staging = picture::stagingOf(m_host.words);
+        if (!refusal || m_machine.asksNow() || !staging.shows("reasons")
+            || !staging.showsMessage(run(), refusal)) {
+            return;
+        }
+        const auto who = shownName(run().about(), run()[refusal].node, m_host.words);
+        if (!m_machine.peeked()) {
+            add(Kind::Link, own("Show {node}'s refusal", {who}), "refusal");
+            return;
+        }
+        if (const auto reason = picture::reasonOf(run(), refusal)) {
+            add(Kind::Alarm, own("{node} refused: {why}", {who, m_host.words.said(reason->text)}));
+        }
+        add(Kind::Link, own("Show the moment of this text again"), "now");
+    }
+
+    bool tellFailedLine()
+    {
+        const auto& lines = m_machine.lines();
+        const auto failed = std::ranges::find_if(lines, [](const LineResult& line) {
+            return line.kind == LineResult::Kind::Expect && line.state == LineResult::State::Failed;
+        });
+        if (failed != lines.end()) {
+            add(Kind::Alarm, own("The story expected: {line}", {failed->text}));
+        }
+        return failed != lines.end();
+    }
+
+    void tellEnd()
+    {
+        if (m_machine.story().hasMore()) {
+            addText(own("The story ends here: it no longer fits this run."));
+            tellFailedLine();
+            return;
+        }
+        const auto score = m_machine.score();
+        const auto asked = static_cast<std::size_t>(
+            std::ranges::count(m_machine.lines(), true, &LineResult::judged));
+        addText(own(score.decided == 0         ? "That was the lesson."
+                        : score.right == asked ? "Every answer was right."
+                                               : "Right at the first try: {right} of {all}.",
+                    {std::to_string(score.right), std::to_string(asked)}));
+        for (const auto wrong : score.wrong) {
+            if (const auto& line = m_machine.lines()[wrong];
+                m_machine.given(wrong) != line.answer) {
+                add(Kind::Link, own("Try again: {question}", {told(line.text)}),
+                    fmt::format("askAgain {}", wrong));
+            }
+        }
+        addList("Now you know", m_host.learned);
+        std::vector<std::string> byHand;
+        for (const auto& each : m_machine.offers().tries) {
+            if (each.lines.empty()) {
+                byHand.push_back(told(each.text));
+            }
+        }
+        addList("Try it yourself", byHand);
+        add(Kind::Note, m_host.howToAct);
+    }
+
+    void tellTrial()
+    {
+        const auto& all = m_machine.offers();
+        if (m_host.mistake != nullptr) {
+            tellMistake();
+        } else if (m_trial.task) {
+            const auto& task = all.tasks[*m_trial.task];
+            m_trial.mode == Trial::Mode::Solution ? tellSolution(task) : tellTask(task);
+        } else if (m_trial.mode == Trial::Mode::Try) {
+            tellTry(all.tries[m_trial.tried]);
+        } else if (const auto compared = m_wording.comparison()) {
+            addText(compared->title);
+            addFigures();
+        } else {
+            if (m_machine.isNarrating()) {
+                addText(own(m_host.plays ? "The run is yours. It goes on without the story."
+                                : m_machine.snapshot().finished
+                                ? "Nothing more happens by itself. Do something, or go back."
+                                : "The run is yours. It waits until you act or play on."));
+            }
+            add(Kind::Note, m_host.howToAct);
+        }
+    }
+
+    void tellTry(const scenario::Try& tried)
+    {
+        add(m_machine.isOnItsWay() ? Kind::Text : Kind::Earlier, told(tried.text));
+        if (!m_machine.isOnItsWay()) {
+            const bool hasFailed = m_machine.hasTryFailed();
+            addOutcome(hasFailed ? std::string() : tried.then, !hasFailed);
+        }
+    }
+
+    void tellMistake()
+    {
+        addText(own("This run makes a mistake: {mistake}", {told(m_host.mistake->text)}));
+        if (m_machine.isOnItsWay()) {
+            return;
+        }
+        const auto before = m_column.entries.size();
+        for (const auto& check : m_machine.snapshot().checks) {
+            if (check.verdict.isBroken()) {
+                add(Kind::Alarm, own("Broken: {check}", {told(check.card.name)}));
+                add(Kind::Note, told(check.verdict.text));
+            }
+        }
+        if (m_column.entries.size() == before && !tellFailedLine()) {
+            add(Kind::Note, own("In this run it broke no check."));
+        }
+    }
+
+    void tellSolution(const scenario::Task& task)
+    {
+        add(Kind::Earlier, told(task.text));
+        addText(
+            own(m_machine.isOnItsWay() ? "Watch one way to do it." : "That is one way to do it."));
+        addList("The steps", m_wording.solution());
+        add(Kind::Link, own("Now do it yourself"), "task");
+    }
+
+    void tellTask(const scenario::Task& task)
+    {
+        add(Kind::Earlier, own("Task"));
+        addText(told(task.text));
+        if (m_trial.status.state == TaskStatus::State::Solved) {
+            add(Kind::Right, own("Solved"));
+            return;
+        }
+        if (m_machine.isSolved(m_trial.task.value_or(0))) {
+            add(Kind::Right, own("You solved it before, and that counts. In this attempt:"));
+        }
+        const bool isLost = !m_trial.counts || m_trial.status.state == TaskStatus::State::Failed;
+        // The standing changes its height with each click, so the buttons come first.
+        for (std::size_t i = 0; !isLost && i < task.buttons.size(); ++i) {
+            add(Kind::Button, told(task.buttons[i].label), fmt::format("taskButton {}", i));
+        }
+        add(isLost ? Kind::Wrong : Kind::Standing, m_wording.standing());
+        if (m_machine.held()) {
+            m_column.entries.push_back({Kind::Bar});
+        }
+        if (m_trial.showsHint) {
+            tellHint(task);
+        }
+        if (!isLost) {
+            addFigures();
+            add(Kind::Note, m_host.howToAct);
+        }
+        if (!m_trial.showsHint && !(task.hint.empty() && requestsOf(task).empty())) {
+            add(Kind::Link, own("Show a hint"), "hint");
+        }
+        if (!task.solution.empty()) {
+            add(Kind::Link, own("Show a solution"), "solution");
+        }
+        add(Kind::Link, own("Begin the task again"), "task");
+    }
+
+    void tellHint(const scenario::Task& task)
+    {
+        add(Kind::Note, task.hint.empty() ? task.hint : own("Hint: {hint}", {told(task.hint)}));
+        for (int i = 0; const auto& line : requestsOf(task)) {
+            add(Kind::Link,
+                own(scenario::isLineOf<scenario::Load>(line) ? "Set the traffic: {load}"
+                                                             : "Send “{request}”",
+                    {line.substr(line.find(' ') + 1)}),
+                fmt::format("send {}", i++));
+        }
+    }
+
+    const LessonMachine& m_machine;
+    const ColumnHost& m_host;
+    const Trial& m_trial;
+    TrialWording m_wording;
+    Column m_column;
+};
+
+std::vector<std::string> followInTask(LessonMachine& machine, const scenario::Task& task,
+                                      std::string_view verb, std::size_t index)
+{
+    if (verb == "hint") {
+        machine.showHint();
+    } else if (verb == "solution" && !task.solution.empty()) {
+        machine.showSolution();
+    } else if (verb == "taskButton" && index < task.buttons.size()) {
+        return task.buttons[index].lines;
+    } else if (verb == "send" && index < requestsOf(task).size()) {
+        return {requestsOf(task)[index]};
+    }
+    return {};
+}
+
+} // namespace
+
+Column columnOf(const LessonMachine& machine, const ColumnHost& host)
+{
+    return ColumnWriter(machine, host).write();
+}
+
+std::vector<OfferGroup> offersOf(const LessonMachine& machine, const picture::Words& words)
+{
+    using Kind = OfferGroup::Kind;
+    const auto& all = machine.offers();
+    const auto& trial = machine.trial();
+    const auto& told = machine.words().translate;
+    // While the reader works on a task, its text, buttons and hint need the room.
+    const bool isIdle = machine.hasEnded()
+        && (!trial.task || trial.mode != Trial::Mode::FreePlay
+            || trial.status.state == TaskStatus::State::Solved);
+    std::vector<OfferGroup> groups{{Kind::Tries, phrased(words, "Try it"), isIdle}};
+    const auto add = [&](std::string text, std::string input, bool isOn) {
+        groups.back().entries.push_back(
+            {Entry::Kind::Button, std::move(text), std::move(input), isOn});
+    };
+    for (std::size_t i = 0; i < all.tries.size(); ++i) {
+        if (!all.tries[i].lines.empty()) {
+            add(told(all.tries[i].button), fmt::format("try {}", i),
+                trial.mode == Trial::Mode::Try && trial.tried == i);
+            groups.back().tips.push_back(told(all.tries[i].text));
+        }
+    }
+    groups.push_back(
+        {Kind::Tasks, phrased(words, all.tasks.size() == 1 ? "Task" : "Tasks"), isIdle});
+    for (std::size_t i = 0; i < all.tasks.size(); ++i) {
+        add((machine.isSolved(i) ? "✓  " : "") + told(all.tasks[i].text), fmt::format("task {}", i),
+            trial.task == i);
+    }
+    for (std::size_t i = 0; i < all.controls.size(); ++i) {
+        const auto& control = all.controls[i];
+        groups.push_back({control.isSlider ? Kind::Slider : Kind::Switch, told(control.label),
+                          machine.isOffered(i)});
+        for (std::size_t j = 0; j < control.choices.size(); ++j) {
+            add(told(control.choices[j].label), fmt::format("choose {} {}", i, j),
+                trial.chosen[i] == j);
+        }
+    }
+    return groups;
+}
+
+std::vector<std::string> follow(LessonMachine& machine, std::string_view input)
+{
+    const auto& all = machine.offers();
+    const auto task = machine.trial().task;
+    std::string verb;
+    auto index = std::string::npos;
+    auto choice = std::string::npos;
+    std::istringstream(std::string(input)) >> verb >> index >> choice;
+    if (verb == "answer" && machine.asksNow() && index < machine.line()->choices.size()) {
+        machine.answer(std::string(machine.line()->choices[index]));
+    } else if (verb == "askAgain" && machine.given(index)) {
+        machine.askAgain(index);
+    } else if (verb == "refusal" || verb == "now") {
+        machine.peek(verb == "now" ? EventId{} : machine.refusal());
+    } else if (verb == "try" && index < all.tries.size()) {
+        machine.startTry(index);
+    } else if (verb == "task") {
+        machine.startTask(input == verb ? task.value_or(index) : index);
+    } else if (verb == "choose" && index < all.controls.size()
+               && choice < all.controls[index].choices.size()) {
+        machine.choose(index, choice);
+    } else if (task) {
+        return followInTask(machine, all.tasks[*task], verb, index);
+    }
+    return {};
+}
+
+char keyOfChoice(std::span<const std::string> choices, std::size_t index)
+{
+    const bool hasNumbers = std::ranges::any_of(
+        choices, [](const std::string& text) { return text[0] >= '0' && text[0] <= '9'; });
+    const std::string_view keys = hasNumbers ? "abcdefghi" : "123456789";
+    return index < keys.size() ? ascii::toUpper(keys[index]) : ' ';
+}
+
+std::optional<std::size_t> choiceOfKey(std::span<const std::string> choices, char key)
+{
+    const auto upper = ascii::toUpper(key);
+    for (std::size_t i = 0; i < choices.size(); ++i) {
+        if (keyOfChoice(choices, i) == upper
+            || (ascii::isDigit(upper) && choices[i] == std::string(1, key))) {
+            return i;
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace lightcone::course

@@ -1,0 +1,369 @@
+#include "engine/lessons/controls.h"
+
+#include "engine/analysis/metrics/measures.h"
+#include "engine/session/runner/recording.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <set>
+
+namespace lightcone::course {
+namespace {
+
+constexpr int claimSeeds = 10;
+constexpr Duration usualSpan = std::chrono::seconds(4);
+constexpr Duration longestSpan = std::chrono::seconds(60);
+
+/// In the order of Measure::Kind.
+constexpr std::array<std::string_view, 5> plainFigures{"p50", "p99", "done", "failed", "broken"};
+
+/// nullptr for a figure that is not about requests.
+const measure::Definition* tableRowOf(Measure::Kind kind)
+{
+    constexpr std::array rows{measure::Measure::P50, measure::Measure::P99, measure::Measure::Done,
+                              measure::Measure::Unsuccessful};
+    const auto index = static_cast<std::size_t>(kind);
+    return index < rows.size() ? &measure::definitionOf(rows.at(index)) : nullptr;
+}
+
+Result<Measure> measureOf(const scenario::Figure& figure)
+{
+    auto words = scenario::splitOutsideQuotes(figure.measure, ' ');
+    const auto take = [&](std::string_view word) {
+        const bool isThere = !words.empty() && words.front() == word;
+        words.erase(words.begin(), words.begin() + (isThere ? 1 : 0));
+        return isThere;
+    };
+    Measure measure{Measure::Kind::State, Measure::Better::Neither, figure.label};
+    if (take("less")) {
+        measure.better = Measure::Better::Less;
+    } else if (take("more")) {
+        measure.better = Measure::Better::More;
+    }
+    const auto plain = std::ranges::find(plainFigures, words.size() == 1 ? words.front() : "");
+    if (plain != plainFigures.end()) {
+        measure.kind = static_cast<Measure::Kind>(plain - plainFigures.begin());
+        if (measure.better == Measure::Better::Neither) {
+            const auto* row = tableRowOf(measure.kind);
+            const bool isMore = row != nullptr && row->better == measure::Better::More;
+            measure.better = isMore ? Measure::Better::More : Measure::Better::Less;
+        }
+        return measure;
+    }
+    measure.kind = take("events") ? Measure::Kind::Events : measure.kind;
+    const auto of = std::ranges::find(words, "of");
+    measure.query = fmt::to_string(fmt::join(words.begin(), of, " "));
+    measure.whole = of == words.end() ? "" : fmt::to_string(fmt::join(of + 1, words.end(), " "));
+    if (measure.label.empty() || measure.query.empty()) {
+        return fail(fmt::format("expected {}, or a label in quotes and a query after 'figure:', "
+                                "found '{}'",
+                                fmt::join(plainFigures, ", "), figure.measure));
+    }
+    return measure;
+}
+
+/// Reads figures from a finished run, from an instant on.
+class FigureReader
+{
+public:
+    FigureReader(const session::Recording& recording, Instant from)
+        : m_recording(recording)
+        , m_from(from)
+    {
+        // A request from before the choice says nothing about it.
+        const analysis::Model model(*recording.trace);
+        for (const auto& request : model.ended()) {
+            if (request.wanted >= from) {
+                m_totals.add(request);
+            }
+        }
+    }
+
+    [[nodiscard]] Result<Reading> read(const Measure& measure) const
+    {
+        auto reading = valueOf(measure);
+        if (reading && !measure.whole.empty()) {
+            const auto whole = amountOf(measure.whole);
+            if (!whole) {
+                return whole;
+            }
+            reading->whole = whole->number;
+        }
+        return reading;
+    }
+
+private:
+    [[nodiscard]] Result<Reading> valueOf(const Measure& measure) const
+    {
+        if (const auto* row = tableRowOf(measure.kind)) {
+            Reading reading{row->read(m_totals), row->unit == measure::Unit::Time};
+            if (measure.kind == Measure::Kind::Failed && measure.label.empty()) {
+                reading.whole = static_cast<double>(m_totals.ended());
+            }
+            return reading;
+        }
+        if (measure.kind == Measure::Kind::Broken) {
+            return Reading{static_cast<double>(brokenInvariants())};
+        }
+        return measure.kind == Measure::Kind::State ? amountOf(measure.query)
+                                                    : eventsOf(measure.query);
+    }
+
+    [[nodiscard]] std::size_t brokenInvariants() const
+    {
+        std::set<std::uint16_t> broken;
+        forEach(*m_recording.trace, EventId(1), m_recording.run->last(),
+                [&](EventId, const trace::Event& event) {
+                    if (event.kind == trace::Kind::Violation && event.at >= m_from) {
+                        broken.insert(event.tag);
+                    }
+                });
+        return broken.size();
+    }
+
+    [[nodiscard]] Result<Reading> amountOf(const std::string& text) const
+    {
+        const auto amount = query::Query::amountOf(
+            text, query::Context::of(m_recording.trace->about(), query::Scope::Cluster),
+            m_recording.run->cluster());
+        return amount ? Result<Reading>(Reading{amount->number, amount->isTime}) : amount.error();
+    }
+
+    [[nodiscard]] Result<Reading> eventsOf(const std::string& text) const
+    {
+        const auto& trace = m_recording.trace;
+        auto parsed =
+            query::Query::parse(text, query::Context::of(trace->about(), query::Scope::Events));
+        if (!parsed) {
+            return parsed.error();
+        }
+        query::EventFilter filter(std::move(*parsed), trace);
+        double count = 0;
+        for (EventId id(1); id <= m_recording.run->last(); ++id.value) {
+            count += filter.next() && (*trace)[id].at >= m_from ? 1 : 0;
+        }
+        return filter.problem() ? Result<Reading>(*filter.problem()) : Reading{count};
+    }
+
+    const session::Recording& m_recording;
+    Instant m_from;
+    measure::Totals m_totals;
+};
+
+Result<Figures> measureRun(const std::string& text, const scenario::Control& control,
+                           const Progress& work)
+{
+    const auto measures = measuresOf(control);
+    const auto span = measures ? spanOf(control) : measures.error();
+    auto parsed = span
+        ? scenario::parseScenario(fmt::format("{}run {}ns\n", text, span->count() + 1))
+        : span.error();
+    const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+    const auto recording = plan ? session::recordScenario(*plan, work) : plan.error();
+    if (!recording) {
+        return recording.error();
+    }
+    Figures figures;
+    const auto lines = recording->run->report();
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        // Only an act or a wait that fails keeps the later lines from running.
+        if (lines[i].expects
+            || std::holds_alternative<scenario::Ask>((*plan)->lines[i].line.statement)) {
+            continue;
+        }
+        if (lines[i].is == script::LineReport::Is::Failed) {
+            return fail(lines[i].verdict.sentence());
+        }
+        figures.missesAWait =
+            figures.missesAWait || lines[i].is == script::LineReport::Is::NotJudged;
+    }
+    // The choice's lines were executed just before the span.
+    const FigureReader reader(*recording,
+                              control.setting.empty() ? recording->run->now() - *span - Duration(2)
+                                                      : Instant{});
+    for (const auto& measure : *measures) {
+        const auto reading = reader.read(measure);
+        if (!reading) {
+            return fail(
+                fmt::format("the figure \"{}\": {}", measure.label, reading.error().message));
+        }
+        figures.readings.push_back(*reading);
+    }
+    return figures;
+}
+
+/// Whether one choice is better than another, for the lesson's seed and for nine of ten others.
+Result<void> checkClaim(const session::Recording& lesson, scenario::Control control,
+                        const scenario::Claim& claim, const Progress& work)
+{
+    auto name = claim.figure;
+    std::erase(name, '"');
+    const auto own = std::ranges::find(control.figures, name, &scenario::Figure::label);
+    control.figures = {own != control.figures.end() ? *own : scenario::Figure{{}, name}};
+    const auto measure = measureOf(control.figures.front());
+    if (!measure || measure->better == Measure::Better::Neither) {
+        return fail(fmt::format("expected 'better: A than B in FIGURE' with {}, or the label of a "
+                                "figure that has 'less' or 'more'",
+                                fmt::join(plainFigures, ", ")));
+    }
+    const auto readingOf = [&](const std::string& value, int seed) -> Result<Reading> {
+        const auto choice = std::ranges::find(control.choices, value, &scenario::Choice::value);
+        if (choice == control.choices.end()) {
+            return fail(fmt::format("expected one of its choices, found '{}'", value));
+        }
+        Variation before;
+        if (seed > 0) {
+            before.settings.push_back({"seed", std::to_string(seed)});
+        }
+        const auto figures =
+            figuresOf(lesson.run->plan().scenario, {lesson.run->last(), lesson.run->now()}, before,
+                      control, static_cast<std::size_t>(choice - control.choices.begin()), work);
+        return figures.readings.empty() ? Reading{} : figures.readings.front();
+    };
+    int held = 0;
+    for (int seed = 0; seed <= claimSeeds; ++seed) {
+        const auto better = readingOf(claim.better, seed);
+        const auto worse = better ? readingOf(claim.than, seed) : better;
+        if (!worse) {
+            return worse.error();
+        }
+        if (seed == 0 && !better->number) {
+            return fail(
+                fmt::format("the run with {} has no {}: expected a load or requests that give one",
+                            claim.better, claim.figure));
+        }
+        const bool holds = isBetter(*measure, *better, *worse);
+        if (seed == 0 && !holds) {
+            return fail(fmt::format("{} is not better than {} in {} with the lesson's seed",
+                                    claim.better, claim.than, claim.figure));
+        }
+        held += seed > 0 && holds ? 1 : 0;
+    }
+    if (held < claimSeeds - 1) {
+        return fail(
+            fmt::format("{} is better than {} in {} for {} of {} seeds, expected at least {}",
+                        claim.better, claim.than, claim.figure, held, claimSeeds, claimSeeds - 1));
+    }
+    return {};
+}
+
+} // namespace
+
+Result<std::vector<Measure>> measuresOf(const scenario::Control& control)
+{
+    static const std::vector<scenario::Figure> usual{
+        {"", "broken"}, {"", "p50"}, {"", "p99"}, {"", "done"}, {"", "failed"}};
+    std::vector<Measure> measures;
+    for (const auto& figure : control.figures.empty() ? usual : control.figures) {
+        auto measure = measureOf(figure);
+        if (!measure) {
+            return measure.error();
+        }
+        measures.push_back(std::move(*measure));
+    }
+    return measures;
+}
+
+std::string_view labelOf(Measure::Kind kind)
+{
+    const auto* row = tableRowOf(kind);
+    return row != nullptr ? row->label : "Broken checks";
+}
+
+Result<Duration> spanOf(const scenario::Control& control)
+{
+    const auto span = control.span.empty() ? usualSpan : parseDuration(control.span);
+    if (!span || *span < Duration{} || *span > longestSpan) {
+        return fail(
+            fmt::format("expected a duration up to 60s after 'span:', found '{}'", control.span));
+    }
+    return span;
+}
+
+bool isBetter(const Measure& measure, const Reading& reading, const Reading& than)
+{
+    if (!reading.number || measure.better == Measure::Better::Neither) {
+        return false;
+    }
+    return !than.number
+        || (measure.better == Measure::Better::Less ? *reading.number < *than.number
+                                                    : *reading.number > *than.number);
+}
+
+std::optional<std::size_t> firstTextOf(const scenario::Scenario& lesson,
+                                       const scenario::Control& control)
+{
+    std::optional<std::size_t> newest;
+    for (const auto& line : lesson.lines) {
+        const auto* say = std::get_if<scenario::Say>(&line.statement);
+        if (say == nullptr && !std::holds_alternative<scenario::Ask>(line.statement)) {
+            continue;
+        }
+        newest = newest ? *newest + 1 : 0;
+        if (say != nullptr && !control.from.empty()
+            && say->text.find(control.from) != std::string::npos) {
+            return newest;
+        }
+    }
+    return control.from.empty() ? newest : std::nullopt;
+}
+
+Variation withChoice(Variation variation, const scenario::Control& control, std::size_t choice)
+{
+    const auto& value = control.choices.at(choice).value;
+    std::erase_if(variation.settings,
+                  [&](const auto& each) { return each.key == control.setting; });
+    if (!control.setting.empty()) {
+        variation.settings.push_back({control.setting, value});
+    }
+    for (auto& line : linesOfChoice(control, value)) {
+        variation.acts.push_back({variation.length, std::move(line)});
+    }
+    return variation;
+}
+
+Figures figuresOf(const scenario::Scenario& lesson, const LessonEnd& end, const Variation& before,
+                  const scenario::Control& control, std::size_t choice, const Progress& work)
+{
+    auto figures =
+        measureRun(scenarioOf(lesson, end, withChoice(before, control, choice)), control, work);
+    return figures ? std::move(*figures) : Figures{.failure = figures.error().message};
+}
+
+Result<void> checkFigureWords(const scenario::Scenario& lesson, const scenario::Control& control)
+{
+    if (!control.from.empty() && !firstTextOf(lesson, control)) {
+        return fail(fmt::format("expected words of one of the lesson's texts after 'from:', found "
+                                "'{}'",
+                                control.from));
+    }
+    const auto measures = measuresOf(control);
+    const auto span = measures ? spanOf(control) : measures.error();
+    return span ? Result<void>() : span.error();
+}
+
+Result<void> checkControl(const session::Recording& lesson, const scenario::Control& control,
+                          const Progress& work)
+{
+    if (control.choices.size() < 2 || (control.setting.empty() && control.lines.empty())) {
+        return fail(
+            "expected 'set:' or 'do:', and 'switch:' or 'slider:' with two choices or more");
+    }
+    const auto& text = lesson.run->plan().scenario;
+    for (std::size_t choice = 0; choice < control.choices.size(); ++choice) {
+        const auto figures =
+            figuresOf(text, {lesson.run->last(), lesson.run->now()}, {}, control, choice, work);
+        if (!figures.failure.empty()) {
+            return fail(fmt::format("with {}: {}", control.choices[choice].value, figures.failure));
+        }
+    }
+    for (const auto& claim : control.claims) {
+        if (auto held = checkClaim(lesson, control, claim, work); !held) {
+            return held;
+        }
+    }
+    return {};
+}
+
+} // namespace lightcone::course

@@ -1,0 +1,73 @@
+#pragma once
+
+#include "engine/core/progress.h"
+#include "engine/lessons/variation.h"
+
+#include <cstdint>
+
+namespace lightcone::session {
+struct Recording;
+}
+
+/// The switches and sliders of a lesson, and the figures that compare their choices.
+namespace lightcone::course {
+
+/// How one figure is measured.
+struct Measure
+{
+    enum class Kind : std::uint8_t { P50, P99, Done, Failed, Broken, State, Events };
+    enum class Better : std::uint8_t { Neither, Less, More };
+    Kind kind = Kind::P50;
+    Better better = Better::Less;
+    std::string label{}; ///< empty: the kind's own name
+    std::string query{}; ///< for State and Events
+    std::string whole{}; ///< the expression after "of"
+};
+
+/// The value of one figure.
+struct Reading
+{
+    std::optional<double> number{}; ///< a time in nanoseconds; none: a latency without answers
+    bool isTime = false;
+    std::optional<double> whole{};
+};
+
+/// What came of one choice.
+struct Figures
+{
+    std::vector<Reading> readings{}; ///< one for each of measuresOf(); none after a failure
+    std::string failure{}; ///< why the choice could not be run or measured
+    bool missesAWait = false; ///< something that the lesson waits for did not happen
+};
+
+/// The control's own figures, or else broken promises, latencies and answers.
+Result<std::vector<Measure>> measuresOf(const scenario::Control&);
+
+/// Of a figure without a label of its own.
+std::string_view labelOf(Measure::Kind);
+
+/// How long a choice runs on while it is measured.
+Result<Duration> spanOf(const scenario::Control&);
+
+bool isBetter(const Measure&, const Reading&, const Reading& than);
+
+/// The number of the text, from 0, from which the control is offered. Nothing if no text has the
+/// words of its `from:`.
+std::optional<std::size_t> firstTextOf(const scenario::Scenario&, const scenario::Control&);
+
+/// A setting counts from the beginning; lines are executed at the variation's end.
+Variation withChoice(Variation, const scenario::Control&, std::size_t choice);
+
+/// Runs a choice on for the control's span. A setting is measured over the whole run, and lines
+/// over the span alone.
+Figures figuresOf(const scenario::Scenario& lesson, const LessonEnd&, const Variation& before,
+                  const scenario::Control&, std::size_t choice, const Progress& = {});
+
+/// What is wrong in `from:`, `figure:` and `span:` without a run.
+Result<void> checkFigureWords(const scenario::Scenario&, const scenario::Control&);
+
+/// Runs each choice after a recording of the whole lesson, and each claim for ten more seeds.
+Result<void> checkControl(const session::Recording& lesson, const scenario::Control&,
+                          const Progress& = {});
+
+} // namespace lightcone::course

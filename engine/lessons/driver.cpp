@@ -1,0 +1,166 @@
+#include "engine/lessons/driver.h"
+
+#include "engine/session/sources/simulated/simulated_source.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace lightcone::course {
+namespace {
+
+session::BranchTree onlyBranchOf(const scenario::PlanPtr& plan)
+{
+    session::BranchTree branches;
+    branches.add(
+        "main",
+        std::make_unique<session::SimulatedSource>(std::make_unique<session::Simulation>(plan),
+                                                   session::SimulatedSource::Inherited{}));
+    return branches;
+}
+
+} // namespace
+
+LessonDriver::LessonDriver(const scenario::PlanPtr& plan, Progress progress)
+    : m_core(onlyBranchOf(plan))
+    , m_progress(std::move(progress))
+    , m_view(m_core.takeView())
+{
+    m_machine.setMoves(false);
+    m_machine.open(snapshot());
+}
+
+/// Lets the engine finish what the command has begun.
+void LessonDriver::endCommand()
+{
+    m_core.endCommand();
+    while (!m_progress.cancelled() && m_core.runSlice(m_progress.cancelled) == Duration{}) { }
+}
+
+void LessonDriver::report()
+{
+    if (auto view = m_core.takeView()) {
+        m_view = std::move(view);
+    }
+    m_problem = snapshot().problem.empty() ? m_problem : snapshot().problem;
+    m_machine.see(snapshot());
+    m_machine.engineReported(!m_progress.cancelled());
+}
+
+void LessonDriver::settle()
+{
+    while (!m_progress.cancelled()) {
+        const auto output = m_machine.takeOutput();
+        if (output.commands.empty() && output.jobs.empty()) {
+            return;
+        }
+        for (const auto& command : output.commands) {
+            giveTo(m_core, command);
+            endCommand();
+        }
+        report();
+        for (const auto& job : output.jobs) {
+            if (m_compares || job.kind != LessonJob::Kind::Comparing) {
+                m_machine.jobDone(job, job.run(m_progress));
+            }
+        }
+    }
+}
+
+void LessonDriver::finish()
+{
+    m_machine.skipTo({.isEnd = true});
+    settle();
+}
+
+Result<void> LessonDriver::act(std::string_view line)
+{
+    const auto name = m_view->current()->read(line);
+    if (!name) {
+        return name.error();
+    }
+    m_core.act({std::string(line), *name}, m_view->current()->last);
+    endCommand();
+    m_machine.acted();
+    m_problem.clear();
+    report();
+    settle();
+    return m_problem.empty() ? Result<void>() : fail(m_problem);
+}
+
+void LessonDriver::runFor(Duration time)
+{
+    m_core.start({.kind = session::Goal::Kind::Until, .time = time});
+    endCommand();
+    report();
+    settle();
+}
+
+void LessonDriver::runTo(const LessonEnd& began, Duration after, std::uint64_t events)
+{
+    const auto runUntil = [this](Instant until) {
+        if (const auto left = until - snapshot().branch().now; left > Duration{}) {
+            runFor(left);
+        }
+    };
+    const auto until = began.at + after;
+    runUntil(events > 0 ? until - Duration(1) : until);
+    while (snapshot().branch().events < began.event.value + events && !snapshot().finished
+           && snapshot().branch().now <= until && !m_progress.cancelled()) {
+        m_core.step(1);
+        endCommand();
+        report();
+        settle();
+    }
+    runUntil(until);
+}
+
+void LessonDriver::choose(const scenario::Setting& setting)
+{
+    const auto& controls = m_machine.offers().controls;
+    const auto control = std::ranges::find(controls, setting.key, &scenario::Control::setting);
+    if (control == controls.end()) {
+        return;
+    }
+    const auto& choices = control->choices;
+    const auto choice = std::ranges::find(choices, setting.value, &scenario::Choice::value);
+    if (choice != choices.end()) {
+        m_machine.choose(static_cast<std::size_t>(control - controls.begin()),
+                         static_cast<std::size_t>(choice - choices.begin()));
+        settle();
+    }
+}
+
+Result<TaskStatus> LessonDriver::attempt(std::size_t task, const Variation& variation)
+{
+    const auto& trial = m_machine.trial();
+    m_problem = "the lesson has no such task, or no text";
+    m_machine.startTask(task);
+    settle();
+    m_compares = false;
+    for (const auto& setting : variation.settings) {
+        choose(setting);
+    }
+    m_compares = true;
+    const LessonEnd began{EventId(snapshot().branch().events), snapshot().branch().now};
+    const auto isOpen = [&] {
+        return trial.task == task && trial.problem.empty() && !m_progress.cancelled()
+            && trial.status.state == TaskStatus::State::Open;
+    };
+    for (auto each = variation.acts.begin(); each != variation.acts.end() && isOpen(); ++each) {
+        runTo(began, each->after, each->events);
+        std::ignore = isOpen() ? act(each->line) : Result<void>();
+    }
+    if (isOpen()) {
+        runTo(began, variation.length, variation.events);
+    }
+    if (m_progress.cancelled()) {
+        return fail("cancelled");
+    }
+    if (trial.task != task || !trial.problem.empty()) {
+        return fail(trial.problem.empty() ? m_problem : trial.problem);
+    }
+    return trial.status;
+}
+
+} // namespace lightcone::course

@@ -1,0 +1,107 @@
+#include "engine/lessons/lesson_schedule.h"
+
+#include "engine/core/check.h"
+#include "engine/lessons/machine.h"
+#include "engine/session/library/real_lesson.h"
+#include "engine/session/line_results.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::course {
+namespace {
+
+/// A session that shows the whole recording, and whose questions are not answered yet.
+session::Snapshot snapshotOf(const session::Recording& recording)
+{
+    session::Snapshot snapshot;
+    snapshot.current = session::BranchId(1);
+    auto& branch = snapshot.branches.emplace_back(session::Branch{snapshot.current, {}});
+    branch.trace = recording.trace;
+    branch.events = recording.trace->size();
+    branch.now = branch.events > 0 ? (*branch.trace)[EventId(branch.events)].at : Instant{};
+    branch.can.grow = false;
+    if (recording.run) {
+        snapshot.lessons = session::linesOf(*recording.run, {});
+    } else {
+        const auto scenario = session::realScenarioOf(recording);
+        check(scenario.has_value(), "a scenario that was run here, or on a real system");
+        snapshot.lessons = session::textsIn(recording, *scenario);
+    }
+    for (auto& line : snapshot.lessons) {
+        line.given.emplace();
+    }
+    return snapshot;
+}
+
+/// The deciding step is shown whole, as when the engine has just stopped after it.
+EventId endOfDecision(const trace::Trace& trace, EventId decided)
+{
+    for (auto id = decided; id.value <= trace.size() && trace[id].at == trace[decided].at;
+         ++id.value) {
+        if (trace[id].kind == trace::Kind::Expect && trace[id].cause == decided) {
+            return id;
+        }
+    }
+    return decided;
+}
+
+ToldText presentTextOf(const LessonMachine& machine, const trace::Trace& trace)
+{
+    const auto& translate = machine.words().translate;
+    const auto& line = *machine.line();
+    ToldText text{machine.stop()->kind, translate(line.text), machine.shownAt(machine.stop()->at)};
+    text.stands = machine.readingTime();
+    text.focus = machine.focus();
+    text.covered = machine.covered();
+    text.answer = line.answer ? translate(*line.answer) : std::string();
+    for (const auto& choice : line.choices) {
+        text.choices.push_back(translate(choice));
+    }
+    if (text.kind == ToldText::Kind::Verdict) {
+        text.text = line.because.empty() ? text.answer : translate(line.because);
+        text.at = std::max(text.at, endOfDecision(trace, machine.stop()->at));
+    }
+    return text;
+}
+
+/// Goes through the lesson as a reader does.
+std::vector<ToldText> textsOf(const session::Recording& recording,
+                              const scenario::Narration& narration)
+{
+    LessonMachine machine;
+    machine.setMoves(false);
+    machine.setWords({[&](const std::string& text) { return narration(text); }});
+    machine.open(snapshotOf(recording));
+    machine.tell();
+    std::vector<ToldText> texts;
+    while (machine.isTelling() && !machine.hasEnded()) {
+        texts.push_back(presentTextOf(machine, *recording.trace));
+        machine.asksNow() ? machine.answer(machine.line()->choices.at(0)) : machine.goOn();
+    }
+    return texts;
+}
+
+} // namespace
+
+LessonSchedule scheduleOf(const session::Recording& recording, const scenario::Narration& narration)
+{
+    LessonSchedule schedule;
+    schedule.texts = textsOf(recording, narration);
+    EventId from;
+    const auto pass = [&](EventId to) {
+        const auto pacing = stagedPacing(recording.trace, from, to);
+        schedule.longestWait = std::max(schedule.longestWait, pacing.longestStill());
+        schedule.length += pacing.length();
+        from = to;
+    };
+    for (auto& text : schedule.texts) {
+        pass(text.at);
+        text.comes = schedule.length;
+        schedule.length += text.stands;
+    }
+    pass(EventId(recording.trace->size()));
+    return schedule;
+}
+
+} // namespace lightcone::course

@@ -1,0 +1,582 @@
+/// The story: from stop to stop.
+
+#include "engine/lessons/machine.h"
+
+#include "engine/lessons/tasks/grading.h"
+#include "engine/scenario/pacing/refusal.h"
+#include "engine/scenario/parser/stage_director.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace lightcone::course {
+namespace {
+
+/// Nodes start within the first events.
+constexpr std::uint64_t mostBeforeStart = 1000;
+
+constexpr Duration betweenRepeats = std::chrono::seconds(4);
+/// A step with more events is a crowd of messages, which nobody follows a second time.
+constexpr std::uint64_t mostRepeated = 5000;
+
+} // namespace
+
+void LessonMachine::setWords(LessonWords words)
+{
+    m_words = std::move(words);
+    m_output.changed = true;
+}
+
+void LessonMachine::remember(const Grades& grades)
+{
+    for (std::size_t i = 0; i < grades.tasks.size(); ++i) {
+        if (grades.tasks[i].is == TaskGrade::Is::Solved) {
+            m_solved.insert(i);
+        }
+    }
+    auto graded = grades.answers.begin();
+    for (std::size_t i = 0; i < lines().size() && graded != grades.answers.end(); ++i) {
+        if (lines()[i].kind == session::LineResult::Kind::Ask) {
+            if (const auto& answer = (graded++)->answer) {
+                m_first.emplace(i, *answer);
+            }
+        }
+    }
+    m_output.changed = true;
+}
+
+void LessonMachine::setAutomatic(bool automatic)
+{
+    if (std::exchange(m_automatic, automatic) != automatic) {
+        holdStill();
+        m_elapsed = m_way ? m_elapsed : Duration{};
+        m_output.changed = true;
+    }
+}
+
+const Stop* LessonMachine::stop() const
+{
+    return m_place < m_story.stops().size() ? &m_story.stops()[m_place] : nullptr;
+}
+
+const session::LineResult* LessonMachine::line() const
+{
+    const auto* at = stop();
+    return at != nullptr && at->line < lines().size() ? &lines()[at->line] : nullptr;
+}
+
+EventId LessonMachine::here() const
+{
+    return stop() != nullptr ? stop()->at : EventId{};
+}
+
+std::optional<std::string> LessonMachine::given(std::size_t line) const
+{
+    const auto again = m_again.find(line);
+    if (again != m_again.end()) {
+        return again->second;
+    }
+    return line < lines().size() && lines()[line].given != "" ? lines()[line].given : std::nullopt;
+}
+
+bool LessonMachine::asksNow() const
+{
+    if (line() == nullptr || stop()->kind != Stop::Kind::Question || m_way
+        || m_phase == Phase::Trying) {
+        return false;
+    }
+    const auto& question = m_snapshot.question;
+    return m_asked == stop()->line || (question && question->line == line()->line);
+}
+
+std::vector<std::string> LessonMachine::covered() const
+{
+    // Fields stay hidden while the reader browses the run: earlier moments reveal the answer too.
+    const auto& question = m_snapshot.question;
+    if (m_way || (!question && !m_asked)) {
+        return {};
+    }
+    if (m_asked) {
+        return lines()[*m_asked].covered;
+    }
+    const auto asked = std::ranges::find_if(lines(), [&](const session::LineResult& line) {
+        return line.kind == session::LineResult::Kind::Ask && line.line == question->line;
+    });
+    return asked == lines().end() ? std::vector<std::string>() : asked->covered;
+}
+
+void LessonMachine::tell()
+{
+    if (isTelling() || !hasTexts()) {
+        return;
+    }
+    if (m_left) {
+        comeBack();
+        return;
+    }
+    if (m_snapshot.running) {
+        send({Command::Pause});
+    }
+    if (!branch().can.grow) {
+        m_place = 0;
+    }
+    setPhase(Phase::Standing);
+    stop() != nullptr ? stand(m_place) : goOn();
+}
+
+Bookmark LessonMachine::bookmark() const
+{
+    if (m_left || m_skip) {
+        return m_left ? m_left->bookmark : m_skip->to;
+    }
+    Bookmark mark{.isEnd = m_phase == Phase::Over};
+    if (line() != nullptr) {
+        mark = {m_story.textOf(*stop()), line()->text, stop()->kind == Stop::Kind::Verdict,
+                mark.isEnd};
+    }
+    for (const auto text : m_story.texts()) {
+        if (const auto choice = given(text)) {
+            mark.answers.emplace(lines()[text].text, *choice);
+        }
+    }
+    return mark;
+}
+
+void LessonMachine::skipTo(Bookmark to)
+{
+    // The same words count for more than the same number, because lines may have been added.
+    const auto& texts = m_story.texts();
+    const auto isIt = [&](std::size_t line) { return lines()[line].text == to.text; };
+    if (to.number >= texts.size() || !isIt(texts[to.number])) {
+        const auto same = std::ranges::find_if(texts, isIt);
+        to.number = same != texts.end() ? static_cast<std::size_t>(same - texts.begin())
+                                        : std::min(to.number, texts.size() - 1);
+    }
+    m_skip = Skip{std::move(to)};
+    tell();
+    if (m_way && m_way->pacing) {
+        arrive();
+    }
+    skipOn();
+}
+
+bool LessonMachine::isAt(const Bookmark& mark) const
+{
+    return !mark.isEnd && line() != nullptr && m_story.textOf(*stop()) == mark.number
+        && (!mark.isVerdict || !line()->judged || stop()->kind == Stop::Kind::Verdict);
+}
+
+void LessonMachine::skipOn()
+{
+    while (m_skip && isTelling() && !m_way && !m_starting && !isReturning()) {
+        if (m_phase == Phase::Over || isAt(m_skip->to)) {
+            const auto choice = m_skip->choice;
+            m_skip.reset();
+            if (choice) {
+                choose(choice->first, choice->second);
+            }
+        } else if (asksNow()) {
+            const auto& choices = line()->choices;
+            const auto known = m_skip->to.answers.find(line()->text);
+            const bool fits =
+                known != m_skip->to.answers.end() && std::ranges::count(choices, known->second) > 0;
+            answer(fits ? known->second : line()->answer.value_or(choices.at(0)));
+        } else {
+            goOn();
+        }
+    }
+}
+
+/// Stops the transition at its current position. All events of the run become visible again.
+void LessonMachine::leaveWay()
+{
+    m_skip.reset();
+    if (std::exchange(m_way, {})) {
+        hideNothing();
+        m_place = m_story.placeAt(m_cursor.event);
+    }
+}
+
+/// Gives up a question that was asked again.
+void LessonMachine::leaveQuestion()
+{
+    if (std::exchange(m_asked, {})) {
+        hideNothing();
+    }
+}
+
+void LessonMachine::goOn()
+{
+    if (m_way && m_way->pacing) {
+        arrive();
+        judge();
+        return;
+    }
+    if (m_way || !isTelling() || m_phase == Phase::Over || isReturning() || asksNow()) {
+        return;
+    }
+    const auto& stops = m_story.stops();
+    const auto next = stop() != nullptr ? m_place + 1 : std::size_t{0};
+    if (next < stops.size() && stops[next].at <= shownAt(here())) {
+        stand(next);
+    } else if (next < stops.size()) {
+        move({here(), stops[next].at, next});
+    } else if (!branch().can.grow) {
+        move({here(), last(), next});
+    } else {
+        runOn();
+    }
+}
+
+/// Lets the engine run to the next text. The new events stay hidden until the lesson reaches them.
+void LessonMachine::runOn()
+{
+    followEnd();
+    hideAfter(last(), now());
+    send({Command::TellOn});
+    move({last(), {}, std::nullopt, true});
+}
+
+void LessonMachine::move(Way way)
+{
+    m_way = std::move(way);
+    m_shown = {};
+    m_starting = false;
+    setPhase(m_phase == Phase::Trying ? m_phase : Phase::Moving);
+    await();
+}
+
+/// Starts to show the transition as soon as its last event is known.
+void LessonMachine::await()
+{
+    auto& way = *m_way;
+    if (!way.place) {
+        const Story all(lines(), branch().events);
+        const auto next = std::ranges::upper_bound(all.stops(), way.from, {}, &Stop::at);
+        if (next == all.stops().end() && !hasFinished()) {
+            return;
+        }
+        way.to = next != all.stops().end() ? next->at : EventId(branch().events);
+        way.place = static_cast<std::size_t>(next - all.stops().begin());
+    }
+    // What prepares the first text is not shown: nothing would explain it.
+    const bool opens = !way.from && m_phase != Phase::Trying;
+    if (opens || way.to <= way.from || !m_moves || m_skip) {
+        arrive();
+        return;
+    }
+    way.pacing = pacingOf(way.from, way.to);
+    m_elapsed = {};
+}
+
+lesson::Pacing LessonMachine::pacingOf(EventId from, EventId to) const
+{
+    return m_showsEverything ? lesson::Pacing(branch().trace, from, to)
+                             : stagedPacing(branch().trace, from, to);
+}
+
+/// A question is about the present state, so its picture stands.
+void LessonMachine::prepareRepeat()
+{
+    if (!m_repeats || m_automatic || m_phase != Phase::Standing || m_place == 0 || !m_moves) {
+        return;
+    }
+    const auto from = shownAt(m_story.stops()[m_place - 1].at);
+    if (from >= here() || here().value - from.value > mostRepeated) {
+        return;
+    }
+    const auto& trace = *branch().trace;
+    const auto staging =
+        m_showsEverything ? nullptr : scenario::StageDirector(branch().trace).stagingAt(here());
+    const auto isSeen = [&](EventId message) {
+        return !staging || staging->boardPicture
+            || (staging->nodesPicture && staging->showsMessage(trace, message));
+    };
+    // Nothing moves before the first message.
+    for (EventId id(from.value + 1); id <= here(); ++id.value) {
+        const auto& event = trace[id];
+        const bool leaves = event.kind == trace::Kind::Send;
+        const bool ends =
+            event.cause && (event.kind == trace::Kind::Deliver || event.kind == trace::Kind::Drop);
+        if ((leaves || ends) && isSeen(leaves ? id : event.cause)) {
+            if (const auto first = leaves ? EventId(id.value - 1) : from;
+                timeOf(first) < timeOf(here())) {
+                m_shown.repeat.emplace(branch().trace, first, here(), isSeen);
+                m_shown.repeated = -betweenRepeats;
+            }
+            return;
+        }
+    }
+}
+
+void LessonMachine::repeatOn(Duration time)
+{
+    const bool moved = isRepeating();
+    m_shown.repeated += time;
+    if (m_shown.repeated >= m_shown.repeat.value().length()) {
+        m_shown.repeated = -betweenRepeats;
+    }
+    m_output.changed = m_output.changed || moved != isRepeating();
+}
+
+void LessonMachine::holdStill()
+{
+    m_output.changed = m_output.changed || isRepeating();
+    m_shown.repeat.reset();
+}
+
+std::optional<picture::Replay> LessonMachine::replay() const
+{
+    if (!isRepeating()) {
+        return std::nullopt;
+    }
+    const auto& pacing = m_shown.repeat.value();
+    return picture::Replay{pacing.eventAt(m_shown.repeated), pacing.instantAt(m_shown.repeated)};
+}
+
+const lesson::Focus& LessonMachine::focus() const
+{
+    return m_shown.focus;
+}
+
+bool LessonMachine::needsTime() const
+{
+    return m_way ? m_way->pacing.has_value()
+                 : m_phase == Phase::Standing && (m_automatic || m_shown.repeat) && !m_shown.peeked;
+}
+
+void LessonMachine::advance(Duration time)
+{
+    if (!needsTime()) {
+        return;
+    }
+    if (m_shown.repeat) {
+        m_moves ? repeatOn(time) : holdStill();
+        return;
+    }
+    m_elapsed += time;
+    if (m_way ? m_elapsed >= m_way->pacing->length() : read() >= 1) {
+        goOn();
+    } else if (m_way) {
+        const auto event = m_way->pacing->eventAt(m_elapsed);
+        const auto instant = m_way->pacing->instantAt(m_elapsed);
+        m_way->hidden ? hideAfter(event, instant) : moveCursor(event, instant);
+    }
+}
+
+void LessonMachine::arrive()
+{
+    const auto place = m_way->place.value_or(0);
+    m_way.reset();
+    hideNothing();
+    if (m_phase == Phase::Trying) {
+        m_output.changed = true;
+    } else if (place < m_story.stops().size()) {
+        stand(place);
+    } else {
+        end();
+    }
+}
+
+void LessonMachine::end()
+{
+    m_place = m_story.stops().empty() ? 0 : m_story.stops().size() - 1;
+    m_shown = {};
+    putCursor(last());
+    setPhase(Phase::Over);
+}
+
+/// Shows a stop that the lesson has already reached.
+void LessonMachine::stand(std::size_t place)
+{
+    m_place = place;
+    // A recording has no open question, so each is asked like one that is asked again.
+    const auto asked = stop()->line;
+    if (!branch().can.grow && isTelling() && !m_asked && stop()->kind == Stop::Kind::Question
+        && lines()[asked].judged && !given(asked)) {
+        m_asked = asked;
+        hideAfter(shownAt(here()), timeOf(here()));
+        readStory();
+    }
+    putCursor(shownAt(here()));
+    showPlace();
+    prepareRepeat();
+    startNodes();
+}
+
+/// A first text often comes before the nodes start, at the same instant. People should see them
+/// running.
+void LessonMachine::startNodes()
+{
+    const bool atStart = isTelling() && !m_way && m_phase != Phase::Over && last()
+        && last().value < mostBeforeStart && timeOf(last()) == Instant{};
+    if (!atStart || m_stepped == last() || m_snapshot.running || m_snapshot.question
+        || !branch().can.grow) {
+        return;
+    }
+    const auto& trace = *branch().trace;
+    auto missing = std::ranges::count(trace.about().members, false, &node::Member::spare);
+    for (std::uint64_t id = 1; id <= last().value; ++id) {
+        missing -= trace[EventId(id)].kind == trace::Kind::Start ? 1 : 0;
+    }
+    if (missing > 0) {
+        m_starting = true;
+        m_stepped = last(); // do not ask again until there are new events
+        send({.kind = Command::Step, .number = static_cast<std::uint64_t>(missing)});
+    }
+}
+
+/// It passes later texts too, but not what is done after them.
+EventId LessonMachine::shownAt(EventId text) const
+{
+    auto shown = text;
+    bool later = false;
+    for (auto id = text.value + 1; text && id <= last().value; ++id) {
+        const auto& event = (*branch().trace)[EventId(id)];
+        later = later || event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask;
+        if (event.at != Instant{} || (later && event.kind == trace::Kind::Act)) {
+            break;
+        }
+        shown = event.kind == trace::Kind::Start ? EventId(id) : shown;
+    }
+    return shown;
+}
+
+void LessonMachine::peek(EventId event)
+{
+    if (m_way || !isTelling() || stop() == nullptr || event > here()) {
+        return;
+    }
+    if (!event) {
+        stand(m_place);
+        return;
+    }
+    m_shown.repeat.reset();
+    moveCursor(event, timeOf(event));
+    m_starting = false;
+    m_put = m_shown.peeked = event;
+    m_shown.focus = lesson::focusOn(*branch().trace, {&event, 1}, event);
+    m_output.changed = true;
+}
+
+void LessonMachine::showPlace()
+{
+    m_shown = {};
+    if (const auto* told = line()) {
+        const auto& trace = *branch().trace;
+        const auto at = here();
+        const auto before = m_place > 0 ? m_story.stops()[m_place - 1].at : EventId{};
+        m_shown.focus = stop()->kind == Stop::Kind::Verdict ? lesson::focusOn(trace, {&at, 1}, at)
+            : told->about.empty()                           ? lesson::focusOf(trace, before, at)
+                                                            : told->about;
+        m_shown.refusal = lesson::refusalOf(trace, before, at, m_shown.focus);
+    }
+    m_elapsed = {};
+    setPhase(asksNow() ? Phase::Asking : Phase::Standing);
+}
+
+void LessonMachine::goBack()
+{
+    if (m_phase == Phase::Trying) {
+        tell();
+        return;
+    }
+    if (!isNarrating() || isReturning()) {
+        return;
+    }
+    leaveQuestion();
+    if (m_way) {
+        const auto from = m_way->from; // the text that was just left
+        leaveWay();
+        m_place = m_story.placeAt(from);
+    } else if (m_phase != Phase::Over && stop() != nullptr && m_place > 0) {
+        --m_place;
+    }
+    if (stop() != nullptr) {
+        stand(m_place);
+    }
+}
+
+void LessonMachine::goTo(std::size_t stop)
+{
+    if (m_phase == Phase::Trying || isReturning()) {
+        return;
+    }
+    leaveWay();
+    leaveQuestion();
+    if (stop >= m_story.stops().size()) {
+        return;
+    }
+    if (isNarrating()) {
+        stand(stop);
+    } else {
+        m_place = stop;
+        putCursor(here());
+        m_output.changed = true;
+    }
+}
+
+void LessonMachine::answer(const std::string& choice)
+{
+    if (!asksNow()) {
+        return;
+    }
+    const auto asked = stop()->line;
+    if (!choice.empty()) {
+        m_first.emplace(asked, given(asked).value_or(choice));
+    }
+    if (std::exchange(m_asked, {})) {
+        // The next part of the run is already recorded, so it is only replayed.
+        m_again[asked] = choice;
+        move({here(), {}, std::nullopt, true});
+        return;
+    }
+    m_again.erase(asked);
+    const auto counted = m_first.contains(asked) ? m_first[asked] : choice;
+    if (!choice.empty() && choice != counted) {
+        m_again[asked] = choice;
+    }
+    send({.kind = Command::Answer, .text = counted});
+    if (isNarrating()) {
+        runOn();
+    }
+}
+
+void LessonMachine::askAgain(std::size_t line)
+{
+    const auto question = std::ranges::find_if(m_story.stops(), [&](const Stop& each) {
+        return each.kind == Stop::Kind::Question && each.line == line;
+    });
+    if (question == m_story.stops().end() || !isTelling()) {
+        return;
+    }
+    const auto at = question->at;
+    leaveWay();
+    leaveQuestion();
+    m_asked = line;
+    hideAfter(at, timeOf(at)); // later events would reveal the answer
+    readStory();
+    stand(m_story.placeAt(at));
+}
+
+Duration LessonMachine::readingTime() const
+{
+    return line() != nullptr ? timeToRead(*line(), stop()->kind, m_words.translate) : Duration{};
+}
+
+double LessonMachine::read() const
+{
+    const auto whole = m_way || !needsTime() ? Duration{} : readingTime();
+    return whole <= Duration{}
+        ? 0
+        : std::min(1.0,
+                   static_cast<double>(m_elapsed.count()) / static_cast<double>(whole.count()));
+}
+
+std::optional<Duration> LessonMachine::skipping() const
+{
+    return m_way && m_way->pacing ? m_way->pacing->skippedAt(m_elapsed) : std::nullopt;
+}
+
+} // namespace lightcone::course

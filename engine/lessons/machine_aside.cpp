@@ -1,0 +1,228 @@
+/// Leaving the story for what the reader tries, and coming back to it.
+
+#include "engine/lessons/machine.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::course {
+namespace {
+
+/// The last event up to `most` that two runs have in common.
+EventId lastInCommon(const trace::Trace& one, const trace::Trace& other, std::uint64_t most)
+{
+    std::uint64_t same = 0;
+    for (; same < most; ++same) {
+        const auto& a = one[EventId(same + 1)];
+        const auto& b = other[EventId(same + 1)];
+        if (a.at != b.at || a.kind != b.kind || a.node != b.node) {
+            break;
+        }
+    }
+    return EventId(same);
+}
+
+} // namespace
+
+const session::Branch* LessonMachine::storyBranch() const
+{
+    const auto id = m_left ? m_left->branch : m_snapshot.current;
+    const auto found = std::ranges::find(m_snapshot.branches, id, &session::Branch::id);
+    return found == m_snapshot.branches.end() ? nullptr : &*found;
+}
+
+bool LessonMachine::hasEnded() const
+{
+    return m_phase == Phase::Over || (m_phase == Phase::Trying && m_left && m_left->bookmark.isEnd);
+}
+
+LessonEnd LessonMachine::storyEnd() const
+{
+    if (m_left) {
+        return m_left->end;
+    }
+    if (m_phase == Phase::Over || stop() == nullptr) {
+        return {last(), now()};
+    }
+    // A verdict's lines are not known, so the last text or question before it counts.
+    auto place = m_place;
+    while (place > 0 && m_story.stops()[place].kind == Stop::Kind::Verdict) {
+        --place;
+    }
+    const auto& text = m_story.stops()[place];
+    return {text.at, timeOf(text.at), m_story.textOf(text) + 1};
+}
+
+/// Remembers the place in the story.
+void LessonMachine::leave()
+{
+    m_starting = false;
+    m_shown = {};
+    m_skip.reset();
+    if (!m_left) {
+        m_left = Left{m_snapshot.current, here(), EventId(branch().events), storyEnd(), bookmark()};
+    }
+    m_left->returns = false;
+}
+
+void LessonMachine::explore()
+{
+    if (!isNarrating()) {
+        return;
+    }
+    holdStill();
+    leaveWay();
+    leaveQuestion();
+    leave();
+    m_variant = Awaited::Nothing;
+    setPhase(Phase::Exploring);
+}
+
+void LessonMachine::exploreFreely()
+{
+    if (isNarrating()) {
+        playOn();
+        m_variant = Awaited::Nothing;
+        setPhase(Phase::Exploring);
+    }
+}
+
+/// Stops the story where it is. Events ahead stay hidden until the engine has caught up.
+void LessonMachine::setAside()
+{
+    m_way.reset();
+    m_asked.reset();
+    leave();
+    if (!std::exchange(m_left->script, true)) {
+        send({Command::Pause});
+        send({.kind = Command::FollowScript, .number = 0});
+    }
+    setPhase(Phase::Trying);
+}
+
+void LessonMachine::acted()
+{
+    if (isNarrating()) {
+        setAside();
+        m_waits = m_plays = m_wantsPlay = true;
+        // A solution that the reader goes on from is not the reader's own.
+        m_trial.task = m_trial.mode == Trial::Mode::Solution ? std::nullopt : m_trial.task;
+        m_trial.mode = Trial::Mode::FreePlay;
+    }
+    if (m_left && m_left->branch == m_snapshot.current) {
+        m_left->changed = true;
+    }
+}
+
+void LessonMachine::playOn(bool plays)
+{
+    if (!plays || !isNarrating()) {
+        m_plays = m_wantsPlay = false;
+        return;
+    }
+    holdStill();
+    const bool parts = isTelling() || m_way;
+    setAside();
+    m_plays = m_wantsPlay = true;
+    if (parts) {
+        // The story keeps its branch as it is.
+        send({.kind = Command::Fork, .event = m_cursor.event, .text = m_words.explored});
+    }
+    lookAside();
+}
+
+void LessonMachine::showVariant(std::string scenario, std::string name, Awaited how)
+{
+    setAside();
+    m_plays = m_wantsPlay = false;
+    if (how == Awaited::FromWhereItParts) {
+        send({Command::StopPlayback});
+    }
+    m_variant = how;
+    send({.kind = Command::RunVariant, .text = std::move(name), .scenario = std::move(scenario)});
+}
+
+/// Follows the engine while the run goes on without its script.
+void LessonMachine::lookAside()
+{
+    if (m_waits || m_way) {
+        return;
+    }
+    if (m_variant != Awaited::Nothing) {
+        takeVariant();
+        return;
+    }
+    if (m_limit) {
+        hideNothing();
+    }
+    if (m_wantsPlay && !m_snapshot.question) {
+        m_wantsPlay = false;
+        send({Command::StartPlayback});
+    }
+}
+
+void LessonMachine::takeVariant()
+{
+    const auto how = std::exchange(m_variant, Awaited::Nothing);
+    if (!m_snapshot.problem.empty()) {
+        comeBack();
+        return;
+    }
+    followEnd();
+    const auto* story = storyBranch();
+    if (how == Awaited::FromItsEnd || story == nullptr) {
+        playOn();
+        return;
+    }
+    const auto end = last();
+    const auto from = lastInCommon(*story->trace, *branch().trace,
+                                   std::min({end.value, m_left->last.value, story->events}));
+    hideAfter(from, timeOf(from));
+    move({from, end, 0, true});
+}
+
+void LessonMachine::comeBack()
+{
+    m_plays = m_wantsPlay = false;
+    m_variant = Awaited::Nothing;
+    send({Command::StopPlayback});
+    leaveWay();
+    hideNothing();
+    auto& left = *m_left;
+    if (storyBranch() == nullptr) {
+        // The reader has removed the lesson's branch: the first one has its beginning.
+        left = {.branch = m_snapshot.branches.front().id, .changed = true, .script = left.script};
+    }
+    if (left.branch != m_snapshot.current || left.script) {
+        send({.kind = Command::SwitchTo, .number = left.branch.value});
+    }
+    if (left.changed) {
+        // The reader's experiments stay on their own branch. The lesson continues without them.
+        send({.kind = Command::Fork, .event = left.last, .text = m_words.lesson});
+    }
+    if (std::exchange(left.script, false)) {
+        send({.kind = Command::FollowScript, .number = 1});
+    }
+    left.returns = true;
+    setPhase(Phase::Moving);
+    land();
+}
+
+/// Shows the place where the lesson was left, as soon as its branch is there.
+void LessonMachine::land()
+{
+    if (m_waits) {
+        return;
+    }
+    const auto left = *std::exchange(m_left, {});
+    readStory();
+    m_place = m_story.placeAt(left.at);
+    setPhase(Phase::Standing);
+    if (left.bookmark.isEnd) {
+        end();
+    } else {
+        stop() != nullptr ? stand(m_place) : goOn();
+    }
+}
+
+} // namespace lightcone::course

@@ -1,0 +1,375 @@
+/// Tries, tasks and controls. Each of their runs is a branch of the session.
+
+#include "engine/lessons/machine.h"
+#include "engine/lessons/offer_checks.h"
+#include "engine/lessons/tasks/task_judge.h"
+#include "engine/render/drawing/words.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::course {
+
+namespace {
+
+/// The choice that the `set` lines among these leave the control at.
+std::size_t choiceAfter(const std::vector<std::string>& lines, const scenario::Control& control)
+{
+    auto chosen = control.initial;
+    for (const auto& line : lines) {
+        const auto setting = settingIn(line);
+        for (std::size_t i = 0; setting && i < control.choices.size(); ++i) {
+            chosen = *setting == scenario::Setting{control.setting, control.choices[i].value}
+                ? i
+                : chosen;
+        }
+    }
+    return chosen;
+}
+
+} // namespace
+
+std::vector<scenario::OfferFlaw> LessonMachine::typos() const
+{
+    if (offers().texts().empty()) {
+        return offers().typos;
+    }
+    const auto plan = scenario::prepare(*m_lesson);
+    return plan ? typosInOffers(**plan) : offers().typos;
+}
+
+void LessonMachine::forgetTrial()
+{
+    m_trial = {};
+    for (const auto& control : offers().controls) {
+        m_trial.chosen.push_back(control.initial);
+    }
+    dropJudge();
+    ++m_jobs.at(static_cast<std::size_t>(LessonJob::Kind::Comparing));
+    m_output.changed = true;
+}
+
+void LessonMachine::startTry(std::size_t index)
+{
+    if (!hasEnded()) {
+        return;
+    }
+    const auto& tried = offers().tries.at(index);
+    forgetTrial();
+    m_trial.mode = Trial::Mode::Try;
+    m_trial.tried = index;
+    showVariant(lessonWith(*m_lesson, tried.lines, tried.then), m_words.translate(tried.button),
+                Awaited::FromWhereItParts);
+}
+
+void LessonMachine::showOtherRun(std::string scenario, std::string name)
+{
+    if (hasEnded()) {
+        forgetTrial();
+        showVariant(std::move(scenario), std::move(name), Awaited::FromWhereItParts);
+    }
+}
+
+bool LessonMachine::hasTryFailed() const
+{
+    const auto own = std::ranges::count(lessonWith(*m_lesson, {}), '\n');
+    return std::ranges::any_of(lines(), [own](const session::LineResult& line) {
+        return line.kind == session::LineResult::Kind::Expect
+            && line.state == session::LineResult::State::Failed && std::cmp_greater(line.line, own);
+    });
+}
+
+void LessonMachine::startTask(std::size_t index)
+{
+    if (!hasEnded() || index >= offers().tasks.size()) {
+        return;
+    }
+    const bool hint = m_trial.showsHint && m_trial.task == index;
+    forgetTrial();
+    m_trial.task = index;
+    m_trial.showsHint = hint;
+    setAside();
+    m_variant = Awaited::Nothing;
+    m_plays = m_wantsPlay = false;
+    send({Command::StopPlayback});
+    send({.kind = Command::SwitchTo, .number = m_left->branch.value});
+    send({.kind = Command::Fork,
+          .event = m_left->last,
+          .text = picture::fill(m_words.task, {std::to_string(index + 1)})});
+    followEnd();
+}
+
+void LessonMachine::resumeTask(std::size_t index, session::BranchId branch,
+                               const std::vector<std::size_t>& chosen)
+{
+    const auto fits = [](std::size_t choice, const scenario::Control& control) {
+        return choice < control.choices.size();
+    };
+    if (!hasEnded() || index >= offers().tasks.size()
+        || !std::ranges::equal(chosen, offers().controls, fits)) {
+        return;
+    }
+    forgetTrial();
+    m_trial.task = index;
+    m_trial.chosen = chosen;
+    m_resumed = branch;
+    setAside();
+    send({.kind = Command::SwitchTo, .number = branch.value});
+    followEnd();
+}
+
+void LessonMachine::showHint()
+{
+    m_trial.showsHint = m_output.changed = true;
+}
+
+void LessonMachine::showSolution()
+{
+    const auto task = m_trial.task;
+    if (!task) {
+        return;
+    }
+    forgetTrial();
+    m_trial.task = task;
+    m_trial.mode = Trial::Mode::Solution;
+    for (std::size_t i = 0; i < offers().controls.size(); ++i) {
+        m_trial.chosen[i] = choiceAfter(offers().tasks[*task].solution, offers().controls[i]);
+    }
+    showVariant(lessonWith(*m_lesson, offers().tasks[*task].solution),
+                picture::fill(m_words.solution, {std::to_string(*task + 1)}),
+                Awaited::FromWhereItParts);
+}
+
+bool LessonMachine::isOffered(std::size_t control) const
+{
+    const auto& which = offers().controls.at(control);
+    if (which.choices.size() < 2 || !isNarrating() || !branch().can.grow) {
+        return false;
+    }
+    const auto texts = storyEnd().texts;
+    return hasEnded()
+        || (!asksNow() && texts > 0 && texts > firstTextOf(*m_lesson, which).value_or(texts));
+}
+
+void LessonMachine::choose(std::size_t control, std::size_t choice)
+{
+    if (!isOffered(control) || isReturning()) {
+        return;
+    }
+    // If the previous choice has not run yet, this one replaces it.
+    const bool replaces = m_variant != Awaited::Nothing && m_trial.comparison;
+    // Any other choice continues the current branch. A pending command may switch that branch.
+    if (m_phase == Phase::Trying && m_waits && !replaces) {
+        m_trial.deferred.emplace_back(control, choice);
+        return;
+    }
+    if (choice == m_trial.chosen[control]) {
+        return;
+    }
+    holdStill();
+    if (isTelling() && !hasEnded() && storyEnd().texts == m_story.texts().size()) {
+        // The lines below the last text belong to the lesson, so they run first.
+        skipTo({.isEnd = true});
+        if (m_skip) {
+            m_skip->choice = {control, choice};
+            return;
+        }
+    }
+    const auto& which = offers().controls[control];
+    if (!replaces) {
+        const bool isWhole = m_way && m_phase == Phase::Trying;
+        m_compared = variationIn(*m_lesson, storyEnd(), *branch().trace,
+                                 isWhole ? EventId(branch().events) : m_cursor.event,
+                                 isWhole ? branch().now : m_cursor.instant);
+    } else if (const auto& waiting = *m_trial.comparison; waiting.control != control) {
+        m_compared = withChoice(m_compared, offers().controls[waiting.control], waiting.choices[1]);
+    }
+    const bool isDone =
+        m_trial.mode == Trial::Mode::Solution || m_trial.status.state == TaskStatus::State::Solved;
+    m_trial.task = isDone ? std::nullopt : m_trial.task;
+    m_trial.mode = Trial::Mode::FreePlay;
+    m_trial.comparison = {control, {std::exchange(m_trial.chosen[control], choice), choice}};
+    auto text = scenarioOf(*m_lesson, storyEnd(), withChoice(m_compared, which, choice));
+    // Without a load, all that a setting changes has happened by now. So it is shown again.
+    // A task needs the end at once, because its acts follow there.
+    const bool goesOn = which.setting.empty() || hasLoad(text) || m_trial.task;
+    showVariant(std::move(text),
+                picture::fill(m_words.choice,
+                              {m_words.translate(which.label),
+                               m_words.translate(which.choices.at(choice).label)}),
+                goesOn ? Awaited::FromItsEnd : Awaited::FromWhereItParts);
+    compare();
+}
+
+void LessonMachine::compare()
+{
+    const auto measure = [lesson = m_lesson, end = storyEnd(), before = m_compared,
+                          compared = m_trial.comparison.value()](const Progress& progress) {
+        const auto& control = lesson->offers.controls[compared.control];
+        const auto of = [&](std::size_t choice) {
+            return figuresOf(*lesson, end, before, control, choice, progress);
+        };
+        return LessonJob::Outcome(std::array{of(compared.choices[0]), of(compared.choices[1])});
+    };
+    const auto kind = LessonJob::Kind::Comparing;
+    m_output.jobs.push_back({kind, ++m_jobs.at(static_cast<std::size_t>(kind)), measure});
+}
+
+/// Judging a long run takes minutes, so nothing may wait for a judge that is no longer needed.
+void LessonMachine::dropJudge()
+{
+    m_judging = {};
+    ++m_jobs.at(static_cast<std::size_t>(LessonJob::Kind::Judging));
+}
+
+/// Whether this branch parts from the story, or from its variant, before that event.
+bool LessonMachine::forksBefore(EventId event) const
+{
+    const auto& all = m_snapshot.branches;
+    for (auto each = std::ranges::find(all, m_snapshot.current, &session::Branch::id);
+         each != all.end() && &*each != storyBranch() && each->id != each->story
+         && each->id != m_resumed;
+         each = std::ranges::find(all, each->parent, &session::Branch::id)) {
+        if (each->forkedAt < event) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void LessonMachine::makeJudge()
+{
+    const auto& trace = branch().trace;
+    const EventId all(branch().events);
+    const auto variation = variationIn(*m_lesson, storyEnd(), *trace, {}, {});
+    const auto end = lessonEndIn(*m_lesson, storyEnd(), *trace, all);
+    auto made = end ? TaskJudge::of(offers().tasks[m_trial.task.value()], trace, end->event,
+                                    !variation.settings.empty())
+                    : fail("a line of the lesson has failed with these choices");
+    m_judging.trace = trace;
+    m_trial.status = {};
+    m_trial.counts = !variation.isShown && !(end && forksBefore(end->event));
+    m_trial.problem = made ? std::string() : made.error().message;
+    if (made && m_trial.counts) {
+        m_judging.judge = std::make_shared<TaskJudge>(std::move(*made));
+        m_judging.after = end->event;
+    }
+    m_output.changed = true;
+}
+
+/// Time stands still once no further event is possible, but a step may have to last.
+void LessonMachine::waitForStep()
+{
+    const auto& status = m_trial.status;
+    if (!status.holdsSince || !m_snapshot.finished || m_limit) {
+        return;
+    }
+    const auto due = *status.holdsSince + status.holdsFor;
+    if (std::exchange(m_judging.awaited, due) != due && due > now()) {
+        send(
+            {.kind = Command::RunFor, .number = static_cast<std::uint64_t>((due - now()).count())});
+    }
+}
+
+/// At the pace of lessons, two seconds of heartbeats take most of a minute.
+void LessonMachine::hurry()
+{
+    using session::Pace;
+    m_hurries = m_hurries && m_snapshot.running;
+    const bool holds = m_trial.status.holdsSince.has_value();
+    if (!m_plays || m_waits || !m_snapshot.running || holds == m_hurries) {
+        return;
+    }
+    const auto seconds = std::chrono::duration<double>(m_trial.status.holdsFor).count();
+    const Pace quick{Pace::Kind::Scaled, std::max(seconds / 4, 0.125)};
+    if (!holds) {
+        send({Command::StartPlayback}); // at the reader's pace again
+    } else if (m_snapshot.pace.kind == quick.kind && m_snapshot.pace.factor < quick.factor) {
+        m_hurries = true;
+        send({.kind = Command::SetPace, .pace = quick});
+    }
+}
+
+std::optional<double> LessonMachine::held() const
+{
+    const auto& status = m_trial.status;
+    if (!status.holdsSince) {
+        return std::nullopt;
+    }
+    return std::clamp(std::chrono::duration<double>(now() - *status.holdsSince) / status.holdsFor,
+                      0.0, 1.0);
+}
+
+/// Hands the events that the reader has seen to the judge, unless it is at work.
+void LessonMachine::judge()
+{
+    if (m_judging.trace && m_judging.trace != branch().trace) {
+        dropJudge();
+    }
+    if (!m_trial.task || m_trial.mode != Trial::Mode::FreePlay || m_judging.isBusy || m_waits
+        || !branch().states) {
+        return;
+    }
+    if (!m_judging.trace) {
+        makeJudge();
+    }
+    const auto& judged = m_judging.judged;
+    const bool isNew =
+        !judged || last() > judged->first || (m_trial.status.holdsSince && now() > judged->second);
+    if (!m_judging.judge || m_trial.status.state != TaskStatus::State::Open
+        || last() < m_judging.after) {
+        return;
+    }
+    if (!isNew) {
+        waitForStep();
+        return;
+    }
+    m_judging.isBusy = true;
+    m_judging.judged = {last(), now()};
+    const auto advance = [judge = m_judging.judge, states = branch().states, last = last(),
+                          now = now()](const Progress& progress) {
+        judge->advance(*states, last, progress, now);
+        return LessonJob::Outcome(judge->status());
+    };
+    const auto kind = LessonJob::Kind::Judging;
+    m_output.jobs.push_back({kind, wantedJob(kind), advance});
+}
+
+void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outcome)
+{
+    if (job.number != wantedJob(job.kind)) {
+        return;
+    }
+    if (const auto* figures = std::get_if<std::array<Figures, 2>>(&outcome)) {
+        m_trial.comparison.value().figures = *figures;
+        m_output.changed = true;
+        return;
+    }
+    const auto& status = std::get<TaskStatus>(outcome);
+    m_judging.isBusy = false;
+    m_output.changed =
+        std::exchange(m_trial.status, status) != status || status.holdsSince || m_output.changed;
+    if (status.state == TaskStatus::State::Solved && m_trial.task) {
+        playOn(false);
+        send({Command::StopPlayback});
+        if (m_solved.insert(*m_trial.task).second) {
+            // The grader needs this run, which an undo or the next choice would take away.
+            send({.kind = Command::Fork,
+                  .event = last(),
+                  .text = "✓ " + picture::fill(m_words.task, {std::to_string(*m_trial.task + 1)})});
+            send({.kind = Command::SwitchTo, .number = m_snapshot.current.value});
+        }
+    }
+    judge();
+}
+
+void LessonMachine::jobsLost()
+{
+    dropJudge();
+    judge();
+    if (m_trial.comparison && !m_trial.comparison->figures) {
+        compare();
+    }
+}
+
+} // namespace lightcone::course

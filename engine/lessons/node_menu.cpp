@@ -1,0 +1,92 @@
+#include "engine/lessons/node_menu.h"
+
+#include "engine/lessons/trial_wording.h"
+#include "engine/render/drawing/staging.h"
+#include "engine/render/topology/offers.h"
+#include "engine/render/topology/split.h"
+#include "engine/trace/capabilities.h"
+
+#include <algorithm>
+
+namespace lightcone::course {
+namespace {
+
+/// All that a pointer can do to links, for the keyboard.
+std::vector<acts::OfferedAct> actsOnLinks(const trace::About& about,
+                                          const trace::ClusterState& state, NodeId node,
+                                          const picture::Words& words)
+{
+    std::vector<acts::OfferedAct> links;
+    std::vector<acts::OfferedAct> pairs;
+    for (const auto& other : about.members) {
+        if (other.id == node || !picture::stagingOf(words).shows(other.id)) {
+            continue;
+        }
+        const auto shown = shownName(about, other.id, words);
+        const bool cut = isCut(state, node, other.id);
+        links.push_back(
+            {(cut ? "heal " : "cut ") + about.nameOf(node) + " " + other.name,
+             phrased(words, cut ? "Heal the link to {node}" : "Cut the link to {node}", {shown})});
+        picture::Split sides;
+        for (const auto& each : about.members) {
+            sides.at(each.id == node || each.id == other.id ? 0 : 1).push_back(each.id);
+        }
+        if (!sides[1].empty()) {
+            pairs.push_back({picture::partitionLine(about, sides),
+                             phrased(words, "Isolate together with {node}", {shown})});
+        }
+    }
+    links.insert(links.end(), pairs.begin(), pairs.end());
+    return links;
+}
+
+} // namespace
+
+bool isCut(const trace::ClusterState& state, NodeId one, NodeId other)
+{
+    return std::ranges::any_of(state.links, [&](const trace::LinkState& link) {
+        return link.cut && std::minmax(link.from, link.to) == std::minmax(one, other);
+    });
+}
+
+std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::ClusterState& state,
+                                  NodeId node, const picture::Words& words)
+{
+    using Kind = MenuGroup::Kind;
+    const auto* known = state.node(node);
+    const acts::MenuTarget target{about.nameOf(node),
+                                  known != nullptr ? known->life : trace::Life::NotStarted,
+                                  shownName(about, node, words)};
+    const auto of = [&](acts::Menu menu) {
+        return offeredIn(menu, target, acts::Surface::Window, words.phrases.get());
+    };
+    // A load takes the first free client, so the last one is the least likely to hang in a request.
+    const auto from =
+        about.clients.size() > 1 && !words.staging && trace::capabilitiesOf(about).seesStart
+        ? " from " + about.clients.back()
+        : "";
+    // The protocol's own requests speak of roles, so a lesson that hides those has none.
+    MenuGroup protocol{Kind::Protocol};
+    if (known != nullptr && picture::stagingOf(words).roles.all) {
+        for (const auto& each : picture::offersOf(about, state, node)) {
+            protocol.acts.push_back({each.line + from, words.said(each.words)});
+        }
+    }
+    MenuGroup requests{Kind::Requests};
+    if (!about.card.requests.empty() && !words.staging) { // the sample is not in a lesson's words
+        const auto& sample = about.card.requests.front().sample;
+        requests.acts.push_back({"request " + sample + " to " + target.written,
+                                 phrased(words, "Request {sample}", {sample})});
+    }
+    return {{Kind::Bar, of(acts::Menu::NodeBar)},
+            {Kind::Life, of(acts::Menu::Life)},
+            protocol,
+            {Kind::Network, of(acts::Menu::Node)},
+            {Kind::Links, actsOnLinks(about, state, node, words), phrased(words, "Links")},
+            {Kind::Clock, of(acts::Menu::Clock), phrased(words, "Clock")},
+            {Kind::Disk, of(acts::Menu::Disk), phrased(words, "Disk")},
+            {Kind::Cpu, of(acts::Menu::Cpu), phrased(words, "Processor")},
+            requests};
+}
+
+} // namespace lightcone::course

@@ -1,0 +1,207 @@
+#include "engine/lessons/offer_checks.h"
+
+#include "engine/lessons/controls.h"
+#include "engine/lessons/tasks/student_branch.h"
+#include "engine/lessons/tasks/task_judge.h"
+#include "engine/session/runner/recording.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::course {
+namespace {
+
+/// Runs the lesson with further lines. The error is the first of these lines that fails.
+Result<session::Recording> recordWith(const scenario::Scenario& lesson,
+                                      const std::vector<std::string>& lines, const Progress& work)
+{
+    const auto own = static_cast<std::size_t>(std::ranges::count(lessonWith(lesson, {}), '\n'));
+    auto scenario = scenario::parseScenario(lessonWith(lesson, lines));
+    const auto plan = scenario ? prepare(std::move(*scenario)) : scenario.error();
+    auto recording = plan ? session::recordScenario(*plan, work) : plan.error();
+    if (!recording) {
+        return fail(recording.error().message);
+    }
+    for (const auto& failure : recording->run->failures()) {
+        if (failure.line > own) {
+            return fail(failure.sentence());
+        }
+    }
+    return recording;
+}
+
+/// The first line that the lesson's protocol cannot read.
+Result<void> checkWords(const scenario::Plan& plan, const std::vector<std::string>& lines)
+{
+    for (const auto& text : lines) {
+        auto line = scenario::parseLine(text, plan.scenario.cluster.protocol);
+        if (const auto planned = line ? planLine(plan, std::move(*line)) : line.error(); !planned) {
+            return planned.error();
+        }
+    }
+    return {};
+}
+
+Result<void> checkSolutionWords(const scenario::Plan& plan, std::vector<std::string> lines)
+{
+    const auto isChoice = [](const auto& line) { return settingIn(line).has_value(); };
+    const auto chosen = scenario::parseScenario(
+        lessonWith(plan.scenario, {lines.begin(), std::ranges::find_if_not(lines, isChoice)}));
+    if (!chosen || !choicesIn(chosen->cluster, plan.scenario)) {
+        return fail("expected a choice of one of the lesson's controls after 'set'");
+    }
+    lines.erase(lines.begin(), std::ranges::find_if_not(lines, isChoice));
+    return checkWords(plan, lines);
+}
+
+Result<void> checkControlWords(const scenario::Plan& plan, const scenario::Control& control)
+{
+    for (const auto& choice : control.choices) {
+        if (!control.setting.empty()) {
+            if (const auto other = prepare(plan.scenario, {{control.setting, choice.value}});
+                !other) {
+                return other.error();
+            }
+        }
+        if (auto read = checkWords(plan, linesOfChoice(control, choice.value)); !read) {
+            return read;
+        }
+    }
+    return checkFigureWords(plan.scenario, control);
+}
+
+/// Collects failed checks as sentences that name their offer.
+class FlawList
+{
+public:
+    template <class Value>
+    void add(const Result<Value>& result, std::size_t line, std::string_view kind,
+             const std::string& text)
+    {
+        if (!result) {
+            m_flaws.push_back(
+                {line, fmt::format("the {} \"{}\": {}", kind, text, result.error().message)});
+        }
+    }
+
+    std::vector<scenario::OfferFlaw> with(std::vector<scenario::OfferFlaw> others = {}) const
+    {
+        for (const auto& flaw : m_flaws) {
+            if (std::ranges::count(others, flaw.line, &scenario::OfferFlaw::line) == 0) {
+                others.push_back(flaw);
+            }
+        }
+        std::ranges::stable_sort(others, {}, &scenario::OfferFlaw::line);
+        return others;
+    }
+
+private:
+    std::vector<scenario::OfferFlaw> m_flaws;
+};
+
+Result<void> checkWaiting(const scenario::Scenario& lesson, const scenario::Task& task,
+                          const Progress& work)
+{
+    auto wait = Duration(std::chrono::seconds(2));
+    for (const auto& step : task.steps) {
+        const auto held = parseDuration(step.duration.text);
+        wait += held ? *held : Duration::zero();
+    }
+    const auto status = judgeLines(lesson, task, {"run " + toScenarioText(wait)}, work);
+    if (!status) {
+        return status.error();
+    }
+    return status->state == TaskStatus::State::Solved ? fail("its goal is reached without an act")
+                                                      : Result<void>();
+}
+
+Result<void> checkSolution(const scenario::Scenario& lesson, const scenario::Task& task,
+                           const Progress& work)
+{
+    const auto status = judgeLines(lesson, task, task.solution, work);
+    if (!status) {
+        return status.error();
+    }
+    switch (status->state) {
+    case TaskStatus::State::Open:
+        return fail(
+            fmt::format("its solution does not reach its goal: '{}' is missing", status->part));
+    case TaskStatus::State::Failed:
+        return fail(fmt::format("its solution does what the task forbids: '{}'", status->part));
+    default:
+        return {};
+    }
+}
+
+} // namespace
+
+Result<TaskStatus> judgeLines(const scenario::Scenario& lesson, const scenario::Task& task,
+                              const std::vector<std::string>& lines, const Progress& work)
+{
+    auto choices = lines;
+    std::erase_if(choices, [](const auto& line) { return !settingIn(line); });
+    const auto before = recordWith(lesson, choices, work);
+    const auto run = before ? recordWith(lesson, lines, work) : before;
+    auto judge = run ? TaskJudge::of(task, run->trace, before->run->last(),
+                                     run->run->plan().scenario.cluster != lesson.cluster)
+                     : run.error();
+    if (!judge) {
+        return judge.error();
+    }
+    judge->advance(*run->states, run->run->last(), work, run->run->now());
+    return judge->status();
+}
+
+std::vector<scenario::OfferFlaw> typosInOffers(const scenario::Plan& plan)
+{
+    const auto& offers = plan.scenario.offers;
+    FlawList flaws;
+    for (const auto& each : offers.tries) {
+        flaws.add(checkWords(plan, each.lines), each.line, "try", each.text);
+    }
+    for (const auto& task : offers.tasks) {
+        const auto judge = TaskJudge::of(task, std::make_shared<trace::Trace>(plan.about), {});
+        flaws.add(judge, judge ? 0 : judge.error().line, "task", task.text);
+        flaws.add(checkSolutionWords(plan, task.solution), task.solutionLine, "task", task.text);
+        for (const auto& button : task.buttons) {
+            for (const auto& line : button.lines) {
+                flaws.add(readAct(plan, line), button.line, "button", button.label);
+            }
+        }
+    }
+    for (const auto& control : offers.controls) {
+        flaws.add(checkControlWords(plan, control), control.line, "control", control.label);
+    }
+    return flaws.with(offers.typos);
+}
+
+std::vector<scenario::OfferFlaw> flawsOfOffers(const scenario::PlanPtr& plan, const Progress& work)
+{
+    if (auto typos = typosInOffers(*plan); !typos.empty()) {
+        return typos;
+    }
+    const auto& lesson = plan->scenario;
+    const auto recording = session::recordScenario(plan, work);
+    if (!recording) {
+        return {{0, recording.error().message}};
+    }
+    FlawList flaws;
+    for (const auto& each : lesson.offers.tries) {
+        if (!each.lines.empty()) {
+            flaws.add(recordWith(lesson, each.lines, work), each.line, "try", each.text);
+        }
+    }
+    for (const auto& task : lesson.offers.tasks) {
+        flaws.add(checkWaiting(lesson, task, work), task.line, "task", task.text);
+        if (!task.solution.empty()) {
+            flaws.add(checkSolution(lesson, task, work), task.solutionLine, "task", task.text);
+        }
+    }
+    for (const auto& control : lesson.offers.controls) {
+        flaws.add(checkControl(*recording, control, work), control.line, "control", control.label);
+    }
+    return flaws.with();
+}
+
+} // namespace lightcone::course

@@ -1,0 +1,86 @@
+#include "engine/lessons/output.h"
+
+#include "engine/session/core/session_core.h"
+#include "engine/session/session.h"
+
+namespace lightcone::course {
+
+void giveTo(session::Session& session, const LessonCommand& command)
+{
+    using Kind = LessonCommand::Kind;
+    switch (command.kind) {
+    case Kind::TellOn:
+        session.tellOn();
+        break;
+    case Kind::Step:
+        session.step(command.number);
+        break;
+    case Kind::RunFor:
+        session.runFor(Duration(command.number));
+        break;
+    case Kind::Answer:
+        session.answer(command.text);
+        break;
+    case Kind::Pause:
+        session.pause();
+        break;
+    case Kind::SetPace:
+        session.play(command.pace);
+        break;
+    case Kind::FollowScript:
+        session.followScript(command.number != 0);
+        break;
+    case Kind::Fork:
+        session.fork(command.event, command.text);
+        break;
+    case Kind::SwitchTo:
+        session.switchTo(session::BranchId(static_cast<std::uint32_t>(command.number)));
+        break;
+    case Kind::RunVariant:
+        session.runVariant({command.scenario, command.text});
+        break;
+    default:
+        break;
+    }
+}
+
+void giveTo(session::SessionCore& core, const LessonCommand& command)
+{
+    using Kind = LessonCommand::Kind;
+    switch (command.kind) {
+    case Kind::TellOn:
+        core.tellOn();
+        break;
+    case Kind::Step:
+        core.step(command.number);
+        break;
+    case Kind::RunFor:
+        core.start({.kind = session::Goal::Kind::Until, .time = Duration(command.number)});
+        break;
+    case Kind::Answer:
+        core.answer(command.text);
+        break;
+    case Kind::Pause:
+        core.pause();
+        break;
+    case Kind::SetPace:
+        core.play(command.pace);
+        break;
+    case Kind::FollowScript:
+        core.followScript(command.number != 0);
+        break;
+    case Kind::Fork:
+        core.branchOff(command.event, command.text);
+        break;
+    case Kind::SwitchTo:
+        core.switchTo(session::BranchId(static_cast<std::uint32_t>(command.number)));
+        break;
+    case Kind::RunVariant:
+        core.runVariant({command.scenario, command.text}, 1);
+        break;
+    default:
+        break;
+    }
+}
+
+} // namespace lightcone::course

@@ -1,0 +1,118 @@
+#include "engine/lessons/story.h"
+
+#include "engine/scenario/pacing/reading_time.h"
+#include "engine/scenario/parser/stage_director.h"
+
+#include <algorithm>
+
+namespace lightcone::course {
+namespace {
+
+/// The typical duration of the transition between two texts.
+constexpr Duration usualWay = std::chrono::seconds(4);
+
+} // namespace
+
+Story::Story(const Lines& lines, std::uint64_t events)
+{
+    const auto told = [&](EventId event) { return event && event.value <= events; };
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        const auto& line = lines[i];
+        if (line.kind == session::LineResult::Kind::Expect) {
+            continue;
+        }
+        m_texts.push_back(i);
+        if (line.state == session::LineResult::State::Ahead || !told(line.at)) {
+            ++m_ahead;
+            continue;
+        }
+        const bool asks = line.kind == session::LineResult::Kind::Ask;
+        m_stops.push_back({asks ? Stop::Kind::Question : Stop::Kind::Text, i, line.at});
+        if (asks && line.judged && line.given && told(line.decidedAt)) {
+            m_stops.push_back({Stop::Kind::Verdict, i, line.decidedAt});
+        }
+    }
+    std::ranges::stable_sort(m_stops, {}, &Stop::at);
+}
+
+std::size_t Story::placeAt(EventId event) const
+{
+    const auto after = std::ranges::upper_bound(m_stops, event, {}, &Stop::at);
+    return after == m_stops.begin() ? m_stops.size()
+                                    : static_cast<std::size_t>(after - m_stops.begin()) - 1;
+}
+
+std::size_t Story::textOf(const Stop& stop) const
+{
+    return static_cast<std::size_t>(std::ranges::find(m_texts, stop.line) - m_texts.begin());
+}
+
+Score scoreOf(const Story::Lines& lines, const Answers& answers)
+{
+    Score score;
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        const auto& line = lines[i];
+        if (!line.judged || !line.given || !line.decidedAt) {
+            continue;
+        }
+        const auto again = answers.find(i);
+        if (again == answers.end() && line.given->empty()) {
+            continue; // of a recording, and not answered
+        }
+        ++score.decided;
+        if ((again != answers.end() ? again->second : *line.given) == line.answer) {
+            ++score.right;
+        } else {
+            score.wrong.push_back(i);
+        }
+    }
+    return score;
+}
+
+Duration timeToRead(const session::LineResult& line, Stop::Kind kind, const Translate& translate)
+{
+    if (kind == Stop::Kind::Verdict) {
+        return lesson::readingTime(translate(line.answer.value_or("")) + " "
+                                   + translate(line.because));
+    }
+    auto text = translate(line.text);
+    for (const auto& choice : line.choices) {
+        text += " " + translate(choice);
+    }
+    return lesson::readingTime(text);
+}
+
+lesson::Pacing stagedPacing(const trace::TracePtr& trace, EventId from, EventId to)
+{
+    scenario::StageDirector director(trace);
+    const auto isSeen = [&](EventId message) {
+        const auto staging = director.stagingAt(std::max(message, EventId(from.value + 1)));
+        return !staging || staging->boardPicture || staging->showsMessage(*trace, message);
+    };
+    return {trace, from, to, isSeen};
+}
+
+Duration rounded(Duration time)
+{
+    std::int64_t step = 1;
+    while (time.count() / step >= 100) {
+        step *= 10;
+    }
+    return Duration((time.count() + step / 2) / step * step);
+}
+
+Duration timeLeft(const Story& story, const Story::Lines& lines, std::size_t told,
+                  const Translate& translate)
+{
+    Duration left{};
+    for (auto i = told; i < story.texts().size(); ++i) {
+        const auto& line = lines[story.texts()[i]];
+        left += usualWay + timeToRead(line, Stop::Kind::Text, translate);
+        if (line.judged) {
+            left += usualWay + timeToRead(line, Stop::Kind::Verdict, translate);
+        }
+    }
+    return left;
+}
+
+} // namespace lightcone::course

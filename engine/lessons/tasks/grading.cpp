@@ -1,0 +1,246 @@
+#include "engine/lessons/tasks/grading.h"
+
+#include "engine/lessons/driver.h"
+#include "engine/lessons/tasks/student_branch.h"
+#include "engine/scenario/interpreter/statement.h"
+#include "engine/session/runner/recording.h"
+#include "engine/session/saving/saved_marks.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <tuple>
+#include <utility>
+
+namespace lightcone::course {
+namespace {
+
+/// A student stops as soon as the task is solved. In a run with other times that can be later.
+constexpr Duration graceOfOtherRuns = std::chrono::seconds(2);
+
+Result<scenario::PlanPtr> planOfLessonText(const std::string& text, const std::string& file)
+{
+    auto parsed = scenario::parseScenario(text, file);
+    return parsed ? prepare(std::move(*parsed)) : parsed.error();
+}
+
+/// A lesson needs a text to offer tasks. One at its beginning leaves the time of its end as it is.
+Result<scenario::PlanPtr> planWithAText(const scenario::PlanPtr& lesson)
+{
+    const auto isText = [](const scenario::PlannedLine& line) {
+        return script::statementOf<scenario::Say>(line) != nullptr
+            || script::statementOf<scenario::Ask>(line) != nullptr;
+    };
+    if (std::ranges::any_of(lesson->lines, isText)) {
+        return lesson;
+    }
+    auto text = lessonWith(lesson->scenario, {}); // its cluster is one line
+    std::size_t belowCluster = 0;
+    for (std::size_t line = 0; line < lesson->scenario.cluster.firstLine; ++line) {
+        belowCluster = text.find('\n', belowCluster) + 1;
+    }
+    return planOfLessonText(text.insert(belowCluster, "say \"Begin.\"\n"), lesson->scenario.file);
+}
+
+/// What the student did, for the teacher's lesson. Numbers of events count only in the same run.
+Result<Variation> variationFor(const scenario::Scenario& lesson, const StudentBranch& branch,
+                               const Progress& work)
+{
+    auto variation = branch.variation;
+    std::vector<std::string> choices;
+    for (const auto& setting : variation.settings) {
+        choices.push_back(fmt::format("set {}={}", setting.key, setting.value));
+    }
+    const auto plan = planOfLessonText(lessonWith(lesson, choices), lesson.file);
+    const auto run = plan ? session::recordScenario(*plan, work) : plan.error();
+    if (!run) {
+        return run.error();
+    }
+    const auto end = run->run->last();
+    if ((end ? (*run->trace)[end].at : Instant{}) != branch.lessonEndsAt) {
+        variation.length += graceOfOtherRuns;
+        variation.events = 0;
+        std::ranges::for_each(variation.acts, [](TimedAct& act) { act.events = 0; });
+    }
+    return variation;
+}
+
+Result<TaskGrade> gradeAttempt(LessonDriver& driver, std::size_t task, const Variation& variation)
+{
+    const auto status = driver.attempt(task, variation);
+    if (!status) {
+        return status.error();
+    }
+    const bool solved = status->state == TaskStatus::State::Solved;
+    const auto& trace = *driver.snapshot().branch().trace;
+    return TaskGrade{.is = solved ? TaskGrade::Is::Solved : TaskGrade::Is::NotSolved,
+                     .status = *status,
+                     .at = status->event ? trace[status->event].at : Instant{}};
+}
+
+/// Among attempts that solve nothing, the one that came furthest says best what is missing. Then
+/// the one that the window named after the task.
+bool isBetterGrade(const TaskGrade& one, const TaskGrade& other, std::size_t task)
+{
+    const auto rank = [suffix = fmt::format(" {}", task + 1)](const TaskGrade& grade) {
+        return std::tuple(grade.is, grade.status.step, grade.branch.ends_with(suffix));
+    };
+    return other.is == TaskGrade::Is::Solved ? false : rank(one) >= rank(other);
+}
+
+Result<void> gradeBranch(LessonDriver& driver, const scenario::Scenario& lesson,
+                         const StudentBranch& branch, std::size_t place,
+                         std::vector<TaskGrade>& grades, const Progress& work)
+{
+    const auto variation = variationFor(lesson, branch, work);
+    for (std::size_t i = 0; i < grades.size(); ++i) {
+        auto grade = variation ? gradeAttempt(driver, i, *variation) : variation.error();
+        if (!grade) {
+            return Error{grade.error().message, lesson.file, lesson.offers.tasks[i].line};
+        }
+        const bool solved = grade->is == TaskGrade::Is::Solved;
+        const bool isShown = branch.solutionsShown.contains(i);
+        if (isShown || (solved && !branch.solutionsShown.empty())) {
+            grade->is = TaskGrade::Is::SolutionShown;
+        } else if (!branch.solutionsShown.empty()) {
+            continue;
+        } else if (branch.continuesTry) {
+            *grade = {TaskGrade::Is::AfterTry};
+        } else if (!solved && branch.isOtherRun) {
+            grade->is = TaskGrade::Is::OtherRun;
+        }
+        grade->branch = branch.name;
+        grade->place = place;
+        const auto placeOfSolution = isShown ? place : grades[i].placeOfSolution;
+        const bool sawSolution = grades[i].sawSolution || isShown;
+        if (isBetterGrade(*grade, grades[i], i)) {
+            grades[i] = std::move(*grade);
+        }
+        grades[i].sawSolution = sawSolution;
+        grades[i].placeOfSolution = placeOfSolution;
+    }
+    return {};
+}
+
+std::vector<const scenario::Ask*> asksIn(const scenario::Plan& plan)
+{
+    std::vector<const scenario::Ask*> asks;
+    for (const auto& line : plan.lines) {
+        if (const auto* ask = script::statementOf<scenario::Ask>(line)) {
+            asks.push_back(ask);
+        }
+    }
+    return asks;
+}
+
+/// A question is found by its text. One that the teacher has reworded is found by its choices.
+void takeAnswers(const scenario::Plan& lesson, const scenario::Plan& branch,
+                 std::vector<AnswerGrade>& grades)
+{
+    const auto asks = asksIn(lesson);
+    const auto own = asksIn(branch);
+    for (const auto& [line, answer] : session::readMarks(branch.scenario.text).answers) {
+        const auto* asked = line < branch.lines.size()
+            ? script::statementOf<scenario::Ask>(branch.lines[line])
+            : nullptr;
+        if (asked == nullptr || answer.empty()) { // a jump passes a question without an answer
+            continue;
+        }
+        auto place = static_cast<std::size_t>(std::ranges::find(own, asked) - own.begin());
+        if (place >= asks.size() || asks[place]->text != asked->text) {
+            const auto found = std::ranges::find(asks, asked->text, &scenario::Ask::text);
+            const bool isReworded = found == asks.end() && place < asks.size()
+                && asks[place]->choices == asked->choices;
+            place = isReworded ? place : static_cast<std::size_t>(found - asks.begin());
+        }
+        if (place < asks.size() && !grades[place].answer) {
+            const auto& right = asks[place]->answer;
+            grades[place].answer = answer;
+            grades[place].isRight = right ? std::optional(*right == answer) : std::nullopt;
+        }
+    }
+}
+
+} // namespace
+
+std::vector<AnswerGrade> questionsOf(const scenario::Plan& lesson)
+{
+    std::vector<AnswerGrade> questions;
+    for (const auto* ask : asksIn(lesson)) {
+        questions.push_back({ask->text});
+    }
+    return questions;
+}
+
+Result<Grades> grade(const scenario::PlanPtr& lesson, std::string_view session,
+                     const std::string& file, const Progress& work)
+{
+    const auto branches = session::restoreBranches(session, file, work);
+    const auto told = branches ? planWithAText(lesson) : branches.error();
+    if (!told) {
+        return told.error();
+    }
+    LessonDriver driver(*told, work);
+    driver.finish();
+    Grades grades{std::vector<TaskGrade>(lesson->scenario.offers.tasks.size()),
+                  questionsOf(*lesson)};
+    bool belongs = false;
+    for (const auto& branch : *branches) {
+        const auto choices = choicesIn(branch.plan->scenario.cluster, lesson->scenario);
+        if (!choices) {
+            continue;
+        }
+        belongs = true;
+        takeAnswers(*lesson, *branch.plan, grades.answers);
+        const auto read = studentBranchOf(branch, *lesson, *choices);
+        const auto place = static_cast<std::size_t>(&branch - branches->data());
+        const auto done = read
+            ? gradeBranch(driver, lesson->scenario, *read, place, grades.tasks, work)
+            : Result<void>();
+        if (!done) {
+            return done.error();
+        }
+    }
+    if (!belongs) {
+        return Error{fmt::format("expected a session of the lesson, which begins '{}'",
+                                 toText(lesson->scenario.cluster)),
+                     file};
+    }
+    return grades;
+}
+
+std::string begunAgain(const scenario::Plan& lesson, std::string_view session, const Grades& grades,
+                       bool keepsCurrent)
+{
+    session::SavedMarks marks;
+    auto given = grades.answers.begin();
+    for (std::size_t i = 0; i < lesson.lines.size() && given != grades.answers.end(); ++i) {
+        if (script::statementOf<scenario::Ask>(lesson.lines[i]) != nullptr) {
+            if (const auto& answer = (given++)->answer) {
+                marks.answers[i] = *answer;
+            }
+        }
+    }
+    // The answers have a branch of their own, because an act ends the lines of the one that is
+    // told.
+    std::vector<session::SavedBranch> kept{
+        {"answers", 0, {}, false, withMarks(lesson.scenario.text, marks)}};
+    const auto all = session::readBranches(session, {});
+    for (std::size_t i = 0; all && i < all->size(); ++i) {
+        const auto decides = [i](const TaskGrade& each) {
+            return (each.is != TaskGrade::Is::NotTried && each.place == i)
+                || (each.sawSolution && each.placeOfSolution == i);
+        };
+        if (std::ranges::any_of(grades.tasks, decides)) {
+            kept.push_back({(*all)[i].name, 1, {}, false, (*all)[i].scenario});
+        }
+    }
+    for (std::size_t i = 0; keepsCurrent && all && i < all->size(); ++i) {
+        if ((*all)[i].current) {
+            kept.push_back({(*all)[i].name, 1, {}, false, (*all)[i].scenario});
+        }
+    }
+    kept.push_back({"lesson", 1, {}, true, lesson.scenario.text});
+    return sessionText(kept);
+}
+
+} // namespace lightcone::course

@@ -1,0 +1,268 @@
+#include "engine/lessons/tasks/student_branch.h"
+
+#include "engine/node/releases.h"
+#include "engine/scenario/interpreter/statement.h"
+#include "engine/session/runner/simulation_states.h"
+
+#include <algorithm>
+#include <map>
+#include <span>
+#include <utility>
+
+namespace lightcone::course {
+namespace {
+
+using scenario::Statement;
+
+constexpr Duration longestQuiet = std::chrono::minutes(10);
+
+bool isAnAct(const Statement& statement)
+{
+    return std::holds_alternative<scenario::Act>(statement);
+}
+
+/// Texts, questions and expectations do not change what the nodes do.
+bool movesTheRun(const Statement& statement)
+{
+    return isAnAct(statement) || std::holds_alternative<scenario::Until>(statement)
+        || std::holds_alternative<scenario::RunFor>(statement);
+}
+
+/// A run with other settings waits less strictly.
+Statement withoutLimit(Statement statement)
+{
+    const auto* until = std::get_if<scenario::Until>(&statement);
+    return until != nullptr ? Statement(scenario::Until{until->query}) : statement;
+}
+
+std::vector<Statement> movesIn(std::span<const scenario::PlannedLine> lines)
+{
+    std::vector<Statement> moves;
+    for (const auto& each : lines) {
+        if (movesTheRun(each.line.statement)) {
+            moves.push_back(withoutLimit(each.line.statement));
+        }
+    }
+    return moves;
+}
+
+std::vector<Statement> movesIn(const std::vector<std::string>& lines)
+{
+    std::vector<Statement> moves;
+    for (const auto& text : lines) {
+        if (const auto line = scenario::parseLine(text); line && movesTheRun(line->statement)) {
+            moves.push_back(withoutLimit(line->statement));
+        }
+    }
+    return moves;
+}
+
+/// An act by hand ends a branch's lines early, so either can be the longer one.
+bool beginAlike(const std::vector<Statement>& one, const std::vector<Statement>& other)
+{
+    const auto [left, right] = std::ranges::mismatch(one, other);
+    return !one.empty() && !other.empty() && (left == one.end() || right == other.end());
+}
+
+/// How many lines of the branch are the lesson's; nothing if it lacks an act of the lesson. The
+/// teacher may have changed texts and waits since.
+std::optional<std::size_t> linesOfLesson(const scenario::Plan& branch,
+                                         const std::vector<Statement>& lesson)
+{
+    auto next = lesson.begin();
+    std::size_t count = 0;
+    for (; count < branch.lines.size(); ++count) {
+        const auto statement = withoutLimit(branch.lines[count].line.statement);
+        if (!movesTheRun(statement)) {
+            continue;
+        }
+        const auto act = std::find_if(next, lesson.end(), isAnAct);
+        if (next == lesson.end()
+            || (isAnAct(statement) && (act == lesson.end() || *act != statement))) {
+            break;
+        }
+        next = isAnAct(statement) ? act + 1 : *next == statement ? next + 1 : next;
+    }
+    return std::none_of(next, lesson.end(), isAnAct) ? std::optional(count) : std::nullopt;
+}
+
+/// The last event of the branch's first lines, if nobody acts.
+EventId endOfLines(const scenario::Plan& branch, std::size_t count, EventId atMost)
+{
+    auto plan = std::make_shared<scenario::Plan>(branch);
+    plan->lines.resize(count);
+    plan->interventions.clear();
+    session::Simulation simulation(plan);
+    const auto& run = simulation.run();
+    while (!run.over() && run.last() < atMost && simulation.advance()) { }
+    return std::min(run.last(), atMost);
+}
+
+/// The number of a message means nothing in another run, but its type and its ends do.
+void nameMessage(scenario::MessageAction& act, const session::Simulation& simulation,
+                 EventId before)
+{
+    const auto flights = session::SimulationStates(simulation.view()).at(before).flights;
+    const auto meant = std::ranges::find(flights, act.message, &trace::Flight::message);
+    if (act.name || meant == flights.end()) {
+        return;
+    }
+    const auto number = std::ranges::count_if(flights, [&](const trace::Flight& each) {
+        return each.from == meant->from && each.to == meant->to && each.message <= meant->message
+            && each.payload->name() == meant->payload->name();
+    });
+    const auto& about = simulation.trace()->about();
+    act.name = {std::string(meant->payload->name()),
+                {{about.nameOf(meant->from)}},
+                {{about.nameOf(meant->to)}},
+                static_cast<std::uint32_t>(number)};
+}
+
+void readActs(StudentBranch& read, const session::RestoredBranch& branch, EventId end)
+{
+    const auto& trace = *branch.simulation->trace();
+    const EventId last(trace.size());
+    read.lessonEndsAt = end ? trace[end].at : Instant{};
+    for (auto& act : actsAfter(trace, {end, read.lessonEndsAt}, last)) {
+        const EventId before(end.value + act.events);
+        const bool isByHand =
+            std::ranges::any_of(branch.plan->interventions,
+                                [&](const auto& each) { return each.line.when->event == before; });
+        auto line = scenario::parseLine(act.line);
+        if (!line || (read.isOtherRun && !isByHand)) {
+            continue;
+        }
+        auto* done = std::get_if<scenario::Act>(&line->statement);
+        if (auto* onMessage = std::get_if<scenario::MessageAction>(done)) {
+            nameMessage(*onMessage, *branch.simulation, before);
+        }
+        act.line = toText(line->statement);
+        read.variation.acts.push_back(std::move(act));
+    }
+    // A saved session ends with an event, and does not say how long nothing happened after it.
+    const auto lastAt = last ? trace[last].at : Instant{};
+    const auto next = branch.simulation->nextAt().value_or(lastAt + longestQuiet);
+    read.variation.length = std::max(lastAt, next - Duration(1)) - read.lessonEndsAt;
+    read.variation.events = last.value - end.value;
+}
+
+/// onlyActs: a choice has turned the waits between the acts into times.
+bool playsLines(std::vector<Statement> added, bool onlyActs, const std::vector<std::string>& lines)
+{
+    const auto isLeftOut = [onlyActs](const Statement& each) { return onlyActs && !isAnAct(each); };
+    auto moves = movesIn(lines);
+    std::erase_if(added, isLeftOut);
+    std::erase_if(moves, isLeftOut);
+    return beginAlike(added, moves);
+}
+
+/// The student's copy of the lesson may have other solutions than the teacher's has by now.
+std::set<std::size_t> solutionsIn(const std::vector<Statement>& added, bool onlyActs,
+                                  const scenario::Offers& teachers, const scenario::Offers& copy)
+{
+    const auto plays = [&](const scenario::Task& task) {
+        return playsLines(added, onlyActs, task.solution);
+    };
+    std::set<std::size_t> shown;
+    for (std::size_t i = 0; i < teachers.tasks.size(); ++i) {
+        auto own = std::ranges::find(copy.tasks, teachers.tasks[i].text, &scenario::Task::text);
+        if (own == copy.tasks.end() && copy.tasks.size() == teachers.tasks.size()) {
+            own = copy.tasks.begin() + static_cast<std::ptrdiff_t>(i);
+        }
+        if (plays(teachers.tasks[i]) || (own != copy.tasks.end() && plays(*own))) {
+            shown.insert(i);
+        }
+    }
+    return shown;
+}
+
+/// A lesson names a setting whose default has changed, and the sessions of earlier releases do not.
+bool wasDefault(const std::string& protocolId, const std::string& key, const std::string& value)
+{
+    const auto* protocol = node::findProtocol(protocolId);
+    const auto setting = fmt::format(" {}={} ", key, value);
+    return protocol != nullptr
+        && std::ranges::any_of(node::stepChangesOf(protocol->card()), [&](const auto& change) {
+               return change.keepsBehaviour
+                   && fmt::format(" {} ", change.old).find(setting) != std::string::npos;
+           });
+}
+
+} // namespace
+
+std::optional<std::vector<scenario::Setting>> choicesIn(const scenario::Cluster& cluster,
+                                                        const scenario::Scenario& lesson)
+{
+    std::map<std::string, std::pair<std::string, std::string>> values; // the lesson's, and its own
+    for (const auto& setting : lesson.cluster.settings) {
+        values[setting.key].first = setting.value;
+    }
+    for (const auto& setting : cluster.settings) {
+        values[setting.key].second = setting.value;
+    }
+    std::vector<scenario::Setting> choices;
+    for (const auto& each : values) {
+        const auto& key = each.first;
+        const auto& value = each.second.second;
+        const auto offersIt = [&](const scenario::Control& control) {
+            return control.setting == key
+                && std::ranges::count(control.choices, value, &scenario::Choice::value) != 0;
+        };
+        if (value == each.second.first || key == node::releaseParameter
+            || (value.empty() && wasDefault(cluster.protocol, key, each.second.first))) {
+            continue;
+        }
+        if (std::ranges::none_of(lesson.offers.controls, offersIt)) {
+            return std::nullopt;
+        }
+        choices.push_back({key, value});
+    }
+    return cluster.protocol == lesson.cluster.protocol ? std::optional(choices) : std::nullopt;
+}
+
+std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch& branch,
+                                             const scenario::Plan& lesson,
+                                             std::vector<scenario::Setting> choices)
+{
+    const auto& plan = *branch.plan;
+    const auto course = movesIn(lesson.lines);
+    const auto own = movesIn(plan.lines);
+    // An act by hand has ended the lines. During the last wait, the lesson was over all the same.
+    const bool isCutShort = own.size() < course.size() && (own.empty() || beginAlike(own, course));
+    if (isCutShort && branch.saved.parent != 0
+        && !std::all_of(course.begin() + std::ssize(own), course.end(), [](const auto& each) {
+               return std::holds_alternative<scenario::RunFor>(each);
+           })) {
+        return std::nullopt;
+    }
+    const auto count = linesOfLesson(plan, course);
+    const auto rest = std::span(plan.lines).subspan(count.value_or(plan.lines.size()));
+    const auto added = movesIn(rest);
+    const auto byHand = std::ranges::find_if(
+        plan.interventions, [](const auto& each) { return isAnAct(each.line.statement); });
+    const bool hasActed = byHand != plan.interventions.end();
+    // The window writes a choice, and the acts before it, as lines with times.
+    const bool isChoice = !rest.empty() && rest.back().line.when.has_value();
+    StudentBranch read{branch.saved.name, {std::move(choices)}};
+    read.isOtherRun = !count && !isCutShort && std::ranges::any_of(own, isAnAct);
+    if (!isChoice
+        || variationIn(lesson.scenario, {}, *branch.simulation->trace(), {}, {}).isShown) {
+        read.solutionsShown =
+            solutionsIn(added, isChoice, lesson.scenario.offers, plan.scenario.offers);
+        const auto plays = [&](const scenario::Try& each) {
+            return playsLines(added, isChoice, each.lines);
+        };
+        read.continuesTry = std::ranges::any_of(lesson.scenario.offers.tries, plays)
+            || std::ranges::any_of(plan.scenario.offers.tries, plays);
+    }
+    if (!hasActed && !isChoice && !read.isOtherRun && read.variation.settings.empty()
+        && read.solutionsShown.empty()) {
+        return std::nullopt;
+    }
+    const auto last = branch.simulation->run().last();
+    const auto firstAct = hasActed ? std::min(byHand->line.when->event, last) : last;
+    readActs(read, branch, count && !isCutShort ? endOfLines(plan, *count, firstAct) : firstAct);
+    return read;
+}
+
+} // namespace lightcone::course

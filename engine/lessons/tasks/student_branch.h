@@ -1,0 +1,36 @@
+#pragma once
+
+#include "engine/lessons/variation.h"
+#include "engine/session/saving/saved_branches.h"
+
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+/// Separates what a student did in a saved branch from the lesson that it continues.
+namespace lightcone::course {
+
+struct StudentBranch
+{
+    std::string name;
+    Variation variation{}; ///< its acts name no event by its number
+    Instant lessonEndsAt{};
+    std::set<std::size_t> solutionsShown{}; ///< the tasks whose solution it plays or continues
+    bool continuesTry = false;
+    bool isOtherRun = false; ///< its lines are not the lesson's, so only acts by hand count
+};
+
+/// The settings that turn the lesson's cluster into this one. Nothing if it differs in a way that
+/// no control of the lesson offers.
+std::optional<std::vector<scenario::Setting>> choicesIn(const scenario::Cluster&,
+                                                        const scenario::Scenario& lesson);
+
+/// Nothing if the branch shows no solution, and the student has done nothing in it after the
+/// lesson's end.
+std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch&,
+                                             const scenario::Plan& lesson,
+                                             std::vector<scenario::Setting> choices);
+
+} // namespace lightcone::course

@@ -1,0 +1,184 @@
+#include "engine/lessons/tasks/task_condition.h"
+
+#include "engine/scenario/parser/scenario.h"
+#include "engine/scenario/parser/suggestion.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::course {
+
+Result<TaskCondition> TaskCondition::of(const scenario::Condition& written,
+                                        const trace::TracePtr& trace)
+{
+    TaskCondition bound;
+    bound.m_written = written;
+    bound.m_trace = trace;
+    const auto done = bound.bind();
+    return done ? Result<TaskCondition>(std::move(bound))
+                : fail(done.error().message, written.line);
+}
+
+bool TaskCondition::asksStates() const
+{
+    return m_is == Is::Connected || (m_query && (m_query->asksCluster() || !asksEvents()));
+}
+
+bool TaskCondition::holdsAt(EventId id, EventId since, const trace::ClusterState& state,
+                            const query::Cluster& cluster)
+{
+    if (m_is == Is::Confirmed) {
+        return isConfirmation((*m_trace)[id], cluster);
+    }
+    if (m_is == Is::Arrived) {
+        followMessages(id, cluster);
+        return m_underWay.empty();
+    }
+    if (m_filter) {
+        m_filter->pass(EventId(id.value - 1));
+        return m_filter->next(&cluster);
+    }
+    if (const auto& event = (*m_trace)[id]; m_is == Is::Broken
+        && event.kind == trace::Kind::Violation && m_invariant.value_or(event.tag) == event.tag) {
+        m_broken = id;
+    }
+    return m_broken > since && m_broken <= id ? true : holdsIn(state, cluster);
+}
+
+bool TaskCondition::holdsIn(const trace::ClusterState& state, const query::Cluster& cluster) const
+{
+    if (m_is == Is::Arrived) {
+        return state.flights.empty();
+    }
+    return m_is == Is::Connected ? isConnected(state)
+                                 : m_query && !m_filter && m_query->holds(cluster);
+}
+
+Result<void> TaskCondition::bind()
+{
+    const auto& text = m_written.text;
+    const auto words = scenario::splitOutsideQuotes(text, ' ');
+    if (words.empty()) {
+        return fail("expected a condition, found nothing");
+    }
+    if (text == "not linearizable" || text == "other settings") {
+        m_is = words.front() == "not" ? Is::NotLinearizable : Is::OtherSettings;
+        return {};
+    }
+    if (words.front() == "broken") {
+        m_is = Is::Broken;
+        return words.size() > 1 ? bindInvariant(text.substr(text.find(words[1], words[0].size())))
+                                : Result<void>();
+    }
+    if (words.front() == "connected") {
+        m_is = Is::Connected;
+        return bindNodes({words.begin() + 1, words.end()});
+    }
+    constexpr std::string_view confirmation = "confirmation of ";
+    constexpr std::string_view arrival = "arrival of ";
+    m_is = text.starts_with(confirmation) ? Is::Confirmed
+        : text.starts_with(arrival)       ? Is::Arrived
+                                          : Is::Query;
+    const auto asked = text.substr(m_is == Is::Confirmed     ? confirmation.size()
+                                       : m_is == Is::Arrived ? arrival.size()
+                                                             : 0);
+    auto query =
+        query::Query::parse(asked, query::Context::of(m_trace->about(), query::Scope::Both));
+    if (!query) {
+        return query.error();
+    }
+    if (query->asksPastStates()) {
+        return fail("expected a goal without states behind 'preceded by'");
+    }
+    if (m_is == Is::Confirmed && !query->asksEvents()) {
+        return fail("expected a query about a request after 'confirmation of'");
+    }
+    if (m_is == Is::Arrived && !query->asksEvents()) {
+        return fail("expected a query about a message after 'arrival of'");
+    }
+    if (query->asksEvents()) {
+        (m_is == Is::Arrived ? m_sends : m_filter).emplace(*query, m_trace);
+    }
+    m_query = std::move(*query);
+    return {};
+}
+
+Result<void> TaskCondition::bindInvariant(std::string name)
+{
+    std::erase(name, '"');
+    const auto& card = m_trace->about().card;
+    const auto found = std::ranges::find(card.invariants, name, &node::InvariantCard::name);
+    if (found == card.invariants.end()) {
+        return fail(
+            fmt::format("expected a check of {} after 'broken', found '{}'", card.title, name));
+    }
+    m_invariant = static_cast<std::size_t>(found - card.invariants.begin());
+    return {};
+}
+
+Result<void> TaskCondition::bindNodes(const std::vector<std::string>& names)
+{
+    std::vector<std::string> known;
+    for (const auto& member : m_trace->about().members) {
+        known.push_back(member.name);
+    }
+    for (const auto& name : names.empty() ? known : names) {
+        if (std::ranges::count(known, name) == 0) {
+            return fail(
+                fmt::format("there is no node '{}'; {}", name, scenario::suggestion(name, known)));
+        }
+        m_nodes.insert(name);
+    }
+    return {};
+}
+
+bool TaskCondition::isConfirmation(const trace::Event& event, const query::Cluster& cluster) const
+{
+    if (event.kind != trace::Kind::Reply || !event.cause
+        || event.detail != static_cast<std::uint8_t>(node::Answer::Done)) {
+        return false;
+    }
+    // Answers come in another order than their requests, and a filter only goes forward.
+    query::EventFilter request(m_query.value(), m_trace);
+    request.pass(EventId(event.cause.value - 1));
+    return request.next(&cluster);
+}
+
+bool TaskCondition::isConnected(const trace::ClusterState& state) const
+{
+    const auto& about = m_trace->about();
+    const auto isOurs = [&](const trace::LinkState& link) {
+        return m_nodes.contains(about.nameOf(link.from)) && m_nodes.contains(about.nameOf(link.to));
+    };
+    const auto fits = [&](const std::optional<scenario::NodeReference>& end) {
+        return !end || m_nodes.contains(end->words.text);
+    };
+    const auto touchesOurs = [&](const std::string& text) {
+        const auto line = scenario::parseLine(text);
+        const auto* rule = line
+            ? std::get_if<scenario::AddRule>(std::get_if<scenario::Act>(&line->statement))
+            : nullptr;
+        return rule == nullptr || (fits(rule->from) && fits(rule->to));
+    };
+    return std::ranges::none_of(state.links, isOurs)
+        && std::ranges::none_of(state.rules, touchesOurs);
+}
+
+void TaskCondition::followMessages(EventId last, const query::Cluster& cluster)
+{
+    using trace::Kind;
+    while (m_followed < last) {
+        ++m_followed.value;
+        const auto& event = (*m_trace)[m_followed];
+        const bool fits = m_sends.value().next(&cluster);
+        if ((event.kind == Kind::Send && fits)
+            || (event.kind == Kind::Duplicate && m_underWay.contains(event.cause))) {
+            m_underWay.insert(m_followed);
+        } else if (event.kind == Kind::Deliver || event.kind == Kind::Drop) {
+            m_underWay.erase(event.cause);
+        }
+    }
+}
+
+} // namespace lightcone::course

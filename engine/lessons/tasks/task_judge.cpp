@@ -1,0 +1,381 @@
+#include "engine/lessons/tasks/task_judge.h"
+
+#include "engine/faults/actions/verbs.h"
+#include "engine/lessons/tasks/followed_members.h"
+#include "engine/lessons/tasks/task_condition.h"
+#include "engine/scenario/parser/suggestion.h"
+#include "engine/session/runner/linearizability.h"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <optional>
+#include <utility>
+
+namespace lightcone::course {
+namespace {
+
+Result<std::vector<TaskCondition>> boundConditions(const std::vector<scenario::Condition>& all,
+                                                   const trace::TracePtr& trace)
+{
+    std::vector<TaskCondition> conditions;
+    for (const auto& each : all) {
+        auto bound = TaskCondition::of(each, trace);
+        if (!bound) {
+            return bound.error();
+        }
+        conditions.push_back(std::move(*bound));
+    }
+    return conditions;
+}
+
+Result<BoundTaskStep> boundStep(const scenario::TaskStep& step, const trace::TracePtr& trace)
+{
+    auto conditions = boundConditions(step.conditions, trace);
+    if (!conditions) {
+        return conditions.error();
+    }
+    if (const auto found = std::ranges::find_if(*conditions, &TaskCondition::asksSettings);
+        found != conditions->end()) {
+        return fail("expected 'other settings' only after 'never:'", found->written().line);
+    }
+    const auto& written = step.duration;
+    const auto duration = written.text.empty() ? Duration::zero() : parseDuration(written.text);
+    if (!duration) {
+        return fail(duration.error().message, written.line);
+    }
+    if (!written.text.empty() && std::ranges::any_of(*conditions, &TaskCondition::asksEvents)) {
+        return fail("expected conditions about states above 'for:', found one about events",
+                    written.line);
+    }
+    return BoundTaskStep{std::move(*conditions), written, *duration};
+}
+
+Result<std::vector<std::string>> allowedVerbs(const scenario::Condition& only)
+{
+    auto known = acts::verbWords();
+    known.insert(known.begin(), "set");
+    auto verbs = scenario::splitOutsideQuotes(only.text, ' ');
+    for (const auto& verb : verbs) {
+        if (std::ranges::count(known, verb) == 0) {
+            return fail(
+                fmt::format("there is no act '{}'; {}", verb, scenario::suggestion(verb, known)),
+                only.line);
+        }
+    }
+    return verbs;
+}
+
+/// Whether the states can differ from those after the event before it, or the time does.
+bool beginsMoment(const trace::Trace& trace, EventId id)
+{
+    using trace::Kind;
+    const auto& event = trace[id];
+    return isStep(event) || event.kind == Kind::Crash || event.kind == Kind::Pause
+        || event.kind == Kind::Resume || event.kind == Kind::Act
+        || event.at != trace[EventId(id.value - 1)].at;
+}
+
+/// Whether it changes which nodes run, or the network.
+bool changesSetup(trace::Kind kind)
+{
+    using trace::Kind;
+    constexpr std::array kinds{Kind::Start, Kind::Crash, Kind::Restart, Kind::Pause, Kind::Resume,
+                               Kind::Cut,   Kind::Heal,  Kind::Rule,    Kind::Link};
+    return std::ranges::count(kinds, kind) != 0;
+}
+
+} // namespace
+
+/// Goes through the run moment by moment. A moment is a step or an act, with its effects.
+class TaskJudge::Watch
+{
+public:
+    Watch(trace::TracePtr trace, EventId after, bool changedSettings)
+        : m_trace(std::move(trace))
+        , m_after(after)
+        , m_judged(after)
+        , m_stepBegin(after)
+        , m_changedSettings(changedSettings)
+    {
+    }
+
+    Result<void> bind(const scenario::Task& task)
+    {
+        if (task.steps.empty()) {
+            return fail("expected a line 'goal: QUERY' below the task", task.line);
+        }
+        for (const auto& step : task.steps) {
+            auto bound = boundStep(step, m_trace);
+            if (!bound) {
+                return bound.error();
+            }
+            m_steps.push_back(std::move(*bound));
+        }
+        auto forbidden = boundConditions(task.forbidden, m_trace);
+        auto verbs = forbidden ? allowedVerbs(task.only) : forbidden.error();
+        if (!verbs) {
+            return verbs.error();
+        }
+        m_forbidden = std::move(*forbidden);
+        m_verbs = std::move(*verbs);
+        m_only = task.only;
+        m_status.steps = m_steps.size();
+        say(m_steps.front().conditions.front().written());
+        const auto keepsSettings = std::ranges::find_if(m_forbidden, &TaskCondition::asksSettings);
+        if (m_changedSettings && keepsSettings != m_forbidden.end()) {
+            say(keepsSettings->written());
+            end(TaskStatus::State::Failed, m_after);
+        } else if (m_changedSettings) {
+            judgeAct("set", m_after);
+        }
+        return {};
+    }
+
+    void advance(const trace::StateSource& states, EventId last, const Progress& work, Instant now)
+    {
+        if (!isOpen() || last < m_judged) {
+            return;
+        }
+        if (!std::exchange(m_hasBegun, true)) {
+            m_setup = states.at(m_after);
+            begin();
+        }
+        std::vector<EventId> ends;
+        for (auto id = m_judged.value + 1; id <= last.value; ++id) {
+            if (id == last.value || beginsMoment(*m_trace, EventId(id + 1))) {
+                ends.emplace_back(id);
+            }
+        }
+        FollowedMembers members(m_setup);
+        const auto see = [&](EventId end) {
+            judgeMoment(end, members);
+            return isOpen() && !work.cancelled();
+        };
+        if (isOpen() && !ends.empty() && readAhead(last)) {
+            states.visitFields(ends, [&](EventId end, const trace::MemberFields& fields) {
+                followSetup(states, end);
+                members.follow(fields, timeOf(end));
+                return see(end);
+            });
+        } else if (isOpen()) {
+            for (auto end = ends.begin(); end != ends.end() && see(*end); ++end) { }
+        }
+        if (!work.cancelled()) {
+            passTime(now);
+        }
+    }
+
+    [[nodiscard]] const TaskStatus& status() const { return m_status; }
+
+private:
+    [[nodiscard]] bool isOpen() const { return m_status.state == TaskStatus::State::Open; }
+    [[nodiscard]] Instant timeOf(EventId id) const { return id ? (*m_trace)[id].at : Instant{}; }
+
+    void followSetup(const trace::StateSource& states, EventId end)
+    {
+        for (auto id = m_judged.value + 1; id <= end.value; ++id) {
+            if (changesSetup((*m_trace)[EventId(id)].kind)) {
+                m_setup = states.at(end);
+                return;
+            }
+        }
+    }
+
+    /// Judges the history for the conditions that ask for it. Returns whether any needs states.
+    bool readAhead(EventId last)
+    {
+        bool asksStates = false;
+        std::optional<judge::Verdict> history;
+        const auto prepare = [&](TaskCondition& condition) {
+            asksStates = asksStates || condition.asksStates();
+            if (condition.asksHistory()) {
+                history = history ? history : session::linearizabilityOf(m_trace, last).verdict;
+                condition.setImpossibleAnswer(history->isBroken() ? history->event : EventId{});
+            }
+        };
+        std::ranges::for_each(m_forbidden, prepare);
+        for (auto& step : m_steps) {
+            std::ranges::for_each(step.conditions, prepare);
+        }
+        return asksStates;
+    }
+
+    /// The lesson's own last state solves nothing, but the state after another setting does.
+    void begin()
+    {
+        const query::RecordedCluster cluster(m_setup);
+        auto& step = m_steps.front();
+        const auto missing = std::ranges::find_if(step.conditions, [&](const auto& each) {
+            return !each.asksEvents() && !each.holdsIn(m_setup, cluster);
+        });
+        const auto event = std::ranges::find_if(step.conditions, &TaskCondition::asksEvents);
+        if (missing != step.conditions.end() || event != step.conditions.end()) {
+            say((missing != step.conditions.end() ? missing : event)->written());
+        } else if (m_changedSettings || step.duration > Duration::zero()) {
+            hold(m_after);
+        }
+    }
+
+    void judgeMoment(EventId end, const query::Cluster& cluster)
+    {
+        passTime(timeOf(end));
+        while (isOpen() && m_judged < end) {
+            ++m_judged.value;
+            judgeForbidden(m_judged == end, cluster);
+            if (isOpen()) {
+                judgeStep(m_judged == end, cluster);
+            }
+        }
+        // A step that has just begun may hold already, and an idle cluster has no further moment.
+        for (std::size_t step = 0;
+             isOpen() && m_stepBegin == end && step < m_status.step && asksOnlyStates();) {
+            step = m_status.step;
+            judgeStep(true, cluster);
+        }
+    }
+
+    void judgeForbidden(bool endsMoment, const query::Cluster& cluster)
+    {
+        for (auto& each : m_forbidden) {
+            if ((endsMoment || each.asksEvents() || !each.asksStates())
+                && each.holdsAt(m_judged, m_after, m_setup, cluster)) {
+                say(each.written());
+                end(TaskStatus::State::Failed, m_judged);
+                return;
+            }
+        }
+        const auto& event = (*m_trace)[m_judged];
+        if (const auto* act = event.kind == trace::Kind::Act
+                ? node::payloadIf<node::Text>(event.payload.get())
+                : nullptr) {
+            judgeAct(act->text, m_judged);
+        }
+    }
+
+    void judgeAct(const std::string& line, EventId id)
+    {
+        if (!m_verbs.empty() && std::ranges::count(m_verbs, acts::splitVerb(line).word) == 0) {
+            say({line, m_only.otherwise});
+            end(TaskStatus::State::Failed, id);
+        }
+    }
+
+    [[nodiscard]] bool asksOnlyStates() const
+    {
+        return std::ranges::all_of(m_steps[m_status.step].conditions, [](const auto& each) {
+            return each.asksStates() && !each.asksEvents();
+        });
+    }
+
+    /// A missing state is named before a missing event: the event only counts in that state.
+    void judgeStep(bool endsMoment, const query::Cluster& cluster)
+    {
+        if (!endsMoment && asksOnlyStates()) {
+            return;
+        }
+        const TaskCondition* missing = nullptr;
+        for (auto& each : m_steps[m_status.step].conditions) {
+            if (!each.holdsAt(m_judged, m_stepBegin, m_setup, cluster)
+                && (missing == nullptr || (missing->asksEvents() && !each.asksEvents()))) {
+                missing = &each;
+            }
+        }
+        if (missing != nullptr) {
+            m_status.holdsSince.reset();
+            m_status.holdsFor = {};
+            say(missing->written());
+        } else {
+            hold(m_judged);
+        }
+    }
+
+    /// All conditions of the step hold at this event.
+    void hold(EventId id)
+    {
+        const auto& step = m_steps[m_status.step];
+        if (!m_status.holdsSince) {
+            m_status.holdsSince = timeOf(id);
+            m_status.holdsFor = step.duration;
+            say(step.written);
+        }
+        passTime(timeOf(id));
+    }
+
+    /// Nothing has changed since the newest judged event.
+    void passTime(Instant now)
+    {
+        if (!isOpen() || !m_status.holdsSince || now - *m_status.holdsSince < m_status.holdsFor) {
+            return;
+        }
+        m_status.holdsSince.reset();
+        m_status.holdsFor = {};
+        m_stepBegin = m_judged;
+        if (++m_status.step < m_steps.size()) {
+            say(m_steps[m_status.step].conditions.front().written());
+        } else {
+            say({});
+            end(TaskStatus::State::Solved, m_judged);
+        }
+    }
+
+    void say(const scenario::Condition& condition)
+    {
+        m_status.part = condition.text;
+        m_status.reason = condition.otherwise;
+    }
+
+    void end(TaskStatus::State state, EventId id)
+    {
+        m_status.state = state;
+        m_status.event = id;
+        m_status.holdsSince.reset();
+        m_status.holdsFor = {};
+    }
+
+    trace::TracePtr m_trace;
+    EventId m_after;
+    EventId m_judged;
+    EventId m_stepBegin; ///< where the step before the current one was reached
+    bool m_changedSettings;
+    bool m_hasBegun = false;
+    std::vector<BoundTaskStep> m_steps;
+    std::vector<TaskCondition> m_forbidden;
+    std::vector<std::string> m_verbs;
+    scenario::Condition m_only;
+    trace::ClusterState m_setup; ///< as of the newest change of a node's life or of the network
+    TaskStatus m_status;
+};
+
+TaskJudge::TaskJudge(std::unique_ptr<Watch> watch)
+    : m_watch(std::move(watch))
+{
+}
+
+TaskJudge::TaskJudge(TaskJudge&&) noexcept = default;
+TaskJudge& TaskJudge::operator=(TaskJudge&&) noexcept = default;
+TaskJudge::~TaskJudge() = default;
+
+Result<TaskJudge> TaskJudge::of(const scenario::Task& task, trace::TracePtr trace, EventId after,
+                                bool changedSettings)
+{
+    auto watch = std::make_unique<Watch>(std::move(trace), after, changedSettings);
+    if (const auto bound = watch->bind(task); !bound) {
+        return bound.error();
+    }
+    return TaskJudge(std::move(watch));
+}
+
+EventId TaskJudge::advance(const trace::StateSource& states, EventId last, const Progress& work,
+                           Instant now)
+{
+    m_watch->advance(states, last, work, now);
+    return status().state == TaskStatus::State::Solved ? status().event : EventId{};
+}
+
+const TaskStatus& TaskJudge::status() const
+{
+    return m_watch->status();
+}
+
+} // namespace lightcone::course

@@ -1,0 +1,217 @@
+#include "engine/lessons/trial_wording.h"
+
+#include "engine/faults/actions/verbs.h"
+#include "engine/render/drawing/staging.h"
+#include "engine/scenario/parser/line_kind.h"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+#include <span>
+
+namespace lightcone::course {
+namespace {
+
+std::string choiceInWords(const TrialWording& wording, const scenario::Control& control,
+                          const scenario::Choice& choice)
+{
+    return phrased(wording.words, "{control}: {choice}",
+                   {wording.told(control.label), wording.told(choice.label)});
+}
+
+/// The first of these lines.
+std::string solutionStep(const TrialWording& wording, std::span<const std::string> lines)
+{
+    const auto& line = lines.front();
+    const auto& words = wording.words;
+    const auto setting = settingIn(line);
+    for (const auto& control : wording.offers.controls) {
+        for (const auto& choice : control.choices) {
+            if (setting == scenario::Setting{control.setting, choice.value}) {
+                return choiceInWords(wording, control, choice);
+            }
+        }
+    }
+    if (scenario::isLineOf<scenario::Until>(line)) { // its query says nothing to a newcomer
+        const bool isLast = std::ranges::all_of(lines.subspan(1), [](const auto& each) {
+            return scenario::isLineOf<scenario::Expect>(each);
+        });
+        return phrased(words,
+                       isLast || line.starts_with("until replied") ? "Wait for the result"
+                                                                   : "Wait for the right moment");
+    }
+    const auto [word, arguments] = acts::splitVerb(line);
+    const auto* card = acts::findVerb(word);
+    const std::string_view step = card != nullptr ? card->step
+        : word == "run"                           ? "Let {time} pass"
+                                                  : "";
+    if (step.empty() || arguments.empty()) {
+        return line == "heal" ? phrased(words, "Heal all links") : words.said(line);
+    }
+    // The lesson's own name for a node counts before a translation of the real one.
+    const std::string rest(arguments);
+    const auto renamed = picture::Words{.staging = words.staging}.said(rest);
+    return phrased(words, step, {renamed != rest ? renamed : words.said(rest)});
+}
+
+std::string readingInWords(const picture::Words& words, const Reading& reading)
+{
+    const auto textOf = [&](double number) {
+        if (std::abs(number) >= 1e18 || (!reading.isTime && std::abs(number) < 100)) {
+            return fmt::format("{:.3g}", number);
+        }
+        const auto whole = std::llround(number);
+        return reading.isTime ? lightcone::toText(rounded(Duration(whole)))
+                              : (whole < 0 ? "-" : "")
+                + picture::grouped(static_cast<std::uint64_t>(std::abs(whole)));
+    };
+    if (!reading.number) {
+        return "–";
+    }
+    return reading.whole
+        ? phrased(words, "{part} of {whole}", {textOf(*reading.number), textOf(*reading.whole)})
+        : textOf(*reading.number);
+}
+
+ComparedFigure comparedFigure(const TrialWording& wording, const Measure& measure,
+                              std::size_t index, const std::optional<std::array<Figures, 2>>& all)
+{
+    auto title = measure.label.empty() ? phrased(wording.words, labelOf(measure.kind))
+                                       : wording.told(measure.label);
+    if (measure.label.empty() && title[0] >= 'a' && title[0] <= 'z') {
+        title[0] = static_cast<char>(title[0] - 'a' + 'A');
+    }
+    ComparedFigure figure{std::move(title)};
+    for (std::size_t side = 0; side < 2; ++side) {
+        auto& reading = figure.readings.at(side);
+        if (all && index < all->at(side).readings.size()) {
+            reading = all->at(side).readings[index];
+        }
+        figure.texts.at(side) = all ? readingInWords(wording.words, reading) : "…";
+        figure.most =
+            std::max({figure.most, reading.number.value_or(0), reading.whole.value_or(0)});
+    }
+    // A difference that rounding hides does not count, nor one from a choice that has failed.
+    for (std::size_t side = 0; all && figure.texts[0] != figure.texts[1] && side < 2; ++side) {
+        if (all->at(1 - side).failure.empty()
+            && isBetter(measure, figure.readings.at(side), figure.readings.at(1 - side))) {
+            figure.better = side;
+        }
+    }
+    return figure;
+}
+
+std::string spanInWords(const picture::Words& words, const scenario::Control& control)
+{
+    const auto read = spanOf(control);
+    const auto span = read ? *read : Duration{};
+    return phrased(words,
+                   control.setting.empty()
+                       ? "Both for the {time} after this choice, with the same random numbers."
+                       : span == Duration{}
+                       ? "Both for the whole run, with the same random numbers."
+                       : "Both for the whole run and {time} more, with the same random numbers.",
+                   {lightcone::toText(span)});
+}
+
+} // namespace
+
+std::string phrased(const picture::Words& words, std::string_view pattern,
+                    std::initializer_list<std::string_view> values)
+{
+    auto text = words.phrases ? (*words.phrases)(pattern) : std::string(pattern);
+    std::size_t at = 0;
+    for (const auto value : values) {
+        if (at = text.find('{', at); at != std::string::npos) {
+            text.replace(at, text.find('}', at) - at + 1, value);
+            at += value.size();
+        }
+    }
+    return text;
+}
+
+std::string TrialWording::standing() const
+{
+    const auto& status = trial.status;
+    if (!trial.problem.empty()) {
+        return phrased(words, "This task cannot be judged: {why}", {trial.problem});
+    }
+    if (!trial.counts) {
+        return phrased(
+            words,
+            "This run does not count: it continues a try or a solution, or changes the past.");
+    }
+    const bool failed = status.state == TaskStatus::State::Failed;
+    const auto why = status.holdsSince && !failed
+        ? phrased(words, "Keep it that way for {time}.", {lightcone::toText(status.holdsFor)})
+        : !status.reason.empty() ? told(status.reason)
+        : status.part.empty()
+        ? std::string()
+        : phrased(words, failed ? "Not allowed: {part}" : "Still missing: {part}", {status.part});
+    const auto headline =
+        phrased(words,
+                failed                ? "Not solved"
+                    : status.step > 0 ? "Not solved yet: {step} of {steps} steps done"
+                                      : "Not solved yet",
+                {std::to_string(status.step), std::to_string(status.steps)});
+    return why.empty() ? headline : headline + "\n" + why;
+}
+
+std::vector<std::string> TrialWording::solution() const
+{
+    const auto& task = offers.tasks.at(trial.task.value());
+    std::vector<std::string> steps;
+    for (auto rest = std::span(task.solution); !rest.empty();) {
+        const auto button = std::ranges::find_if(task.buttons, [&](const auto& each) {
+            return !each.lines.empty()
+                && std::ranges::mismatch(each.lines, rest).in1 == each.lines.end();
+        });
+        const bool isButton = button != task.buttons.end();
+        if (isButton || !scenario::isLineOf<scenario::Expect>(rest.front())) {
+            steps.push_back(isButton ? told(button->label) : solutionStep(*this, rest));
+        }
+        rest = rest.subspan(isButton ? button->lines.size() : 1);
+    }
+    return steps;
+}
+
+std::optional<ComparedChoices> TrialWording::comparison() const
+{
+    if (!trial.comparison) {
+        return std::nullopt;
+    }
+    const auto& [number, choices, figures] = *trial.comparison;
+    const auto& control = offers.controls[number];
+    ComparedChoices compared{
+        .title = choiceInWords(*this, control, control.choices[choices[1]]),
+        .names = {told(control.choices[choices[0]].label), told(control.choices[choices[1]].label)},
+        .isLessonsOwn = !control.figures.empty(),
+        .notes = {spanInWords(words, control)}};
+    const auto measures = measuresOf(control);
+    for (std::size_t i = 0; measures && i < measures->size(); ++i) {
+        auto figure = comparedFigure(*this, (*measures)[i], i, figures);
+        if ((*measures)[i].kind != Measure::Kind::Broken || figure.most > 0
+            || compared.isLessonsOwn) {
+            compared.figures.push_back(std::move(figure));
+        }
+    }
+    for (std::size_t side = 0; figures && side < 2; ++side) {
+        const auto& name = compared.names.at(side);
+        if (const auto& failure = figures->at(side).failure; !failure.empty()) {
+            compared.failures.push_back(
+                phrased(words, "With “{choice}” the lesson cannot run: {why}", {name, failure}));
+        } else if (side == 1 && figures->at(side).missesAWait) {
+            compared.notes.push_back(phrased(
+                words, "With “{choice}”, the run goes differently from the story.", {name}));
+        }
+    }
+    return compared;
+}
+
+std::string shownName(const trace::About& about, NodeId node, const picture::Words& words)
+{
+    const auto& names = picture::stagingOf(words).nodeNames;
+    return names.contains(node) ? names.at(node) : about.nameOf(node);
+}
+
+} // namespace lightcone::course

@@ -1,0 +1,53 @@
+#pragma once
+
+#include "engine/lessons/machine.h"
+#include "engine/render/drawing/words.h"
+
+namespace lightcone::course {
+
+/// Translates the pattern, then fills its places in order. They have names, because a template
+/// with {} would also match the texts of people's lessons.
+std::string phrased(const picture::Words& words, std::string_view pattern,
+                    std::initializer_list<std::string_view> values = {});
+
+/// The name that the pictures give a node.
+std::string shownName(const trace::About&, NodeId, const picture::Words&);
+
+/// One figure of a control's last two choices: the one before, and the present one.
+struct ComparedFigure
+{
+    std::string title;
+    std::array<Reading, 2> readings{};
+    std::array<std::string, 2> texts{};
+    std::optional<std::size_t> better{}; ///< the side that wins
+    double most = 0; ///< the value that fills a bar
+};
+
+struct ComparedChoices
+{
+    std::string title; ///< the control and its present choice
+    std::array<std::string, 2> names{};
+    std::vector<ComparedFigure> figures{};
+    bool isLessonsOwn = false; ///< the lesson has chosen the figures
+    std::vector<std::string> failures{};
+    std::vector<std::string> notes{};
+};
+
+/// What the window and playable pages say of a task or a control, in the reader's language and with
+/// the names that the pictures show.
+struct TrialWording
+{
+    const scenario::Offers& offers;
+    const Trial& trial;
+    Translate told; ///< for the lesson's texts
+    picture::Words words;
+
+    /// Why the open task is not solved: a headline, and perhaps a second line.
+    [[nodiscard]] std::string standing() const;
+    /// The open task's solution as a reader would do it, with its buttons and the controls.
+    [[nodiscard]] std::vector<std::string> solution() const;
+    /// Nothing before a choice. The texts of figures are "…" while they are measured.
+    [[nodiscard]] std::optional<ComparedChoices> comparison() const;
+};
+
+} // namespace lightcone::course

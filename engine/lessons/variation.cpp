@@ -1,0 +1,271 @@
+#include "engine/lessons/variation.h"
+
+#include "engine/trace/event_text.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <functional>
+#include <map>
+
+namespace lightcone::course {
+namespace {
+
+/// Its event marks the lesson's end in a run with other settings.
+constexpr std::string_view endOfLesson = "expect true";
+
+/// Tells the reader's acts from the lines of a try or a solution.
+constexpr std::string_view readersActs = "# The reader's acts\n";
+
+/// How much longer than the whole lesson a line without `within` waits with other settings.
+constexpr Duration longerWait = std::chrono::seconds(5);
+
+bool isText(const scenario::Line& line)
+{
+    return std::holds_alternative<scenario::Say>(line.statement)
+        || std::holds_alternative<scenario::Ask>(line.statement);
+}
+
+bool isIntervention(const scenario::Line& line)
+{
+    return line.when && line.when->kind == scenario::When::Kind::Event;
+}
+
+/// What becomes of a line of the lesson with other settings; empty: it is left out.
+std::string withOtherSettings(scenario::Line line, Duration longestWait)
+{
+    if (auto* until = std::get_if<scenario::Until>(&line.statement)) {
+        until->mayMiss = true;
+        until->within = until->within.value_or(longestWait);
+    } else if (!std::holds_alternative<scenario::Act>(line.statement)
+               && !std::holds_alternative<scenario::Let>(line.statement)
+               && !std::holds_alternative<scenario::RunFor>(line.statement)) {
+        if (!line.when) {
+            return {};
+        }
+        line.statement = scenario::RunFor{Duration(1)};
+    }
+    return toText(line) + "\n";
+}
+
+/// The lesson's text up to its end, with those settings. Comments and stage lines stay.
+std::string lessonUpTo(const scenario::Scenario& lesson, const LessonEnd& end,
+                       const std::vector<scenario::Setting>& settings)
+{
+    auto cluster = lesson.cluster;
+    for (const auto& setting : settings) {
+        std::erase_if(cluster.settings, [&](const auto& each) { return each.key == setting.key; });
+        cluster.settings.push_back(setting);
+    }
+    std::map<std::size_t, std::string> replaced; // by the number of the physical line
+    const auto replace = [&](std::size_t first, std::size_t last, const std::string& text) {
+        for (auto number = first; number <= last; ++number) {
+            replaced[number] = number == first ? text : std::string();
+        }
+    };
+    replace(cluster.firstLine, cluster.lastLine, toText(cluster) + "\n");
+    auto lastLine = std::string::npos;
+    std::size_t texts = 0;
+    for (const auto& line : lesson.lines) {
+        if (isIntervention(line)) {
+            replace(line.place.line, line.lastLine, {});
+        } else if (!settings.empty()) {
+            replace(line.place.line, line.lastLine,
+                    withOtherSettings(line, end.at.time_since_epoch() + longerWait));
+        }
+        if (isText(line) && ++texts == end.texts) {
+            lastLine = line.lastLine;
+        }
+    }
+    std::string text;
+    std::string_view rest = lesson.text;
+    for (std::size_t number = 1; !rest.empty() && number <= lastLine; ++number) {
+        const auto length = std::min(rest.find('\n'), rest.size());
+        const auto other = replaced.find(number);
+        text +=
+            other != replaced.end() ? other->second : std::string(rest.substr(0, length)) + "\n";
+        rest.remove_prefix(std::min(length + 1, rest.size()));
+    }
+    return settings.empty() ? text : fmt::format("{}{}\n", text, endOfLesson);
+}
+
+/// The choices of the lesson's controls in a cluster line, if they are not the lesson's.
+std::vector<scenario::Setting> settingsChosenIn(const scenario::Scenario& lesson,
+                                                const scenario::Cluster& cluster)
+{
+    auto settings = cluster.settings;
+    std::erase_if(settings, [&](const scenario::Setting& setting) {
+        return std::ranges::count(lesson.cluster.settings, setting) > 0
+            || std::ranges::none_of(lesson.offers.controls, [&](const scenario::Control& control) {
+                   return control.setting == setting.key
+                       && std::ranges::count(control.choices, setting.value,
+                                             &scenario::Choice::value)
+                       > 0;
+               });
+    });
+    return settings;
+}
+
+/// Without those that the lesson has anyway. A control's first choice may be the protocol's
+/// default.
+std::vector<scenario::Setting> changesIn(const scenario::Scenario& lesson,
+                                         std::vector<scenario::Setting> settings)
+{
+    const auto& own = lesson.cluster.settings;
+    const auto& controls = lesson.offers.controls;
+    std::erase_if(settings, [&](const scenario::Setting& setting) {
+        const auto named = std::ranges::find(own, setting.key, &scenario::Setting::key);
+        const auto control = std::ranges::find(controls, setting.key, &scenario::Control::setting);
+        return named != own.end()
+            ? named->value == setting.value
+            : control != controls.end() && control->initial < control->choices.size()
+                && control->choices[control->initial].value == setting.value;
+    });
+    return settings;
+}
+
+bool marksItsEnd(const scenario::Scenario& run)
+{
+    return std::ranges::any_of(run.lines, [](const scenario::Line& line) {
+        return std::holds_alternative<scenario::Expect>(line.statement)
+            && toText(line) == endOfLesson;
+    });
+}
+
+/// Release 0.3 ran a choice as the acts of the lesson and of the reader, at their old times.
+bool isChoiceOfOldRelease(const scenario::Scenario& lesson, const scenario::Scenario& run)
+{
+    return std::ranges::any_of(lesson.lines, isText) && std::ranges::none_of(run.lines, isText)
+        && !marksItsEnd(run);
+}
+
+/// The earliest time, from the lesson's end, of a line that runs after this event. A line comes
+/// before the messages and timers of its instant, so it must be later than they are.
+Duration timeOfLineAfter(const trace::Trace& trace, const LessonEnd& end, EventId event)
+{
+    if (event <= end.event) {
+        return {};
+    }
+    const auto after = std::max(trace[event].at - end.at, Duration{});
+    for (auto id = event; id > end.event && trace[id].at == trace[event].at; --id.value) {
+        if (trace[id].kind == trace::Kind::Deliver || trace[id].kind == trace::Kind::Timer) {
+            return after + Duration(1);
+        }
+    }
+    return after;
+}
+
+} // namespace
+
+std::optional<scenario::Setting> settingIn(std::string_view line)
+{
+    constexpr std::string_view verb = "set ";
+    const auto equals = line.find('=');
+    if (!line.starts_with(verb) || equals == std::string_view::npos) {
+        return std::nullopt;
+    }
+    std::string value(line.substr(equals + 1));
+    std::erase(value, '"');
+    return scenario::Setting{std::string(line.substr(verb.size(), equals - verb.size())), value};
+}
+
+std::string lessonWith(const scenario::Scenario& scenario, const std::vector<std::string>& lines,
+                       const std::string& then)
+{
+    std::vector<scenario::Setting> settings;
+    std::string added;
+    for (const auto& line : lines) {
+        if (const auto setting = settingIn(line)) {
+            settings.push_back(*setting);
+        } else {
+            added += line + "\n";
+        }
+    }
+    const auto text = lessonUpTo(scenario, {}, changesIn(scenario, settings)) + added;
+    return then.empty() ? text : text + toText(scenario::Statement(scenario::Say{then})) + "\n";
+}
+
+std::string scenarioOf(const scenario::Scenario& lesson, const LessonEnd& end,
+                       const Variation& variation)
+{
+    const auto settings = changesIn(lesson, variation.settings);
+    auto text = lessonUpTo(lesson, end, settings);
+    text += variation.isShown ? std::string_view() : readersActs;
+    Duration before{};
+    const auto add = [&](Duration after, std::string_view line) {
+        text += settings.empty()
+            ? fmt::format("at {}ns {}\n", (end.at + after).time_since_epoch().count(), line)
+            : fmt::format("at +{}ns {}\n", std::max(after - before, Duration{}).count(), line);
+        before = after;
+    };
+    for (const auto& act : variation.acts) {
+        add(act.after, act.line);
+    }
+    add(std::max(variation.length, before), "run 1ns");
+    return text;
+}
+
+std::optional<LessonEnd> lessonEndIn(const scenario::Scenario& lesson, const LessonEnd& own,
+                                     const trace::Trace& trace, EventId last)
+{
+    const auto run = scenario::parseScenario(trace.about().scenario);
+    if (run && isChoiceOfOldRelease(lesson, *run)) {
+        return LessonEnd{std::min(eventAt(trace, own.at), last), own.at, own.texts};
+    }
+    if (!run || run->cluster == lesson.cluster || !marksItsEnd(*run)) {
+        return own;
+    }
+    for (EventId id(1); id <= last; ++id.value) {
+        if (trace[id].kind == trace::Kind::Expect && textOf(trace[id]) == endOfLesson) {
+            return LessonEnd{id, trace[id].at, own.texts};
+        }
+    }
+    return std::nullopt;
+}
+
+std::vector<TimedAct> actsAfter(const trace::Trace& trace, const LessonEnd& end, EventId last)
+{
+    std::vector<TimedAct> acts;
+    for (EventId id(end.event.value + 1); id <= last; ++id.value) {
+        if (const auto& event = trace[id]; event.kind == trace::Kind::Act) {
+            acts.push_back({event.at - end.at, textOf(event), id.value - 1 - end.event.value});
+        }
+    }
+    return acts;
+}
+
+Variation variationIn(const scenario::Scenario& lesson, const LessonEnd& own,
+                      const trace::Trace& trace, EventId last, Instant now)
+{
+    Variation variation;
+    if (const auto run = scenario::parseScenario(trace.about().scenario)) {
+        const auto lines = [](const scenario::Scenario& of) {
+            return std::ranges::count_if(of.lines, std::not_fn(isIntervention));
+        };
+        variation.settings = settingsChosenIn(lesson, run->cluster);
+        variation.isShown = run->text.find(readersActs) == std::string::npos
+            && !isChoiceOfOldRelease(lesson, *run)
+            && (!variation.settings.empty() ? marksItsEnd(*run) : lines(*run) > lines(lesson));
+    }
+    const auto end = lessonEndIn(lesson, own, trace, last);
+    if (!end) {
+        return variation;
+    }
+    variation.acts = actsAfter(trace, *end, last);
+    for (auto& act : variation.acts) {
+        const EventId event(end->event.value + std::exchange(act.events, 0) + 1);
+        act.after = timeOfLineAfter(trace, *end, event);
+    }
+    variation.length = std::max(now - end->at, timeOfLineAfter(trace, *end, last));
+    return variation;
+}
+
+bool hasLoad(std::string_view text)
+{
+    const auto parsed = scenario::parseScenario(text);
+    return parsed && std::ranges::any_of(parsed->lines, [](const scenario::Line& line) {
+               const auto* act = std::get_if<scenario::Act>(&line.statement);
+               return act != nullptr && std::holds_alternative<scenario::Load>(*act);
+           });
+}
+
+} // namespace lightcone::course

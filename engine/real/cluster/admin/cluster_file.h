@@ -1,0 +1,32 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/real/cluster/admin/toml_reader.h"
+#include "engine/real/cluster/transport/tls.h"
+#include "engine/real/cluster/wire/messages.h"
+
+#include <string>
+#include <vector>
+
+/// A cluster file, as `lightcone-node init` writes it for clients and explorers: the nodes'
+/// addresses and the credentials to use. The manual lists the keys.
+namespace lightcone::cluster {
+
+struct ClusterFile
+{
+    std::string cluster{};
+    std::string clusterId{}; ///< empty: the cluster has none
+    std::string protocol{};
+    std::vector<MemberAddress> members{}; ///< members without an id are numbered from 1
+    TlsFiles tls{}; ///< paths resolved from the file's folder
+    std::string token{}; ///< the content of the token file
+};
+
+Result<ClusterFile> readClusterFile(const std::string& path);
+
+// Parts that node files and cluster files share.
+Result<std::vector<MemberAddress>> readMembers(TomlTable& root);
+Result<TlsFiles> readTlsFiles(TomlTable& root, const TomlFile& file);
+Result<std::string> readTokenFile(const std::string& path);
+
+} // namespace lightcone::cluster

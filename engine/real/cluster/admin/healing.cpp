@@ -1,0 +1,87 @@
+#include "engine/real/cluster/admin/healing.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <functional>
+#include <map>
+#include <set>
+
+namespace lightcone::cluster {
+
+namespace {
+
+const std::string& nameOfFault(const FaultInForce& fault)
+{
+    return fault.rule.empty() ? fault.line : fault.rule;
+}
+
+} // namespace
+
+std::vector<FaultInForce> faultsIn(const ClusterHealth& health)
+{
+    // A restarted node has only the newer rules, and numbers them differently.
+    auto members = health.members;
+    std::ranges::stable_sort(members, std::greater(),
+                             [](const MemberHealth& each) { return each.status.upSeconds; });
+    std::vector<FaultInForce> all;
+    std::set<std::string> names;
+    for (const auto& member : members) {
+        for (const auto& fault : member.status.faults) {
+            if (names.insert(nameOfFault(fault)).second) {
+                all.push_back(fault);
+            }
+        }
+    }
+    // The rules keep their order, and nothing depends on which node has answered.
+    std::ranges::stable_sort(all, {}, [](const FaultInForce& each) {
+        return each.rule.empty() ? each.line : std::string();
+    });
+    return all;
+}
+
+Result<void> endFaults(Admin& admin, const ClusterHealth& health,
+                       const std::vector<std::string>& lines)
+{
+    const auto isMeant = [&](const FaultInForce& each) {
+        return std::ranges::count(lines, each.line) > 0;
+    };
+    auto all = faultsIn(health);
+    const auto cuts = [](const FaultInForce& each) { return each.ending.starts_with("heal"); };
+    const bool keepsCuts = std::ranges::any_of(
+        all, [&](const FaultInForce& each) { return cuts(each) && !isMeant(each); });
+    std::erase_if(all, std::not_fn(isMeant));
+    std::ranges::reverse(all); // so that the other rules keep their numbers
+    std::map<std::string, std::string> reasons; // by the addresses that were asked
+    for (const auto& fault : all) {
+        std::vector<std::string> addresses;
+        for (const auto& member : health.members) {
+            if (std::ranges::count(member.status.faults, nameOfFault(fault), nameOfFault) > 0) {
+                addresses.push_back(admin.controlOf(member.name));
+            }
+        }
+        // Without a line, a node heals link by link, and leaves the other cuts.
+        const auto line = keepsCuts && cuts(fault) ? std::string() : fault.ending;
+        const auto answers =
+            admin.ask(addresses, InjectFault{1, faults::RemoveRule{nameOfFault(fault)}, line},
+                      admin.plan().patience);
+        for (std::size_t i = 0; i < answers.size(); ++i) {
+            reasons[addresses[i]] = answers[i].whyNot;
+        }
+    }
+    // One ending can end several faults, so only the next status says whether a refusal matters.
+    for (const auto& member : admin.survey().members) {
+        const auto& why = reasons[admin.controlOf(member.name)];
+        if (const auto left = std::ranges::find_if(member.status.faults, isMeant);
+            left != member.status.faults.end()) {
+            return fail(fmt::format("'{}' still acts on {}{}", left->line, member.name,
+                                    why.empty() ? "" : ": " + why));
+        }
+        if (!member.whyDown.empty() && !why.empty()) {
+            return fail(
+                fmt::format("{} has not confirmed the end of its faults: {}", member.name, why));
+        }
+    }
+    return {};
+}
+
+} // namespace lightcone::cluster

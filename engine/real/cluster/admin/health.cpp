@@ -1,0 +1,389 @@
+#include "engine/real/cluster/admin/health.h"
+
+#include "engine/trace/duration_text.h"
+#include "engine/trace/symptom_log.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <tuple>
+
+namespace lightcone::cluster {
+
+namespace {
+
+using trace::Symptom;
+
+/// Whether a member has been behind for `stallSeconds` without any progress.
+bool isStalled(const NodeStatus& status, std::int64_t othersBefore)
+{
+    // Some roles, such as a monitor, keep no log and stay at 0.
+    const bool follows = status.committed > 0 || status.role == "follower"
+        || status.role == "learner" || status.role == "joining";
+    return follows && status.committed == status.committedBefore && status.committed < othersBefore;
+}
+
+/// One warning is enough: the settings for the longest round trip fit all others.
+void warnOfRoundTrip(ClusterHealth& health)
+{
+    const auto& worst = *std::ranges::max_element(health.members, {}, [](const MemberHealth& each) {
+        return std::pair(!each.status.roundTripWarning.empty(), each.status.roundTripMicroseconds);
+    });
+    if (!worst.status.roundTripWarning.empty()) {
+        health.symptoms.push_back(
+            {"roundTrip", "", "", worst.status.roundTripWarning, Symptom::Level::Warning});
+    }
+}
+
+/// Statuses are taken at different moments, and a new leader must first learn what is committed.
+/// So only what a member had committed `stallSeconds` ago counts.
+bool isAhead(const NodeStatus& status, const NodeStatus& leader)
+{
+    return leader.leads && leader.roleSeconds >= 2 && leader.committed >= 0
+        && std::min(status.committed, status.committedBefore) > leader.committed;
+}
+
+bool isPaused(const MemberHealth& member)
+{
+    return std::ranges::count(member.status.conditions, pausedCondition, &Symptom::name) != 0;
+}
+
+/// What is wrong with a voting member's log; without a name if nothing is.
+Symptom symptomOfLog(const MemberHealth& member, const MemberHealth& best, std::int64_t committed,
+                     std::int64_t committedBefore)
+{
+    const auto& status = member.status;
+    const auto& name = member.name;
+    if (isAhead(status, best.status)) {
+        return {"ahead", name, "",
+                fmt::format("{0} is ahead of its leader {1}, at entry {2} against {3}, so "
+                            "acknowledged writes may be lost: stop {0}, and run 'lightcone-node "
+                            "inspect' on it",
+                            name, best.name, status.committed, best.status.committed)};
+    }
+    // A member that an operator has paused or cut off is meant to fall behind.
+    const auto level = isPaused(member) || !status.cutFrom.empty() ? Symptom::Level::Warning
+                                                                   : Symptom::Level::Alarm;
+    // An election takes less than a second.
+    if (best.status.leads && status.roleSeconds >= 2
+        && (status.role == "candidate" || status.role == "preCandidate")) {
+        return {"behind", name, "", name + " does not hear the leader " + best.name, level};
+    }
+    if (isStalled(status, committedBefore)) {
+        return {"behind", name, "",
+                fmt::format("{} has stayed at entry {} of {} for at least {}", name,
+                            status.committed, committed, ageText(stallSeconds)),
+                level};
+    }
+    return status.role == "joining"
+        ? Symptom{"behind", name, "", name + " is not in the view yet", level}
+        : Symptom{};
+}
+
+/// Adds what a member that answers says of itself.
+void addReported(ClusterHealth& health, const MemberHealth& member)
+{
+    const auto& status = member.status;
+    const auto& name = member.name;
+    auto& all = health.symptoms;
+    if (status.upSeconds < 0) {
+        all.push_back({"noStatus", name, "", name + " answers, but its build reports no status"});
+    }
+    for (const auto& each : status.conditions) {
+        if (each.name != pausedCondition) { // it is among the injected faults
+            all.push_back({each.name, name, each.peer, name + ": " + each.text, each.level});
+        }
+    }
+    // Releases up to 0.4 have only the sentences.
+    for (std::size_t i = 0; i < status.alarms.size() && status.conditions.empty(); ++i) {
+        all.push_back({status.role == "aside" ? trace::asideSymptom : "alarm", name,
+                       std::to_string(i + 1), name + ": " + status.alarms[i]});
+    }
+    for (const auto& peer : status.unreached) {
+        const auto* other = health.member(peer);
+        if (other != nullptr && other->whyDown.empty() && !isPaused(*other) && !isPaused(member)) {
+            all.push_back({trace::disconnectedSymptom, name, peer,
+                           fmt::format("{} has no connection to {}", name, peer)});
+        }
+    }
+    for (const auto& fault : status.faults) {
+        Symptom injected{trace::injectedSymptom, "", fault.line,
+                         fmt::format("'{}' was injected by {}; 'lightcone-cli heal' ends it",
+                                     fault.line, fault.by.empty() ? "an operator" : fault.by),
+                         Symptom::Level::Warning};
+        if (std::ranges::none_of(all, [&](const auto& each) { return each.isSame(injected); })) {
+            all.push_back(std::move(injected));
+        }
+    }
+}
+
+struct Need
+{
+    std::vector<const MemberHealth*> among{};
+    std::int64_t count = 0;
+};
+
+/// The voters change while the cluster runs, so no card names them.
+std::vector<Need> needsOf(const ClusterHealth& health, const std::vector<std::string>& voters,
+                          const boost::json::value& told)
+{
+    constexpr std::size_t mostNeeds = 16;
+    std::vector<Need> needs;
+    const auto add = [&](const auto& isAmong, std::int64_t count) {
+        Need need;
+        for (const auto& member : health.members) {
+            if (isAmong(member)) {
+                need.among.push_back(&member);
+            }
+        }
+        need.count = std::clamp<std::int64_t>(count, 0, std::ssize(need.among));
+        needs.push_back(std::move(need));
+    };
+    if (!voters.empty()) {
+        add([](const MemberHealth& member) { return member.votes; }, std::ssize(voters) / 2 + 1);
+    }
+    for (const auto& each : told.is_array() ? told.get_array() : boost::json::array()) {
+        boost::system::error_code ignored;
+        const auto* among = each.find_pointer("/among", ignored);
+        const auto* count = each.find_pointer("/count", ignored);
+        if (among != nullptr && among->is_array() && count != nullptr && count->is_int64()
+            && needs.size() < mostNeeds) {
+            const auto isNamed = [&](const MemberHealth& member) {
+                return std::ranges::count(among->get_array(), boost::json::value(member.name)) > 0;
+            };
+            add(isNamed, count->get_int64());
+        }
+    }
+    return needs;
+}
+
+/// Whether both members run, and no injected fault keeps them apart.
+bool areInTouch(const MemberHealth& one, const MemberHealth& other)
+{
+    return one.whyDown.empty() && other.whyDown.empty() && !isPaused(one) && !isPaused(other)
+        && std::ranges::count(one.status.cutFrom, other.name) == 0
+        && std::ranges::count(other.status.cutFrom, one.name) == 0;
+}
+
+/// An injected fault is only a warning while a member of the first need reaches enough of each.
+void noteTooFewLeft(ClusterHealth& health, const std::vector<Need>& needs)
+{
+    if (std::ranges::none_of(health.members, [](const MemberHealth& each) {
+            return isPaused(each) || !each.status.cutFrom.empty();
+        })) {
+        return;
+    }
+    if (needs.empty() || needs.front().among.empty()) {
+        health.symptoms.push_back(
+            {"unknownNeeds", "", "", "whether enough members are left", Symptom::Level::Unwatched});
+        return;
+    }
+    std::pair<std::size_t, std::int64_t> best; // the needs that are met, and what the next has
+    for (const auto* centre : needs.front().among) {
+        std::size_t met = 0;
+        std::int64_t left = 0;
+        for (; met < needs.size(); ++met) {
+            left = std::ranges::count_if(
+                needs[met].among, [&](const auto* each) { return areInTouch(*centre, *each); });
+            if (left < needs[met].count) {
+                break;
+            }
+        }
+        if (met == needs.size()) {
+            return;
+        }
+        best = std::max(best, {met, left});
+    }
+    const auto& unmet = needs[best.first];
+    std::vector<std::string> names;
+    std::ranges::transform(unmet.among, std::back_inserter(names), &MemberHealth::name);
+    health.symptoms.push_back(
+        {"tooFewLeft", "", "",
+         names.size() == 1
+             ? fmt::format("the cluster needs {}, which is out of reach", names.front())
+             : fmt::format("the cluster needs {} of {}, but has {} within reach", unmet.count,
+                           fmt::join(names, ", "), best.second)});
+}
+
+void noteEarlierReleases(ClusterHealth& health)
+{
+    std::vector<std::string> names;
+    for (const auto& member : health.members) {
+        if (member.status.upSeconds >= 0 && !member.status.hasConditions) {
+            names.push_back(member.name);
+        }
+    }
+    if (!names.empty()) {
+        health.symptoms.push_back(
+            {"earlierRelease", "", "",
+             fmt::format(
+                 "injected faults and the protocol's own alarms on {}: that needs release 0.5",
+                 fmt::join(names, ", ")),
+             Symptom::Level::Unwatched});
+    }
+}
+
+/// The running voters that compare their data in this way.
+std::vector<std::string> membersThat(const ClusterHealth& health, std::string_view comparison)
+{
+    std::vector<std::string> names;
+    for (const auto& member : health.members) {
+        if (member.votes && member.whyDown.empty() && member.status.comparison == comparison) {
+            names.push_back(member.name);
+        }
+    }
+    return names;
+}
+
+/// Those of the replicas whose data equals that of the first one, directly or through others. Each
+/// must say so itself, because only it knows whether the comparison covered its whole log.
+std::vector<std::string> equalToFirst(const ClusterHealth& health,
+                                      const std::vector<std::string>& replicas)
+{
+    const auto names = [&](const std::string& member, const std::string& other) {
+        return std::ranges::count(health.member(member)->status.equalTo, other) != 0;
+    };
+    std::vector<std::string> equal{replicas.front()};
+    for (std::size_t i = 0; i < equal.size(); ++i) {
+        for (const auto& other : replicas) {
+            if (std::ranges::count(equal, other) == 0 && names(other, equal[i])
+                && names(equal[i], other)) {
+                equal.push_back(other);
+            }
+        }
+    }
+    return equal;
+}
+
+void concludeComparison(ClusterHealth& health, const std::vector<std::string>& replicas)
+{
+    std::vector<std::string> largest;
+    for (auto rest = replicas; !rest.empty(); rest.erase(rest.begin())) {
+        if (auto equal = equalToFirst(health, rest); equal.size() > largest.size()) {
+            largest = std::move(equal);
+        }
+    }
+    std::vector<std::string> equal;
+    std::vector<std::string> others;
+    std::vector<std::int64_t> indexes;
+    for (const auto& name : replicas) {
+        if (largest.size() > 1 && std::ranges::count(largest, name) != 0) {
+            equal.push_back(name);
+            indexes.push_back(health.member(name)->status.equalAt);
+        } else {
+            others.push_back(name);
+        }
+    }
+    if (!equal.empty()) {
+        const auto [first, last] = std::ranges::minmax(indexes);
+        health.checked.push_back(fmt::format("{} had the same data at entry {}{}", namesText(equal),
+                                             first, first == last ? "" : " or later"));
+    }
+    if (!others.empty()) {
+        health.unchecked.push_back("no comparison has confirmed the data of " + namesText(others));
+        health.isComparing = replicas.size() > 1;
+    }
+}
+
+void concludeChecks(ClusterHealth& health)
+{
+    const auto earlier = membersThat(health, "");
+    const auto replicas = membersThat(health, comparesByHash);
+    const auto mayBeReplica = [](const MemberHealth& each) {
+        return each.votes && each.status.comparison != nothingToCompare;
+    };
+    if (std::ranges::count_if(health.members, mayBeReplica) > 1) {
+        concludeComparison(health, replicas);
+        if (const auto others = membersThat(health, cannotCompare); !others.empty()) {
+            health.unchecked.push_back(
+                fmt::format("the data of {} cannot be compared, because no common log says when "
+                            "it must be equal",
+                            namesText(others)));
+        }
+    }
+    if (!earlier.empty()) {
+        health.unchecked.push_back(
+            fmt::format("the data of {} is neither compared nor watched: that needs release 0.4",
+                        namesText(earlier)));
+    }
+}
+
+} // namespace
+
+void conclude(ClusterHealth& health, const boost::json::value& needs)
+{
+    if (health.members.empty()) {
+        return;
+    }
+    warnOfRoundTrip(health);
+    // A deposed leader may not know it yet, so the newest term decides.
+    const auto& best = *std::ranges::max_element(health.members, {}, [](const MemberHealth& each) {
+        return std::tuple(each.status.leads, each.status.termNumber, each.status.committed);
+    });
+    health.leader = best.status.leads && !isPaused(best) ? best.name : "";
+    std::int64_t committed = -1;
+    std::int64_t committedBefore = -1;
+    bool allReport = true;
+    for (auto& member : health.members) {
+        committed = std::max(committed, member.status.committed);
+        committedBefore = std::max(committedBefore, member.status.committedBefore);
+        allReport = allReport && (!member.whyDown.empty() || member.status.upSeconds >= 0);
+        member.removed = std::ranges::any_of(health.members, [&](const MemberHealth& other) {
+            return std::ranges::count(other.status.removed, member.name) != 0;
+        });
+        member.votes = !member.removed
+            && (best.status.voters.empty()
+                || std::ranges::count(best.status.voters, member.name) != 0);
+    }
+    // Leaderless strategies commit no log, and Paxos needs no leader for a single value.
+    const bool isSingle = std::ranges::any_of(
+        health.members, [](const MemberHealth& each) { return each.status.role == "proposer"; });
+    const bool awaitsLeader = std::ranges::any_of(health.members, [](const MemberHealth& each) {
+        const auto& role = each.status.role;
+        return role == "backup" || role == "fenced" || role == "follower";
+    });
+    if (health.leader.empty() && allReport && !isSingle
+        && (committed > 0 || awaitsLeader || !best.status.voters.empty())) {
+        const bool allAnswer = std::ranges::all_of(health.members, [](const MemberHealth& each) {
+            return !each.votes || each.whyDown.empty();
+        });
+        health.symptoms.push_back(
+            {.name = trace::leaderlessSymptom,
+             .text = allAnswer ? "no member leads" : "no member leads among those that answer"});
+    }
+    noteTooFewLeft(health, needsOf(health, best.status.voters, needs));
+    for (auto& member : health.members) {
+        const auto& status = member.status;
+        member.lag =
+            status.committed > 0 || !status.voters.empty() ? committed - status.committed : -1;
+        if (member.votes && !member.whyDown.empty()) {
+            health.symptoms.push_back({trace::unreachedSymptom, member.name, "",
+                                       member.name + " is not reached: " + member.whyDown});
+        }
+        if (auto symptom = symptomOfLog(member, best, committed, committedBefore);
+            member.votes && !symptom.name.empty()) {
+            health.symptoms.push_back(std::move(symptom));
+        }
+        if (member.whyDown.empty()) {
+            addReported(health, member);
+        }
+    }
+    for (const auto& each : health.symptoms) {
+        if (each.level != Symptom::Level::Unwatched) {
+            (each.level == Symptom::Level::Alarm ? health.problems : health.warnings)
+                .push_back(each.text);
+        }
+    }
+    noteEarlierReleases(health);
+    concludeChecks(health);
+}
+
+std::string ageText(std::int64_t seconds)
+{
+    // The number comes from a node, and may not fit a Duration.
+    const std::chrono::seconds age(
+        std::min<std::int64_t>(seconds, Duration::max() / std::chrono::seconds(1)));
+    return seconds < 0 ? "-" : trace::durationText(age, trace::Precision::Age);
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "engine/real/cluster/transport/transport.h"
+
+#include <boost/asio/steady_timer.hpp>
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+namespace lightcone::cluster {
+
+/// Finds out who answers at the addresses that a person gave and no member names, as those of a
+/// tunnel. Destroying it cancels all attempts.
+class GivenAddresses
+{
+public:
+    GivenAddresses(const boost::asio::any_io_executor&, const std::vector<Dial::Plan>& given,
+                   const std::vector<MemberAddress>&);
+
+    /// Greets the addresses whose member is not known yet.
+    void ask();
+
+    /// Also calls `done` from the executor, when all have answered or after `patience`, and even
+    /// if this object is gone.
+    void ask(Duration patience, std::function<void()> done);
+
+    /// Where that member has answered; otherwise the address that it names.
+    [[nodiscard]] Address of(NodeId, const Address& named) const;
+
+    /// An attempt at of() has failed. A given address may lead to several members, so it takes
+    /// turns with the named one. Returns whether the named one is next.
+    bool tryOther(NodeId);
+
+private:
+    struct Stranger
+    {
+        Dial::Plan plan;
+        std::unique_ptr<Dial> dial{};
+        bool isAsked = false;
+        NodeId member{};
+        bool hasFailed = false;
+    };
+
+    void settle(Stranger&, NodeId member);
+
+    boost::asio::steady_timer m_timer;
+    std::vector<Stranger> m_strangers;
+};
+
+} // namespace lightcone::cluster

@@ -1,0 +1,106 @@
+#include "engine/real/cluster/host/alarms/card_alarms.h"
+
+#include "engine/describe/text.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/trace/card_rows.h"
+#include "engine/trace/card_scope.h"
+
+#include <utility>
+
+namespace lightcone::cluster {
+namespace {
+
+using trace::meaningOf;
+
+std::string filledAlarm(std::string_view pattern, const trace::CardScope& scope,
+                        const std::string& subject)
+{
+    std::string text;
+    while (!pattern.empty()) {
+        text += trace::takeUpTo(pattern, "{");
+        if (const auto path = trace::takeUpTo(pattern, "}"); !path.empty()) {
+            text += path == "subject" ? subject : scope.word(path).value_or("?");
+        }
+    }
+    return text;
+}
+
+} // namespace
+
+CardAlarms::CardAlarms(const node::Card& card, const node::Setup& setup)
+{
+    m_about.members = setup.members;
+    m_about.parameters = setup.parameters;
+    for (const auto& row : card.pictures.episodes) {
+        if (!meaningOf(row, "alarm").empty()
+            && trace::CardScope(m_about, &setup.parameters).holds(row.when)) {
+            const auto after = parseDuration(meaningOf(row, "after"));
+            m_rows.push_back({row, after ? *after : Duration::zero()});
+        }
+    }
+}
+
+void CardAlarms::tick(const node::Node& node, Instant now)
+{
+    if (now < m_next) {
+        return;
+    }
+    const auto begun = steadyNow();
+    m_found.clear();
+    for (auto& row : m_rows) {
+        read(row, node, now);
+    }
+    m_next = now
+        + std::clamp<Duration>(100 * (steadyNow() - begun), std::chrono::milliseconds(450),
+                               std::chrono::seconds(5));
+}
+
+/// A row raises one alarm, about the first of its cases that has lasted long enough.
+void CardAlarms::read(Row& row, const node::Node& node, Instant now)
+{
+    const auto& card = row.card;
+    const auto before = std::exchange(row.since, {});
+    const auto place = m_found.size();
+    int cases = 0;
+    const auto note = [&](const describe::Value& value, const std::string& subject) {
+        const trace::CardScope scope(m_about, &value);
+        const auto key = subject + filledAlarm(meaningOf(card, "same"), scope, {});
+        const auto known = before.find(key);
+        const auto since = row.since[key] = known != before.end() ? known->second : now;
+        cases += now - since >= row.after ? 1 : 0;
+        if (now - since >= row.after
+            && std::ranges::count(m_found, card.name, &trace::Symptom::name) == 0) {
+            m_found.push_back(
+                {.name = card.name, .text = filledAlarm(meaningOf(card, "alarm"), scope, subject)});
+        }
+    };
+    const auto none = meaningOf(card, "none");
+    const auto field = node.field(meaningOf(card, "each"));
+    const auto& elements = trace::elementsOf(field.exists() ? &field : nullptr);
+    const std::size_t step = field.exists() && field.kind() == describe::ShapeKind::Map ? 2 : 1;
+    for (auto i = step - 1; i < elements.size(); i += step) {
+        if (!trace::CardScope(m_about, &elements[i])
+                 .holds(none.empty() ? meaningOf(card, "state") : none)) {
+            continue;
+        }
+        if (!none.empty()) {
+            return;
+        }
+        note(elements[i], step == 2 ? describe::toText(elements[i - 1], m_about.names()) : "");
+    }
+    if (!none.empty() && !elements.empty()) {
+        note({}, {});
+    }
+    if (cases > 1 && place < m_found.size()) {
+        m_found[place].text += " (and " + std::to_string(cases - 1) + " more)";
+    }
+}
+
+void CardAlarms::addTo(NodeStatus& status) const
+{
+    for (const auto& each : m_found) {
+        addCondition(status, each);
+    }
+}
+
+} // namespace lightcone::cluster

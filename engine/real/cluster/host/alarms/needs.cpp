@@ -1,0 +1,46 @@
+#include "engine/real/cluster/host/alarms/needs.h"
+
+#include "engine/trace/card_rows.h"
+#include "engine/trace/card_scope.h"
+#include "engine/trace/parsed_number.h"
+
+#include <boost/json/value.hpp>
+
+namespace lightcone::cluster {
+
+boost::json::array needsJson(const node::Card& card, const node::Setup& setup)
+{
+    trace::About about;
+    about.members = setup.members;
+    const trace::CardScope parameters(about, &setup.parameters);
+    boost::json::array needs;
+    for (const auto& row : card.pictures.episodes) {
+        auto terms = trace::meaningOf(row, "needs");
+        if (terms.empty() || !parameters.holds(row.when)) {
+            continue;
+        }
+        boost::json::array among;
+        for (const auto& member : setup.members) {
+            if (trace::CardScope(about, nullptr, member.id).holds(trace::meaningOf(row, "among"))) {
+                among.emplace_back(member.name);
+            }
+        }
+        const auto valueOf = [&](std::string_view term) -> std::int64_t {
+            const auto word = parameters.word(term).value_or(std::string(term));
+            return term == "all"     ? std::ssize(among)
+                : term == "majority" ? std::ssize(among) / 2 + 1
+                                     : trace::parsedNumber<int>(word).value_or(0);
+        };
+        std::int64_t count = 0;
+        while (!terms.empty()) {
+            auto part = trace::takeUpTo(terms, "+");
+            for (int sign = 1; !part.empty(); sign = -1) {
+                count += sign * valueOf(trace::takeUpTo(part, "-"));
+            }
+        }
+        needs.push_back(boost::json::object{{"among", std::move(among)}, {"count", count}});
+    }
+    return needs;
+}
+
+} // namespace lightcone::cluster

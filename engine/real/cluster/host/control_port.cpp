@@ -1,0 +1,463 @@
+#include "engine/real/cluster/host/control_port.h"
+
+#include "engine/core/check.h"
+#include "engine/describe/described.h"
+#include "engine/trace/duration_text.h"
+
+#include <boost/asio/post.hpp>
+#include <boost/asio/thread_pool.hpp>
+
+#include <algorithm>
+#include <atomic>
+#include <deque>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::cluster {
+
+namespace {
+
+/// How many requested states may wait for one explorer; each is a copy of the whole state.
+constexpr std::size_t mostInspected = 2;
+
+} // namespace
+
+struct EncodedState
+{
+    Bytes bytes;
+    std::atomic<bool> isReady{false};
+};
+
+/// Encodes and frees large checkpoints on one thread of its own, one after the other.
+class ControlPort::Encoder
+{
+public:
+    /// The result must not outlive the encoder.
+    std::shared_ptr<const EncodedState> encode(KeptState kept, bool isSmall,
+                                               const std::optional<ReleasedForm>& form)
+    {
+        const auto encoded = std::make_shared<EncodedState>();
+        auto work = [encoded, kept = std::move(kept), form] {
+            encoded->bytes =
+                describe::toBytes(form ? kept.encode(form->addedFields) : kept.encode());
+            encoded->isReady = true;
+        };
+        if (isSmall) {
+            work();
+            return encoded;
+        }
+        m_thread = m_thread ? std::move(m_thread) : std::make_unique<boost::asio::thread_pool>(1);
+        std::shared_ptr<const EncodedState> result(encoded.get(), [this, encoded](const auto*) {
+            boost::asio::post(*m_thread, [encoded] { Bytes().swap(encoded->bytes); });
+        });
+        boost::asio::post(*m_thread, [wanted = std::weak_ptr(result), work = std::move(work)] {
+            if (!wanted.expired()) {
+                work();
+            }
+        });
+        return result;
+    }
+
+private:
+    std::unique_ptr<boost::asio::thread_pool> m_thread;
+};
+
+/// The connection to one explorer. It may outlive the port; late answers are then ignored.
+class ControlPort::Conversation final : public Receiver,
+                                        public std::enable_shared_from_this<Conversation>
+{
+public:
+    Conversation(ObservedNode& watched, Encoder& encoder, const ControlLimits& limits,
+                 ConnectionPtr connection, std::uint32_t wire, std::optional<ReleasedForm> form)
+        : m_watched(&watched)
+        , m_encoder(&encoder)
+        , m_limits(limits)
+        , m_wire(wire)
+        , m_form(std::move(form))
+        , m_connection(std::move(connection))
+    {
+    }
+
+    Result<void> onFrame(FrameKind kind, BytesView body) override
+    {
+        if (!open()) {
+            return {};
+        }
+        greet();
+        if (kind != FrameKind::Control) {
+            return fail(fmt::format("expected a Control frame on the control port, not kind {}",
+                                    static_cast<unsigned>(kind)));
+        }
+        auto message = readExplorerMessage(body);
+        if (!message) {
+            return message.error();
+        }
+        return std::visit([this](auto& said) { return handle(said); }, *message);
+    }
+
+    void onDrained() override { sayPieces(); }
+
+    void onClosed(const std::string& /*why*/) override
+    {
+        m_connection.reset();
+        m_checkpoints.clear();
+    }
+
+    [[nodiscard]] bool open() const { return m_connection != nullptr; }
+
+    void flush(Now now)
+    {
+        if (!open()) {
+            return;
+        }
+        greet();
+        const auto waiting = m_connection->queued();
+        if (waiting < m_waiting || waiting == 0 || m_waiting == 0) {
+            m_movedAt = now;
+        }
+        m_waiting = waiting;
+        if (waiting != 0 && now - m_movedAt > m_limits.patience) {
+            end(fmt::format("too slow: it has read none of {} bytes for {}", waiting,
+                            trace::durationText(now - m_movedAt, trace::Precision::Milliseconds)));
+            return;
+        }
+        sayPieces();
+        // An empty part tells the explorer that the node lives.
+        if (!m_checkpoints.empty() && waiting == 0
+            && now - m_watermarkAt >= m_limits.watermarkInterval
+            && !m_checkpoints.front().state->isReady) {
+            m_watermarkAt = now;
+            say(CheckpointPart{m_checkpoints.front().id});
+        }
+        if (!m_watching || !m_checkpoints.empty()) {
+            return;
+        }
+        const bool news = tellNews();
+        if (news) {
+            m_newsAt = now;
+        }
+        // A busy node sends a few watermarks too, because they carry its clock.
+        const auto interval = m_limits.watermarkInterval;
+        const bool due = news
+            ? now - m_watermarkAt >= 5 * interval
+            : !m_sentWatermark || now - std::max(m_watermarkAt, m_newsAt) >= interval;
+        if (open() && due && m_next > m_watched->feed().last()) {
+            m_watermarkAt = now;
+            m_sentWatermark = true;
+            watermark();
+        }
+    }
+
+    void end(const std::string& why)
+    {
+        m_checkpoints.clear();
+        if (open()) {
+            std::exchange(m_connection, nullptr)->close(why);
+        }
+    }
+
+    void forgetNode()
+    {
+        m_watched = nullptr;
+        m_connection.reset();
+    }
+
+private:
+    /// Sends Terms once the connection may be used.
+    void greet()
+    {
+        if (std::exchange(m_greeted, true)) {
+            return;
+        }
+        Terms terms;
+        terms.parameters = m_form ? m_form->parameters : m_watched->parameters();
+        terms.whyNoFaults = whyNoFaults();
+        terms.whyNoRequests = whyNoRequests();
+        say(terms);
+    }
+
+    Result<void> handle(const Watch& watch)
+    {
+        if (m_watching) {
+            return fail("only one subscription is allowed per connection: open another connection");
+        }
+        m_watching = true;
+        const auto& feed = m_watched->feed();
+        const bool same = watch.incarnation == feed.incarnation();
+        if (watch.from == WatchFrom::After && same && watch.entry <= feed.last()
+            && watch.entry + 1 >= feed.oldest()) {
+            m_next = watch.entry + 1;
+            return {};
+        }
+        auto checkpoint = watch.from == WatchFrom::Now ? feed.state() : feed.oldestState();
+        if (watch.from == WatchFrom::After) {
+            sayMissing(watch, checkpoint);
+        }
+        m_next = checkpoint.entry + 1;
+        sayCheckpoint(0, std::move(checkpoint));
+        return {};
+    }
+
+    /// Nothing is missing if the node has restarted and all entries since then are available.
+    void sayMissing(const Watch& watch, const KeptState& checkpoint)
+    {
+        const auto& feed = m_watched->feed();
+        InputsMissing missing{
+            watch.incarnation, watch.entry + 1, watch.incarnation != feed.incarnation(), {}};
+        if (watch.incarnation == feed.incarnation()) {
+            missing.why = watch.entry > feed.last()
+                ? fmt::format("entry {} does not exist yet: the newest is {}", watch.entry,
+                              feed.last())
+                : fmt::format("entries {} to {} are no longer available", watch.entry + 1,
+                              checkpoint.entry);
+        } else if (checkpoint.entry == 0 && watch.incarnation + 1 == feed.incarnation()) {
+            missing.why = "the node has restarted, and its last entries before that are unknown";
+        } else {
+            missing.why = fmt::format("the node has restarted, and its entries before entry {} of "
+                                      "boot {} are no longer available",
+                                      checkpoint.entry + 1, feed.incarnation());
+        }
+        say(missing);
+    }
+
+    Result<void> handle(const Inspect& inspect)
+    {
+        if (inspect.topic == Topic::State && m_checkpoints.size() >= mostInspected) {
+            say(CommandRejected{inspect.id,
+                                "the states that were requested before are still being sent"});
+        } else if (inspect.topic == Topic::State) {
+            sayCheckpoint(inspect.id, m_watched->feed().state());
+        } else {
+            say(TextReply{inspect.id, m_watched->configuration()});
+        }
+        return {};
+    }
+
+    Result<void> handle(Submit& submit)
+    {
+        if (const auto why = whyNoRequests(); !why.empty()) {
+            say(CommandRejected{submit.id, why});
+            return {};
+        }
+        if (!isClient(submit.request.client) || submit.request.sequence == 0) {
+            say(CommandRejected{submit.id,
+                                "expected a request of a client with a sequence from 1 on"});
+            return {};
+        }
+        auto answered = [self = weak_from_this(), id = submit.id](node::Answer answer, Bytes body) {
+            if (const auto conversation = self.lock()) {
+                conversation->say(RequestReply{id, answer, std::move(body)});
+            }
+        };
+        if (auto done = m_watched->submit(submit.request, submit.body, answered); !done) {
+            say(CommandRejected{submit.id, done.error().message});
+        }
+        return {};
+    }
+
+    Result<void> handle(const InjectFault& command)
+    {
+        if (const auto why = whyNoFaults(); !why.empty()) {
+            say(CommandRejected{command.id, why});
+            return {};
+        }
+        const auto by = m_connection->visitor().name;
+        if (auto done = m_watched->injectFault(command.fault, by, command.line); !done) {
+            say(CommandRejected{command.id, done.error().message});
+        } else {
+            say(CommandAccepted{command.id});
+        }
+        return {};
+    }
+
+    Result<void> handle(const ChangeRoster& command)
+    {
+        if (m_connection->visitor().role != Role::Operator) {
+            say(CommandRejected{
+                command.id,
+                "observers cannot change members: this needs an operator's certificate"});
+        } else if (auto done = m_watched->changeRoster(command.roster); !done) {
+            say(CommandRejected{command.id, done.error().message});
+        } else {
+            say(CommandAccepted{command.id});
+        }
+        return {};
+    }
+
+    [[nodiscard]] std::string whyNoRequests() const
+    {
+        return m_connection->visitor().role == Role::Operator
+            ? std::string()
+            : "observers cannot send requests: this needs an operator's certificate";
+    }
+
+    [[nodiscard]] std::string whyNoFaults() const
+    {
+        if (m_connection->visitor().role != Role::Operator) {
+            return "observers cannot inject faults: this needs an operator's certificate";
+        }
+        return m_watched->allowsFaults()
+            ? std::string()
+            : "this node's configuration does not allow faults: allow_faults is false";
+    }
+
+    /// Sends new entries. Returns whether there were any.
+    bool tellNews()
+    {
+        const auto& feed = m_watched->feed();
+        bool news = false;
+        while (open() && m_next <= feed.last()) {
+            if (m_next < feed.oldest()) {
+                end(fmt::format("too slow: entry {} is no longer available, the oldest one is {}",
+                                m_next, feed.oldest()));
+                return true;
+            }
+            if (m_connection->queued() >= m_limits.window) {
+                return true; // wait until the explorer has read some of this
+            }
+            InputBatch told{feed.read(m_next, m_limits.perFrame)};
+            if (m_wire < deadlineWire) { // It can only repeat steps that read no deadline.
+                rewriteForWire3(told.stretch);
+            }
+            m_next += told.stretch.count;
+            news = true;
+            say(told);
+        }
+        return news;
+    }
+
+    void watermark()
+    {
+        const auto time = m_watched->tick();
+        // Reading the clock may have recorded a standstill, whose entries must come first.
+        if (const auto last = m_watched->feed().last(); m_next > last) {
+            say(Watermark{time, last, m_watched->wall()});
+        }
+    }
+
+    void sayCheckpoint(std::uint64_t id, KeptState kept)
+    {
+        if (open()) {
+            const bool isSmall = m_watched->feed().isSmall(kept);
+            m_checkpoints.push_back({id, m_encoder->encode(std::move(kept), isSmall, m_form), 0});
+        }
+        sayPieces();
+    }
+
+    /// Sends a few checkpoint parts; encrypting more at once would delay the next step.
+    void sayPieces()
+    {
+        while (open() && !m_checkpoints.empty() && m_checkpoints.front().state->isReady
+               && m_connection->queued() < std::min(m_limits.window, 4 * mostPieceBytes)) {
+            auto& [id, state, begin] = m_checkpoints.front();
+            const auto& bytes = state->bytes;
+            const auto size = std::min(mostPieceBytes, bytes.size() - begin);
+            const bool last = begin + size == bytes.size();
+            const CheckpointPart piece{id, last, bytes.substr(begin, size)};
+            begin += size;
+            if (last) {
+                m_checkpoints.pop_front();
+            }
+            say(piece);
+        }
+    }
+
+    void say(const NodeMessage& message)
+    {
+        if (open() && !m_connection->send(FrameKind::Control, toBody(message))) {
+            end(fmt::format("too slow: {} bytes are waiting to be read, which is the limit",
+                            m_connection->queued()));
+        }
+    }
+
+    ObservedNode* m_watched;
+    Encoder* m_encoder;
+    ControlLimits m_limits;
+    std::uint32_t m_wire;
+    std::optional<ReleasedForm> m_form;
+    ConnectionPtr m_connection;
+    struct Sending
+    {
+        std::uint64_t id = 0;
+        std::shared_ptr<const EncodedState> state;
+        std::size_t begin = 0;
+    };
+
+    bool m_greeted = false;
+    bool m_watching = false;
+    std::deque<Sending> m_checkpoints;
+    std::uint64_t m_next = 0; ///< the number of the next entry to send
+    std::size_t m_waiting = 0; ///< queued bytes at the last flush
+    Now m_movedAt{};
+    Now m_watermarkAt{};
+    Now m_newsAt{};
+    bool m_sentWatermark = false;
+};
+
+ControlPort::ControlPort(ObservedNode& watched, ControlLimits limits)
+    : m_watched(watched)
+    , m_limits(limits)
+    , m_encoder(std::make_unique<Encoder>())
+{
+}
+
+ControlPort::~ControlPort()
+{
+    for (const auto& each : m_conversations) {
+        if (const auto conversation = each.lock()) {
+            conversation->end("the node is gone");
+            conversation->forgetNode();
+        }
+    }
+}
+
+std::string ControlPort::whyNot(Role role)
+{
+    return role == Role::Observer || role == Role::Operator
+        ? std::string()
+        : "the control port is for observers and operators: this certificate is for another role";
+}
+
+ReceiverPtr ControlPort::enter(const ConnectionPtr& connection, std::uint32_t wire)
+{
+    check(whyNot(connection->visitor().role).empty(), "a visitor who may come in");
+    auto conversation = std::make_shared<Conversation>(m_watched, *m_encoder, m_limits, connection,
+                                                       wire, releasedFormFor(wire));
+    m_conversations.push_back(conversation);
+    return conversation;
+}
+
+void ControlPort::flush(Now now)
+{
+    for (const auto& each : m_conversations) {
+        if (const auto conversation = each.lock()) {
+            conversation->flush(now);
+        }
+    }
+    std::erase_if(m_conversations, [](const auto& each) {
+        const auto conversation = each.lock();
+        return !conversation || !conversation->open();
+    });
+    m_now = now;
+}
+
+void ControlPort::close(const std::string& why)
+{
+    flush(m_now);
+    for (const auto& each : m_conversations) {
+        if (const auto conversation = each.lock()) {
+            conversation->end(why);
+        }
+    }
+    m_conversations.clear();
+}
+
+std::size_t ControlPort::explorers() const
+{
+    return static_cast<std::size_t>(std::ranges::count_if(m_conversations, [](const auto& each) {
+        const auto conversation = each.lock();
+        return conversation && conversation->open();
+    }));
+}
+
+} // namespace lightcone::cluster

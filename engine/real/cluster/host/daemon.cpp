@@ -1,0 +1,689 @@
+#include "engine/real/cluster/host/daemon.h"
+
+#include "engine/core/check.h"
+#include "engine/describe/described.h"
+#include "engine/describe/json.h"
+#include "engine/describe/text.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/host/alarms/card_alarms.h"
+#include "engine/real/cluster/host/alarms/needs.h"
+#include "engine/real/cluster/host/comeback.h"
+#include "engine/real/cluster/host/fixed/members.h"
+#include "engine/real/cluster/host/fixed/parameters.h"
+#include "engine/real/cluster/host/metrics_port.h"
+#include "engine/real/cluster/host/replica_check.h"
+#include "engine/real/cluster/host/roster.h"
+#include "engine/real/cluster/host/status_sources.h"
+#include "engine/real/cluster/random_seed.h"
+#include "engine/real/cluster/released.h"
+#include "engine/real/cluster/round_trip.h"
+#include "engine/real/cluster/transport/gatekeepers.h"
+#include "engine/trace/coverage.h"
+#include "engine/trace/silence.h"
+
+#include <boost/asio/post.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/json.hpp>
+
+#include <algorithm>
+#include <deque>
+#include <utility>
+
+namespace lightcone::cluster {
+
+namespace {
+
+// The interval at which explorers get new entries. Their window draws at most 60 frames a second.
+constexpr auto betweenFlushes = std::chrono::milliseconds(5);
+
+constexpr auto betweenReports = std::chrono::milliseconds(250);
+constexpr std::size_t reportsInStall = std::chrono::seconds(stallSeconds) / betweenReports;
+
+} // namespace
+
+/// The state shared with pending callbacks, which may outlive the Daemon.
+class Daemon::Inside final : public ObservedNode, public std::enable_shared_from_this<Inside>
+{
+public:
+    Inside(boost::asio::any_io_executor executor, DaemonPlan plan, Log log)
+        : m_executor(std::move(executor))
+        , m_plan(std::move(plan))
+        , m_log(std::move(log))
+        , m_replicas(*m_plan.protocol, m_log)
+        , m_alarms(m_plan.protocol->card(), *m_plan.setup)
+        , m_flushing(m_executor)
+        , m_reporting(m_executor)
+        , m_control(*this)
+        , m_controlGatekeeper(m_control, m_log)
+    {
+    }
+
+    Result<void> open()
+    {
+        auto& files = filesystem();
+        auto storage =
+            Storage::open(m_plan.directory, *m_plan.protocol,
+                          {m_plan.cluster, m_plan.self, clusterIds()}, m_plan.storage, files);
+        if (!storage) {
+            return storage.error();
+        }
+        if ((*storage)->notice()) {
+            m_log(LogLevel::Warning, "storage repaired", {{"what", *(*storage)->notice()}});
+        }
+        (*storage)->onDiscarded = [log = m_log](std::size_t count, const auto& file) {
+            log(file ? LogLevel::Warning : LogLevel::Error, "discards writes from its log",
+                {{"count", std::to_string(count)},
+                 {"copy", file ? *file : "none: " + file.error().text()}});
+        };
+        auto roster = loadRoster(files, m_plan.directory);
+        if (!roster) {
+            return roster.error();
+        }
+        m_stored = std::move(*roster);
+        m_incarnation = (*storage)->incarnation();
+        m_belongs.clusterId = m_plan.clusterId;
+        m_belongs.folder = (*storage)->folder().folder;
+        m_belongs.replaced = (*storage)->folder().replaced;
+        m_belongs.boot = randomSeed();
+        m_belongs.durable = (*storage)->durable();
+        m_belongs.exchanged = messageShapes(m_plan.protocol->card());
+        auto comeback =
+            Comeback::open(files, **storage, *m_plan.setup, m_plan.self, m_belongs.boot, m_log);
+        if (!comeback) {
+            return comeback.error();
+        }
+        m_comeback = std::move(*comeback);
+        auto fits = checkMembers(files, m_plan.directory, *m_plan.protocol, m_plan.setup,
+                                 m_plan.self, m_comeback->guard().peers());
+        fits = fits ? checkParameters(files, m_plan.directory, *m_plan.protocol, *m_plan.setup,
+                                      (*storage)->disk())
+                    : fits;
+        if (!fits) {
+            return fits;
+        }
+        m_outlet = std::make_unique<Gate>();
+        HostPlan host{m_plan.protocol, m_plan.setup, m_plan.self, randomSeed(), m_plan.feed};
+        host.rescue = watchfulRescue(*m_plan.protocol, *m_plan.setup);
+        host.minStandstill = m_plan.minStandstill;
+        m_host = std::make_shared<Host>(m_executor, std::move(host), std::move(*storage), *m_outlet,
+                                        m_log);
+        m_host->onStep = [this](const node::Node& node) { m_replicas.afterStep(node); };
+        makePeerGatekeeper();
+        return listen();
+    }
+
+    void makePeerGatekeeper()
+    {
+        m_peerGatekeeper = std::make_unique<PeerGatekeeper>(m_host, m_log, [this](NodeId peer) {
+            if (m_peers) {
+                m_peers->hint(peer);
+            }
+        });
+        m_peerGatekeeper->whyOtherData = [this](const MemberAddress& peer, const Hello& hello) {
+            return m_comeback->whyOtherData(peer.name, hello);
+        };
+        // Earlier releases do not say which boot answers.
+        m_peerGatekeeper->isAtItsAddress = [this](const Hello& hello) {
+            return !hello.origin || m_peers->bootOf(hello.from) == hello.belongs.boot;
+        };
+        m_peerGatekeeper->onMet = [this](const MemberAddress&, const Hello& hello) {
+            m_comeback->meet(hello);
+            m_replicas.meet(hello.from, m_host->node());
+        };
+        m_peerGatekeeper->presence = [this] { return m_comeback->presence(); };
+        m_peerGatekeeper->onDataReport = [this](NodeId peer, BytesView dataReport) {
+            const auto rest = m_comeback->hear(peer, dataReport);
+            return rest ? m_replicas.hear(*m_plan.setup->member(peer), *rest) : rest.error();
+        };
+        m_peerGatekeeper->onReport = [this](NodeId peer, const PeerReport& report) {
+            m_comeback->hearDurable(peer, report.durable);
+            const bool isRemoved = std::ranges::count(m_stored.removed, peer) != 0;
+            m_host->setPeerReport(peer, isRemoved ? PeerReport{} : report);
+        };
+        m_peerGatekeeper->onRoster = [this](const Roster& heard) { adopt(heard); };
+    }
+
+    void begin(std::vector<MemberAddress> members)
+    {
+        check(!m_peers, "a node begins once");
+        m_membership = {m_plan.setup, std::move(members), {}};
+        const auto identity = ownIdentity();
+        // Only `recover` needs the addresses, and only if its configuration lacks them.
+        static_cast<void>(keepMembers(
+            filesystem(), m_plan.directory,
+            fixedMembersOf(*m_plan.protocol, m_plan.setup, m_plan.self, m_membership.members)));
+
+        Peers::Plan plan;
+        plan.hello.purpose = Purpose::Peer;
+        plan.hello.software = identity.software;
+        plan.hello.cluster = identity.cluster;
+        plan.hello.protocol = identity.protocol;
+        plan.hello.shapes = identity.shapes;
+        plan.hello.from = m_plan.self;
+        plan.hello.incarnation = m_incarnation;
+        plan.hello.belongs = m_belongs;
+        plan.hello.ancestry = m_comeback->guard().newestBoots();
+        plan.knownDisks = [this] { return m_comeback->knownDisks(); };
+        plan.report = [this] { return m_host->report(); };
+        plan.origin = [this] { return m_comeback->origin(); };
+        plan.dataReport = [this] { return m_comeback->dataReport(m_replicas.digests()); };
+        plan.onExcluded = [this](const MemberAddress& peer, Rejection code,
+                                 const std::string& why) {
+            const auto since =
+                code == Rejection::Data ? m_comeback->whatItDidWithout(peer.id) : std::string();
+            exclude(code, peer.name + " does not accept this node: " + why + since);
+        };
+        plan.members = identity.members;
+        plan.tls = m_plan.tls;
+        plan.transport = m_plan.transport;
+        plan.redial = m_plan.redial;
+        plan.seed = randomSeed();
+        m_peers = std::make_unique<Peers>(
+            m_executor, std::move(plan),
+            [this](NodeId peer, bool up, const std::string& why) {
+                if (up) {
+                    m_comeback->acceptedBy(peer);
+                }
+                m_returns.insert_or_assign(peer,
+                                           m_returns.contains(peer) ? steadyNow() : Instant{});
+                m_host->contact(peer, up, why);
+                m_peerGatekeeper->reached(peer);
+            },
+            m_log);
+        m_outlet->peers = m_peers.get();
+        m_host->onResumed = [this] { m_peerGatekeeper->wake(); };
+        m_host->onAlarm = [this] { m_peers->reportToAll(); };
+        m_controlGatekeeper.onExplorer = [this] { flushSoon(); };
+        m_peers->start();
+        adopt(Roster(m_stored));
+        m_comeback->onNews = [this] { m_peers->announce(); };
+        m_comeback->onLineage = [this] {
+            boost::asio::post(m_executor, [weak = weak_from_this()] {
+                if (const auto self = weak.lock()) {
+                    self->m_peerGatekeeper->closeAll("it has joined the cluster: connect again");
+                }
+            });
+        };
+        m_comeback->begin(*m_host, m_membership);
+        openGates();
+        flushSoon();
+        reportRegularly();
+    }
+
+    void stop(const std::string& why)
+    {
+        if (std::exchange(m_stopped, true)) {
+            return;
+        }
+        m_host->stop(why);
+        m_peerListener.reset();
+        m_controlListener.reset();
+        m_control.close(why);
+        m_peerGatekeeper->closeAll(why);
+        if (m_peers) {
+            m_peers->stop(why);
+        }
+        m_flushing.cancel();
+        m_reporting.cancel();
+        m_metrics.reset();
+        for (const auto peer : m_comeback->guard().peers()) {
+            m_comeback->hearDurable(peer, 0); // stores what is left to store
+        }
+    }
+
+    std::function<void(const Error&)> onDisowned;
+
+    // ObservedNode
+    [[nodiscard]] const InputLog& feed() const override { return m_host->feed(); }
+    HybridTime tick() override { return m_host->tick(); }
+    [[nodiscard]] std::int64_t wall() const override { return wallNow(); }
+    [[nodiscard]] Bytes parameters() const override
+    {
+        return encodeParameters(m_plan.protocol->card(), m_plan.setup->parameters);
+    }
+    [[nodiscard]] std::optional<ReleasedForm> releasedForm() const override
+    {
+        return releasedFormOf(m_plan.protocol->card(), m_plan.setup->parameters);
+    }
+    [[nodiscard]] std::string configuration() const override;
+    [[nodiscard]] bool allowsFaults() const override { return m_plan.allowFaults; }
+    Result<void> injectFault(const Fault& fault, const std::string& by,
+                             const std::string& line) override
+    {
+        return m_host->injectFault(fault, by, line);
+    }
+    Result<void> submit(RequestId request, BytesView body, Answered done) override
+    {
+        return m_host->askAnytime(request, body, std::move(done));
+    }
+
+    Result<void> changeRoster(const Roster&) override;
+
+    [[nodiscard]] NodeStatus status() const;
+    [[nodiscard]] Host& host() { return *m_host; }
+    [[nodiscard]] const Listener& peerListener() const { return *m_peerListener; }
+    [[nodiscard]] const Listener* controlListener() const { return m_controlListener.get(); }
+    [[nodiscard]] std::size_t connections() const
+    {
+        return m_peerGatekeeper->connections() + m_control.explorers();
+    }
+
+private:
+    /// The host exists before the connections to its peers; until then messages are dropped.
+    class Gate final : public MessageSender
+    {
+    public:
+        Peers* peers = nullptr;
+
+        bool send(NodeId to, const MessageHeader& header, const node::PayloadPtr& message) override
+        {
+            return peers != nullptr && peers->send(to, header, message);
+        }
+        void confirmWrites(NodeId to) override { peers->confirmWrites(to); }
+    };
+
+    /// The ids by which a data directory can match this cluster.
+    [[nodiscard]] std::vector<std::string> clusterIds() const
+    {
+        std::vector<std::string> ids;
+        if (!m_plan.clusterId.empty()) {
+            ids.push_back(m_plan.clusterId);
+        }
+        if (m_plan.tls) {
+            ids.insert(ids.end(), m_plan.tls->authorities.begin(), m_plan.tls->authorities.end());
+        }
+        return ids;
+    }
+
+    [[nodiscard]] Filesystem& filesystem() const
+    {
+        return m_plan.files == nullptr ? posixFilesystem() : *m_plan.files;
+    }
+
+    [[nodiscard]] NodeIdentity ownIdentity() const
+    {
+        NodeIdentity identity;
+        identity.software = m_plan.software;
+        identity.cluster = m_plan.cluster;
+        identity.clusterId = m_plan.clusterId;
+        identity.protocol = m_plan.protocol->card().id;
+        identity.shapes = exchangedShapes(m_plan.protocol->card());
+        identity.self = m_plan.self;
+        identity.incarnation = m_incarnation;
+        identity.members = m_membership.members;
+        identity.removed = m_membership.roster.removed;
+        identity.boot = m_belongs.boot;
+        identity.exchanged = m_belongs.exchanged;
+        identity.roundTrip = roundTripOf(m_plan.protocol->card(), m_plan.setup->parameters);
+        return identity;
+    }
+
+    void describeRoundTrip(NodeStatus&) const;
+
+    void openGates()
+    {
+        auto identity = ownIdentity();
+        m_peerGatekeeper->open(identity);
+        identity.shapes = announcedShapes(m_plan.protocol->card(), m_plan.setup->parameters);
+        m_controlGatekeeper.open(identity);
+    }
+
+    void adopt(const Roster& roster)
+    {
+        if (const auto changed = changeRoster(roster); !changed) {
+            m_log(LogLevel::Error, "cannot change the members", {{"why", changed.error().text()}});
+        }
+    }
+
+    /// One peer's refusal is enough: it may be the only one that this node confirmed a write to.
+    void exclude(Rejection code, const std::string& why)
+    {
+        // Posted, because the handler closes the connection that called this function.
+        boost::asio::post(m_executor, [weak = weak_from_this(), code, why] {
+            const auto self = weak.lock();
+            if (!self || self->m_stopped) {
+                return;
+            }
+            if (code == Rejection::Data && self->m_host->checkFiles()) {
+                // If this fails, the peer refuses the next start too.
+                static_cast<void>(markOutdated(self->filesystem(), self->m_plan.directory, why));
+            }
+            const auto* next = code == Rejection::Removed
+                ? "; 'lightcone-cli member add' gives its machine a new member"
+                : "";
+            self->onDisowned(fail(why + next));
+        });
+    }
+
+    void checkData()
+    {
+        if (!m_host->checkFiles() || !m_host->hasBooted()) {
+            return;
+        }
+        m_alarms.tick(m_host->node(), steadyNow());
+        m_replicas.tick(m_host->node(), betweenReports);
+        const auto why = m_replicas.whyOutvoted(m_host->node());
+        if (!why.empty() && watchfulRescue(*m_plan.protocol, *m_plan.setup) != nullptr) {
+            m_comeback->stepAside(why);
+        }
+    }
+
+    void reportRegularly()
+    {
+        checkData();
+        m_comeback->retry();
+        m_peers->reportToAll();
+        if (m_recentCommits.size() > reportsInStall) {
+            m_recentCommits.pop_front();
+        }
+        m_recentCommits.push_back(numberIn(
+            fieldWith(m_plan.protocol->card(), m_host->node(), describe::Facet::Committed)));
+        // The text counts days, so it is logged once a day.
+        if (auto warning = m_plan.tls ? expiryWarning(*m_plan.tls) : "";
+            warning != m_expiryWarning) {
+            m_log(LogLevel::Warning, "renew the certificate", {{"why", warning}});
+            m_expiryWarning = std::move(warning);
+        }
+        m_reporting.expires_after(betweenReports);
+        m_reporting.async_wait([weak = weak_from_this()](const boost::system::error_code& error) {
+            if (const auto self = weak.lock(); self && !error && !self->m_stopped) {
+                self->reportRegularly();
+            }
+        });
+    }
+
+    Result<void> listen()
+    {
+        Listener::Plan plan;
+        plan.address = m_plan.peer;
+        plan.tls = m_plan.tls;
+        plan.name = "peer port";
+        plan.settings = m_plan.transport;
+        auto peer = Listener::open(m_executor, plan, *m_peerGatekeeper, m_log);
+        if (!peer) {
+            return peer.error();
+        }
+        m_peerListener = std::move(*peer);
+        if (m_plan.metrics) {
+            auto metrics = MetricsPort::open(m_executor, *m_plan.metrics, [this] {
+                return m_peers ? metricsText(status(), m_plan.software) : std::string();
+            });
+            if (!metrics) {
+                return metrics.error();
+            }
+            m_metrics = std::move(*metrics);
+        }
+        if (!m_plan.control) {
+            return {};
+        }
+        plan.address = *m_plan.control;
+        plan.name = "control port";
+        plan.token = m_plan.tls ? std::string() : m_plan.token;
+        auto control = Listener::open(m_executor, plan, m_controlGatekeeper, m_log);
+        if (!control) {
+            return control.error();
+        }
+        m_controlListener = std::move(*control);
+        return {};
+    }
+
+    /// Runs only while an explorer is connected.
+    void flushSoon()
+    {
+        if (m_flushPending || m_stopped) {
+            return;
+        }
+        m_flushPending = true;
+        m_flushing.expires_after(betweenFlushes);
+        m_flushing.async_wait(
+            [weak = weak_from_this()](const boost::system::error_code& cancelled) {
+                const auto self = weak.lock();
+                if (cancelled || !self || self->m_stopped) {
+                    return;
+                }
+                self->m_flushPending = false;
+                self->m_control.flush(
+                    std::chrono::duration_cast<ControlPort::Now>(steadyNow().time_since_epoch()));
+                if (self->m_control.explorers() > 0) {
+                    self->flushSoon();
+                }
+            });
+    }
+
+    boost::asio::any_io_executor m_executor;
+    DaemonPlan m_plan;
+    Log m_log;
+    std::uint64_t m_incarnation = 0;
+    SenderIdentity m_belongs;
+    std::unique_ptr<Comeback> m_comeback;
+    ReplicaCheck m_replicas;
+    CardAlarms m_alarms;
+    Membership m_membership;
+    Roster m_stored; ///< the roster in the data directory
+    std::unique_ptr<Gate> m_outlet;
+    std::shared_ptr<Host> m_host;
+    std::unique_ptr<Peers> m_peers;
+    boost::asio::steady_timer m_flushing;
+    boost::asio::steady_timer m_reporting;
+    Instant m_begun = steadyNow();
+    std::deque<std::int64_t> m_recentCommits; ///< the committed index at each of the last reports
+    std::map<NodeId, Instant> m_returns; ///< when a peer's connection last changed, after the first
+    std::string m_expiryWarning; ///< the last one in the log
+    std::unique_ptr<MetricsPort> m_metrics;
+    ControlPort m_control;
+    ControlGatekeeper m_controlGatekeeper;
+    std::unique_ptr<PeerGatekeeper> m_peerGatekeeper;
+    std::unique_ptr<Listener> m_peerListener;
+    std::unique_ptr<Listener> m_controlListener;
+    bool m_flushPending = false;
+    bool m_stopped = false;
+};
+
+Result<void> Daemon::Inside::changeRoster(const Roster& roster)
+{
+    auto next = merged(*m_plan.protocol, m_membership, roster);
+    if (!next) {
+        return next.error();
+    }
+    if (next->roster == m_membership.roster || m_stopped) {
+        return {};
+    }
+    // First, because a member may be removed for its full disk. Its peers refuse it from now on.
+    if (std::ranges::count(next->roster.removed, m_plan.self) != 0) {
+        exclude(Rejection::Removed, std::string(trace::removalReasonPrefix) + "this member");
+    }
+    if (next->roster != m_stored) {
+        if (!m_host->checkFiles()) {
+            return fail(m_host->whyFilesAreLost());
+        }
+        if (auto kept = storeRoster(filesystem(), m_plan.directory, next->roster); !kept) {
+            return kept;
+        }
+        m_stored = next->roster;
+        m_log(LogLevel::Info, "members changed",
+              {{"added", std::to_string(m_stored.added.size())},
+               {"removed", std::to_string(m_stored.removed.size())}});
+    }
+    if (next->setup != m_plan.setup) {
+        if (auto grown = m_host->grow(next->setup); !grown) {
+            return grown;
+        }
+        m_plan.setup = next->setup;
+        // Explorers learn the members from the greeting. Posted, so that the operator gets an
+        // answer.
+        boost::asio::post(m_executor, [weak = weak_from_this()] {
+            if (const auto self = weak.lock()) {
+                self->m_control.close(std::string(trace::newMemberReason));
+            }
+        });
+    }
+    m_membership = std::move(*next);
+    m_peers->setRoster(m_stored);
+    m_peerGatekeeper->tellClients(m_stored);
+    openGates();
+    for (const auto removed : m_stored.removed) {
+        m_host->setPeerReport(removed, {});
+    }
+    return {};
+}
+
+void Daemon::Inside::describeRoundTrip(NodeStatus& status) const
+{
+    Duration longest{};
+    std::string farthest;
+    for (const auto& member : m_membership.members) {
+        const auto measured = m_peers->roundTrip(member.id);
+        const auto roundTrip = measured + m_host->injected().addedRoundTrip(member.id);
+        // The greeting of a peer that was frozen has waited, and is at first the only measurement.
+        const auto back = m_returns.find(member.id);
+        if (measured > Duration::zero() && roundTrip > longest && back != m_returns.end()
+            && steadyNow() - back->second > std::chrono::seconds(5)) {
+            longest = roundTrip;
+            farthest = member.name;
+        }
+    }
+    if (!farthest.empty()) {
+        describeDistance(m_plan.protocol->card(), *m_plan.setup, m_plan.self, farthest, longest,
+                         status);
+    }
+}
+
+NodeStatus Daemon::Inside::status() const
+{
+    const auto secondsSince = [](Instant then) {
+        return std::chrono::duration_cast<std::chrono::seconds>(steadyNow() - then).count();
+    };
+    NodeStatus status;
+    describeProtocol(m_plan.protocol->card(), *m_plan.setup, m_host->node(), status);
+    describeDisk(filesystem(), m_plan.directory, status);
+    describeRoundTrip(status);
+    m_host->addTo(status);
+    if (m_recentCommits.size() > reportsInStall) {
+        status.committedBefore = m_recentCommits.front();
+    }
+    status.leads = m_host->roles().leads(m_host->node());
+    status.roleSeconds = secondsSince(m_host->roles().since());
+    status.leaderChanges = m_host->roles().leaderChanges();
+    status.upSeconds = secondsSince(m_begun);
+    for (const auto& member : m_membership.members) {
+        if (std::ranges::count(m_membership.roster.removed, member.id) != 0) {
+            status.removed.push_back(member.name);
+        } else if (member.id != m_plan.self && !m_peers->isUp(member.id)) {
+            status.unreached.push_back(member.name);
+        }
+    }
+    m_replicas.addTo(status, m_host->node());
+    m_comeback->addTo(status);
+    describeHost(*m_host, status);
+    m_alarms.addTo(status);
+    if (m_plan.tls) {
+        status.certificateExpires = m_plan.tls->expires;
+    }
+    if (!m_expiryWarning.empty()) {
+        addCondition(status, {.name = "certificate", .text = m_expiryWarning});
+    }
+    return status;
+}
+
+std::string Daemon::Inside::configuration() const
+{
+    boost::json::object out;
+    out["software"] = m_plan.software;
+    out["cluster"] = m_plan.cluster;
+    out["protocol"] = m_plan.protocol->card().id;
+    out["id"] = m_plan.self.value;
+    out["incarnation"] = m_incarnation;
+    out["parameters"] = describe::toJson(m_plan.setup->parameters);
+    out["directory"] = m_plan.directory;
+    out["status"] = statusJson(status());
+    out["needs"] = needsJson(m_plan.protocol->card(), *m_plan.setup);
+    out["tls"] = m_plan.tls != nullptr;
+    out["allowFaults"] = m_plan.allowFaults;
+    boost::json::array members;
+    for (const auto& member : m_membership.members) {
+        members.push_back({{"id", member.id.value},
+                           {"name", member.name},
+                           {"peer", member.peer},
+                           {"control", member.control}});
+    }
+    out["members"] = std::move(members);
+    return boost::json::serialize(out);
+}
+
+Daemon::Daemon(std::shared_ptr<Inside> inside)
+    : m_inside(std::move(inside))
+{
+}
+
+Daemon::~Daemon()
+{
+    m_inside->stop("the node stops");
+}
+
+Result<std::unique_ptr<Daemon>> Daemon::open(const boost::asio::any_io_executor& executor,
+                                             DaemonPlan plan, Log log)
+{
+    check(plan.protocol != nullptr && plan.setup != nullptr && plan.self, "a complete plan");
+    auto inside = std::make_shared<Inside>(executor, std::move(plan), std::move(log));
+    if (auto opened = inside->open(); !opened) {
+        return opened.error();
+    }
+    std::unique_ptr<Daemon> daemon(new Daemon(inside));
+    auto* raw = daemon.get();
+    inside->host().onFailed = [raw](const Error& error) {
+        raw->stop("the disk failed");
+        if (raw->onFailed) {
+            raw->onFailed(error);
+        }
+    };
+    inside->onDisowned = [raw](const Error& error) {
+        raw->stop(error.text());
+        if (raw->onDisowned) {
+            raw->onDisowned(error);
+        }
+    };
+    inside->host().onCrash = [raw] {
+        if (raw->onCrash) {
+            raw->onCrash();
+        }
+    };
+    return daemon;
+}
+
+Address Daemon::peerAddress() const
+{
+    return m_inside->peerListener().address();
+}
+
+std::optional<Address> Daemon::controlAddress() const
+{
+    const auto* listener = m_inside->controlListener();
+    return listener == nullptr ? std::nullopt : std::optional(listener->address());
+}
+
+void Daemon::begin(std::vector<MemberAddress> members)
+{
+    m_inside->begin(std::move(members));
+}
+
+void Daemon::stop(const std::string& why)
+{
+    m_inside->stop(why);
+}
+
+Host& Daemon::host()
+{
+    return m_inside->host();
+}
+
+std::size_t Daemon::connections() const
+{
+    return m_inside->connections();
+}
+
+NodeStatus Daemon::status() const
+{
+    return m_inside->status();
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,248 @@
+#include "engine/real/cluster/host/disk_guard.h"
+
+#include "engine/describe/described.h"
+#include "engine/node/replicated.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::cluster {
+
+namespace {
+
+/// A greeting has at most 1,024 bytes. The first report has all boots, before any message.
+constexpr std::size_t bootsInGreeting = 16;
+
+/// How the operator settles two histories of a cluster.
+enum class Settlement : std::uint8_t {
+    Merge, ///< no member has all data, so `unmark` lets both go on together
+    ChooseLog, ///< by `recover`; `unmark` refuses a copy whose log has gone on
+    ChooseReplica, ///< by `recover`; nothing tells `unmark` whether a copy has taken writes
+};
+
+Settlement settlementOf(const node::Protocol& protocol, const node::Setup& setup)
+{
+    const auto& rescue = node::rescueOf(protocol);
+    const node::SetupPtr borrowed(node::SetupPtr(), &setup);
+    for (const auto& member : setup.members) {
+        const auto empty = node::nodeOnDisk(protocol, member.id, borrowed, *protocol.makeDisk());
+        if (rescue.found(*empty, false) || rescue.found(*empty, true)) {
+            const auto* replicated = node::replicatedOf(protocol);
+            return replicated != nullptr
+                    && replicated->replicaOf(*empty).kind == node::Replica::Kind::Unordered
+                ? Settlement::ChooseReplica
+                : Settlement::ChooseLog;
+        }
+    }
+    return Settlement::Merge;
+}
+
+} // namespace
+
+DiskGuard::DiskGuard(Filesystem& files, std::string directory, NodeId self, FolderAncestry stored,
+                     Log log)
+    : m_files(&files)
+    , m_directory(std::move(directory))
+    , m_self(self)
+    , m_lineage(stored.lineage)
+    , m_guard(self, std::move(stored.known))
+    , m_log(std::move(log))
+{
+}
+
+Result<std::unique_ptr<DiskGuard>> DiskGuard::open(Filesystem& files, const Storage& storage,
+                                                   const node::Setup& setup,
+                                                   const FolderFooting& footing, NodeId self,
+                                                   std::uint64_t boot, Log log)
+{
+    auto stored = storedAncestry(files, storage.directory());
+    if (!stored) {
+        return stored.error();
+    }
+    auto records = PeerRecords::open(files, storage.directory());
+    if (!records) {
+        return records.error();
+    }
+    std::unique_ptr<DiskGuard> opened(
+        new DiskGuard(files, storage.directory(), self, std::move(*stored), std::move(log)));
+    opened->m_records = std::move(*records);
+    opened->boot(storage, setup, footing.footing, boot);
+    opened->joinLineage(footing.lineage);
+    for (const auto peer : opened->peers()) {
+        const auto& data = opened->m_records->recordOf(peer).data;
+        opened->m_guard.advance(peer, data.boot, data.durable);
+    }
+    if (const auto kept = opened->store(); !kept) {
+        return kept.error();
+    }
+    return opened;
+}
+
+/// A readmitted disk makes all peers forget its other histories. Where the operator can choose a
+/// side, peers that have worked with two copies must go on ignoring each other until then.
+void DiskGuard::boot(const Storage& storage, const node::Setup& setup, node::Footing footing,
+                     std::uint64_t id)
+{
+    const auto disk = storage.folder().replaced;
+    auto known = m_guard.knowledge();
+    const bool isNewDisk = !known.contains(m_self) || known.at(m_self).back().disk != disk;
+    const auto settlement = isNewDisk && footing == node::Footing::Restored
+        ? settlementOf(storage.protocol(), setup)
+        : Settlement::Merge;
+    if (settlement != Settlement::Merge) {
+        known.erase(m_self);
+        // A log that has not gone on has taken nothing from the other copies that it has met.
+        m_guard = ancestry::Guard(
+            m_self, settlement == Settlement::ChooseLog ? ancestry::Knowledge() : std::move(known));
+    }
+    m_guard.boot(disk, {id, storage.durable()},
+                 footing == node::Footing::Founder
+                     || (footing == node::Footing::Restored && settlement == Settlement::Merge));
+}
+
+Bytes DiskGuard::newestBoots() const
+{
+    auto own = m_guard.own();
+    own.keepNewest(bootsInGreeting);
+    return describe::toBytes(own);
+}
+
+Bytes DiskGuard::knownDisks(std::uint64_t durable)
+{
+    m_guard.advance(m_self, m_guard.own().boots.back().id, durable);
+    return describe::toBytes(m_guard.knowledge());
+}
+
+std::string DiskGuard::judge(const std::string& name, const Hello& hello)
+{
+    auto& peer = m_peers[hello.from];
+    if (!peer.refusal.empty() && peer.refusedBoot == hello.belongs.boot) {
+        return peer.refusal;
+    }
+    auto why = m_records->whyNot(name, hello);
+    ByteReader reader(hello.ancestry);
+    const auto theirs = describe::decode<ancestry::Ancestry>(reader);
+    if (why.empty() && reader.ok() && theirs.isValid()) {
+        why = m_guard.whyRefused(name, hello.from, theirs);
+        why = why.empty() ? whyBehindItsCounts(name, hello, theirs) : why;
+    }
+    if (!why.empty()) {
+        refuse(name, peer, hello.belongs.boot, why);
+    }
+    return why;
+}
+
+/// Of a peer that was last met under a release up to 0.5, only counts are known. Its next boot
+/// must have begun with those records, however often it has been started since.
+std::string DiskGuard::whyBehindItsCounts(const std::string& name, const Hello& hello,
+                                          const ancestry::Ancestry& theirs) const
+{
+    if (m_guard.knowledge().contains(hello.from) || std::ranges::count(peers(), hello.from) == 0) {
+        return {};
+    }
+    const auto& known = m_records->recordOf(hello.from).data;
+    const auto met = std::ranges::find(theirs.boots, known.boot, &ancestry::Boot::id);
+    const auto next = met != theirs.boots.end() ? std::next(met)
+        : theirs.dropped == 0                   ? theirs.boots.begin()
+                                                : theirs.boots.end();
+    if (next == theirs.boots.end()) {
+        return {};
+    }
+    return ancestry::whyOutdated(name,
+                                 ancestry::Counts{{}, known.replaced, 0, known.boot, known.durable},
+                                 ancestry::Counts{{}, theirs.disk, 1, next->id, next->records});
+}
+
+void DiskGuard::refuse(const std::string& name, Peer& peer, std::uint64_t boot,
+                       const std::string& why)
+{
+    peer.refusedBoot = boot;
+    if (std::exchange(peer.refusal, why) != why) {
+        m_log(LogLevel::Error, "refuses a peer", {{"peer", name}, {"why", why}});
+    }
+}
+
+void DiskGuard::meet(const std::string& name, const Hello& hello)
+{
+    m_peers[hello.from] = {hello.belongs.boot};
+    if (const auto kept = m_records->meet(hello); !kept) {
+        m_log(LogLevel::Warning, "cannot keep what a peer says about its data",
+              {{"peer", name}, {"why", kept.error().text()}});
+    }
+}
+
+bool DiskGuard::advance(NodeId id, std::uint64_t durable)
+{
+    // A full disk has its own alarm, and the peer's next report tries again.
+    static_cast<void>(m_records->advance(id, durable));
+    auto& peer = m_peers[id];
+    if (m_guard.advance(id, peer.boot, durable) || peer.fork) {
+        return false;
+    }
+    peer.fork = id;
+    return true;
+}
+
+Result<bool> DiskGuard::hear(const std::string& name, NodeId id, BytesView bytes, bool hasLog)
+{
+    if (bytes.empty()) {
+        return false;
+    }
+    ByteReader reader(bytes);
+    const auto theirs = describe::decode<ancestry::Knowledge>(reader);
+    if (!reader.ok() || !ancestry::isValid(theirs) || !theirs.contains(id)) {
+        return fail("expected the boots of each known disk after the news, found invalid bytes");
+    }
+    auto& peer = m_peers[id];
+    const auto heard = m_guard.hear(theirs);
+    const auto before = std::exchange(peer.fork, heard.forked);
+    if (!heard.forked) {
+        m_isStored = m_isStored && !heard.hasNewBoots;
+        return heard.hasNewBoots;
+    }
+    auto sender = theirs.at(id).back();
+    if (auto why = m_guard.whyRefused(name, id, sender); !why.empty()) {
+        // It took the Welcome for consent, so it cannot tell what it has written without this node.
+        sender.keepNewest(bootsInGreeting);
+        if (hasLog && m_guard.whyRefused(name, id, sender).empty()) {
+            why += fmt::format("; it has been started many times since, so {}", twoHistories);
+        }
+        refuse(name, peer, peer.boot, why);
+        return fail(why);
+    }
+    if (before != heard.forked) {
+        m_log(LogLevel::Error, "ignores a peer that has worked with another copy of a disk",
+              {{"peer", name}});
+    }
+    return false;
+}
+
+void DiskGuard::joinLineage(std::int64_t lineage)
+{
+    if (std::exchange(m_lineage, lineage) != lineage) {
+        m_guard.forgetOthers();
+        m_isStored = false;
+    }
+}
+
+NodeId DiskGuard::forkOf(NodeId peer) const
+{
+    const auto found = m_peers.find(peer);
+    return found == m_peers.end() ? NodeId{} : found->second.fork;
+}
+
+std::string DiskGuard::refusalOf(NodeId peer) const
+{
+    const auto found = m_peers.find(peer);
+    return found == m_peers.end() ? std::string() : found->second.refusal;
+}
+
+Result<void> DiskGuard::store()
+{
+    auto kept = keepAncestry(*m_files, m_directory, {m_lineage, m_guard.knowledge()});
+    m_isStored = kept.has_value();
+    return kept;
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,182 @@
+#include "engine/real/cluster/host/faults.h"
+
+#include "engine/describe/utf8.h"
+
+#include <algorithm>
+#include <set>
+
+namespace lightcone::cluster {
+
+namespace {
+
+constexpr const char* sameEnds = "is at both ends: expected two different ends of a link";
+
+/// The nodes that a cut or its end names.
+std::vector<NodeId> namedNodes(const faults::NetworkFault& fault)
+{
+    std::vector<NodeId> nodes;
+    std::visit(
+        [&](const auto& each) {
+            if constexpr (requires { each.from; }) {
+                nodes = {each.from, each.to};
+            } else if constexpr (requires { each.node; }) {
+                nodes = {each.node};
+            } else if constexpr (requires { each.groups; }) {
+                for (const auto& group : each.groups) {
+                    nodes.insert(nodes.end(), group.begin(), group.end());
+                }
+            }
+        },
+        fault);
+    return nodes;
+}
+
+Result<faults::LinkChange> changeOf(const AdjustLink& adjust)
+{
+    const auto all = adjust.replacing();
+    if (!(all.loss >= 0 && all.loss <= 1) || all.latency < Duration::zero()
+        || all.jitter < Duration::zero() || all.jitter > Duration::max() - all.latency) {
+        return fail(
+            "expected a loss from 0 to 1, and a latency and a jitter that are not negative");
+    }
+    faults::LinkChange change{{}, adjust.loss};
+    if (adjust.latency) {
+        change.latency = faults::LatencyModel::uniform(all.latency, all.latency + all.jitter);
+    }
+    return change;
+}
+
+trace::Direction directionOf(bool oneWay)
+{
+    return oneWay ? trace::Direction::OneWay : trace::Direction::Both;
+}
+
+} // namespace
+
+Faults::Faults(NodeId self, const std::vector<NodeId>& members, std::uint64_t seed)
+    : m_self(self)
+    , m_members(members)
+    , m_network(members, {faults::LatencyModel{}}, Dice(seed), faults::Network::Kind::Open)
+{
+}
+
+void Faults::setMembers(const std::vector<NodeId>& members)
+{
+    m_members = members;
+    m_network.setMembers(members);
+}
+
+/// twice: what is wrong with a node that is named twice.
+Result<void> Faults::known(const std::vector<NodeId>& nodes, const char* twice) const
+{
+    std::set<NodeId> named;
+    for (const auto node : nodes) {
+        if (std::ranges::find(m_members, node) == m_members.end()) {
+            return fail("node " + std::to_string(node.value) + " is not a member of this cluster");
+        }
+        if (!named.insert(node).second) {
+            return fail("node " + std::to_string(node.value) + " " + twice);
+        }
+    }
+    return {};
+}
+
+/// A rule without a name gets its number as its name.
+Result<void> Faults::admit(faults::AddRule& add)
+{
+    constexpr std::size_t mostRules = 1000;
+    const auto& rules = m_network.rules();
+    for (const auto& node : {add.rule.from, add.rule.to}) {
+        if (auto there = known({node.value_or(m_self)}, sameEnds); !there) {
+            return there;
+        }
+    }
+    if (!(add.rule.chance >= 0 && add.rule.chance <= 1) || add.rule.delay < Duration::zero()) {
+        return fail("expected a chance from 0 to 1 and a delay that is not negative");
+    }
+    constexpr std::size_t longestName = 2000; // each status has all names
+    if (add.name.size() > longestName || describe::asUtf8(add.name) != add.name) {
+        return fail("expected a message rule's name of at most " + std::to_string(longestName)
+                    + " bytes of UTF-8");
+    }
+    if (rules.size() >= mostRules) {
+        return fail("there are " + std::to_string(mostRules) + " rules already");
+    }
+    ++m_rulesAdded;
+    add.name = add.name.empty() ? std::to_string(m_rulesAdded) : add.name;
+    if (std::ranges::count(rules, add.name, &faults::Network::ActiveRule::name) > 0) {
+        return fail("there is a rule '" + add.name + "' already");
+    }
+    return {};
+}
+
+Result<std::vector<std::uint32_t>> Faults::apply(faults::NetworkFault fault)
+{
+    auto valid =
+        known(namedNodes(fault),
+              std::holds_alternative<faults::Partition>(fault) ? "is in two groups" : sameEnds);
+    if (auto* add = std::get_if<faults::AddRule>(&fault)) {
+        valid = admit(*add);
+    }
+    if (const auto* remove = std::get_if<faults::RemoveRule>(&fault); remove != nullptr
+        && std::ranges::count(m_network.rules(), remove->rule, &faults::Network::ActiveRule::name)
+            == 0) {
+        valid = fail("there is no rule '" + remove->rule + "'");
+    }
+    if (!valid) {
+        return valid.error();
+    }
+    std::vector<std::uint32_t> removed;
+    for (const auto& change : m_network.apply(fault)) {
+        if (change.releases != 0) {
+            removed.push_back(change.releases);
+        }
+    }
+    return removed;
+}
+
+Result<std::vector<std::uint32_t>> Faults::apply(const ChangeLink& change)
+{
+    const AdjustLink all{change.from,    change.to,     change.oneWay,
+                         change.latency, change.jitter, change.loss};
+    if (const auto valid = changeOf(all); !valid) {
+        return valid.error();
+    }
+    if (!change.from && !change.to) {
+        m_network.apply(faults::ResetNetwork{}); // it replaces the changes of single links
+        return change.reset ? std::vector<std::uint32_t>() : apply(all);
+    }
+    return change.reset
+        ? apply(faults::ResetLink{change.from, change.to, directionOf(change.oneWay)})
+        : apply(all);
+}
+
+Result<std::vector<std::uint32_t>> Faults::apply(const AdjustLink& adjust)
+{
+    const auto how = changeOf(adjust);
+    if (!how) {
+        return how.error();
+    }
+    return !adjust.from && !adjust.to
+        ? apply(faults::ChangeNetwork{*how})
+        : apply(faults::ChangeLink{adjust.from, adjust.to, directionOf(adjust.oneWay), *how});
+}
+
+Duration Faults::addedRoundTrip(NodeId peer) const
+{
+    const auto mean = [](const faults::LinkModel& link) {
+        const auto& latency = link.latency;
+        // The limit keeps sums from overflowing.
+        return std::min<Duration>(latency.typical / 2 + std::max(latency.typical, latency.high) / 2,
+                                  std::chrono::hours(24));
+    };
+    return mean(m_network.model(m_self, peer)) + mean(m_network.model(peer, m_self));
+}
+
+faults::Fate Faults::fateOf(NodeId to, std::string_view type)
+{
+    return m_network.isCut(m_self, to) ? faults::Fate{trace::DropReason::Cut}
+                                       : m_network.send(m_self, to, type, Instant());
+}
+
+} // namespace lightcone::cluster

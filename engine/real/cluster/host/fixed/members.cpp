@@ -1,0 +1,114 @@
+#include "engine/real/cluster/host/fixed/members.h"
+
+#include "engine/node/replicated.h"
+#include "engine/real/cluster/host/roster.h"
+#include "engine/real/cluster/host/status.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::cluster {
+
+namespace {
+
+/// Whether a directory of an earlier release has met so many other members that these could have
+/// formed a majority without any majority of the configured voters.
+bool hasMetAnotherMajority(const FolderMembers& wanted, const node::Setup& setup,
+                           const Roster& roster, const std::vector<NodeId>& met)
+{
+    const auto others = static_cast<std::size_t>(std::ranges::count_if(met, [&](NodeId peer) {
+        return setup.member(peer) == nullptr && std::ranges::count(roster.removed, peer) == 0
+            && std::ranges::count(roster.added, peer, &MemberAddress::id) == 0;
+    }));
+    const auto voters = wanted.voters.size();
+    return voters != 0 && (voters / 2 + 1) + ((voters + others) / 2 + 1) <= voters + others;
+}
+
+std::string wayToOtherMembers(const node::Protocol& protocol, const FolderMembers& wanted)
+{
+    if (wanted.voters.empty()) {
+        return "'lightcone-node reconfigure' accepts the new members";
+    }
+    return changesMembers(protocol.card())
+        ? "'lightcone-cli member' changes the members of a running cluster, and if the others are "
+          "lost for good, 'lightcone-node recover --alone' goes on without them"
+        : "if the others are lost for good, 'lightcone-node recover' starts the cluster again "
+          "with the new members";
+}
+
+} // namespace
+
+FolderMembers fixedMembersOf(const node::Protocol& protocol, const node::SetupPtr& setup,
+                             NodeId self, const std::vector<MemberAddress>& addresses)
+{
+    const auto& rescue = node::rescueOf(protocol);
+    const bool allAreFixed = node::replicatedOf(protocol) != nullptr
+        || dynamic_cast<const node::Rescuable*>(&protocol) == nullptr;
+    FolderMembers fixed;
+    for (const auto& member : setup->members) {
+        if (!member.spare
+            && (allAreFixed
+                || rescue.replacement(*setup, member.id).kind == node::Replacement::Kind::Breaks)) {
+            const auto at = std::ranges::find(addresses, member.id, &MemberAddress::id);
+            fixed.members.push_back(at != addresses.end() ? *at
+                                                          : MemberAddress{member.id, member.name});
+        }
+    }
+    if (node::replicatedOf(protocol) != nullptr) {
+        const auto fresh = node::nodeOnDisk(protocol, self, setup, *protocol.makeDisk());
+        fixed.voters = rescue.positionOf(*fresh, false).members;
+    }
+    return fixed;
+}
+
+bool haveSameMembers(const FolderMembers& some, const FolderMembers& others)
+{
+    const auto isSame = [](const MemberAddress& a, const MemberAddress& b) {
+        return a.id == b.id && a.name == b.name;
+    };
+    return some.voters == others.voters && std::ranges::equal(some.members, others.members, isSame);
+}
+
+std::string membersText(const FolderMembers& fixed)
+{
+    std::vector<std::string> all;
+    std::vector<std::string> voters;
+    for (const auto& member : fixed.members) {
+        all.push_back(printable(member.name));
+        if (std::ranges::count(fixed.voters, member.id) != 0) {
+            voters.push_back(all.back());
+        }
+    }
+    return namesText(all)
+        + (voters.empty() || voters == all ? "" : " (quorums of " + namesText(voters) + ")");
+}
+
+Result<void> checkMembers(Filesystem& files, const std::string& directory,
+                          const node::Protocol& protocol, const node::SetupPtr& setup, NodeId self,
+                          const std::vector<NodeId>& met)
+{
+    const auto stored = storedMembers(files, directory);
+    const auto footing = stored ? storedFooting(files, directory) : stored.error();
+    const auto roster = footing ? loadRoster(files, directory) : footing.error();
+    if (!roster) {
+        return roster.error();
+    }
+    const auto wanted = fixedMembersOf(protocol, setup, self, {});
+    if (*stored && haveSameMembers(**stored, wanted)) {
+        return {};
+    }
+    const auto standing = footing->value_or(FolderFooting{});
+    const bool fits = standing.footing == node::Footing::Blank
+        || (!*stored
+            && (standing.lineage != 0 || !hasMetAnotherMajority(wanted, *setup, *roster, met)));
+    if (fits) {
+        return keepMembers(files, directory, wanted);
+    }
+    return fail(fmt::format(
+        "{} belongs to a cluster of {}, but the configuration has {}, which can lose acknowledged "
+        "writes: put the members back; {}",
+        directory, *stored ? membersText(**stored) : "more members", membersText(wanted),
+        wayToOtherMembers(protocol, wanted)));
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,86 @@
+#include "engine/real/cluster/host/fixed/parameters.h"
+
+#include "engine/real/cluster/host/status.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::cluster {
+
+FolderParameters fixedParametersOf(const node::Protocol& protocol, const node::Setup& setup)
+{
+    return {node::rescueOf(protocol).fixedParameters(setup)};
+}
+
+std::string parameterText(const node::FixedParameter& fixed)
+{
+    return printable(fixed.part + (fixed.part.empty() ? "'" : " in '") + fixed.name + "'");
+}
+
+std::vector<node::Reconfiguration> harmfulChanges(const node::Protocol& protocol,
+                                                  const node::Disk& disk,
+                                                  const FolderParameters& before,
+                                                  const FolderParameters& now)
+{
+    std::vector<node::Reconfiguration> changes;
+    for (const auto& old : before.fixed) {
+        const auto found = std::ranges::find_if(now.fixed, [&](const auto& each) {
+            return each.part == old.part && each.name == old.name;
+        });
+        const auto* wanted = found != now.fixed.end() ? &*found : nullptr;
+        if (wanted != nullptr && wanted->value == old.value) {
+            continue;
+        }
+        auto change = node::rescueOf(protocol).reconfiguration(old, wanted, disk);
+        if (change.kind != node::Reconfiguration::Kind::Works) {
+            change.text = fmt::format(
+                "a change of {} from \"{}\" to {}, because {}", parameterText(old),
+                printable(old.value),
+                wanted != nullptr ? '"' + printable(wanted->value) + '"' : "nothing", change.text);
+            changes.push_back(std::move(change));
+        }
+    }
+    std::ranges::stable_sort(changes, std::greater(), &node::Reconfiguration::kind);
+    return changes;
+}
+
+Result<void> checkParameters(Filesystem& files, const std::string& directory,
+                             const node::Protocol& protocol, const node::Setup& setup,
+                             const node::Disk& disk)
+{
+    const auto stored = storedParameters(files, directory);
+    const auto footing = stored ? storedFooting(files, directory) : stored.error();
+    if (!footing) {
+        return footing.error();
+    }
+    auto wanted = fixedParametersOf(protocol, setup);
+    const auto& rescue = node::rescueOf(protocol);
+    const auto isNew = [&](const node::FixedParameter& fixed) {
+        return std::ranges::none_of(stored->fixed, [&](const auto& each) {
+            return each.part == fixed.part && each.name == fixed.name;
+        });
+    };
+    if (const auto why = std::ranges::any_of(wanted.fixed, isNew)
+            ? rescue.contradiction(setup, disk)
+            : std::string();
+        !why.empty() && harmfulChanges(protocol, disk, *stored, wanted).empty()) {
+        return fail(fmt::format("{} was written with other parameters, because {}: put them back",
+                                directory, printable(why)));
+    }
+    std::erase_if(wanted.fixed,
+                  [&](const auto& each) { return isNew(each) && !rescue.mayLearn(each, disk); });
+    if (stored->fixed == wanted.fixed) {
+        return {};
+    }
+    const auto changes = harmfulChanges(protocol, disk, *stored, wanted);
+    if (changes.empty() || footing->value_or(FolderFooting{}).footing == node::Footing::Blank) {
+        return keepParameters(files, directory, wanted);
+    }
+    return fail(fmt::format(
+        "{} cannot follow {}: put the parameter back{}", directory, changes.front().text,
+        changes.front().kind == node::Reconfiguration::Kind::Loses
+            ? ", or stop all members and accept this with 'lightcone-node reconfigure'"
+            : "; a new cluster can have the new value at once"));
+}
+
+} // namespace lightcone::cluster

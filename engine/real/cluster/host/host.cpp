@@ -1,0 +1,545 @@
+#include "engine/real/cluster/host/host.h"
+
+#include "engine/describe/naming.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/wire/link.h"
+
+#include <algorithm>
+#include <utility>
+
+/// How a node boots, makes steps and stops. host_effects.cpp performs the effects of steps;
+/// host_faults.cpp injects faults; host_rejoin.cpp guards a node that has lost data.
+namespace lightcone::cluster {
+
+namespace {
+
+constexpr std::uint64_t faultsPurpose = 1;
+constexpr std::size_t mostParked = 1024;
+constexpr std::size_t mostAnswered = 4096;
+
+// A protocol passes a request on to other nodes, and its message must fit into a frame.
+constexpr std::size_t mostRequestBytes = LinkSettings{}.mostFrame - 4096;
+
+// The last free bytes of the log are reserved for elections.
+constexpr std::uint64_t electionReserve = std::uint64_t{128} << 10;
+
+// A timer that a rejoining node must not act on tries again after this time.
+constexpr auto heldTimerPause = std::chrono::milliseconds(100);
+
+} // namespace
+
+Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
+           std::unique_ptr<Storage> storage, MessageSender& outlet, Log log)
+    : m_plan(std::move(plan))
+    , m_turn(Turn::of(executor))
+    , m_outlet(&outlet)
+    , m_log(std::move(log))
+    , m_dice(m_plan.seed)
+    , m_faults(m_plan.self, m_plan.setup->ids(), m_dice.fork(faultsPurpose).next())
+    , m_roles(m_plan.protocol->card(), m_log)
+    , m_feed(
+          storage->incarnation(), [this] { return standing(); }, m_plan.feed,
+          [this] { return m_committer->checkpointBytes(); })
+    , m_timer(executor)
+    , m_clockTimer(executor)
+    , m_self(std::make_shared<Host*>(this))
+{
+    m_committer = std::make_unique<Committer>(
+        std::move(storage), executor, [this](std::uint64_t upTo) { onSynced(upTo); },
+        [this](const Error& error) { onDiskFailed(error); }, m_plan.quickCommit);
+    m_committer->watchRoom([this](const std::string& whyNone) {
+        if (!checkFiles()) {
+            return; // The disk is not full.
+        }
+        m_alarm = whyNone;
+        if (whyNone.empty()) {
+            m_log(LogLevel::Info, "the disk has room again");
+        } else {
+            m_log(LogLevel::Error,
+                  "the disk is full: the cluster refuses writes until there is room",
+                  {{"why", whyNone}});
+        }
+        if (onAlarm) {
+            onAlarm();
+        }
+    });
+}
+
+Host::~Host() = default;
+
+PeerReport Host::report() const
+{
+    const bool full = !m_alarm.empty();
+    return {m_committer->durable(), full, full && m_committer->reserve() < electionReserve};
+}
+
+void Host::setPeerReport(NodeId peer, const PeerReport& report)
+{
+    if (report.diskFull) {
+        m_fullPeers[peer] = report;
+    } else {
+        m_fullPeers.erase(peer);
+    }
+}
+
+std::string Host::whyRefused(const node::Payload& request, std::size_t bytes) const
+{
+    if (bytes > mostRequestBytes) {
+        return fmt::format("the request has {} bytes, expected at most {}", bytes,
+                           mostRequestBytes);
+    }
+    if (m_alarm.empty() && m_fullPeers.empty()) {
+        return {};
+    }
+    const auto* card = node::cardOfRequest(m_plan.protocol->card(), request);
+    const bool writes = card == nullptr || !card->readOnly;
+    // The others can remove a full member without it. A full follower sends the operator on.
+    const bool frees =
+        card != nullptr && (card->name == "removeServer" || card->name == "transferLeadership");
+    if (frees && !(report().logFull && m_roles.leads(node()))) {
+        return {};
+    }
+    auto reports = m_fullPeers;
+    reports[m_plan.self] = report();
+    for (const auto& [id, each] : reports) {
+        if (each.logFull || (each.diskFull && writes)) {
+            return refusalText(RefusalCause::DiskFull,
+                               fmt::format("the cluster takes no {} until {} has room again",
+                                           each.logFull ? "requests" : "writes",
+                                           m_plan.setup->member(id)->name));
+        }
+    }
+    return {};
+}
+
+Result<void> Host::grow(node::SetupPtr setup)
+{
+    if (m_node) {
+        auto grown = m_plan.protocol->reseat(m_plan.self, setup, *m_node);
+        if (!grown) {
+            return grown.error();
+        }
+        m_node = std::move(*grown);
+    }
+    m_faults.setMembers(setup->ids());
+    m_plan.setup = std::move(setup);
+    return {};
+}
+
+NodeSnapshot Host::standing() const
+{
+    NodeSnapshot now;
+    now.node = m_node ? m_node->clone() : nullptr;
+    now.disk = m_committer->disk().clone();
+    now.dice = m_dice;
+    now.alarms = m_alarms.left(steadyNow());
+    for (auto& alarm : now.alarms) {
+        alarm.left = m_local.passed(alarm.left);
+    }
+    now.synced = m_node ? m_committer->synced() - m_writtenBeforeBoot : 0;
+    now.waiting.assign(m_unsynced.begin(), m_unsynced.end());
+    now.paused = m_paused;
+    return now;
+}
+
+Instant Host::readClock()
+{
+    // In this order, a stop between the two readings is noticed at once.
+    auto wall = wallNow();
+    const auto now = steadyNow();
+    const auto gap = now - m_now;
+    const bool isLate = m_plan.minStandstill > Duration::zero() && gap >= m_plan.minStandstill;
+    const bool stoodStill = isLate && m_node && !m_paused && !m_over;
+    if (stoodStill) {
+        wall = wallNow();
+        append(LifeChanged{LifeChange::StoodStill, {}}, m_clock.tick(m_wall));
+        m_interruption = {m_now, now};
+    }
+    m_now = now;
+    m_wall = wall;
+    if (stoodStill) {
+        m_paused = true; // for a checkpoint between the two entries
+        append(LifeChanged{LifeChange::Resumed, {}}, m_clock.tick(m_wall));
+        m_paused = false;
+        m_log(LogLevel::Info, "stood still", {{"for", toText(gap)}});
+    }
+    return now;
+}
+
+/// Tells an idle node from one that stands still.
+void Host::readClockRegularly()
+{
+    if (m_plan.minStandstill == Duration::zero() || m_over) {
+        return;
+    }
+    m_clockTimer.expires_after(m_plan.minStandstill / 5);
+    m_clockTimer.async_wait([weak = std::weak_ptr(m_self)](const boost::system::error_code& error) {
+        if (const auto self = weak.lock(); self && !error) {
+            (*self)->readClock();
+            (*self)->readClockRegularly();
+        }
+    });
+}
+
+HybridTime Host::tick()
+{
+    readClock();
+    return m_clock.tick(m_wall);
+}
+
+std::uint64_t Host::append(Input what, HybridTime time)
+{
+    return m_feed.append(std::move(what), time, m_local.local(m_now));
+}
+
+/// Records the input first, then makes the step, then performs its effects.
+template <class Handler>
+void Host::step(Input what, HybridTime time, Handler handler)
+{
+    const auto now = m_local.local(m_now);
+    const auto cause = RoleWatch::causeOf(what);
+    const auto deadline = node::Deadline::after(now, timeLeftOf(what));
+    const auto entry = m_feed.append(std::move(what), time, now);
+    m_effects.clear();
+    handler(*m_node, node::Moment{.now = now, .dice = m_dice, .deadline = deadline}, m_effects);
+    m_roles.afterStep(*m_node, *m_plan.setup, cause, m_effects);
+    perform(entry);
+    if (onStep) {
+        onStep(*m_node);
+    }
+    if (m_rejoin != nullptr) {
+        watchCatchUp();
+    }
+}
+
+void Host::start()
+{
+    Booted booted{incarnation() > 1, {}};
+    m_committer->disk().encode(booted.disk);
+    auto fresh = m_plan.protocol->makeNode(m_plan.self, m_plan.setup);
+    const auto disk = m_committer->disk().clone();
+    const auto now = m_local.local(steadyNow());
+    const auto entry = m_feed.append(std::move(booted), tick(), now);
+    m_node = std::move(fresh);
+    m_stored.reset();
+    m_effects.clear();
+    m_node->onStart(node::Moment{now, m_dice}, *disk, m_effects);
+    m_roles.begin(*m_node);
+    // A long boot is no standstill.
+    m_wall = wallNow();
+    m_now = steadyNow();
+    readClockRegularly();
+    perform(entry);
+    for (const auto& [peer, up] : std::exchange(m_contactsBeforeBoot, {})) {
+        if (up) {
+            contact(peer, up, {});
+        }
+    }
+    watchCatchUp();
+}
+
+void Host::stop(const std::string& why)
+{
+    if (!m_over) {
+        if (!m_stored) {
+            append(LifeChanged{LifeChange::Stopping, why}, tick());
+        }
+        m_over = true;
+        m_timer.cancel();
+    }
+}
+
+Result<void> Host::deliver(NodeId from, std::uint64_t incarnation, const MessageHeader& header,
+                           BytesView body)
+{
+    if (m_over || m_stored) {
+        return {};
+    }
+    auto message = m_plan.protocol->payload(node::PayloadRole::Message, body);
+    if (!message) {
+        return fail("expected a message of " + m_plan.protocol->card().id + ": "
+                    + message.error().message);
+    }
+    deliver({from, incarnation, header.step, header.index}, header, **message, Bytes(body));
+    return {};
+}
+
+void Host::deliver(const MessageName& name, const MessageHeader& header,
+                   const node::Payload& message, Bytes encoded)
+{
+    ++m_counters.messages;
+    if (!m_replacedPeers.empty() && !m_isAside) {
+        forgetVotes();
+    }
+    readClock();
+    const auto time = m_clock.merge(m_wall, header.time);
+    if (m_faults.isDeaf(name.from)) {
+        append(MessageDropped{name, m_plan.self, trace::DropReason::Cut}, time);
+        return;
+    }
+    if (!receives(name.from, message)) {
+        append(MessageDropped{name, m_plan.self, trace::DropReason::Down}, time);
+        return;
+    }
+    step(withTimeLeft(MessageDelivered{name, std::move(encoded)}, header.timeLeft), time,
+         [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
+             node.onMessage(moment, name.from, message, effects);
+             if (m_rejoin != nullptr) {
+                 m_rejoin->afterMessage(node, name.from, message, effects);
+             }
+         });
+}
+
+std::string Host::whyNotForClients(const node::Payload& request) const
+{
+    const auto* card = node::cardOfRequest(m_plan.protocol->card(), request);
+    return card != nullptr && card->needsOperator
+        ? fmt::format("clients cannot send '{}': this needs an operator's certificate", card->name)
+        : std::string();
+}
+
+Result<void> Host::ask(RequestId id, BytesView body, const std::shared_ptr<Requester>& asker,
+                       Duration timeLeft, Duration age)
+{
+    auto payload = m_plan.protocol->payload(node::PayloadRole::Request, body);
+    if (!payload) {
+        return fail("expected a request of " + m_plan.protocol->card().id + ": "
+                    + payload.error().message);
+    }
+    ++m_counters.requests;
+    auto why = asker && asker->isOperator() ? std::string() : whyNotForClients(**payload);
+    if (why.empty()) {
+        why = whyRefused(**payload, body.size());
+    }
+    if (!why.empty()) {
+        ++m_counters.refused;
+        asker->onAnswer(id, node::Answer::Refused,
+                        node::makePayload(node::Refusal{std::move(why)}));
+        return {};
+    }
+    m_askers[id.client] = asker;
+    forgetAskers();
+    request(id, *payload, Bytes(body), timeLeft, age);
+    return {};
+}
+
+Result<void> Host::askAnytime(RequestId id, BytesView body,
+                              std::function<void(node::Answer, Bytes body)> answered)
+{
+    auto payload = m_plan.protocol->payload(node::PayloadRole::Request, body);
+    if (!payload) {
+        return fail("expected a request of " + m_plan.protocol->card().id + ": "
+                    + payload.error().message);
+    }
+    ++m_counters.requests;
+    if (auto why = whyRefused(**payload, body.size()); !why.empty()) {
+        ++m_counters.refused;
+        return fail(std::move(why));
+    }
+    if (m_parked.size() >= mostParked) {
+        return fail("the node is paused, and " + std::to_string(mostParked)
+                    + " requests wait already");
+    }
+    // A protocol may never answer a request, so the oldest waiting requests are dropped.
+    m_answered[id] = std::move(answered);
+    m_asked.push_back(id);
+    while (!m_asked.empty()
+           && (m_answered.size() > mostAnswered || m_answered.count(m_asked.front()) == 0)) {
+        m_answered.erase(m_asked.front());
+        m_asked.pop_front();
+    }
+    if (m_paused) {
+        m_parked.push_back({id, *payload, steadyNow()});
+    } else {
+        request(id, *payload);
+    }
+    return {};
+}
+
+void Host::request(RequestId id, const node::PayloadPtr& body, Duration age)
+{
+    Bytes encoded;
+    body->encode(encoded);
+    request(id, body, std::move(encoded), {}, age);
+}
+
+void Host::request(RequestId id, const node::PayloadPtr& body, Bytes encoded, Duration timeLeft,
+                   Duration age)
+{
+    if (m_over) {
+        return;
+    }
+    // Work that needs an ignored member could not end, and would keep both from changing back.
+    const auto isNeeded = [&](const auto& peer) {
+        const auto* card = node::cardOfRequest(m_plan.protocol->card(), *body);
+        return peer.second == Distrust::Messages && card != nullptr && !card->readOnly
+            && node::rescueOf(*m_plan.protocol).replacement(*m_plan.setup, peer.first).kind
+            == node::Replacement::Kind::Breaks;
+    };
+    if (redirectsClients() || std::ranges::any_of(m_distrusted, isNeeded)) {
+        answer({0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
+        return;
+    }
+    if (!m_fence.admitsRequest(node(), id, *body)) {
+        // Only the leader is sure that the restore has not just ended.
+        if (m_roles.leads(node())) {
+            ++m_counters.refused;
+            const auto refusal = node::makePayload(node::Refusal{whyRestoreIsUnfinished()});
+            answer({0, {}, {}, refusal, id, node::Answer::Refused});
+        } else {
+            answer({0, {}, {}, node::makePayload(node::Redirect{}), id, node::Answer::Redirected});
+        }
+        return;
+    }
+    step(withTimeLeft(RequestReceived{id, std::move(encoded)}, timeLeft, age), tick(),
+         [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
+             node.onRequest(moment, id, *body, effects);
+         });
+}
+
+/// Removes requesters that have disconnected, whenever their number has doubled.
+void Host::forgetAskers()
+{
+    constexpr std::size_t least = 4096;
+    if (m_askers.size() > std::max(least, 2 * m_askersChecked)) {
+        std::erase_if(m_askers, [](const auto& each) { return each.second.expired(); });
+        m_askersChecked = m_askers.size();
+    }
+}
+
+void Host::contact(NodeId peer, bool up, const std::string& why)
+{
+    if (m_over) {
+        return;
+    }
+    if (m_stored) {
+        m_contactsBeforeBoot[peer] = up;
+        return;
+    }
+    append(ContactChanged{peer, up, why}, tick());
+    if (!up) {
+        hintIfLeader(peer);
+    }
+}
+
+/// A protocol with a timer named "leaderLost" learns that the connection to its leader has closed.
+void Host::hintIfLeader(NodeId lost)
+{
+    const auto& timers = m_plan.protocol->card().timers;
+    const auto timer = std::ranges::find(timers, "leaderLost");
+    if (timer == timers.end() || !m_node || m_paused) {
+        return;
+    }
+    const auto leader = m_node->field("leader");
+    if (leader.exists() && leader.kind() == describe::ShapeKind::Node && leader.asNode() == lost) {
+        // Its last messages come on another connection, and would make it look alive again.
+        constexpr auto lastMessages = std::chrono::milliseconds(3);
+        m_alarms.arm({static_cast<std::uint16_t>(timer - timers.begin()), 0},
+                     steadyNow() + lastMessages);
+        wakeAt();
+    }
+}
+
+void Host::onSynced(std::uint64_t upTo)
+{
+    if (m_over) {
+        return;
+    }
+    if (m_stored) {
+        if (upTo >= m_writtenBeforeBoot) {
+            start();
+        }
+        return;
+    }
+    if (m_paused) {
+        // A paused process does not notice that its disk has finished.
+        m_syncedWhilePaused = upTo;
+        return;
+    }
+    const auto time = tick(); // A commit on this thread may have been a standstill.
+    const auto before = m_committer->written() - m_unsynced.size();
+    const auto count = std::min<std::uint64_t>(upTo - before, m_unsynced.size());
+    m_unsynced.erase(m_unsynced.begin(), m_unsynced.begin() + static_cast<std::ptrdiff_t>(count));
+    ++m_counters.commits;
+    append(WritesSynced{upTo - m_writtenBeforeBoot}, time);
+    flushOutbox();
+    watchCatchUp();
+}
+
+void Host::onDiskFailed(const Error& error)
+{
+    if (m_over) {
+        return;
+    }
+    // Messages that waited for the disk must never leave.
+    m_outbox.clear();
+    if (!checkFiles()) {
+        return; // A restart would begin without the data, and its memory may be the last copy.
+    }
+    stop(error.text());
+    if (onFailed) {
+        onFailed(error);
+    }
+}
+
+void Host::wakeAt()
+{
+    auto due = m_alarms.due();
+    if (!m_delayed.empty() && (!due || m_delayed.begin()->first < *due)) {
+        due = m_delayed.begin()->first;
+    }
+    // An earlier timer stays armed: when it fires, it checks again and waits for the rest.
+    if (!due || m_over || m_paused || (m_timerAt && *m_timerAt <= *due)) {
+        return;
+    }
+    m_timerAt = due;
+    m_timer.expires_after(*due - steadyNow());
+    m_timer.async_wait([weak = std::weak_ptr(m_self)](const boost::system::error_code& cancelled) {
+        const auto self = weak.lock();
+        if (!cancelled && self) {
+            (*self)->m_timerAt.reset();
+            (*self)->onWake();
+        }
+    });
+}
+
+void Host::onWake()
+{
+    const auto now = steadyNow();
+    // Timers that are armed for now during this loop wait for the next turn, so that other work
+    // gets done.
+    while (!m_over && !m_paused) {
+        const auto due = m_alarms.due();
+        const bool delayedFirst = !m_delayed.empty() && m_delayed.begin()->first <= now
+            && (!due || m_delayed.begin()->first <= *due);
+        if (delayedFirst) {
+            const auto outgoing = std::move(m_delayed.begin()->second);
+            m_delayed.erase(m_delayed.begin());
+            transmit(outgoing);
+            continue;
+        }
+        const auto timer = m_alarms.take(now);
+        if (!timer) {
+            break;
+        }
+        if (m_isAside) {
+            continue;
+        }
+        if (m_rejoin != nullptr && !m_rejoin->fires(*timer)) {
+            m_alarms.arm(*timer, now + heldTimerPause);
+            continue;
+        }
+        fire(*timer);
+    }
+    wakeAt();
+}
+
+void Host::fire(node::TimerId timer)
+{
+    step(TimerFired{timer.kind, timer.about}, tick(),
+         [&](node::Node& node, const node::Moment& moment, node::Effects& effects) {
+             node.onTimer(moment, timer, effects);
+         });
+}
+
+} // namespace lightcone::cluster

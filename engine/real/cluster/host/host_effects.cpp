@@ -1,0 +1,227 @@
+#include "engine/describe/described.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/host/host.h"
+#include "engine/real/cluster/wire/link.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+/// Performs the effects of a step: writes and timers first, then messages and replies as soon as
+/// they may leave.
+namespace lightcone::cluster {
+
+namespace {
+
+// Limits the memory for messages that faults hold or delay.
+constexpr std::size_t mostHeldMessages = 100'000;
+
+constexpr std::size_t mostAnswerBytes = LinkSettings{}.mostFrame - 1024;
+
+} // namespace
+
+node::Answer encodeAnswer(node::Answer answer, const node::Payload& body, Bytes& out)
+{
+    body.encode(out);
+    if (out.size() <= mostAnswerBytes) {
+        return answer;
+    }
+    const auto why =
+        fmt::format("expected at most {} bytes, found {}", mostAnswerBytes, out.size());
+    out = describe::toBytes(node::Refusal{refusalText(RefusalCause::LargeAnswer, why)});
+    return node::Answer::Refused;
+}
+
+void Host::perform(std::uint64_t step)
+{
+    std::optional<Instant> now; // Most steps arm no timer, and need not read the clock.
+    // Writes and timers come first. A message that is lost on the way out is recorded in the input
+    // log, which must happen after the step.
+    for (const auto& effect : m_effects) {
+        if (const auto* arm = std::get_if<node::Arm>(&effect)) {
+            m_alarms.arm(arm->timer,
+                         (now ? *now : now.emplace(steadyNow())) + m_local.real(arm->after));
+        } else if (const auto* disarm = std::get_if<node::Disarm>(&effect)) {
+            m_alarms.disarm(disarm->timer);
+        } else if (const auto* write = std::get_if<node::Write>(&effect)) {
+            m_committer->write(write->record, write->sync);
+            m_unsynced.push_back({write->sync, write->record});
+        }
+    }
+    wakeAt();
+    const auto barrier = m_committer->forced();
+    std::uint32_t index = 0;
+    // When a queue is full, further steps can follow from here, so the effects must stay unchanged
+    // until now.
+    for (auto& effect : m_effects) {
+        if (auto* send = std::get_if<node::Send>(&effect)) {
+            say({barrier,
+                 {step, index++, {}, send->timeLeft},
+                 send->to,
+                 std::move(send->message),
+                 {},
+                 {}},
+                send->leaves);
+        } else if (auto* reply = std::get_if<node::Reply>(&effect)) {
+            say({barrier, {}, {}, std::move(reply->body), reply->request, reply->answer},
+                reply->leaves);
+        }
+    }
+}
+
+/// The durability rule: nothing leaves before the writes that it may depend on are durable.
+void Host::say(Outgoing outgoing, node::Leaves leaves)
+{
+    const bool isFree = m_outbox.empty() && m_committer->synced() >= outgoing.barrier;
+    if (isFree || leaves == node::Leaves::AtOnce) {
+        if (outgoing.to && m_committer->synced() < outgoing.barrier) {
+            m_sentAhead[outgoing.to] = outgoing.barrier;
+        }
+        leave(outgoing);
+    } else {
+        m_outbox.push_back(std::move(outgoing));
+    }
+}
+
+void Host::flushOutbox()
+{
+    const auto durable = m_committer->synced();
+    // Without this, a copy of the disk from before these writes would look like a crash to a peer.
+    for (auto& [peer, write] : m_sentAhead) {
+        if (write != 0) {
+            m_outlet->confirmWrites(peer);
+            write = write > durable ? write : 0;
+        }
+    }
+    while (!m_outbox.empty() && m_outbox.front().barrier <= durable) {
+        auto outgoing = std::move(m_outbox.front());
+        m_outbox.pop_front();
+        leave(outgoing);
+    }
+}
+
+void Host::leave(const Outgoing& outgoing)
+{
+    if (!outgoing.to) {
+        answer(outgoing);
+        return;
+    }
+    if (m_rejoin != nullptr && !m_rejoin->sends(*outgoing.payload)) {
+        dropped(outgoing, trace::DropReason::Down);
+        return;
+    }
+    if (m_faults.none() || outgoing.to == m_plan.self) {
+        transmit(outgoing);
+        return;
+    }
+    const auto fate = m_faults.fateOf(outgoing.to, outgoing.payload->name());
+    if (fate.lost) {
+        dropped(outgoing, *fate.lost);
+        return;
+    }
+    for (int copies = fate.twice ? 2 : 1; copies > 0; --copies) {
+        if (fate.heldBy != 0 || fate.due > Instant()) {
+            detain(outgoing, fate);
+        } else {
+            transmit(outgoing);
+        }
+    }
+}
+
+void Host::detain(Outgoing outgoing, const faults::Fate& fate)
+{
+    if (m_held.size() + m_delayed.size() >= mostHeldMessages) {
+        dropped(outgoing, trace::DropReason::Rule);
+        return;
+    }
+    if (fate.heldBy != 0) {
+        m_held.push_back({std::move(outgoing), fate.heldBy});
+        return;
+    }
+    auto& last = m_lastArrival[outgoing.to];
+    last = std::max(last, steadyNow() + (fate.due - Instant()));
+    m_delayed.emplace(last, std::move(outgoing));
+    wakeAt();
+}
+
+/// Sends the messages that the removed rules held.
+void Host::release(const std::vector<std::uint32_t>& rules)
+{
+    std::vector<HeldMessage> kept;
+    std::vector<HeldMessage> freed;
+    for (auto& each : m_held) {
+        const bool free = std::find(rules.begin(), rules.end(), each.heldBy) != rules.end();
+        (free ? freed : kept).push_back(std::move(each));
+    }
+    m_held = std::move(kept);
+    for (const auto& each : freed) {
+        transmit(each.outgoing);
+    }
+}
+
+void Host::transmit(const Outgoing& outgoing)
+{
+    auto header = outgoing.header;
+    header.time = m_clock.last();
+    if (outgoing.to == m_plan.self) {
+        m_turn->later([weak = std::weak_ptr(m_self), header, body = outgoing.payload] {
+            if (const auto self = weak.lock()) {
+                (*self)->deliverToSelf(header, body);
+            }
+        });
+    } else if (outgoing.isForOldDisk || !m_outlet->send(outgoing.to, header, outgoing.payload)) {
+        dropped(outgoing, trace::DropReason::Down);
+    }
+}
+
+void Host::dropped(const Outgoing& outgoing, trace::DropReason reason)
+{
+    if (!m_over) {
+        append(MessageDropped{{m_plan.self, incarnation(), outgoing.header.step,
+                               outgoing.header.index},
+                              outgoing.to,
+                              reason},
+               tick());
+    }
+}
+
+void Host::answer(const Outgoing& outgoing)
+{
+    if (outgoing.answer == node::Answer::Done && !m_fence.admitsReply(node(), outgoing.request)) {
+        return; // A refusal would deny that the request was executed.
+    }
+    // Update the witness first, so that the next boot notices if an acknowledged write is lost.
+    m_committer->witness();
+    const auto once = m_answered.find(outgoing.request);
+    if (once != m_answered.end()) {
+        const auto answered = std::move(once->second);
+        m_answered.erase(once);
+        Bytes body;
+        const auto answer = encodeAnswer(outgoing.answer, *outgoing.payload, body);
+        answered(answer, std::move(body));
+        return;
+    }
+    const auto found = m_askers.find(outgoing.request.client);
+    if (found == m_askers.end()) {
+        return;
+    }
+    if (const auto asker = found->second.lock()) {
+        asker->onAnswer(outgoing.request, outgoing.answer, outgoing.payload);
+    } else {
+        m_askers.erase(found);
+    }
+}
+
+void Host::deliverToSelf(const MessageHeader& header, const node::PayloadPtr& body)
+{
+    if (m_paused) {
+        m_toSelf.push_back({header, body});
+    } else if (!m_over) {
+        Bytes encoded;
+        body->encode(encoded);
+        deliver({m_plan.self, incarnation(), header.step, header.index}, header, *body,
+                std::move(encoded));
+    }
+}
+
+} // namespace lightcone::cluster

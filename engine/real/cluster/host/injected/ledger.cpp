@@ -1,0 +1,197 @@
+#include "engine/real/cluster/host/injected/ledger.h"
+
+#include "engine/describe/utf8.h"
+#include "engine/faults/network/links.h"
+#include "engine/sim/lines.h"
+
+#include <algorithm>
+#include <type_traits>
+
+namespace lightcone::cluster {
+
+/// Fills the row of a new fault, and takes what it sets from the older rows.
+struct FaultLedger::Entering
+{
+    using Kind = Setting::Kind;
+    using Direction = trace::Direction;
+
+    FaultLedger& ledger;
+    const faults::Network& network;
+    const node::Setup& setup;
+    Row row;
+
+    void set(const Setting& setting, bool harms)
+    {
+        for (auto& older : ledger.m_rows) {
+            std::erase(older.settings, setting);
+        }
+        if (harms) {
+            row.settings.push_back(setting);
+        }
+    }
+
+    /// A node does not hear how the links between others go on.
+    void setLink(const Setting& setting, bool oneWay, bool harms)
+    {
+        if (!setting.from || setting.from == ledger.m_self || setting.to == ledger.m_self) {
+            set(setting, harms);
+            if (!oneWay && setting.from) {
+                set({setting.kind, setting.to, setting.from}, harms);
+            }
+        }
+    }
+
+    void endsWith(Fault end, const sim::Action& action)
+    {
+        describe::NodeNames names;
+        names.name = [this](NodeId id) { return setup.member(id)->name; };
+        row.end = std::move(end);
+        row.told.ending = sim::toLine(action, names, {});
+    }
+    void endsWith(const auto& end) { endsWith(end, end); }
+
+    void operator()(const faults::Crash&) { }
+    void operator()(const faults::RemoveRule&) { }
+    void operator()(const faults::ClearRules&) { }
+    void operator()(const faults::AddRule&) { row.told.rule = network.rules().back().name; }
+    void operator()(const faults::Resume&) { set({Kind::Pause}, false); }
+
+    void operator()(const faults::Pause& pause)
+    {
+        set({Kind::Pause}, true);
+        endsWith(faults::Resume{pause.node});
+    }
+
+    void operator()(const faults::SetClock& clock)
+    {
+        faults::SetClock end{clock.node};
+        if (clock.offset) {
+            set({Kind::Skew}, *clock.offset != Duration::zero());
+            end.offset = Duration::zero();
+        }
+        if (clock.rate) {
+            set({Kind::Drift}, *clock.rate != 1);
+            end.rate = 1;
+        }
+        endsWith(end);
+    }
+
+    void operator()(const faults::SetDisk& disk)
+    {
+        set({Kind::Disk}, disk.condition.kind != faults::DiskKind::Healthy);
+        endsWith(faults::SetDisk{disk.node});
+    }
+
+    void operator()(const AdjustLink& link)
+    {
+        // A link's own zero still differs from the network's setting, but it harms nobody.
+        if (link.latency) {
+            setLink({Kind::Latency, link.from, link.to}, link.oneWay,
+                    *link.latency + link.jitter > Duration::zero());
+        }
+        if (link.loss) {
+            setLink({Kind::Loss, link.from, link.to}, link.oneWay, *link.loss > 0);
+        }
+        const faults::ResetLink reset{link.from, link.to,
+                                      link.oneWay ? Direction::OneWay : Direction::Both};
+        endsWith(ChangeLink{.from = link.from, .to = link.to, .oneWay = link.oneWay, .reset = true},
+                 link.from ? sim::Action(reset) : sim::Action(faults::ResetNetwork{}));
+    }
+
+    void operator()(const ChangeLink& link)
+    {
+        if (!link.from) {
+            std::erase_if(ledger.m_rows, [](const Row& each) {
+                return std::holds_alternative<ChangeLink>(each.end);
+            });
+        }
+        const auto how = link.reset ? ChangeLink{} : link;
+        (*this)(AdjustLink{link.from, link.to, link.oneWay, how.latency, how.jitter, how.loss});
+    }
+
+    template <class Cutting>
+    void operator()(const Cutting& fault)
+    {
+        const auto members = setup.ids();
+        for (const auto& link : faults::linksOf(fault, {members})) {
+            if (link.from != link.to) {
+                setLink({Kind::Cut, link.from, link.to}, link.direction == Direction::OneWay,
+                        link.cut);
+            }
+        }
+        if constexpr (std::is_same_v<Cutting, faults::Cut>) {
+            endsWith(faults::Heal{fault.from, fault.to, fault.direction});
+        } else if constexpr (std::is_same_v<Cutting, faults::Isolate>) {
+            endsWith(faults::Rejoin{fault.node});
+        } else {
+            endsWith(faults::HealAll{});
+        }
+    }
+};
+
+void FaultLedger::enter(const Fault& fault, FaultInForce told, const faults::Network& network,
+                        const node::Setup& setup)
+{
+    constexpr std::size_t longestLine = 2000; // all of them must fit into the frame of a status
+    told.line = printable(told.line.empty()
+                              ? "a fault without a line"
+                              : describe::asUtf8(describe::utf8Prefix(told.line, longestLine)));
+    Entering entering{*this, network, setup, {std::move(told)}};
+    std::visit(entering, fault);
+    m_rows.push_back(std::move(entering.row));
+    std::erase_if(m_rows, [&](const Row& row) {
+        return row.settings.empty()
+            && std::ranges::count(network.rules(), row.told.rule,
+                                  &faults::Network::ActiveRule::name)
+            == 0;
+    });
+}
+
+std::optional<Fault> FaultLedger::endOf(const std::string& line) const
+{
+    const auto found = std::ranges::find_if(
+        m_rows, [&](const Row& row) { return row.told.rule.empty() && row.told.line == line; });
+    return found != m_rows.end() ? std::optional(found->end) : std::nullopt;
+}
+
+std::vector<std::pair<faults::Heal, std::string>>
+FaultLedger::healsOf(const std::string& line, const node::Setup& setup) const
+{
+    describe::NodeNames names;
+    names.name = [&](NodeId id) { return setup.member(id)->name; };
+    std::vector<std::pair<faults::Heal, std::string>> heals;
+    for (const auto& row : m_rows) {
+        for (const auto& [kind, from, to] : row.settings) {
+            const bool isBoth = std::ranges::count(row.settings, Setting{kind, to, from}) > 0;
+            // Both ends must write the same line, so that observers see one act.
+            if (row.told.line == line && kind == Setting::Kind::Cut && (!isBoth || from < to)
+                && setup.member(from) != nullptr && setup.member(to) != nullptr) {
+                const faults::Heal heal{from, to,
+                                        isBoth ? trace::Direction::Both : trace::Direction::OneWay};
+                heals.emplace_back(heal, sim::toLine(heal, names, {}));
+            }
+        }
+    }
+    return heals;
+}
+
+void FaultLedger::addTo(NodeStatus& status, const faults::Network& network,
+                        const node::Setup& setup) const
+{
+    for (std::size_t rules = 0; const auto& row : m_rows) {
+        auto& told = status.faults.emplace_back(row.told);
+        if (!told.rule.empty()) {
+            told.ending = sim::toLine(faults::RemoveRule{std::to_string(++rules)}, {}, {});
+        }
+    }
+    for (const auto& peer : setup.members) {
+        if (network.isCut(m_self, peer.id)) {
+            status.cutTo.push_back(peer.name);
+        }
+        if (network.isCut(m_self, peer.id) || network.isCut(peer.id, m_self)) {
+            status.cutFrom.push_back(peer.name);
+        }
+    }
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,182 @@
+#include "engine/real/cluster/host/input_log.h"
+
+#include "engine/core/check.h"
+#include "engine/describe/codec.h"
+#include "engine/describe/described.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::cluster {
+
+Result<std::vector<Entry>> entriesOf(const EncodedEntries& stretch)
+{
+    std::vector<Entry> entries;
+    ByteReader reader(stretch.entries);
+    for (auto number = stretch.first; number != stretch.first + stretch.count; ++number) {
+        if (!reader.ok() || reader.atEnd()) {
+            return fail("a batch of inputs ends before the last of its "
+                        + std::to_string(stretch.count) + " entries");
+        }
+        auto entry = describe::decode<Entry>(reader);
+        if (!reader.ok()) {
+            return fail("entry " + std::to_string(number)
+                        + " of the input log cannot be read: damaged at byte "
+                        + std::to_string(reader.position()) + " of its batch");
+        }
+        if (entry.number != number) {
+            return fail("entry " + std::to_string(number) + " of the input log was expected, "
+                        + std::to_string(entry.number) + " came");
+        }
+        entries.push_back(std::move(entry));
+    }
+    if (!reader.atEnd()) {
+        return fail("a batch of inputs continues after the last of its "
+                    + std::to_string(stretch.count) + " entries");
+    }
+    return entries;
+}
+
+void rewriteForWire3(EncodedEntries& stretch)
+{
+    auto entries = entriesOf(stretch).value();
+    stretch.entries.clear();
+    ByteWriter writer(stretch.entries);
+    for (auto& entry : entries) {
+        entry.what = forWire3(std::move(entry.what));
+        describe::encode(entry, writer);
+    }
+}
+
+InputLog::InputLog(std::uint64_t incarnation, Stand stand, InputLogLimits limits,
+                   StateBytes stateBytes)
+    : m_incarnation(incarnation)
+    , m_stand(std::move(stand))
+    , m_limits(limits)
+    , m_stateBytes(std::move(stateBytes))
+{
+}
+
+std::uint64_t InputLog::append(Input what, HybridTime time, Instant now)
+{
+    check(m_lastTime <= time, "a tape whose hybrid times do not go down");
+    if (m_blocks.empty() || m_blocks.back().bytes.size() >= m_limits.block) {
+        beginBlock();
+    }
+    m_lastTime = time;
+    auto& block = m_blocks.back();
+    const auto before = block.bytes.size();
+    ByteWriter writer(block.bytes);
+    describe::encode(Entry{++m_last, time, now, std::move(what)}, writer);
+    block.ends.push_back(static_cast<std::uint32_t>(block.bytes.size()));
+    m_size += block.bytes.size() - before;
+    m_sinceCheckpoint += block.bytes.size() - before;
+    return m_last;
+}
+
+/// Drops the oldest entries beyond the limit, and keeps a new snapshot when the last one is old.
+void InputLog::beginBlock()
+{
+    const bool large = m_last != 0 && storedBytes() > m_limits.largeState;
+    if (!large && (m_checkpoints.empty() || m_sinceCheckpoint >= m_limits.between)) {
+        m_checkpoints.push_back(state());
+        m_sinceCheckpoint = 0;
+    }
+    Block block;
+    // Entries older than the oldest checkpoint still help explorers that return. Entries after the
+    // newest checkpoint stay for new explorers, unless the state is large.
+    while (m_size > m_limits.bytes && (large || m_checkpoints.size() > 1)) {
+        m_size -= m_blocks.front().bytes.size();
+        if (m_blocks.front().bytes.capacity() <= 2 * m_limits.block) {
+            block = std::move(m_blocks.front()); // Its memory is used again.
+        }
+        m_blocks.pop_front();
+        const auto oldest = this->oldest();
+        if (!m_checkpoints.empty() && m_checkpoints.front().entry + 1 < oldest) {
+            m_checkpoints.pop_front();
+        }
+    }
+    block.ends.clear();
+    block.bytes.clear();
+    block.first = m_last + 1;
+    block.bytes.reserve(m_limits.block + m_limits.block / 8);
+    m_blocks.push_back(std::move(block));
+}
+
+std::uint64_t InputLog::oldest() const
+{
+    return m_blocks.empty() ? m_last + 1 : m_blocks.front().first;
+}
+
+Checkpoint KeptState::encode(std::span<const std::string> withoutFields) const
+{
+    Checkpoint checkpoint{incarnation, entry, time};
+    if (standing.node) {
+        standing.node->encode(checkpoint.state);
+        Bytes tail;
+        for (const auto& name : withoutFields) {
+            describe::encode(standing.node->field(name), tail);
+        }
+        check(checkpoint.state.ends_with(tail), "the last fields of the state");
+        checkpoint.state.resize(checkpoint.state.size() - tail.size());
+    }
+    if (standing.disk) {
+        standing.disk->encode(checkpoint.disk);
+    }
+    checkpoint.dice = stateOf(standing.dice);
+    checkpoint.alarms = standing.alarms;
+    checkpoint.synced = standing.synced;
+    for (const auto& waiting : standing.waiting) {
+        PendingWrite write{waiting.sync, {}};
+        waiting.record->encode(write.record);
+        checkpoint.unsynced.push_back(std::move(write));
+    }
+    checkpoint.paused = standing.paused;
+    return checkpoint;
+}
+
+KeptState InputLog::oldestState() const
+{
+    // The entry of a boot has the whole disk, which may not fit into a frame.
+    return m_checkpoints.empty() || storedBytes() > m_limits.largeState ? state()
+                                                                        : m_checkpoints.front();
+}
+
+bool InputLog::isSmall(const KeptState& kept) const
+{
+    constexpr std::size_t most = std::size_t{128} << 10;
+    const auto& node = kept.standing.node;
+    return storedBytes() + (node ? estimatedBytes(node->object()) : 0) <= most;
+}
+
+EncodedEntries InputLog::read(std::uint64_t from, std::size_t mostBytes) const
+{
+    check(from >= oldest(), "an entry that is not forgotten yet");
+    EncodedEntries stretch{from, 0, {}};
+    auto block = std::ranges::upper_bound(m_blocks, from, {}, &Block::first);
+    if (from > m_last || block == m_blocks.begin()) {
+        return stretch;
+    }
+    for (--block; block != m_blocks.end(); ++block) {
+        const auto skip = std::max(from, block->first) - block->first;
+        const auto begin = skip == 0 ? 0 : block->ends[skip - 1];
+        const auto room = mostBytes - std::min(mostBytes, stretch.entries.size());
+        // At least one entry, or a large one would block a reader forever.
+        auto end = std::ranges::upper_bound(block->ends, begin + room) - block->ends.begin();
+        if (std::cmp_less_equal(end, skip)) {
+            if (stretch.count != 0) {
+                break;
+            }
+            end = static_cast<std::ptrdiff_t>(skip) + 1;
+        }
+        const auto last = static_cast<std::size_t>(end);
+        stretch.entries.append(block->bytes, begin, block->ends[last - 1] - begin);
+        stretch.count += last - skip;
+        if (last != block->ends.size()) {
+            break;
+        }
+    }
+    return stretch;
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/real/cluster/wire/address.h"
+
+#include <boost/asio/any_io_executor.hpp>
+
+#include <functional>
+#include <memory>
+#include <string>
+
+namespace lightcone::cluster {
+
+/// Answers `GET /metrics` over plain HTTP, one request for each connection.
+class MetricsPort
+{
+public:
+    /// `page` is not called after the port is destroyed.
+    static Result<std::unique_ptr<MetricsPort>>
+    open(const boost::asio::any_io_executor&, const Address&, std::function<std::string()> page);
+
+    MetricsPort(const MetricsPort&) = delete;
+    MetricsPort& operator=(const MetricsPort&) = delete;
+    ~MetricsPort();
+
+private:
+    class Server;
+    explicit MetricsPort(std::shared_ptr<Server>);
+
+    std::shared_ptr<Server> m_server;
+};
+
+} // namespace lightcone::cluster

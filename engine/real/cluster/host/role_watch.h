@@ -1,0 +1,59 @@
+#pragma once
+
+#include "engine/node/protocol.h"
+#include "engine/real/cluster/log.h"
+#include "engine/real/cluster/wire/inputs.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace lightcone::cluster {
+
+/// The field of a node's state that has this facet. The result does not exist() if there is none.
+describe::Value fieldWith(const node::Card&, const node::Node&, describe::Facet);
+
+/// Logs elections and changes of the leader with their reasons. It applies to protocols with a
+/// replicated log: in others, roles are fixed or change with each request.
+class RoleWatch
+{
+public:
+    /// What began a step. Neither member is set for a request.
+    struct Cause
+    {
+        NodeId sender{};
+        std::optional<std::uint16_t> timer{};
+    };
+    static Cause causeOf(const Input&);
+
+    RoleWatch(const node::Card&, Log);
+
+    void begin(const node::Node&);
+
+    /// Protocols explain each change of role in a note, so steps without notes cost nothing here.
+    void afterStep(const node::Node&, const node::Setup&, const Cause&, const node::Effects&);
+
+    [[nodiscard]] bool leads(const node::Node&) const;
+    [[nodiscard]] Instant since() const { return m_since; } ///< when it got its role
+    [[nodiscard]] std::int64_t leaderChanges() const { return m_leaderChanges; }
+
+private:
+    struct Position
+    {
+        describe::Value role{};
+        describe::Value epoch{};
+        NodeId leader{};
+        friend bool operator==(const Position&, const Position&) = default;
+    };
+    [[nodiscard]] Position positionOf(const node::Node&) const;
+    [[nodiscard]] std::string reason(const node::Setup&, const Cause&, const node::Effects&) const;
+
+    const node::Card* m_card;
+    Log m_log;
+    bool m_applies;
+    Position m_position;
+    Instant m_since{};
+    std::int64_t m_leaderChanges = 0;
+};
+
+} // namespace lightcone::cluster

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "engine/node/protocol.h"
+#include "engine/real/cluster/host/status.h"
+#include "engine/real/cluster/storage/filesystem.h"
+
+#include <cstdint>
+#include <string>
+
+/// The parts of a node's status that come from its protocol and its disk.
+namespace lightcone::cluster {
+
+/// The number in a field of the state, or -1.
+std::int64_t numberIn(const describe::Value&);
+
+/// Fills in the status from the facets of the protocol's state.
+void describeProtocol(const node::Card&, const node::Setup&, const node::Node&, NodeStatus&);
+
+void describeDistance(const node::Card&, const node::Setup&, NodeId self,
+                      const std::string& farthest, Duration roundTrip, NodeStatus&);
+
+class Host;
+void describeHost(const Host&, NodeStatus&);
+
+void describeDisk(Filesystem&, const std::string& directory, NodeStatus&);
+
+} // namespace lightcone::cluster

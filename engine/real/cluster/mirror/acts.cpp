@@ -1,0 +1,167 @@
+#include "engine/core/check.h"
+#include "engine/real/cluster/mirror/world.h"
+#include "engine/scenario/parser/binding.h"
+#include "engine/sim/lines.h"
+#include "engine/trace/capabilities.h"
+
+#include <algorithm>
+#include <utility>
+
+/// What people do to the live cluster: requests, faults and their consequences.
+namespace lightcone::mirror {
+
+using trace::Event;
+using trace::Kind;
+
+namespace {
+
+/// Every affected node reports the same line. Reports of different nodes within this time
+/// belong to one act.
+constexpr Duration sameAct = std::chrono::seconds(10);
+
+} // namespace
+
+/// The immediate consequences of an act on the network, clocks or disks.
+struct World::ActConsequences
+{
+    World& world;
+    EventId act;
+    trace::Sink* sink;
+
+    template <class T>
+    void tell(Kind kind, const T& payload, NodeId node, NodeId peer, std::uint8_t detail) const
+    {
+        world.record(sink, [&] {
+            Event event{act, world.m_now, node, peer, kind};
+            event.detail = detail;
+            event.payload = node::makePayload(payload);
+            return event;
+        });
+    }
+
+    template <std::convertible_to<faults::NetworkFault> Fault>
+    void operator()(const Fault& fault) const
+    {
+        for (const auto& change : world.m_network.apply(fault)) {
+            world.record(sink, [&] { return change.event(act, world.m_now); });
+        }
+    }
+
+    void operator()(const sim::SetClock& set) const
+    {
+        if (auto* member = world.find(set.node)) {
+            member->clock.offset = set.offset.value_or(member->clock.offset);
+            member->clock.rate = set.rate.value_or(member->clock.rate);
+            tell(Kind::Clock, member->clock, set.node, {}, 0);
+        }
+    }
+
+    void operator()(const sim::SetDisk& set) const
+    {
+        if (auto* member = world.find(set.node)) {
+            member->diskCondition = set.condition;
+            tell(Kind::Disk, set.condition, set.node, {}, 0);
+        }
+    }
+
+    /// Other acts are recorded when they happen.
+    template <class Other>
+    void operator()(const Other&) const
+    {
+    }
+};
+
+EventId World::recordAct(const std::string& line, bool isOwn, trace::Sink* sink)
+{
+    return record(sink, [&] {
+        Event event{{}, m_now, {}, {}, Kind::Act};
+        event.detail = isOwn ? 0 : trace::actOfOperator;
+        event.payload = node::makePayload(node::Text{line});
+        return event;
+    });
+}
+
+EventId World::actOf(const std::string& line, NodeId reporter, trace::Sink* sink)
+{
+    bool isOwn = !reporter;
+    if (auto* member = find(reporter)) {
+        auto& sent = member->ownActs;
+        if (const auto found = std::ranges::find(sent, line); found != sent.end()) {
+            sent.erase(sent.begin(), found + 1); // the node has refused the earlier ones
+            isOwn = true;
+        }
+    }
+    std::erase_if(m_acts, [&](const Recent& each) { return m_now - each.at > sameAct; });
+    const auto known = std::ranges::find_if(m_acts, [&](const Recent& each) {
+        return each.line == line && std::ranges::count(each.reporters, reporter) == 0;
+    });
+    if (known != m_acts.end()) {
+        known->reporters.push_back(reporter);
+        return known->act;
+    }
+    const auto act = recordAct(line, isOwn, sink);
+    m_acts.push_back({line, act, m_now, {reporter}});
+    consequences(line, act, sink);
+    return act;
+}
+
+void World::consequences(const std::string& line, EventId act, trace::Sink* sink)
+{
+    const auto planned = readAct(*m_plan, line);
+    if (!planned) {
+        return; // written by another build: only the act itself can be recorded
+    }
+    const auto& statement = std::get<scenario::Act>(planned->line.statement);
+    const auto action = actionOf(statement, scenario::BindingContext{m_plan.get()});
+    if (action) {
+        const auto before = m_last;
+        std::visit(ActConsequences{*this, act, sink}, *action);
+        if (m_last != before) {
+            m_faults.push_back(line);
+        }
+    }
+}
+
+void World::take(const UserActed& acted, trace::Sink* sink)
+{
+    if (acted.request && acted.node) {
+        if (const auto open = m_operations.find(acted.request); open != m_operations.end()) {
+            open->second.knownAs = acted.node;
+            m_firstIds[acted.node] = acted.request.client;
+        }
+        return;
+    }
+    if (acted.request) {
+        const auto act = recordAct(acted.line, true, sink);
+        m_operations[acted.request].act = act;
+        return;
+    }
+    const auto act = actOf(acted.line, {}, sink);
+    if (auto* member = find(acted.node)) {
+        member->act = act;
+    }
+}
+
+void World::take(const RequestTimedOut& gaveUp, trace::Sink* sink)
+{
+    const auto operation = m_operations.find(gaveUp.request);
+    if (operation == m_operations.end()) {
+        return;
+    }
+    const auto begun = operation->second.request;
+    if (begun) {
+        record(sink, [&] {
+            Event event{begun, m_now, gaveUp.request.client, {}, Kind::Reply};
+            event.detail = static_cast<std::uint8_t>(node::Answer::Unknown);
+            event.request = gaveUp.request;
+            return event;
+        });
+    } else {
+        note({}, operation->second.act, "no node could be asked", sink);
+    }
+    m_operations.erase(operation);
+    auto& newest = m_finished[gaveUp.request.client];
+    newest = std::max(newest, gaveUp.request.sequence);
+}
+
+} // namespace lightcone::mirror

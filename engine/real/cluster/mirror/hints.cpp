@@ -1,0 +1,91 @@
+#include "engine/real/cluster/mirror/hints.h"
+
+#include "engine/describe/text.h"
+#include "engine/faults/actions/verbs.h"
+#include "engine/real/cluster/mirror/world.h"
+
+#include <algorithm>
+#include <array>
+
+namespace lightcone::mirror {
+
+namespace {
+
+constexpr std::array<std::string_view, 5> hintWords{
+    "settings:", "process:", "earlier:", "own:", "removed:"};
+
+} // namespace
+
+Remarked Hint::stored() const
+{
+    return {std::string(hintWords.at(static_cast<std::size_t>(kind))) + text};
+}
+
+std::optional<Hint> Hint::in(const Input& input)
+{
+    const auto* remark = input.node ? std::get_if<Remarked>(&input.what) : nullptr;
+    for (std::size_t i = 0; remark != nullptr && i < hintWords.size(); ++i) {
+        if (remark->text.starts_with(hintWords[i])) {
+            return Hint{static_cast<Kind>(i), remark->text.substr(hintWords[i].size())};
+        }
+    }
+    return std::nullopt;
+}
+
+void World::take(Member& member, const Hint& hint, trace::Sink* sink)
+{
+    switch (hint.kind) {
+    case Hint::Kind::Settings:
+        if (const auto done = seat(member, hint.text); !done) {
+            lose(member, "its settings cannot be used: " + done.error().message, sink);
+        }
+        return;
+    case Hint::Kind::NewProcess:
+        member.isNewProcess = true;
+        return;
+    case Hint::Kind::Removed:
+        return remove(member, sink);
+    case Hint::Kind::OwnAct:
+        member.ownActs.push_back(hint.text);
+        return;
+    case Hint::Kind::EarlierAct:
+        note({}, {}, "the next act was done earlier, while the node was not watched", sink);
+        const auto act = recordAct(hint.text, false, sink);
+        consequences(hint.text, act, sink);
+        if (member.life == trace::Life::Paused
+            && hint.text == acts::lineOf(acts::Verb::Pause, m_plan->about.nameOf(member.id))) {
+            record(sink, [&] {
+                return trace::Event{act, m_now, member.id, {}, trace::Kind::Pause};
+            });
+        }
+        return;
+    }
+}
+
+Result<void> World::seat(Member& member, const std::string& settings)
+{
+    const auto& protocol = *m_plan->protocol;
+    const auto parameters = describe::parseFields(m_plan->setup->parameters, settings);
+    const auto setup = parameters ? protocol.setup(*parameters) : parameters.error();
+    if (!setup || (*setup)->ids() != m_plan->setup->ids()) {
+        return setup ? fail("they give other members") : setup.error();
+    }
+    member.settings = settings;
+    member.setup = *setup;
+    if (member.node) {
+        auto node = protocol.reseat(member.id, member.setup, *member.node);
+        if (!node) {
+            return node.error();
+        }
+        member.node = sim::Shared<node::Node>(std::move(*node));
+        m_sights[placeOf(member.id)].node = member.node.get();
+    }
+    return {};
+}
+
+bool World::isNews(const std::string& line) const
+{
+    return std::ranges::count(m_faults, line) == 0;
+}
+
+} // namespace lightcone::mirror

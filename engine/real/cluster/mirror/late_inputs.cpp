@@ -1,0 +1,389 @@
+#include "engine/real/cluster/mirror/input_merge.h"
+#include "engine/trace/silence.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <utility>
+
+/// How the merge goes on without a node, and what it does with the inputs that come afterwards.
+namespace lightcone::mirror {
+
+namespace {
+
+using InputContent = decltype(Input::what);
+
+bool beginsAbsence(const InputContent& what)
+{
+    const auto* contact = std::get_if<ReachabilityChanged>(&what);
+    return contact != nullptr && !contact->heard;
+}
+
+bool fillsAbsence(const InputContent& what)
+{
+    const auto* contact = std::get_if<ReachabilityChanged>(&what);
+    return contact != nullptr && contact->heard && contact->why.starts_with(trace::heardLatePrefix);
+}
+
+/// Whether the node has neither recorded it, nor has it changed what is known of the node.
+bool isAsideFromRecord(const InputContent& what)
+{
+    return beginsAbsence(what) || std::holds_alternative<Remarked>(what);
+}
+
+bool isUndated(const InputContent& what)
+{
+    const auto* joined = std::get_if<NodeJoined>(&what);
+    return std::holds_alternative<Remarked>(what) || std::holds_alternative<InputsLost>(what)
+        || (joined != nullptr && joined->checkpoint.time.physical == 0);
+}
+
+} // namespace
+
+void InputMerge::opened(NodeId node, Duration now, bool recordsStandstills)
+{
+    if (auto* log = find(node)) {
+        log->expected = false;
+        log->open = true;
+        log->live = false;
+        log->silent = log->silent && !log->lost;
+        log->lost = false;
+        log->recordsStandstills = recordsStandstills;
+        expectReturn(*log, now);
+    }
+}
+
+void InputMerge::closed(NodeId node, std::string why, Duration now)
+{
+    if (auto* log = find(node)) {
+        if (log->isHeard() && !log->whyAbsent) {
+            m_awaitsNewsUntil = now + m_settings.hold;
+        }
+        m_clock.forget(node);
+        log->expected = false;
+        log->hybridAhead.reset();
+        log->open = false;
+        if (!std::exchange(log->lost, true)) {
+            lose(*log, std::move(why), now);
+        }
+    }
+}
+
+void InputMerge::setSilent(NodeId node, bool isSilent, Duration now)
+{
+    auto* log = find(node);
+    if (log == nullptr || log->lost || std::exchange(log->silent, isSilent) == isSilent) {
+        return;
+    }
+    if (isSilent) {
+        // The nodes behind one tunnel fall silent together.
+        m_awaitsNewsUntil = std::max(m_awaitsNewsUntil, now + m_settings.lastMessages);
+        lose(*log, std::string(trace::sendsNothing), now);
+    } else {
+        expectReturn(*log, now);
+    }
+}
+
+void InputMerge::gone(NodeId node, std::string why, Duration now)
+{
+    if (auto* log = find(node); log != nullptr && !std::exchange(log->hasEnded, true)) {
+        log->hasGap = true;
+        log->returnedAt = m_dated ? std::optional(log->returnedAt.value_or(now)) : std::nullopt;
+        m_awaitsNewsUntil = std::min(m_awaitsNewsUntil, now);
+        remark(*log, now, ProcessEnded{std::move(why)});
+    }
+}
+
+void InputMerge::lose(NodeLog& log, std::string why, Duration now)
+{
+    log.whyAbsent = why;
+    log.fillsUntil.reset();
+    remark(log, now, ReachabilityChanged{false, std::move(why)});
+}
+
+void InputMerge::expectReturn(NodeLog& log, Duration now)
+{
+    log.lastHeard = now;
+    log.resumes = m_dated || log.whyAbsent;
+    log.returnedAt = m_dated ? std::optional(now) : std::nullopt;
+}
+
+/// The node's record has reached this time. After an absence, that tells how much stays unknown.
+void InputMerge::resume(NodeLog& log, const cluster::HybridTime& time,
+                        const NodeClock::Reading& reading, Duration now)
+{
+    const bool hasGap = std::exchange(log.hasGap, false);
+    const bool mayHaveStopped = !log.recordsStandstills
+        && Duration(reading.corrected() - log.reached.corrected()) >= trace::silentAfter;
+    if (!std::exchange(log.resumes, false)) {
+        if (log.fillsUntil && mayHaveStopped) {
+            const std::string why(trace::sendsNothing);
+            remark(log, now, ReachabilityChanged{false, why});
+            for (const auto& text : {why, std::string(trace::heardLatePrefix) + why}) {
+                log.items.push_back(
+                    {time, now, !log.live, ReachabilityChanged{true, text}, reading});
+            }
+        }
+        log.reached = reading;
+        return;
+    }
+    const auto why = std::exchange(log.whyAbsent, std::nullopt);
+    if (why && !hasGap && !mayHaveStopped) {
+        remark(log, now, ReachabilityChanged{true, std::string(trace::heardLatePrefix) + *why});
+        log.fillsUntil = now;
+    } else {
+        auto first = log.items.end();
+        while (first != log.items.begin() && isUndated(std::prev(first)->what)) {
+            --first;
+            *first = {time, now, !log.live, std::move(first->what), reading};
+        }
+        if (why) {
+            const ReachabilityChanged heard{true, why == trace::sendsNothing ? *why : ""};
+            log.items.insert(first, {time, now, !log.live, heard, reading});
+        }
+    }
+    log.reached = reading;
+}
+
+void InputMerge::endFilling(NodeLog& log, Duration now)
+{
+    if (log.fillsUntil && m_dated
+        && (instantReached(log) >= m_clock.now(*log.fillsUntil)
+            || log.heardUntil() > *log.fillsUntil + m_settings.hold)) {
+        log.fillsUntil.reset();
+        remark(log, now, ReachabilityChanged{true, std::string(trace::sendsNothing)});
+    }
+}
+
+/// Whether a node that returns has brought all that the run has gone past.
+bool InputMerge::isReady(const NodeLog& log, const World& world, Duration now)
+{
+    if (!log.returnedAt || !log.isHeard()) {
+        return true;
+    }
+    const auto waited = now - *log.returnedAt;
+    const bool othersMayReturn = std::ranges::any_of(m_logs, [](const NodeLog& other) {
+        return other.whyAbsent && !other.hasEnded && !other.returnedAt;
+    });
+    if (log.resumes || (othersMayReturn && waited < m_settings.hold)) {
+        return false;
+    }
+    // Only a watermark tells how wrong the clock of a new process is.
+    if (!log.live && waited < m_settings.catchUp) {
+        return false;
+    }
+    return instantReached(log) >= world.inputTime()
+        || (log.live && waited > (now < log.lagsUntil ? m_settings.catchUp : m_settings.hold));
+}
+
+std::optional<Instant> InputMerge::lateSince(const NodeLog& log, const World& world)
+{
+    for (const auto& item : log.items) {
+        if (log.absentAt
+            && (fillsAbsence(item.what) || std::holds_alternative<ProcessEnded>(item.what))) {
+            return std::max(*log.absentAt, log.takenAt);
+        }
+        if (std::holds_alternative<InputRecorded>(item.what)) {
+            const auto at = std::max(instantOf(log, item), log.takenAt);
+            return at < world.inputTime() - clearlyEarlier ? std::optional(at) : std::nullopt;
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<Instant> InputMerge::lateSince(const World& world, Duration now)
+{
+    if (!hasReturns() || !std::ranges::all_of(m_logs, [&](const NodeLog& log) {
+            return isReady(log, world, now);
+        })) {
+        return std::nullopt;
+    }
+    m_lateSince = Instant::max();
+    auto reached = m_clock.now(now);
+    for (auto& log : m_logs) {
+        if (std::exchange(log.returnedAt, std::nullopt)) {
+            m_lateSince = std::min(m_lateSince, lateSince(log, world).value_or(m_lateSince));
+            dropFilledAbsences(log);
+        }
+        reached = log.isHeard() ? std::min(reached, instantReached(log)) : reached;
+    }
+    if (m_lateSince == Instant::max()) {
+        return std::nullopt;
+    }
+    m_rebuildsUntil = std::max({world.inputTime(), reached, m_rebuildsUntil.value_or(reached)});
+    return m_lateSince;
+}
+
+void InputMerge::takeBack(std::deque<Input> undone, const World& rewound, Duration now)
+{
+    // The record of a node that is reached late can be the oldest one.
+    const auto shift = rewound.last() ? Duration{} : std::max(Instant{} - m_lateSince, Duration{});
+    std::map<NodeId, std::deque<Item>> items;
+    std::deque<Input> own;
+    for (; !undone.empty(); undone.pop_front()) {
+        auto& input = undone.front();
+        m_began = input.began ? input.began : m_began;
+        auto& queue = items[input.node];
+        const auto before = queue.empty() ? m_lateSince : queue.back().at.value_or(m_lateSince);
+        const auto hint = Hint::in(input);
+        if (hint && hint->kind == Hint::Kind::OwnAct) {
+            input.at = before; // it must not hold up late entries
+        }
+        if (!input.node || (hint && hint->kind >= Hint::Kind::EarlierAct && input.at != before)) {
+            own.push_back(std::move(input));
+            continue;
+        }
+        Item item{.time = queue.empty() ? cluster::HybridTime{} : queue.back().time,
+                  .came = now - m_settings.lastMessages,
+                  .past = input.past,
+                  .what = std::move(input.what),
+                  .at = input.at,
+                  .offset = input.offset};
+        if (const auto* recorded = std::get_if<InputRecorded>(&item.what)) {
+            item.time = recorded->entry.time;
+        } else if (const auto* joined = std::get_if<NodeJoined>(&item.what)) {
+            item.time = std::max(item.time, joined->checkpoint.time);
+            item.placed = true;
+        } else if (const auto* ended = std::get_if<ProcessEnded>(&item.what)) {
+            item.latest = input.at + trace::crashIntervalIn(ended->why).value_or(Duration{});
+        }
+        item.reading = NodeClock::Reading(item.time);
+        queue.push_back(std::move(item));
+    }
+    std::move(own.rbegin(), own.rend(), std::front_inserter(m_ownAgain));
+    const auto postpone = [shift](std::optional<Instant>& at) { at = at ? *at + shift : at; };
+    m_clock.beginEarlier(shift);
+    m_began = m_began ? *m_began - shift.count() : m_began;
+    postpone(m_rebuildsUntil);
+    for (auto& input : m_ownAgain) {
+        input.at += shift;
+    }
+    for (auto& log : m_logs) {
+        auto& queue = items[log.node];
+        std::move(queue.rbegin(), queue.rend(), std::front_inserter(log.items));
+        for (auto& item : log.items) {
+            postpone(item.at);
+            postpone(item.latest);
+        }
+        log.absentAt = rewound.hears(log.node) ? std::nullopt : log.absentAt;
+        log.takenAt = std::min(log.takenAt, rewound.inputTime());
+        log.offset = log.hybridAhead ? log.ahead : log.offset;
+        dropFilledAbsences(log);
+    }
+    m_latest = {};
+}
+
+/// No note says that a node is not heard at a time of which its record has come.
+void InputMerge::dropFilledAbsences(NodeLog& log)
+{
+    auto knownFrom = Instant::max();
+    for (auto item = log.items.end(); item != log.items.begin();) {
+        --item;
+        if (beginsAbsence(item->what) && instantOf(log, *item) >= knownFrom) {
+            item = log.items.erase(item);
+        } else if (!isAsideFromRecord(item->what)) {
+            knownFrom = fillsAbsence(item->what)                          ? Instant::min()
+                : std::holds_alternative<ReachabilityChanged>(item->what) ? instantOf(log, *item)
+                                                                          : Instant::max();
+        }
+    }
+}
+
+/// Nobody sees a process end. That stands at its last sign of life, and says how much later it may
+/// have been. Returns false while more signs may be reported.
+bool InputMerge::placeEnd(NodeLog& log, const World& world, Duration now)
+{
+    const auto end = std::ranges::find_if_not(log.items, isAsideFromRecord, &Item::what);
+    auto* ended = end != log.items.end() ? std::get_if<ProcessEnded>(&end->what) : nullptr;
+    if (ended == nullptr || end->placed || !m_dated) {
+        return true;
+    }
+    if (now - end->came < m_settings.lastMessages) {
+        return false;
+    }
+    auto absence = *end;
+    absence.what = beginsAbsence(log.items.front().what)
+        ? log.items.front().what
+        : ReachabilityChanged{false, std::string(trace::sendsNothing)};
+    const auto recordEnds = instantOf(log, log.items.front());
+    absence.at = recordEnds;
+    auto latest = end->latest.value_or(m_clock.now(end->came));
+    if (const auto boot = std::find_if(end, log.items.end(), isArrival); boot != log.items.end()) {
+        latest = std::min(latest, instantOf(log, *boot));
+    }
+    end->at = instantOf(log, *end);
+    end->latest = latest;
+    end->placed = true;
+    moveBehindSignsOfLife(log, *end, world);
+    const auto earliest = instantOf(log, *end);
+    if (latest - earliest >= leastClockError || trace::crashIntervalIn(ended->why)) {
+        ended->why = trace::crashIntervalNote(std::max(latest - earliest, Duration{}));
+    }
+    const auto isAbsence = [](const Item& item) { return beginsAbsence(item.what); };
+    log.items.erase(std::remove_if(log.items.begin(), end, isAbsence), end);
+    if (earliest - recordEnds >= trace::silentAfter) {
+        log.items.push_front(std::move(absence));
+    }
+    return true;
+}
+
+/// Only their receivers know of the last messages of a killed process.
+void InputMerge::moveBehindSignsOfLife(const NodeLog& log, Item& end, const World& world)
+{
+    auto at = instantOf(log, end);
+    const auto latest = end.latest.value_or(at) + m_settings.lastMessages;
+    for (const auto& other : m_logs) {
+        for (const auto& item : other.items) {
+            const auto* message = messageOf(item);
+            if (&other != &log && message != nullptr && message->from == log.node
+                && message->incarnation == world.incarnation(log.node)
+                && !world.needNotWait(*message) && instantOf(other, item) <= latest) {
+                end.time = std::max(end.time, {item.time.physical, item.time.logical + 1});
+                at = std::max(at, instantOf(other, item));
+            }
+        }
+    }
+    const auto kill = std::ranges::find_if(m_ownAgain, [&](const Input& input) {
+        const auto* acted = std::get_if<UserActed>(&input.what);
+        return acted != nullptr && acted->node == log.node && input.at < end.latest;
+    });
+    end.at = kill != m_ownAgain.end() ? std::max(at, kill->at) : at;
+}
+
+/// All inputs of this time are here, so the earliest one is next, unless its message has not left.
+std::optional<Input> InputMerge::chooseAgain(const World& world)
+{
+    const auto keyOf = [this](const NodeLog& log) {
+        return std::pair(instantOf(log, log.items.front()), log.items.front().time);
+    };
+    NodeLog* best = nullptr;
+    for (auto& log : m_logs) {
+        if (!log.items.empty() && world.incarnation(log.node) == 0) {
+            placeBoot(log);
+        }
+        best = !log.items.empty() && (best == nullptr || keyOf(log) < keyOf(*best)) ? &log : best;
+    }
+    const auto at = best != nullptr ? keyOf(*best).first : Instant::max();
+    if (!m_ownAgain.empty() && m_ownAgain.front().at <= at) {
+        auto input = std::move(m_ownAgain.front());
+        m_ownAgain.pop_front();
+        return input;
+    }
+    if (best == nullptr || at > m_rebuildsUntil) {
+        m_rebuildsUntil.reset();
+        return std::nullopt;
+    }
+    // Hybrid times fall along this chain, so it ends.
+    while (const auto* message = messageOf(best->items.front())) {
+        auto* sender = find(message->from);
+        if (sender == nullptr || sender->items.empty() || world.needNotWait(*message)
+            || sender->items.front().time >= best->items.front().time
+            || keyOf(*sender).first > at + leastClockError) {
+            break;
+        }
+        best = sender;
+    }
+    return pop(*best, world);
+}
+
+} // namespace lightcone::mirror

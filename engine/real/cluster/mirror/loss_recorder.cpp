@@ -1,0 +1,54 @@
+#include "engine/real/cluster/mirror/loss_recorder.h"
+
+#include "engine/session/runner/lost_writes.h"
+
+namespace lightcone::mirror {
+
+LossRecorder::LossRecorder(const World& first)
+{
+    for (const auto& loss : first.losses()) {
+        m_ofEarlierParts.emplace(loss.at, loss.text);
+    }
+}
+
+void LossRecorder::update(const World& world, trace::Trace& trace)
+{
+    auto losses = world.losses();
+    std::erase_if(losses, [this](const node::Loss& loss) {
+        return m_ofEarlierParts.contains({loss.at, loss.text});
+    });
+    findAnswers(losses, world, trace);
+    const auto wasDone = [&](RequestId request) { return m_wasDone.at(world.shown(request)); };
+    std::vector<trace::Loss> acknowledged;
+    for (const auto& loss : losses) {
+        session::addIfAcknowledged(loss, wasDone, acknowledged);
+    }
+    trace.losses().assign(std::move(acknowledged));
+}
+
+/// Searches backwards, because most lost writes are recent. Only a new one needs old events.
+void LossRecorder::findAnswers(const std::vector<node::Loss>& losses, const World& world,
+                               const trace::Trace& trace)
+{
+    std::set<RequestId> sought;
+    for (const auto& loss : losses) {
+        for (const auto& write : loss.writes) {
+            const auto [known, isNew] = m_wasDone.try_emplace(world.shown(write.request), false);
+            m_searched = isNew ? EventId{} : m_searched;
+            if (!known->second) {
+                sought.insert(known->first);
+            }
+        }
+    }
+    for (auto id = world.last(); id > m_searched && !sought.empty(); --id.value) {
+        const auto& event = trace[id];
+        const bool isDone = event.kind == trace::Kind::Reply
+            && event.detail == static_cast<std::uint8_t>(node::Answer::Done);
+        if ((isDone || event.kind == trace::Kind::Request) && sought.erase(event.request) != 0) {
+            m_wasDone[event.request] = isDone;
+        }
+    }
+    m_searched = world.last();
+}
+
+} // namespace lightcone::mirror

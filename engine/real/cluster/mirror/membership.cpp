@@ -1,0 +1,75 @@
+#include "engine/real/cluster/mirror/world.h"
+#include "engine/trace/coverage.h"
+#include "engine/trace/late_record.h"
+
+#include <algorithm>
+
+/// Which members are seen, not seen or removed, and what invariants are shown of them.
+namespace lightcone::mirror {
+
+World::Visibility World::visibilityOf(const Member& member) const
+{
+    if (member.known) {
+        return isBehind(member) ? Visibility::NotSeen : Visibility::Seen;
+    }
+    const bool hasShownLife = member.anchor || member.ahead != decltype(member.ahead){};
+    return member.isRemoved || (m_plan->setup->member(member.id)->spare && !hasShownLife)
+        ? Visibility::Absent
+        : Visibility::NotSeen;
+}
+
+bool World::seesAll() const
+{
+    return std::ranges::none_of(m_members, [this](const Member& member) {
+        return visibilityOf(member) == Visibility::NotSeen;
+    });
+}
+
+bool World::isRemoved(NodeId id) const
+{
+    const auto* member = find(id);
+    return member != nullptr && member->isRemoved;
+}
+
+void World::remove(Member& member, trace::Sink* sink)
+{
+    if (visibilityOf(member) == Visibility::NotSeen) {
+        restartInvariants();
+    }
+    if (visibilityOf(member) != Visibility::Seen || !member.stopping) {
+        suspend(member, "was removed, and its last inputs may be missing", sink);
+    }
+    Member gone;
+    gone.id = member.id;
+    gone.setup = m_plan->setup;
+    gone.disk = sim::Shared<node::Disk>(m_plan->protocol->makeDisk());
+    gone.isRemoved = true;
+    gone.anchor = note(member.id, {}, std::string(trace::removalNote), sink);
+    member = std::move(gone);
+    m_sights[placeOf(member.id)] = {member.id, false, nullptr, member.disk.get()};
+    forgetFlights(member.id, Instant::max(), trace::unknownFate, sink);
+}
+
+/// A disk that is not seen may hold anything, like one that was replaced.
+std::vector<std::size_t> World::observe(node::Observation observation)
+{
+    const bool isWhole = seesAll();
+    std::vector<NodeId> unknown;
+    for (const auto& member : m_members) {
+        if (isWhole ? !member.known : member.id != observation.node) {
+            unknown.push_back(member.id);
+        }
+    }
+    observation.replaced = unknown;
+    if (isWhole) {
+        return m_monitor.observe(observation);
+    }
+    auto sights = m_sights;
+    for (const auto id : unknown) {
+        sights[placeOf(id)] = {id};
+    }
+    observation.nodes = sights;
+    return m_monitor.observeOneNode(observation);
+}
+
+} // namespace lightcone::mirror

@@ -1,0 +1,185 @@
+#include "engine/real/cluster/mirror/run_clock.h"
+
+#include "engine/faults/actions/verbs.h"
+
+#include <algorithm>
+
+namespace lightcone::mirror {
+
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+
+/// The largest plausible delay between an input's hybrid time and its arrival: nodes send in
+/// batches, and networks are slow at times.
+constexpr Duration mostBehind = milliseconds(500);
+constexpr Duration mostAhead = milliseconds(20);
+
+/// When the hybrid times of all nodes differ by this much for this long, somebody has set a clock.
+constexpr Duration clocksApart = seconds(1);
+constexpr Duration clocksApartFor = seconds(1);
+
+constexpr Duration beatsKept = seconds(10);
+constexpr Duration offsetWorthTelling = milliseconds(1);
+constexpr Duration offsetBelowNotice = milliseconds(3);
+
+/// A node reads its two clocks one after the other, and may be interrupted in between.
+constexpr Duration betweenReadings = milliseconds(100);
+
+} // namespace
+
+std::int64_t believable(std::int64_t nanoseconds)
+{
+    constexpr std::int64_t most = Duration(std::chrono::years(130)).count();
+    return std::clamp<std::int64_t>(nanoseconds, 0, most);
+}
+
+std::int64_t NodeClock::Reading::corrected(Duration behind) const
+{
+    const Duration error(m_zero ? believable(*m_zero + m_monotonic) - m_hybrid : 0);
+    if (m_own && behind >= leastClockError && error < behind / 2) {
+        return believable(m_hybrid + believable(behind.count()));
+    }
+    return error > betweenReadings ? m_hybrid + error.count() : m_hybrid;
+}
+
+NodeClock::Reading NodeClock::read(const cluster::Entry& entry)
+{
+    Reading reading(entry.time);
+    const auto* fault = std::get_if<cluster::FaultInjected>(&entry.what);
+    const auto* card =
+        fault != nullptr ? acts::findVerb(acts::splitVerb(fault->line).word) : nullptr;
+    if ((card != nullptr && card->verb == acts::Verb::SetClock) || entry.now < Instant{}) {
+        *this = {}; // an operator has set the monotonic clock
+        return reading;
+    }
+    reading.m_monotonic = believable(entry.now.time_since_epoch().count());
+    reading.m_own = entry.time.logical == 0;
+    const auto zero = reading.m_hybrid - reading.m_monotonic;
+    if (reading.m_own) {
+        const Duration moved(zero - m_ownZero.value_or(zero));
+        const bool changed = std::chrono::abs(moved) > betweenReadings;
+        if (changed && moved < clocksApart) {
+            m_zero.reset(); // not set forward: its two clocks run at different rates
+        }
+        if (changed || !m_ownZero) {
+            m_ownZero = zero;
+        }
+    }
+    if (!m_zero) {
+        m_zero = std::make_shared<std::int64_t>(zero);
+    }
+    *m_zero = std::max(*m_zero, zero);
+    reading.m_zero = m_zero;
+    return reading;
+}
+
+Instant RunClock::byHybrid(const cluster::HybridTime& time) const
+{
+    return Instant(Duration(time.physical - m_shift.value_or(time.physical)));
+}
+
+Instant RunClock::now(Duration explorer) const
+{
+    return m_anchored ? Instant(explorer + m_anchor) : Instant{};
+}
+
+Instant RunClock::at(const cluster::HybridTime& time, Duration came, bool past, Duration delay)
+{
+    if (time.physical == 0) {
+        return {}; // before the first input
+    }
+    if (!m_shift) {
+        m_shift = time.physical;
+    }
+    const auto hybrid = byHybrid(time);
+    if (past || !m_anchored) {
+        return hybrid;
+    }
+    const auto ours = now(came);
+    return std::clamp(hybrid, ours - delay - mostBehind, ours + mostAhead);
+}
+
+void RunClock::watermark(NodeId node, const cluster::HybridTime& time, Duration came)
+{
+    if (!m_shift) {
+        return; // the run starts with old inputs, which are not ordered yet
+    }
+    const auto hybrid = byHybrid(time);
+    if (!m_anchored) {
+        m_anchored = true;
+        m_anchor = hybrid.time_since_epoch() - came;
+    }
+    m_ahead[node] = hybrid - now(came);
+    agree(came);
+}
+
+void RunClock::forget(NodeId node)
+{
+    m_ahead.erase(node);
+}
+
+void RunClock::beginEarlier(Duration by)
+{
+    m_shift = m_shift.value_or(0) - by.count();
+    m_anchor += by;
+}
+
+void RunClock::agree(Duration came)
+{
+    auto least = Duration::max();
+    auto most = Duration::min();
+    for (const auto& [node, ahead] : m_ahead) {
+        least = std::min(least, ahead);
+        most = std::max(most, ahead);
+    }
+    // All clocks are ahead by at least `least`, or all are behind by at least -most.
+    const auto apart = least > Duration::zero() ? least : std::min(most, Duration::zero());
+    if (apart < clocksApart && apart > -clocksApart) {
+        m_apartSince.reset();
+        // A delay can only make them look behind. That may also be drift, so follow it slowly.
+        const auto step = apart > Duration::zero() ? apart : apart / 64;
+        m_anchor += step;
+        for (auto& [node, ahead] : m_ahead) {
+            ahead -= step;
+        }
+        return;
+    }
+    if (!m_apartSince) {
+        m_apartSince = came;
+    } else if (came - *m_apartSince >= clocksApartFor) {
+        *m_shift += apart.count();
+        for (auto& [node, ahead] : m_ahead) {
+            ahead -= apart;
+        }
+        m_apartSince.reset();
+    }
+}
+
+std::optional<Duration> ClockOffset::watermark(std::int64_t theirs, std::int64_t ours)
+{
+    const Sample newest{ours, Duration(theirs - ours)};
+    // The explorer's clock may have been set back. Samples from later than now are then useless.
+    while (!m_best.empty()
+           && (m_best.back().ahead <= newest.ahead || m_best.back().heard > newest.heard)) {
+        m_best.pop_back();
+    }
+    m_best.push_back(newest);
+    while (Duration(newest.heard - m_best.front().heard) > beatsKept) {
+        m_best.pop_front();
+    }
+    // Network delay makes the other clock look behind, so the best sample has the least delay.
+    m_offset = m_best.front().ahead;
+    m_offset = m_offset > -offsetBelowNotice && m_offset < offsetBelowNotice
+        ? Duration::zero()
+        : std::chrono::round<milliseconds>(m_offset);
+    const auto change = m_told ? m_offset - *m_told : m_offset;
+    if (!m_told || change >= offsetWorthTelling || change <= -offsetWorthTelling) {
+        m_told = m_offset;
+        return m_offset;
+    }
+    return std::nullopt;
+}
+
+} // namespace lightcone::mirror

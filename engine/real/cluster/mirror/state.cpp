@@ -1,0 +1,123 @@
+#include "engine/core/check.h"
+#include "engine/real/cluster/mirror/abridged.h"
+#include "engine/real/cluster/mirror/world.h"
+#include "engine/real/cluster/state_size.h"
+#include "engine/sim/lines.h"
+#include "engine/trace/symptom_log.h"
+#include "engine/trace/time_of_day.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+
+/// The described state of a live cluster, for views.
+namespace lightcone::mirror {
+
+using trace::ClusterState;
+using trace::Life;
+using trace::NodeState;
+
+bool World::hears(NodeId id) const
+{
+    const auto* member = find(id);
+    return member != nullptr && !member->whyUnheard && member->life != Life::Crashed;
+}
+
+sim::DiskCondition World::diskConditionOf(NodeId id) const
+{
+    const auto* member = find(id);
+    return member != nullptr ? member->diskCondition : sim::DiskCondition{};
+}
+
+NodeState World::conditionOf(NodeId id) const
+{
+    NodeState state{id};
+    const auto* member = find(id);
+    if (member == nullptr) {
+        state.life = Life::Up; // a client
+        return state;
+    }
+    state.life = member->life;
+    const auto& names = m_plan->protocol->card().timers;
+    for (const auto& armed : member->alarms) {
+        const auto kind = armed.id.kind;
+        auto name = kind < names.size() ? names[kind] : std::to_string(kind);
+        state.timers.push_back(
+            {std::move(name), armed.id.about, armed.armed, armed.due, armed.cause});
+    }
+    state.lastStep = member->lastStep;
+    state.unsyncedWrites = member->writing.size();
+    // A busy connection makes a clock look a little behind.
+    const bool isOff =
+        member->offset > Duration::zero() || -member->offset >= trace::leastClockError;
+    state.clockOffset = (isOff ? member->offset : Duration::zero()) + member->clock.offset;
+    state.clockRate = member->clock.rate;
+    state.disk = sim::toText(member->diskCondition);
+    for (const auto& each : m_symptoms) {
+        if (each.name == trace::asideSymptom
+            && trace::memberNamed(m_plan->about, each.node) == id) {
+            state.disk = "unusable";
+        }
+    }
+    return state;
+}
+
+std::size_t World::largestState() const
+{
+    std::size_t largest = 0;
+    for (const auto& member : m_members) {
+        largest =
+            std::max(largest, member.node ? cluster::estimatedBytes(member.node->object()) : 0);
+    }
+    return largest;
+}
+
+ClusterState World::state(Detail detail) const
+{
+    const bool abridges =
+        detail == Detail::AbridgedIfLarge && largestState() > cluster::largeStateBytes;
+    ClusterState state;
+    state.event = m_last;
+    state.now = m_now;
+    for (const auto& member : m_members) {
+        auto& node = state.nodes.emplace_back(conditionOf(member.id));
+        if (member.node && detail != Detail::None) {
+            node.state = abridges ? abridged(member.node->object()) : member.node->describe();
+        }
+    }
+    // A client that waits tries again. Nobody sees one give up, unless it is the explorer.
+    constexpr Duration longestSilence = std::chrono::seconds(10);
+    std::set<NodeId> clients;
+    for (const auto& [request, operation] : m_operations) {
+        if (operation.act || (operation.heard && m_now - *operation.heard < longestSilence)) {
+            clients.insert(request.client);
+        }
+    }
+    for (const auto client : clients) {
+        state.nodes.push_back(conditionOf(client));
+    }
+    for (const auto& [name, flight] : m_flights) {
+        // The arrival is not known yet; a view finds it in the trace later.
+        state.flights.push_back({flight.send,
+                                 name.from,
+                                 flight.to,
+                                 trace::Channel::Message,
+                                 flight.payload,
+                                 {},
+                                 flight.sent,
+                                 flight.sent + std::chrono::milliseconds(1),
+                                 false});
+    }
+    std::ranges::sort(state.flights, {},
+                      [](const auto& each) { return std::tie(each.due, each.message); });
+    state.links = trace::withLostConnections(m_network.links(), m_plan->about, m_symptoms);
+    const auto names = m_plan->about.names();
+    for (const auto& active : m_network.rules()) {
+        state.rules.push_back(sim::toLine(active.rule, names));
+    }
+    return state;
+}
+
+} // namespace lightcone::mirror

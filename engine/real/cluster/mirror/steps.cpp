@@ -1,0 +1,535 @@
+#include "engine/core/check.h"
+#include "engine/describe/described.h"
+#include "engine/faults/actions/stored_act.h"
+#include "engine/real/cluster/mirror/world.h"
+#include "engine/trace/coverage.h"
+#include "engine/trace/measured.h"
+#include "engine/trace/silence.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+/// Repeats the entries of the nodes' input logs and the effects of their steps.
+namespace lightcone::mirror {
+
+using trace::Channel;
+using trace::Event;
+using trace::Kind;
+using trace::Life;
+
+namespace {
+
+/// A message is lost when a later one on the same connection has overtaken it for this long.
+constexpr Duration longestOvertaking = std::chrono::seconds(10);
+
+/// The most messages whose arrival is known before their sending. This happens only when their
+/// sender is unreachable.
+constexpr std::size_t mostEarly = 65536;
+
+/// Beyond this number, operations without an answer are dropped.
+constexpr std::size_t mostOperations = 16384;
+constexpr std::size_t mostFinished = 1 << 20;
+
+} // namespace
+
+template <class Handler>
+void World::makeStep(Member& member, EventId event, bool boots, trace::Sink* sink, Handler handler)
+{
+    auto& node = member.node.own();
+    m_sights[placeOf(member.id)].node = &node;
+    m_effects.clear();
+    m_timer.reset();
+    auto* marks = sink != nullptr ? sink->markerOf(event) : nullptr;
+    handler(node, node::Moment{m_entryNow, member.dice, node::Notes::Read, marks, m_entryDeadline});
+    member.lastStep = event;
+    performEffects(member, event, sink);
+    judge(member, event, boots, sink);
+}
+
+Result<void> World::happen(Member& member, const cluster::Booted& booted, trace::Sink* sink)
+{
+    auto disk = booted.disk.empty()
+        ? Result<std::unique_ptr<node::Disk>>(m_plan->protocol->makeDisk())
+        : m_plan->protocol->disk(booted.disk);
+    if (!disk) {
+        return disk.error();
+    }
+    if (member.life == Life::Up || member.life == Life::Paused) {
+        crash(member, sink); // no node reported it, but the process must have crashed
+    }
+    const bool returns = std::exchange(member.isNewProcess, false) && member.life == Life::Crashed;
+    const auto kind = booted.again || returns ? Kind::Restart : Kind::Start;
+    const auto event = record(sink, [&] {
+        return Event{std::exchange(member.act, {}), m_now, member.id, {}, kind};
+    });
+    member.anchor = event;
+    member.life = Life::Up;
+    member.disk = sim::Shared<node::Disk>(std::move(*disk));
+    member.node = sim::Shared<node::Node>(m_plan->protocol->makeNode(member.id, member.setup));
+    auto& sight = m_sights[placeOf(member.id)];
+    sight.disk = member.disk.get();
+    sight.up = true;
+    makeStep(member, event, true, sink, [&](node::Node& node, const node::Moment& moment) {
+        node.onStart(moment, *member.disk, m_effects);
+    });
+    return {};
+}
+
+/// The Send event of the message; records one if there is none yet.
+EventId World::arrived(NodeId from, const cluster::MessageName& name, NodeId to,
+                       const node::PayloadPtr& payload, trace::Sink* sink)
+{
+    const bool copies = std::ranges::any_of(m_network.rules(), [](const auto& each) {
+        return each.rule.action == sim::RuleAction::Duplicate;
+    });
+    if (auto flight = m_flights.extract(name)) {
+        if (copies && m_copied.size() < mostEarly) {
+            m_copied.emplace(name, flight.mapped().send);
+        }
+        return flight.mapped().send;
+    }
+    if (const auto copy = m_copied.extract(name)) {
+        return record(sink, [&] {
+            Event event{copy.mapped(), m_now, from, to, Kind::Duplicate};
+            event.detail = static_cast<std::uint8_t>(Channel::Message);
+            event.tag = payload->tag();
+            event.payload = payload;
+            return event;
+        });
+    }
+    auto* sender = find(from);
+    if (sender != nullptr) {
+        isAhead(*sender, name);
+    }
+    if (sender != nullptr && sender->known
+        && std::pair(name.incarnation, name.step) > std::pair(sender->incarnation, sender->entry)
+        && m_early.size() < mostEarly) {
+        m_early.insert(name);
+    }
+    return record(sink, [&] {
+        Event event{sender == nullptr ? EventId{} : sender->anchor, m_now, from, to, Kind::Send};
+        event.detail = static_cast<std::uint8_t>(Channel::Message);
+        event.tag = payload->tag();
+        event.payload = payload;
+        return event;
+    });
+}
+
+Result<void> World::happen(Member& member, const cluster::MessageDelivered& delivered,
+                           trace::Sink* sink)
+{
+    if (!member.node) {
+        return fail("a message arrived before the boot");
+    }
+    const auto& name = delivered.message;
+    if (find(name.from) == nullptr) {
+        return fail("a message came from an unknown member");
+    }
+    if (auto* sender = find(name.from); !needNotWait(name)) {
+        isAhead(*sender, name);
+        letLeave(name, sink);
+    }
+    const auto flight = m_flights.find(name);
+    node::PayloadPtr payload;
+    if (flight != m_flights.end() && flight->second.to == member.id) {
+        payload = flight->second.payload;
+    } else {
+        auto read =
+            m_plan->protocol->payload(node::PayloadRole::Message, BytesView(delivered.body));
+        if (!read) {
+            return read.error();
+        }
+        payload = std::move(*read);
+    }
+    const auto send = arrived(name.from, name, member.id, payload, sink);
+    const auto event = record(sink, [&] {
+        Event made{send, m_now, member.id, name.from, Kind::Deliver};
+        made.detail = static_cast<std::uint8_t>(Channel::Message);
+        made.tag = payload->tag();
+        made.payload = payload;
+        return made;
+    });
+    makeStep(member, event, false, sink, [&](node::Node& node, const node::Moment& moment) {
+        node.onMessage(moment, name.from, *payload, m_effects);
+    });
+    // A connection keeps its order, so messages that were overtaken long ago are lost.
+    const cluster::MessageName first{name.from, 0, 0, 0};
+    for (auto each = m_flights.lower_bound(first); each != m_flights.end() && each->first < name;) {
+        if (each->second.to != member.id || m_now - each->second.sent < longestOvertaking) {
+            ++each;
+            continue;
+        }
+        record(sink, [&] {
+            Event made{each->second.send, m_now, name.from, member.id, Kind::Drop};
+            made.detail = static_cast<std::uint8_t>(trace::DropReason::Loss);
+            made.tag = each->second.payload->tag();
+            made.payload = each->second.payload;
+            return made;
+        });
+        each = m_flights.erase(each);
+    }
+    return {};
+}
+
+Result<void> World::happen(Member& member, const cluster::TimerFired& fired, trace::Sink* sink)
+{
+    const auto kinds = m_plan->protocol->card().timers.size();
+    if (!member.node || fired.kind >= kinds) {
+        return fail(member.node
+                        ? fmt::format("timer {} ran out, but there are only {}", fired.kind, kinds)
+                        : std::string("a timer ran out before it booted"));
+    }
+    const node::TimerId id{fired.kind, fired.about};
+    const auto found = std::ranges::find(member.alarms, id, &Armed::id);
+    auto cause = member.anchor;
+    if (found != member.alarms.end()) {
+        cause = found->cause;
+        member.alarms.erase(found);
+    }
+    const auto event = record(sink, [&] {
+        Event made{cause, m_now, member.id, {}, Kind::Timer};
+        made.tag = id.kind;
+        return made;
+    });
+    makeStep(member, event, false, sink, [&](node::Node& node, const node::Moment& moment) {
+        m_timer = id;
+        node.onTimer(moment, id, m_effects);
+    });
+    return {};
+}
+
+RequestId World::shown(RequestId request) const
+{
+    const auto first = m_firstIds.find(request.client);
+    return first == m_firstIds.end() ? request : RequestId{first->second, request.sequence};
+}
+
+/// A client is not observed, so its Request stands where a node first receives it, and a note tells
+/// of an earlier beginning. Returns the event of the message that carried it.
+EventId World::operationOf(NodeId at, RequestId id, const node::PayloadPtr& body, Duration age,
+                           trace::Sink* sink)
+{
+    age = std::chrono::floor<std::chrono::milliseconds>(std::max(age, Duration::zero()));
+    bool isAgeNews = age > Duration::zero();
+    EventId cause{};
+    const auto finished = m_finished.find(id.client);
+    const bool over = finished != m_finished.end() && id.sequence <= finished->second;
+    if (!over) {
+        if (m_operations.size() >= mostOperations && !m_operations.contains(id)) {
+            m_operations.erase(m_operations.begin());
+        }
+        auto& operation = m_operations[id];
+        operation.heard = m_now;
+        if (!operation.request) {
+            operation.at = at;
+            operation.begun = m_now;
+            operation.body = body;
+            operation.request = record(sink, [&] {
+                Event event{operation.act, m_now, id.client, at, Kind::Request};
+                event.tag = body->tag();
+                event.request = id;
+                event.payload = body;
+                return event;
+            });
+        }
+        cause = operation.request;
+        isAgeNews = age >= m_now - operation.begun + std::chrono::milliseconds(1);
+        operation.begun = std::clamp(m_now - age, Instant{}, operation.begun);
+    }
+    if (isAgeNews) {
+        record(sink, [&] {
+            Event event{cause, m_now, id.client, {}, Kind::Note};
+            event.request = id;
+            event.payload = node::makePayload(node::Text{trace::ageNoteText(age)});
+            return event;
+        });
+    }
+    return record(sink, [&] {
+        Event event{cause, m_now, id.client, at, Kind::Send};
+        event.detail = static_cast<std::uint8_t>(Channel::Request);
+        event.tag = body->tag();
+        event.request = id;
+        event.payload = body;
+        return event;
+    });
+}
+
+Result<void> World::happen(Member& member, const cluster::RequestReceived& asked, trace::Sink* sink,
+                           Duration age)
+{
+    if (!member.node) {
+        return fail("a request arrived before the boot");
+    }
+    if (!isClient(asked.request.client)) {
+        return fail("a request came from a node that is not a client");
+    }
+    const auto body = m_plan->protocol->payload(node::PayloadRole::Request, BytesView(asked.body));
+    if (!body) {
+        return body.error();
+    }
+    if (!seesAll()) {
+        suspend(member, "received a request while some nodes were unreachable", sink);
+    }
+    const auto request = shown(asked.request);
+    const auto send = operationOf(member.id, request, *body, age, sink);
+    const auto event = record(sink, [&] {
+        Event made{send, m_now, member.id, request.client, Kind::Deliver};
+        made.detail = static_cast<std::uint8_t>(Channel::Request);
+        made.tag = (*body)->tag();
+        made.request = request;
+        made.payload = *body;
+        return made;
+    });
+    makeStep(member, event, false, sink, [&](node::Node& node, const node::Moment& moment) {
+        node.onRequest(moment, asked.request, **body, m_effects);
+    });
+    return {};
+}
+
+Result<void> World::happen(Member& member, const cluster::WritesSynced& synced, trace::Sink* sink)
+{
+    if (synced.writes > member.written) {
+        return fail(fmt::format("write {} is reported as durable, but only {} were written",
+                                synced.writes, member.written));
+    }
+    EventId cause = member.anchor;
+    for (; member.synced < synced.writes; ++member.synced) {
+        const auto& writing = member.writing.front();
+        member.disk.own().apply(*writing.record);
+        cause = writing.event;
+        member.writing.pop_front();
+    }
+    m_sights[placeOf(member.id)].disk = member.disk.get();
+    record(sink, [&] { return Event{cause, m_now, member.id, {}, Kind::Sync}; });
+    release(member, sink);
+    return {};
+}
+
+void World::release(Member& member, trace::Sink* sink)
+{
+    while (!member.outbox.empty() && member.outbox.front().barrier <= member.synced) {
+        const auto outgoing = std::move(member.outbox.front());
+        member.outbox.pop_front();
+        leave(member, outgoing, sink);
+    }
+}
+
+Result<void> World::happen(Member&, const cluster::MessageDropped& dropped, trace::Sink* sink)
+{
+    letLeave(dropped.message, sink);
+    auto flight = m_flights.extract(dropped.message);
+    if (!flight) {
+        return {}; // it was sent before this run began
+    }
+    record(sink, [&] {
+        Event event{flight.mapped().send, m_now, dropped.message.from, flight.mapped().to,
+                    Kind::Drop};
+        event.detail = static_cast<std::uint8_t>(dropped.reason);
+        event.tag = flight.mapped().payload->tag();
+        event.payload = flight.mapped().payload;
+        return event;
+    });
+    return {};
+}
+
+Result<void> World::happen(Member& member, const cluster::ContactChanged& contact,
+                           trace::Sink* sink)
+{
+    const auto& about = m_plan->about;
+    auto text = fmt::format("{} {}", contact.up ? "is connected to" : "lost its connection to",
+                            about.nameOf(contact.peer));
+    if (!contact.why.empty()) {
+        text += ": " + contact.why;
+    }
+    note(member.id, {}, std::move(text), sink);
+    return {};
+}
+
+Result<void> World::happen(Member& member, const cluster::FaultInjected& disturbed,
+                           trace::Sink* sink)
+{
+    // A cut or a rule is not why the process ends later.
+    const auto act = actOf(disturbed.line, member.id, sink);
+    Event line{.kind = Kind::Act, .payload = node::makePayload(node::Text{disturbed.line})};
+    const auto verb = acts::actOf(m_plan->about, line).verb;
+    if (verb == acts::Verb::Crash || verb == acts::Verb::Pause || verb == acts::Verb::Resume) {
+        member.act = act;
+    }
+    return {};
+}
+
+Result<void> World::happen(Member& member, const cluster::LifeChanged& turned, trace::Sink* sink)
+{
+    if (turned.pulse == cluster::LifeChange::Stopping) {
+        member.stopping = true;
+        if (trace::isRemovalReason(turned.why)) {
+            remove(member, sink);
+            return {};
+        }
+        note(member.id, std::exchange(member.act, {}),
+             turned.why.empty() ? "is about to stop"
+                                : std::string(trace::stoppingPrefix) + turned.why,
+             sink);
+        return {};
+    }
+    const bool paused = turned.pulse != cluster::LifeChange::Resumed;
+    const bool stoodStill = turned.pulse == cluster::LifeChange::StoodStill;
+    const auto act = stoodStill ? EventId{} : std::exchange(member.act, {});
+    record(sink, [&] {
+        Event event{act, m_now, member.id, {}, paused ? Kind::Pause : Kind::Resume};
+        event.detail = stoodStill ? trace::standstill : 0;
+        return event;
+    });
+    member.life = paused ? Life::Paused : Life::Up;
+    return {};
+}
+
+void World::performEffects(Member& member, EventId step, trace::Sink* sink)
+{
+    // The durability rule: a message waits for all forced writes up to and including this step's,
+    // even for those that the step makes after it.
+    auto written = member.written;
+    for (const auto& effect : m_effects) {
+        if (const auto* write = std::get_if<node::Write>(&effect)) {
+            ++written;
+            member.forced = write->sync == node::Sync::Forced ? written : member.forced;
+        }
+    }
+    std::uint32_t sends = 0;
+    for (const auto& effect : m_effects) {
+        if (const auto* send = std::get_if<node::Send>(&effect)) {
+            const cluster::MessageName name{member.id, member.incarnation, member.entry, sends++};
+            post(member, {member.forced, name, send->to, send->message, {}, {}, step}, send->leaves,
+                 sink);
+        } else if (const auto* set = std::get_if<node::Arm>(&effect)) {
+            arm(member, set->timer, set->after, step);
+        } else if (const auto* unset = std::get_if<node::Disarm>(&effect)) {
+            std::erase_if(member.alarms,
+                          [&](const Armed& each) { return each.id == unset->timer; });
+        } else if (const auto* write = std::get_if<node::Write>(&effect)) {
+            const auto event = record(sink, [&] {
+                Event made{step, m_now, member.id, {}, Kind::Write};
+                made.detail = static_cast<std::uint8_t>(write->sync);
+                made.tag = write->record->tag();
+                made.payload = write->record;
+                return made;
+            });
+            ++member.written;
+            member.writing.push_back({write->record, event});
+        } else if (const auto* reply = std::get_if<node::Reply>(&effect)) {
+            Outgoing outgoing{
+                member.forced,  {},  reply->request.client, reply->body, reply->answer,
+                reply->request, step};
+            post(member, std::move(outgoing), reply->leaves, sink);
+        } else if (const auto* note = std::get_if<node::Note>(&effect)) {
+            this->note(member.id, step, note->text, sink);
+        } else if (const auto* reason = std::get_if<node::Reason>(&effect);
+                   reason != nullptr && sink != nullptr) {
+            sink->explain(step, *reason);
+        }
+    }
+}
+
+void World::post(Member& member, Outgoing outgoing, node::Leaves leaves, trace::Sink* sink)
+{
+    const bool isFree = member.outbox.empty() && outgoing.barrier <= member.synced;
+    if (isFree || leaves == node::Leaves::AtOnce) {
+        leave(member, outgoing, sink);
+    } else {
+        member.outbox.push_back(std::move(outgoing));
+    }
+}
+
+void World::leave(Member& member, const Outgoing& outgoing, trace::Sink* sink)
+{
+    const bool replies = !outgoing.name.from;
+    if (!replies && m_early.erase(outgoing.name) != 0) {
+        return; // recorded when it arrived
+    }
+    const auto channel = replies ? Channel::Reply : Channel::Message;
+    const auto request = shown(outgoing.request);
+    const auto to = replies ? request.client : outgoing.to;
+    const auto make = [&](EventId cause, NodeId node, NodeId peer, Kind kind) {
+        return record(sink, [&] {
+            Event event{cause, m_now, node, peer, kind};
+            event.detail = static_cast<std::uint8_t>(channel);
+            event.tag = outgoing.payload->tag();
+            event.request = request;
+            event.payload = outgoing.payload;
+            return event;
+        });
+    };
+    const auto send = make(outgoing.cause, member.id, to, Kind::Send);
+    if (replies) {
+        make(send, to, member.id, Kind::Deliver);
+        answered(outgoing, member.id, sink);
+    } else {
+        m_flights[outgoing.name] = {send, outgoing.to, outgoing.payload, m_now};
+    }
+}
+
+/// An operation ends when its answer leaves the node. After a redirect the client continues. A lost
+/// session leaves the outcome unknown, unless the explorer repeats its own request under a new id.
+/// It has said so by then, because its client gets the answer before the node's entry is sent.
+void World::answered(const Outgoing& outgoing, NodeId by, trace::Sink* sink)
+{
+    const auto request = shown(outgoing.request);
+    const auto operation = m_operations.find(request);
+    if (outgoing.answer == node::Answer::Redirected || operation == m_operations.end()) {
+        return;
+    }
+    const auto knownAs = operation->second.knownAs;
+    if (knownAs && knownAs != outgoing.request.client) {
+        return; // the client no longer listens to answers for that id
+    }
+    const bool isLost = m_plan->protocol->saysSessionIsLost(*outgoing.payload);
+    record(sink, [&] {
+        Event event{operation->second.request, m_now, request.client, by, Kind::Reply};
+        event.detail = static_cast<std::uint8_t>(isLost ? node::Answer::Unknown : outgoing.answer);
+        event.request = request;
+        if (!isLost) {
+            event.tag = outgoing.payload->tag();
+            event.payload = outgoing.payload;
+        }
+        return event;
+    });
+    m_operations.erase(operation);
+    if (m_finished.size() >= mostFinished) {
+        m_finished.clear();
+    }
+    auto& newest = m_finished[request.client];
+    newest = std::max(newest, request.sequence);
+}
+
+void World::arm(Member& member, node::TimerId id, Duration after, EventId cause)
+{
+    auto found = std::ranges::lower_bound(member.alarms, id, {}, &Armed::id);
+    if (found == member.alarms.end() || found->id != id) {
+        found = member.alarms.insert(found, {id, {}, {}, {}});
+    }
+    const auto own = static_cast<double>(std::max(after, Duration::zero()).count());
+    const auto rate = member.clock.rate;
+    const auto real = rate > 0 && rate != 1 ? own / rate : own;
+    constexpr double most = 1e18;
+    found->cause = cause;
+    found->armed = m_now;
+    found->due = m_now + Duration(static_cast<std::int64_t>(std::min(real, most)));
+}
+
+void World::judge(Member& member, EventId event, bool boots, trace::Sink* sink)
+{
+    const node::Observation observation{event,      inputTime(), member.id, boots,
+                                        &m_effects, m_sights,    {},        m_timer};
+    for (const auto place : observe(observation)) {
+        const auto violation = record(sink, [&] {
+            Event made{event, m_now, member.id, {}, Kind::Violation};
+            made.tag = static_cast<std::uint16_t>(place);
+            made.payload = node::makePayload(node::Text{m_monitor.checkAt(place).verdict.text});
+            return made;
+        });
+        m_monitor.recorded(place, violation);
+    }
+}
+
+} // namespace lightcone::mirror

@@ -1,0 +1,202 @@
+#include "engine/real/cluster/recorder/live_record.h"
+
+#include "engine/trace/counterpart.h"
+#include "engine/trace/formats/lightcone_file.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::session {
+
+namespace {
+
+Result<void> saveSimulation(const mirror::MirroredView& view, const std::filesystem::path& file)
+{
+    const mirror::MirroredStates states(view);
+    return trace::formats::saveLightcone(file.string(), *view.trace, EventId(view.events),
+                                         {.states = &states});
+}
+
+} // namespace
+
+void LiveQueryView::update(const mirror::World& world)
+{
+    const auto sights = world.sights();
+    const auto paused = std::make_unique<bool[]>(sights.size());
+    for (std::size_t i = 0; i < sights.size(); ++i) {
+        paused[i] = world.life(sights[i].id) == trace::Life::Paused;
+    }
+    cluster.update(sights, {paused.get(), sights.size()}, world.now(), {});
+}
+
+LiveRecord::LiveRecord(const scenario::PlanPtr& plan, const WatchSettings& settings,
+                       const std::string& cluster)
+    : m_mostEvents(settings.mostEvents)
+    , m_mirrored(std::make_unique<mirror::MirroredRun>(plan))
+    , m_recorder(settings, cluster)
+    , m_stretches(m_recorder.folder(), [this](const Stretch& stretch) {
+        return [view = m_mirrored->view(), stretch](const auto& file) {
+            return save(view, stretch, file);
+        };
+    })
+{
+    arm();
+}
+
+LiveRecord::~LiveRecord()
+{
+    finishRebuild();
+    m_stretches.write();
+}
+
+void LiveRecord::arm()
+{
+    m_stretches.follow(m_mirrored->trace());
+}
+
+void LiveRecord::take(const mirror::Input& input)
+{
+    auto& run = m_rebuilt ? *m_rebuilt : *m_mirrored;
+    const auto& world = run.world();
+    const auto before = world.last();
+    m_recorder.prepare(input, world, m_events);
+    run.take(input);
+    m_recorder.record(input, world);
+    if (m_next) {
+        m_next->take(input);
+    }
+    trace::forEach(*run.trace(), EventId(before.value + 1), world.last(),
+                   [&](EventId id, const trace::Event& event) {
+                       using trace::Kind;
+                       ++m_events;
+                       const bool routine = event.kind == Kind::Timer || event.kind == Kind::Send
+                           || event.kind == Kind::Deliver || event.kind == Kind::Drop;
+                       m_notable += routine ? 0 : 1;
+                       if (event.kind == Kind::Violation) {
+                           m_stretches.keep(
+                               id, world.monitor().checkAt(event.tag).card.name + " is broken");
+                       }
+                   });
+    if (world.last() != before) {
+        if (m_stretches.asksStates()) {
+            m_asked.update(world);
+        }
+        m_stretches.judge(&m_asked.cluster);
+    }
+}
+
+std::deque<mirror::Input> LiveRecord::rewind(Instant time)
+{
+    std::deque<mirror::Input> undone;
+    m_next = m_next && m_next->origin() < time ? m_next->rewound(time, undone) : nullptr;
+    undone.clear();
+    m_rebuilt = newest().rewound(time, undone);
+    m_recorder.rewind();
+    m_stretches.rewind(m_rebuilt->trace());
+    return undone;
+}
+
+void LiveRecord::finishRebuild()
+{
+    if (m_rebuilt) {
+        trace::carryAnnotations(*m_mirrored->trace(), *m_rebuilt->trace());
+        m_mirrored = std::move(m_rebuilt);
+        m_stretches.finishRebuild();
+    }
+}
+
+bool LiveRecord::shorten(bool needed)
+{
+    const auto quarter = m_mostEvents / 4;
+    const auto most = needed || m_stretches.waits() ? 4 * m_mostEvents : m_mostEvents;
+    if (m_mirrored->trace()->size() + quarter < most) {
+        if (m_next && m_next->trace()->size() > 2 * quarter) {
+            m_next.reset();
+        }
+        return false;
+    }
+    if (!m_next) {
+        m_next = std::make_unique<mirror::MirroredRun>(m_mirrored->world());
+    }
+    if (m_next->trace()->size() < quarter) {
+        return false;
+    }
+    m_stretches.write();
+    keepNotes();
+    m_mirrored = std::move(m_next);
+    ++m_shortenings;
+    arm();
+    return true;
+}
+
+bool LiveRecord::grow(const scenario::PlanPtr& plan)
+{
+    const bool renumbered = m_mirrored->isLaterPart();
+    if (renumbered) {
+        m_stretches.write();
+        keepNotes();
+    }
+    m_next.reset();
+    m_mirrored = m_mirrored->repeatedWith(plan);
+    m_recorder.beginAnew(); // the head of a part has the parameters
+    arm();
+    return renumbered;
+}
+
+void LiveRecord::clear()
+{
+    m_stretches.write();
+    keepNotes();
+    m_recorder.beginAnew();
+    m_next.reset();
+    m_mirrored = std::make_unique<mirror::MirroredRun>(m_mirrored->world().sharedPlan());
+    arm();
+}
+
+/// The flight recording does not have what the user wrote.
+void LiveRecord::keepNotes()
+{
+    if (!m_mirrored->trace()->annotations().upTo(m_mirrored->world().last()).empty()) {
+        m_stretches.writeLater("your notes", [view = m_mirrored->view()](const auto& file) {
+            return saveSimulation(view, file);
+        });
+    }
+}
+
+void LiveRecord::flush(Duration now)
+{
+    m_recorder.flush();
+    m_stretches.flush(m_mirrored->world().now(), now);
+}
+
+Result<void> LiveRecord::save(const mirror::MirroredView& view, const Stretch& stretch,
+                              const std::filesystem::path& file)
+{
+    const auto last = std::min(trace::eventAt(*view.trace, stretch.until), EventId(view.events));
+    const auto frame = view.frameAt(trace::eventAt(*view.trace, stretch.from - Duration(1)));
+    auto& world = frame->world;
+    mirror::MirroredRun mirrored(world);
+    view.log->forEach(frame->inputs, [&](const mirror::Input& input) {
+        const bool before = world.last() < stretch.trigger;
+        world.take(input, nullptr);
+        mirrored.take(input);
+        if (before && world.last() >= stretch.trigger) {
+            mirrored.take(
+                {.at = input.at, .what = mirror::Remarked{"kept because: " + stretch.why}});
+        }
+        return world.last() < last;
+    });
+    return saveSimulation(mirrored.view(), file);
+}
+
+RecorderStatus LiveRecord::status() const
+{
+    auto status = m_stretches.status();
+    status.shortenings = m_shortenings;
+    if (!m_recorder.problem().empty()) {
+        status.problem = m_recorder.problem();
+    }
+    return status;
+}
+
+} // namespace lightcone::session

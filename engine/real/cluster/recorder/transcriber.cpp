@@ -1,0 +1,148 @@
+#include "engine/real/cluster/recorder/transcriber.h"
+
+#include "engine/describe/described.h"
+#include "engine/real/cluster/state_size.h"
+#include "engine/trace/formats/blocks.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::session {
+
+namespace {
+
+constexpr std::size_t mostAwaitedState = std::size_t{2} << 20;
+
+/// An input costs this much even if its node's state is all shared.
+constexpr std::uint64_t minCostPerInput = std::uint64_t{64} << 10;
+
+/// After each step, the writer compares all of the node's state that is not in shared runs.
+std::uint64_t costPerInputOf(const mirror::World& world)
+{
+    std::uint64_t compared = 0;
+    for (const auto& sight : world.sights()) {
+        if (sight.node != nullptr) {
+            compared = std::max<std::uint64_t>(
+                compared, cluster::estimatedBytes(sight.node->object(), cluster::SizeOf::Copy));
+        }
+    }
+    return minCostPerInput + compared;
+}
+
+} // namespace
+
+Transcriber::Transcriber(const scenario::PlanPtr& plan, std::uint64_t maxBacklog)
+    : m_maxBacklog(maxBacklog)
+    , m_transcript(plan)
+    , m_writer(m_out, m_transcript.trace())
+{
+    const auto beginning = written();
+    m_out << beginning.substr(trace::formats::preambleSize);
+}
+
+void Transcriber::add(const mirror::Input& input, const mirror::World& world)
+{
+    if (mirror::stateBytesIn(input) > mostAwaitedState) {
+        if (const auto light = world.withoutStates(input)) {
+            seal();
+            append(*light, world);
+            seal();
+            m_waiting.back().lender = std::make_shared<const mirror::World>(world);
+            return;
+        }
+    }
+    append(input, world);
+}
+
+void Transcriber::append(const mirror::Input& input, const mirror::World& world)
+{
+    if (m_added.inputs.empty()) {
+        m_added.costPerInput = costPerInputOf(world);
+    }
+    ByteWriter writer(m_added.inputs);
+    describe::encode(input, writer);
+    m_backlog += m_added.costPerInput;
+}
+
+void Transcriber::seal()
+{
+    if (!m_added.inputs.empty()) {
+        m_waiting.push_back(std::exchange(m_added, {}));
+    }
+}
+
+Bytes Transcriber::flush()
+{
+    seal();
+    const bool wasFull = isFull();
+    auto blocks = advance();
+    // Room for many inputs, so that each does not get a block of its own.
+    while (wasFull && m_work.valid() && m_backlog > m_maxBacklog - m_maxBacklog / 64) {
+        static_cast<void>(m_work.wait_for(std::chrono::milliseconds(1)));
+        blocks += advance();
+    }
+    return blocks;
+}
+
+Bytes Transcriber::advance()
+{
+    if (m_work.valid()) {
+        if (m_mayLag && m_work.wait_for(Duration{}) == std::future_status::timeout) {
+            return {};
+        }
+        m_work.get();
+    }
+    auto blocks = written();
+    if (!m_waiting.empty()) {
+        constexpr std::size_t leastForAThread = 4096;
+        m_mayLag = hasLargeState() || std::ranges::any_of(m_waiting, [](const Batch& each) {
+                       return each.lender || each.inputs.size() > mostAwaitedState;
+                   });
+        const bool isLittle = !m_mayLag && m_waiting.front().inputs.size() < leastForAThread;
+        m_work = std::async(isLittle ? std::launch::deferred : std::launch::async,
+                            &Transcriber::transcribe, this, std::exchange(m_waiting, {}));
+    }
+    return blocks;
+}
+
+Bytes Transcriber::finish()
+{
+    seal();
+    if (m_work.valid()) {
+        m_work.get();
+    }
+    transcribe(std::exchange(m_waiting, {}));
+    m_transcript.finish();
+    (void)m_writer.finish(m_transcript.world().last());
+    auto bytes = written();
+    bytes.erase(bytes.size() - std::min(bytes.size(), trace::formats::trailerSize));
+    return bytes;
+}
+
+void Transcriber::transcribe(std::vector<Batch> batches)
+{
+    const auto& world = m_transcript.world();
+    for (auto& each : batches) {
+        const auto batch = std::move(each);
+        for (ByteReader reader(batch.inputs); reader.ok() && !reader.atEnd();) {
+            m_transcript.take(describe::decode<mirror::Input>(reader), m_writer.states(),
+                              batch.lender.get());
+            m_backlog -= batch.costPerInput;
+        }
+        m_writer.flush(world.last());
+    }
+}
+
+bool Transcriber::hasLargeState() const
+{
+    return m_transcript.world().largestState() > mostAwaitedState;
+}
+
+Bytes Transcriber::written()
+{
+    auto bytes = std::move(m_out).str();
+    m_out = {};
+    return bytes;
+}
+
+} // namespace lightcone::session

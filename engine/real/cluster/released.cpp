@@ -1,0 +1,282 @@
+#include "engine/real/cluster/released.h"
+
+#include "engine/describe/codec.h"
+#include "engine/describe/text.h"
+#include "engine/node/parameters.h"
+#include "engine/node/releases.h"
+#include "engine/real/cluster/wire/messages.h"
+
+#include <algorithm>
+#include <string_view>
+
+namespace lightcone::cluster {
+
+namespace {
+
+/// A protocol in an earlier release. New parameters, new fields of the state and new values of
+/// enums come after those that it had.
+struct ReleasedProtocol
+{
+    std::string_view id;
+    std::uint32_t behaviour;
+    std::size_t parameters;
+    std::string_view lastField; ///< of the state
+};
+constexpr ReleasedProtocol releasedProtocols[] = {
+    // Release 0.2
+    {"load_balancer", 1, 43, "operated"},
+    {"partitioning", 4, 21, "leaseUntil"},
+    {"paxos", 7, 24, "readKey"},
+    {"raft", 6, 17, "newestRead"},
+    {"replication", 6, 27, "callers"},
+    {"saga", 1, 11, "accepted"},
+    {"two_phase_commit", 3, 15, "forgettable"},
+    // Release 0.3, where it differs
+    {"load_balancer", 2, 45, "operated"},
+    {"paxos", 9, 27, "leaderless"},
+    {"raft", 8, 19, "feeds"},
+    {"replication", 8, 31, "feeds"},
+    // Release 0.4, where it differs
+    {"load_balancer", 3, 46, "operated"},
+    {"partitioning", 5, 22, "leaseUntil"},
+    {"replication", 11, 34, "unacknowledged"},
+    // Release 0.5, where it differs
+    {"partitioning", 6, 24, "averages"},
+    {"paxos", 10, 27, "leaderless"},
+    {"raft", 9, 20, "feeds"},
+    {"replication", 14, 37, "untoldViews"},
+    {"saga", 2, 13, "accepted"},
+    {"two_phase_commit", 4, 17, "forgettable"},
+    // Release 0.6. The parameter `release` is not counted, because it is only encoded if it is set.
+    {"load_balancer", 4, 46, "openLimit"},
+    {"partitioning", 7, 24, "probes"},
+    {"paxos", 11, 27, "waiting"},
+    {"raft", 10, 20, "pace"},
+    {"replication", 16, 37, "congestedAt"},
+    {"saga", 3, 13, "repeats"},
+    {"two_phase_commit", 5, 17, "repeats"},
+};
+
+using Undo = node::StepChange::Undo;
+
+/// The changes since that release that give other steps with these parameters.
+std::vector<node::StepChange> changesAfter(const node::Card& card, const ReleasedProtocol& released,
+                                           const describe::Value& parameters)
+{
+    auto changes = node::stepChangesOf(card);
+    std::erase_if(changes, [&](const node::StepChange& change) {
+        const auto under = describe::parseFields(parameters, change.when);
+        return change.behaviour <= released.behaviour || (under && *under != parameters);
+    });
+    return changes;
+}
+
+/// The newest release with that behaviour; empty if this build has it too.
+std::string_view newestReleaseLike(const node::Card& card, const ReleasedProtocol& released)
+{
+    const auto changes = node::stepChangesOf(card);
+    const auto next =
+        std::ranges::find(changes, released.behaviour + 1, &node::StepChange::behaviour);
+    return next == changes.end()
+        ? std::string_view()
+        : *std::prev(std::ranges::find(node::knownReleases(), next->release));
+}
+
+/// The parameters that the release had keep their values, and the others get its defaults.
+Repetition repetitionOfRelease(const node::Card& card, const ReleasedProtocol& released,
+                               const describe::Value& parameters)
+{
+    const auto changes = changesAfter(card, released, parameters);
+    if (changes.empty()) {
+        return {parameters};
+    }
+    const auto release = newestReleaseLike(card, released);
+    const auto& fields = parameters.shape()->fields;
+    auto values = parameters.children();
+    for (auto i = released.parameters; i < values.size(); ++i) {
+        const auto& parameter =
+            *std::ranges::find(card.parameters, fields[i].name, &node::ParameterCard::name);
+        values[i] = parameter.name == node::releaseParameter
+            ? describe::Value::text(values[i].shape(), std::string(release))
+            : node::defaultIn(card, parameter, release);
+    }
+    return {describe::Value::list(parameters.shape(), std::move(values)),
+            std::ranges::count(changes, Undo::Impossible, &node::StepChange::undo) == 0};
+}
+
+/// How many parameters are encoded. The parameter `release` is left out if it is last and empty, so
+/// that explorers of release 0.5 can read the others.
+std::size_t encodedCount(const node::Card& card, const describe::Value& parameters)
+{
+    const auto& values = parameters.children();
+    const bool endsEmpty = node::hasReleases(card)
+        && parameters.shape()->fields.back().name == node::releaseParameter
+        && values.back().asText().empty();
+    return values.size() - (endsEmpty ? 1 : 0);
+}
+
+describe::ShapePtr stateInRelease(const node::Card& card, const ReleasedProtocol& released)
+{
+    auto shape = std::make_shared<describe::Shape>(*card.state);
+    if (const auto last = shape->fieldIndex(released.lastField)) {
+        shape->fields.resize(*last + 1);
+    }
+    return shape;
+}
+
+/// A test pins the types, so this is the number that the release computed.
+std::uint64_t shapesInRelease(node::Card card, const ReleasedProtocol& released)
+{
+    card.behaviour = released.behaviour;
+    card.state = stateInRelease(card, released);
+    return watchedShapes(card);
+}
+
+/// The release whose nodes announce this number; nullptr if there is none.
+const ReleasedProtocol* releasedOf(const node::Card& card, std::uint64_t shapes)
+{
+    const auto* found = std::ranges::find_if(releasedProtocols, [&](const auto& each) {
+        return each.id == card.id && shapesInRelease(card, each) == shapes;
+    });
+    return found == std::end(releasedProtocols) ? nullptr : found;
+}
+
+} // namespace
+
+bool hasOurTypes(const node::Card& card, std::uint64_t shapes)
+{
+    return shapes == watchedShapes(card) || releasedOf(card, shapes) != nullptr;
+}
+
+Result<describe::Value> decodeState(const node::Card& card, BytesView bytes)
+{
+    auto state = describe::decodeValue(card.state, bytes);
+    for (const auto& released : releasedProtocols) {
+        if (state || released.id != card.id) {
+            continue;
+        }
+        if (auto shorter = describe::decodeValue(stateInRelease(card, released), bytes)) {
+            return shorter;
+        }
+    }
+    return state;
+}
+
+Result<std::unique_ptr<node::Node>> decodeNode(const node::Protocol& protocol, NodeId self,
+                                               const node::SetupPtr& setup, BytesView state)
+{
+    // In place, because a described value takes several times the memory.
+    auto node = protocol.makeNode(self, setup);
+    const auto object = node->object();
+    if (!describe::decodeWhole(state, *object.layout, const_cast<void*>(object.address))) {
+        return node;
+    }
+    node.reset();
+    const auto value = decodeState(protocol.card(), state);
+    return value ? protocol.restoreNode(self, setup, *value) : value.error();
+}
+
+std::optional<std::string> settingsOfRelease(const node::Card& card, const describe::Value& ours,
+                                             const describe::Value& theirs)
+{
+    std::string settings;
+    for (const auto& field : ours.shape()->fields) {
+        const auto& value = *theirs.find(field.name);
+        if (field.name == "spares" || value == *ours.find(field.name)) {
+            continue;
+        }
+        const auto setting = " " + field.name + "=";
+        const auto restores = [&](const node::StepChange& change) {
+            return (" " + std::string(change.old)).find(setting) != std::string::npos;
+        };
+        const bool namesRelease = field.name == node::releaseParameter && node::hasReleases(card);
+        if (!namesRelease && std::ranges::none_of(node::stepChangesOf(card), restores)) {
+            return std::nullopt;
+        }
+        settings += setting
+            + (value.kind() == describe::ShapeKind::Duration ? toScenarioText(value.asDuration())
+                                                             : describe::toText(value));
+    }
+    return settings;
+}
+
+std::uint64_t announcedShapes(const node::Card& card, const describe::Value& parameters)
+{
+    for (const auto& released : releasedProtocols) {
+        if (released.id == card.id && released.parameters == encodedCount(card, parameters)
+            && changesAfter(card, released, parameters).empty()) {
+            return shapesInRelease(card, released);
+        }
+    }
+    return watchedShapes(card);
+}
+
+std::optional<ReleasedForm> releasedFormOf(const node::Card& card,
+                                           const describe::Value& parameters)
+{
+    for (const auto& released : releasedProtocols) {
+        if (released.id != card.id || changesAfter(card, released, parameters).empty()) {
+            continue;
+        }
+        const auto repetition = repetitionOfRelease(card, released, parameters);
+        if (!repetition.exact || repetition.parameters != parameters) {
+            continue;
+        }
+        ReleasedForm form{shapesInRelease(card, released)};
+        for (std::size_t i = 0; i < released.parameters; ++i) {
+            describe::encode(parameters.children()[i], form.parameters);
+        }
+        const auto& fields = card.state->fields;
+        for (auto i = stateInRelease(card, released)->fields.size(); i < fields.size(); ++i) {
+            form.addedFields.push_back(fields[i].name);
+        }
+        return form;
+    }
+    return std::nullopt;
+}
+
+Bytes encodeParameters(const node::Card& card, const describe::Value& parameters)
+{
+    Bytes bytes;
+    for (std::size_t i = 0; i < encodedCount(card, parameters); ++i) {
+        describe::encode(parameters.children()[i], bytes);
+    }
+    return bytes;
+}
+
+Result<describe::Value> decodeParameters(const node::Protocol& protocol, std::uint64_t shapes,
+                                         BytesView parameters)
+{
+    const auto& card = protocol.card();
+    const auto setup = protocol.setup(node::Parameters(card).value());
+    if (!setup) {
+        return setup.error();
+    }
+    const auto& defaults = (*setup)->parameters; // in the order of their encoding
+    const auto* released = releasedOf(card, shapes);
+    auto values = defaults.children();
+    const auto given = released != nullptr ? released->parameters : encodedCount(card, defaults);
+    ByteReader reader(parameters);
+    for (std::size_t i = 0; i < values.size() && (i < given || !reader.atEnd()); ++i) {
+        values[i] = describe::decodeValue(values[i].shape(), reader);
+    }
+    if (!reader.ok() || !reader.atEnd()) {
+        return fail("its parameters cannot be read: they are invalid from byte "
+                    + std::to_string(reader.position()));
+    }
+    return describe::Value::list(defaults.shape(), std::move(values));
+}
+
+Result<Repetition> repetitionOf(const node::Protocol& protocol, std::uint64_t shapes,
+                                BytesView parameters)
+{
+    const auto all = decodeParameters(protocol, shapes, parameters);
+    if (!all) {
+        return all.error();
+    }
+    const auto& card = protocol.card();
+    const auto* released = releasedOf(card, shapes);
+    return released != nullptr ? repetitionOfRelease(card, *released, *all) : Repetition{*all};
+}
+
+} // namespace lightcone::cluster

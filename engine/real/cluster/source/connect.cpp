@@ -1,0 +1,274 @@
+#include "engine/real/cluster/source/connect.h"
+
+#include "engine/describe/described.h"
+#include "engine/node/catalog.h"
+#include "engine/node/parameters.h"
+#include "engine/real/cluster/admin/cluster_file.h"
+#include "engine/real/cluster/admin/cluster_folders.h"
+#include "engine/real/cluster/admin/explorer.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/released.h"
+#include "engine/real/cluster/source/live_plan.h"
+#include "engine/real/cluster/source/live_source.h"
+#include "engine/scenario/parser/suggestion.h"
+#include "engine/session/native/memory_limit.h"
+#include "engine/trace/origins.h"
+
+#include <boost/asio/io_context.hpp>
+
+#include <algorithm>
+#include <deque>
+#include <thread>
+#include <utility>
+
+namespace lightcone::session {
+
+namespace {
+
+using std::chrono::milliseconds;
+
+/// What one node says about its cluster.
+struct Found
+{
+    cluster::Welcome welcome;
+    cluster::Terms terms;
+    Duration distance{};
+};
+
+/// Connects to one address to find out which cluster it belongs to.
+class ClusterProbe final : public cluster::NodeObserver
+{
+public:
+    ClusterProbe(std::string address, std::optional<Found>& found)
+        : m_address(std::move(address))
+        , m_found(&found)
+    {
+    }
+
+    Result<cluster::ExplorerMessage> onOpened(const cluster::Welcome& welcome) override
+    {
+        m_welcome = welcome;
+        return cluster::ExplorerMessage(cluster::Inspect{1, cluster::Topic::Configuration});
+    }
+
+    Result<void> onNodeMessage(cluster::NodeMessage& word) override
+    {
+        if (auto* terms = std::get_if<cluster::Terms>(&word); terms != nullptr && !*m_found) {
+            m_found->emplace(Found{m_welcome, std::move(*terms), explorer->roundTrip()});
+        }
+        return {};
+    }
+
+    void onClosed(const std::string& why) override { m_why = why; }
+    void onFailed(const std::string& why, bool absent, bool /*rejected*/) override
+    {
+        m_why = why;
+        m_unwanted = !absent;
+    }
+
+    /// The node answered but cannot be used, so waiting does not help.
+    [[nodiscard]] bool unwanted() const { return m_unwanted; }
+
+    [[nodiscard]] std::string why() const
+    {
+        return m_address + ": " + (m_why.empty() ? "it does not answer" : m_why);
+    }
+
+    const cluster::Explorer* explorer = nullptr;
+
+private:
+    std::string m_address;
+    std::string m_why;
+    bool m_unwanted = false;
+    cluster::Welcome m_welcome;
+    std::optional<Found>* m_found;
+};
+
+Result<Found> findCluster(const ConnectPlan& plan, const cluster::TlsPtr& tls,
+                          const Progress& progress)
+{
+    boost::asio::io_context io(1);
+    std::optional<Found> found;
+    std::deque<ClusterProbe> probes;
+    std::deque<cluster::Explorer> explorers;
+    for (const auto& text : plan.addresses) {
+        auto address = cluster::parseAddress(text);
+        if (!address) {
+            return address.error();
+        }
+        auto& probe = probes.emplace_back(text, found);
+        cluster::Explorer::Plan explorer;
+        explorer.address = std::move(*address);
+        explorer.tls = tls;
+        explorer.hello = cluster::explorersHello(plan.software, plan.cluster, plan.token);
+        explorer.hello.belongs.clusterId = plan.clusterId;
+        probe.explorer = &explorers.emplace_back(io.get_executor(), std::move(explorer), probe);
+        explorers.back().start();
+    }
+    if (probes.empty()) {
+        return fail("expected the address of at least one control port");
+    }
+    constexpr Duration slice = milliseconds(20);
+    const auto hopeless = [&] { return std::ranges::all_of(probes, &ClusterProbe::unwanted); };
+    for (Duration waited{}; !found && !hopeless() && waited < plan.patience; waited += slice) {
+        if (progress.cancelled()) {
+            return fail("cancelled");
+        }
+        progress.report(static_cast<double>(waited.count())
+                        / static_cast<double>(plan.patience.count()));
+        io.run_for(slice);
+    }
+    for (auto& each : explorers) {
+        each.stop();
+    }
+    io.run_for(milliseconds(50)); // time to send the last frame
+    if (found) {
+        return std::move(*found);
+    }
+    std::string why = "no node could be reached";
+    for (const auto& probe : probes) {
+        why += "; " + probe.why();
+    }
+    return fail(why);
+}
+
+/// The status says where the members are reached, and whether subscribing would do harm.
+Result<void> awaitStatus(const ClusterMonitor& monitor, Duration patience, const Progress& progress)
+{
+    for (const auto end = cluster::steadyNow() + patience; !progress.cancelled();) {
+        const auto health = monitor.report().health;
+        if (health && !health->members.empty()) {
+            return {};
+        }
+        if (health && cluster::steadyNow() >= end) {
+            return fail(health->problems.back());
+        }
+        std::this_thread::sleep_for(milliseconds(5));
+    }
+    return fail("cancelled");
+}
+
+Error notRepeatable(const std::string& protocolId, const std::string& software)
+{
+    return Error{.message = "its nodes run an incompatible build of " + protocolId + " (" + software
+                     + "), whose steps this build cannot repeat",
+                 .code = Error::Code::IncompatibleBuild};
+}
+
+/// The cluster line for these parameters; defaults are left out.
+scenario::Scenario scenarioOf(const node::Card& card, const describe::Value& parameters)
+{
+    scenario::Scenario scenario;
+    scenario.cluster.protocol = card.id;
+    for (const auto& [name, text] : node::changedParameters(card, parameters)) {
+        scenario.cluster.settings.push_back({name, text});
+    }
+    return scenario;
+}
+
+} // namespace
+
+Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
+                          const std::string& software, BytesView encodedParameters)
+{
+    const auto* protocol = node::findProtocol(protocolId);
+    if (protocol == nullptr) {
+        return fail("its nodes run '" + protocolId + "', which this build does not know");
+    }
+    const auto& card = protocol->card();
+    if (!cluster::hasOurTypes(card, shapes)) {
+        return notRepeatable(card.id, software);
+    }
+    const auto repetition = cluster::repetitionOf(*protocol, shapes, encodedParameters);
+    if (!repetition) {
+        return repetition.error();
+    }
+    const auto plan = prepare(scenarioOf(card, repetition->parameters));
+    if (!plan) {
+        return plan.error();
+    }
+    auto live = std::make_shared<scenario::Plan>(**plan);
+    live->about.origin = trace::realNodesOrigin;
+    live->about.scenario.clear();
+    live->about.clients.clear();
+    return LivePlan{std::move(live), repetition->exact};
+}
+
+Result<ConnectPlan> readConnectPlan(const std::string& path)
+{
+    auto file = cluster::readClusterFile(path);
+    if (!file) {
+        return file.error();
+    }
+    ConnectPlan plan;
+    for (const auto& member : file->members) {
+        plan.addresses.push_back(member.control);
+        plan.peers.push_back(member.peer);
+    }
+    plan.cluster = file->cluster;
+    plan.clusterId = file->clusterId;
+    plan.authority = file->tls.authority;
+    plan.certificate = file->tls.certificate;
+    plan.key = file->tls.key;
+    plan.token = file->token;
+    return plan;
+}
+
+std::string wrongAddress(std::string_view address)
+{
+    const auto read = cluster::parseAddress(address);
+    return read ? std::string() : read.error().message;
+}
+
+Result<std::unique_ptr<Session>> connect(const ConnectPlan& plan, const Progress& progress)
+{
+    WatchedCluster cluster{.wanted = plan};
+    if (!plan.authority.empty()) {
+        auto tls = cluster::openTls({plan.authority, plan.certificate, plan.key, plan.passphrase});
+        if (!tls) {
+            return tls.error();
+        }
+        cluster.tls = std::move(*tls);
+    }
+    const auto found = findCluster(plan, cluster.tls, progress);
+    if (!found) {
+        return found.error();
+    }
+    auto made = livePlan(found->welcome.protocol, found->welcome.shapes, found->welcome.software,
+                         found->terms.parameters);
+    if (!made) {
+        return made.error();
+    }
+    if (!made->exact) {
+        return notRepeatable(found->welcome.protocol, found->welcome.software);
+    }
+    cluster.plan = std::move(made->plan);
+    cluster.name = found->welcome.cluster;
+    cluster.members = found->welcome.members;
+    for (const auto& member : cluster.plan->setup->members) {
+        if (std::ranges::find(cluster.members, member.id, &cluster::MemberAddress::id)
+            == cluster.members.end()) {
+            return fail("the node that answered does not know where " + member.name + " is");
+        }
+    }
+    cluster.distance = found->distance;
+    auto same = plan;
+    same.cluster = cluster.name;
+    same.clusterId = found->welcome.belongs.clusterId;
+    cluster.monitor = monitorCluster(same);
+    if (const auto known = awaitStatus(*cluster.monitor, plan.patience, progress); !known) {
+        return known.error();
+    }
+    if (const auto left = memoryLeft()) {
+        constexpr std::uint64_t memoryPerStateByte = 8; // with disks, keyframes and the recorder
+        cluster.wanted.mostStateBytes = std::min(plan.mostStateBytes, *left / memoryPerStateByte);
+    }
+    return liveSession(std::move(cluster));
+}
+
+bool needsPassphrase(const ConnectPlan& plan)
+{
+    return !plan.key.empty() && cluster::isLocked(plan.key, plan.passphrase);
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,323 @@
+#include "engine/describe/described.h"
+#include "engine/real/cluster/source/node_connection.h"
+#include "engine/scenario/parser/binding.h"
+#include "engine/scenario/parser/load.h"
+#include "engine/sim/lines.h"
+#include "engine/trace/parsed_number.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+/// Commands of the user for real nodes.
+namespace lightcone::session {
+
+void LiveSource::complain(const std::string& line, const std::string& why)
+{
+    news().problem = "Cannot " + line + ": " + why;
+}
+
+LiveSource::NodeConnection* LiveSource::connectionOf(NodeId id)
+{
+    const auto found =
+        std::ranges::find_if(m_connections, [&](const auto& each) { return each->id() == id; });
+    return found == m_connections.end() ? nullptr : found->get();
+}
+
+cluster::Explorer* LiveSource::explorerOf(NodeId id)
+{
+    auto* connection = connectionOf(id);
+    return connection == nullptr ? nullptr : connection->explorer();
+}
+
+Result<sim::Action> LiveMoment::resolve(const scenario::PlannedLine& planned) const
+{
+    LiveQueryView asked;
+    asked.update(world);
+    return actionOf(std::get<scenario::Act>(planned.line.statement),
+                    scenario::BindingContext{&plan, &asked.cluster});
+}
+
+Result<NodeCommand> LiveMoment::commandOf(const sim::Action& action) const
+{
+    auto command = nodeCommandOf(action, plan);
+    if (const auto why = command ? whyNot(*command) : std::nullopt) {
+        return fail(*why);
+    }
+    return command;
+}
+
+std::optional<std::string> LiveMoment::whyNot(const NodeCommand& command) const
+{
+    if (command.kind == NodeCommand::Kind::Restart) {
+        const auto name = plan.about.nameOf(command.targets.front());
+        if (world.life(command.targets.front()) == trace::Life::Up) {
+            return name + " is up";
+        }
+        return supervised
+            ? std::nullopt
+            : std::optional(name + " was not started by this program: start it where it runs");
+    }
+    if (command.kind == NodeCommand::Kind::Crash && supervised) {
+        const auto life = world.life(command.targets.front());
+        const bool up = life == trace::Life::Up || life == trace::Life::Paused;
+        return up ? std::nullopt : std::optional(std::string("its process is not running"));
+    }
+    std::optional<std::string> why;
+    for (const auto target : command.targets) {
+        const auto node = std::ranges::find(nodes, target, &LiveNode::id);
+        std::string wrong;
+        if (node == nodes.end()) {
+            wrong = "it is not a member";
+        } else if (node->state != LiveNode::State::Connected) {
+            wrong = node->name + " is not connected";
+        } else {
+            const auto& denied = command.kind == NodeCommand::Kind::Request
+                    || command.kind == NodeCommand::Kind::Load
+                ? node->whyNoRequests
+                : node->whyNoFaults;
+            wrong = denied.empty() ? denied : node->name + ": " + denied;
+        }
+        if (wrong.empty()) {
+            return std::nullopt; // unreachable nodes get the command later: see injectFault
+        }
+        why = why ? why : std::optional(wrong);
+    }
+    return why;
+}
+
+std::optional<std::string> LiveSource::whyNotAt(const UserAct& act, EventId) const
+{
+    return "Cannot " + act.name
+        + ": the past of real nodes cannot be changed: go to the end, or continue as a simulation "
+          "from there";
+}
+
+void LiveSource::act(const UserAct& act, Playback& playback)
+{
+    if (m_polled) {
+        complain(act.name, onlyReads);
+        return;
+    }
+    const auto members = nodes();
+    const LiveMoment present{*m_plan, world(), members, m_cluster.wanted.keeper != nullptr};
+    const auto planned = readAct(*m_plan, act.line);
+    const auto action = planned ? present.resolve(*planned) : planned.error();
+    auto command = action ? present.commandOf(*action) : action.error();
+    if (!command) {
+        complain(act.name, command.error().message);
+        return;
+    }
+    const auto line = sim::toLine(*action, m_plan->about.names(), m_plan->protocol->card().timers);
+    m_follows = m_follows || !playback.running(); // show the result of the user's act
+    using Kind = NodeCommand::Kind;
+    if (command->kind == Kind::Request) {
+        performRequest(*command, act.name);
+        return;
+    }
+    if (command->kind == Kind::Load) {
+        const auto& load = std::get<scenario::Act>(planned->line.statement);
+        setLoad(std::get<scenario::Load>(load), planned->text);
+        return;
+    }
+    if (command->kind != Kind::Fault) {
+        m_merge.add(mirror::UserActed{line, {}, command->targets.front()});
+    }
+    if (command->kind == Kind::Fault || !m_cluster.wanted.keeper) {
+        injectFault(std::move(*command), line);
+    } else if (const auto node = command->targets.front(); command->kind == Kind::Crash) {
+        m_cluster.wanted.keeper->kill(m_plan->about.nameOf(node));
+    } else {
+        m_cluster.wanted.keeper->start(m_plan->about.nameOf(node));
+        if (auto* explorer = explorerOf(node)) {
+            explorer->connectNow();
+        }
+    }
+}
+
+/// areAll: a rule that they lack is gone.
+void LiveSource::learnRules(const std::vector<cluster::FaultInForce>& faults, bool areAll)
+{
+    std::erase_if(m_rules, [&](const AddedRule& rule) {
+        return areAll && m_report.round > rule.round + 2
+            && std::ranges::count(faults, rule.id, &cluster::FaultInForce::rule) == 0;
+    });
+    for (const auto& fault : faults) {
+        if (!fault.rule.empty() && std::ranges::count(m_rules, fault.rule, &AddedRule::id) == 0) {
+            m_rules.push_back({{}, fault.rule, fault.line});
+        }
+    }
+}
+
+/// Finds a rule by its name, or by its number from 1.
+std::vector<LiveSource::AddedRule>::iterator LiveSource::ruleOf(const std::string& nameOrNumber)
+{
+    if (const auto index = world().network().findRule(nameOrNumber)) {
+        const auto& shown = world().network().rules()[*index];
+        const auto line =
+            sim::toLine(faults::AddRule{shown.rule, shown.name}, m_plan->about.names(), {});
+        return std::ranges::find(m_rules, line, &AddedRule::line);
+    }
+    // No node has reported it yet.
+    if (const auto number = trace::parsedNumber<std::size_t>(nameOrNumber)) {
+        return *number >= 1 && *number <= m_rules.size()
+            ? m_rules.begin() + static_cast<std::ptrdiff_t>(*number - 1)
+            : m_rules.end();
+    }
+    return std::ranges::find(m_rules, nameOrNumber, &AddedRule::name);
+}
+
+void LiveSource::injectFault(NodeCommand command, const std::string& line)
+{
+    if (auto* add = std::get_if<faults::AddRule>(&command.fault)) {
+        const auto id = fmt::format("explorer {} rule {}", m_client.self().value, m_ids + 1);
+        m_rules.push_back({std::exchange(add->name, id), id, line, m_cluster.monitor->round()});
+    } else if (auto* remove = std::get_if<faults::RemoveRule>(&command.fault)) {
+        const auto found = ruleOf(remove->rule);
+        if (found == m_rules.end()) {
+            complain(line, "no node reports that message rule");
+            return;
+        }
+        remove->rule = found->id;
+        m_rules.erase(found);
+    } else if (std::holds_alternative<faults::ClearRules>(command.fault)) {
+        m_rules.clear();
+    }
+    std::string unreached;
+    for (const auto target : command.targets) {
+        auto* connection = connectionOf(target);
+        if (connection != nullptr && connection->inject({++m_ids, command.fault, line})) {
+            m_pending[m_ids] = {line, target, {}};
+            m_merge.hint(target, {mirror::Hint::Kind::OwnAct, line}, realTime());
+        } else if (!command.anyone) {
+            unreached += (unreached.empty() ? "" : ", ") + m_plan->about.nameOf(target);
+        }
+    }
+    if (!unreached.empty()) {
+        complain(line, "not all nodes could be reached: " + unreached + " is not connected");
+    }
+}
+
+void LiveSource::performRequest(const NodeCommand& command, const std::string& line)
+{
+    node::Client::Effects effects;
+    const auto request =
+        m_client.submit(Instant(realTime()), command.request, command.only, {}, effects);
+    m_merge.add(mirror::UserActed{line, request, {}});
+    clientEffects(effects);
+}
+
+void LiveSource::clientEffects(node::Client::Effects& effects)
+{
+    for (const auto& effect : effects) {
+        if (const auto* transmit = std::get_if<node::Client::Transmit>(&effect)) {
+            if (const auto [client, sequence] = transmit->request; client != m_client.self()) {
+                m_merge.add(mirror::UserActed{{}, {m_client.self(), sequence}, client});
+            }
+            auto* explorer = explorerOf(transmit->to);
+            Bytes body;
+            transmit->body->encode(body);
+            if (explorer != nullptr
+                && explorer->say(cluster::Submit{++m_ids, transmit->request, std::move(body)})) {
+                m_pending[m_ids] = {{}, transmit->to, transmit->request};
+            } else {
+                m_client.onUnsent(transmit->request);
+            }
+        } else if (const auto* finish = std::get_if<node::Client::Finish>(&effect)) {
+            if (finish->answer == node::Answer::Unknown && !finish->by) {
+                m_merge.add(mirror::RequestTimedOut{finish->request});
+            }
+            std::erase_if(m_pending, [&](const auto& each) {
+                return each.second.request.sequence == finish->request.sequence;
+            });
+        }
+    }
+    effects.clear();
+}
+
+void LiveSource::setLoad(const scenario::Load& load, const std::string& line)
+{
+    if (load.stop) {
+        m_traffic.end = {};
+    } else {
+        // A cluster that runs elsewhere has keys of its own, which traffic must not overwrite.
+        const auto plan =
+            scenario::liveLoadOf(load.settings, *m_plan->protocol, m_plan->about.names(),
+                                 m_cluster.wanted.keeper ? "k" : "lightcone-traffic-");
+        if (!plan) {
+            complain(line, plan.error().message);
+            return;
+        }
+        const Instant time(realTime());
+        m_traffic = {plan->workload,
+                     plan->interval / (plan->loop == node::Loop::Closed ? plan->clients : 1), time,
+                     plan->lasts > Duration::zero()
+                         ? time + std::min<Duration>(plan->lasts, std::chrono::years(1))
+                         : Instant::max(),
+                     m_traffic.sent};
+    }
+    m_merge.add(mirror::UserActed{line, {}, {}});
+}
+
+void LiveSource::tickClient()
+{
+    const Instant time(realTime());
+    node::Client::Effects effects;
+    if (const auto due = m_client.due(); due && *due <= time) {
+        m_client.onDue(time, effects);
+    }
+    if (time < m_traffic.end && time >= m_traffic.next && m_client.open() == 0) {
+        m_traffic.next = std::max(m_traffic.next + m_traffic.interval, time);
+        m_client.submit(time, m_traffic.workload->body(m_traffic.sent++), {}, {}, effects);
+    }
+    clientEffects(effects);
+}
+
+/// Handles an answer to one of our commands; false if the message is something else.
+bool LiveSource::answers(NodeId from, const cluster::NodeMessage& word)
+{
+    const auto take = [&](std::uint64_t id) -> std::optional<Pending> {
+        auto pending = m_pending.extract(id);
+        return pending && pending.mapped().node == from ? std::optional(pending.mapped())
+                                                        : std::nullopt;
+    };
+    if (const auto* denied = std::get_if<cluster::CommandRejected>(&word)) {
+        if (const auto pending = take(denied->id)) {
+            complain(pending->line.empty() ? "ask" : pending->line,
+                     m_plan->about.nameOf(from) + ": " + denied->why);
+        }
+        return true;
+    }
+    if (const auto* obeyed = std::get_if<cluster::CommandAccepted>(&word)) {
+        (void)take(obeyed->id);
+        m_cluster.monitor->hurry();
+        return true;
+    }
+    const auto* replied = std::get_if<cluster::RequestReply>(&word);
+    if (replied == nullptr) {
+        return false;
+    }
+    const auto pending = take(replied->id);
+    if (!pending) {
+        return true;
+    }
+    Result<node::PayloadPtr> body = fail("");
+    if (replied->answer == node::Answer::Done) {
+        body = m_plan->protocol->payload(node::PayloadRole::Reply, BytesView(replied->body));
+    } else if (replied->answer == node::Answer::Redirected) {
+        const auto redirect = describe::fromBytes<node::Redirect>(replied->body);
+        body = redirect ? Result<node::PayloadPtr>(node::makePayload(*redirect)) : redirect.error();
+    } else {
+        const auto refusal = describe::fromBytes<node::Refusal>(replied->body);
+        body = refusal ? Result<node::PayloadPtr>(node::makePayload(*refusal)) : refusal.error();
+    }
+    if (body) {
+        node::Client::Effects effects;
+        m_client.onReply(Instant(realTime()), from, pending->request, replied->answer, *body,
+                         effects);
+        clientEffects(effects);
+    }
+    return true;
+}
+
+} // namespace lightcone::session

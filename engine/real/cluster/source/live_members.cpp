@@ -1,0 +1,70 @@
+#include "engine/describe/text.h"
+#include "engine/real/cluster/host/roster.h"
+#include "engine/real/cluster/source/live_plan.h"
+#include "engine/real/cluster/source/node_connection.h"
+
+#include <algorithm>
+
+/// How a live run follows the members that an operator adds.
+namespace lightcone::session {
+
+/// Whether the run can have the members of a node with these parameters. Nodes hear of a new member
+/// one after the other, and the first that names it makes the run grow.
+bool LiveSource::acceptsMembers(const describe::Value& parameters, const cluster::Welcome& welcome)
+{
+    const auto known = m_cluster.plan->setup;
+    const auto* spares = parameters.find("spares");
+    if (spares == nullptr || *spares == *known->parameters.find("spares")) {
+        return true;
+    }
+    // The node may be of another release, but the run keeps its other parameters.
+    const auto& card = m_plan->protocol->card();
+    const auto grown =
+        describe::parseFields(known->parameters, "spares=" + describe::toText(*spares));
+    if (!cluster::changesMembers(card) || !grown) {
+        return false;
+    }
+    Bytes encoded;
+    describe::encode(*grown, encoded);
+    const auto theirs = livePlan(card.id, cluster::watchedShapes(card), welcome.software, encoded);
+    if (!theirs) {
+        return false;
+    }
+    auto members = m_cluster.members;
+    for (const auto& member : theirs->plan->setup->members) {
+        if (known->member(member.id) != nullptr) {
+            continue;
+        }
+        const auto added =
+            std::ranges::find(welcome.members, member.id, &cluster::MemberAddress::id);
+        if (added == welcome.members.end()) {
+            return false;
+        }
+        members.push_back(*added);
+    }
+    if (members.size() > m_cluster.members.size()) {
+        m_cluster.members = std::move(members);
+        m_cluster.plan = theirs->plan;
+    }
+    return true;
+}
+
+/// Returns whether the events have new numbers.
+bool LiveSource::grow()
+{
+    m_plan = m_cluster.plan;
+    const bool renumbered = m_record.grow(m_plan);
+    for (const auto& member : m_cluster.members) {
+        if (connectionOf(member.id) == nullptr) {
+            m_merge.addMember(member.id, realTime());
+            m_connections.push_back(std::make_unique<NodeConnection>(*this, member));
+            m_client.addServer(member.id);
+        }
+    }
+    m_moment.reset();
+    m_walker.reset();
+    invalidate();
+    return renumbered;
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,445 @@
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/random_seed.h"
+#include "engine/real/cluster/round_trip.h"
+#include "engine/real/cluster/source/node_connection.h"
+#include "engine/real/cluster/source/polled_status.h"
+#include "engine/trace/counterpart.h"
+
+#include <boost/asio/executor_work_guard.hpp>
+#include <boost/asio/post.hpp>
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <future>
+#include <utility>
+
+namespace lightcone::session {
+namespace {
+
+using std::chrono::milliseconds;
+
+constexpr Duration tickTime = milliseconds(10);
+constexpr Duration liveMoment = milliseconds(250);
+
+// While the user is away. Drawing the window costs far more than repeating the nodes.
+constexpr Duration awayTick = milliseconds(200);
+constexpr Duration awayBusySnapshots = std::chrono::seconds(2);
+constexpr Duration awayIdleSnapshots = std::chrono::seconds(15);
+
+constexpr Duration betweenRecorderFlushes = milliseconds(500);
+
+/// With more inputs waiting, the sockets are not read. The nodes then keep their entries.
+constexpr std::size_t mostWaitingInputs = 200'000;
+
+constexpr std::size_t mostMemory = std::size_t{2} << 30;
+
+std::vector<NodeId> idsOf(const scenario::Plan& plan, bool onlyServers)
+{
+    std::vector<NodeId> ids;
+    for (const auto& member : plan.setup->members) {
+        if (member.takesRequests || !onlyServers) {
+            ids.push_back(member.id);
+        }
+    }
+    return ids;
+}
+
+/// Why a run cannot record more events.
+std::optional<std::string> whyFull(const mirror::MirroredRun& mirrored)
+{
+    if (mirrored.vault().inMemory() + mirrored.logInMemory() >= mostMemory) {
+        return fmt::format("{} has no room for older events", mirrored.vault().folder().string());
+    }
+    return std::nullopt;
+}
+
+NodeId newClient()
+{
+    Dice dice(cluster::randomSeed());
+    return cluster::randomClient(dice);
+}
+
+node::ClientSettings clientSettingsOf(const WatchedCluster& watched)
+{
+    const auto& plan = *watched.plan;
+    return cluster::clientSettingsFor(
+        cluster::roundTripOf(plan.protocol->card(), plan.setup->parameters), watched.distance);
+}
+
+struct LiveView final : SourceView
+{
+    mirror::MirroredView mirrored;
+    std::shared_ptr<const mirror::World> moment;
+    bool supervised = false;
+    std::shared_ptr<std::atomic<Duration>> stateTime;
+
+    [[nodiscard]] StatePtr stateAt(EventId event, const IsStale& stale) const override
+    {
+        const auto frame = mirrored.frameAt(event, stale);
+        if (!frame) {
+            return nullptr;
+        }
+        const auto begun = cluster::steadyNow();
+        auto state = std::make_shared<const trace::ClusterState>(
+            mirrored.stateOf(event, frame->world, mirror::World::Detail::AbridgedIfLarge));
+        *stateTime = cluster::steadyNow() - begun;
+        return state;
+    }
+
+    /// A paused run has more events than it shows.
+    [[nodiscard]] bool has(EventId event) const override { return event.value <= mirrored.events; }
+
+    [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
+    {
+        const LiveMoment then{*plan, *moment, nodes, supervised};
+        const auto planned = readAct(*plan, line);
+        const auto action = planned ? then.resolve(*planned) : planned.error();
+        const auto command = action ? then.commandOf(*action) : action.error();
+        return command ? std::nullopt : std::optional(command.error().message);
+    }
+
+    [[nodiscard]] Result<std::string> scenario() const override
+    {
+        return fail("a live run cannot be repeated, so it has no scenario");
+    }
+};
+
+} // namespace
+
+void SocketLoop::sleep(Duration most)
+{
+    const auto busy = boost::asio::make_work_guard(io); // also when no socket is open
+    io.restart();
+    if (most > Duration{}) {
+        io.run_for(most);
+        return;
+    }
+    const auto end = cluster::steadyNow() + sliceTime;
+    while (io.poll_one() > 0 && cluster::steadyNow() < end) { }
+}
+
+void SocketLoop::wake()
+{
+    boost::asio::post(io, [this] { io.stop(); });
+}
+
+LiveSource::LiveSource(WatchedCluster cluster, std::shared_ptr<SocketLoop> loop)
+    : WatchingSource(realNodeAbilities)
+    , m_cluster(std::move(cluster))
+    , m_plan(m_cluster.plan)
+    , m_loop(std::move(loop))
+    , m_record(m_plan, m_cluster.wanted.watch, m_cluster.name)
+    , m_merge(idsOf(*m_plan, false), realTime())
+    , m_client(newClient(), idsOf(*m_plan, true), clientSettingsOf(m_cluster), *m_plan->protocol,
+               newClient)
+{
+    begin();
+}
+
+LiveSource::~LiveSource() = default;
+
+void LiveSource::close()
+{
+    disconnect();
+    const auto end = realTime() + milliseconds(100); // time to send the last frames
+    while (realTime() < end) {
+        m_loop->sleep(end - realTime());
+    }
+}
+
+void LiveSource::disconnect()
+{
+    for (const auto& connection : m_connections) {
+        if (auto* explorer = connection->explorer()) {
+            explorer->stop();
+        }
+    }
+}
+
+Duration LiveSource::realTime()
+{
+    return cluster::steadyNow().time_since_epoch();
+}
+
+Instant LiveSource::now() const
+{
+    if (m_polled) {
+        return m_polled->now();
+    }
+    return m_head ? (*m_record.mirrored().trace())[m_head].at : Instant{};
+}
+
+Source::BackgroundWork LiveSource::tend(bool hasForks)
+{
+    const bool renumbered =
+        m_cluster.plan != m_plan && !m_connections.empty() && !m_record.isRebuilding() && grow();
+    const bool behind = listen();
+    for (const auto& connection : m_connections) {
+        connection->checkFollowed();
+    }
+    tickClient();
+    const bool rebuilt = m_record.isRebuilding();
+    if (rebuilt && m_merge.isRebuilding() && !m_full) {
+        m_head = renumbered ? world().last() : m_head;
+        return {behind ? Duration{} : tickTime, renumbered};
+    }
+    if (rebuilt) {
+        m_head = trace::counterpartOf(*m_record.mirrored().trace(),
+                                      std::min(m_head, world().last()), *m_record.newest().trace());
+        m_record.finishRebuild();
+        m_walker.reset();
+        invalidate();
+    }
+    const bool isLookedAt = attention() == Attention::InThePast || hasForks
+        || !(m_polled ? m_polled->follows() : m_follows);
+    const bool replaced = tendPolls(isLookedAt);
+    const bool shortened = m_record.shorten(isLookedAt && !m_polled) || renumbered || replaced;
+    if (shortened || m_follows) {
+        m_head = world().last();
+        m_walker.reset();
+    }
+    if (shortened
+        || (!m_polled && m_head != m_viewedHead && realTime() - m_viewedAt >= betweenViews())) {
+        invalidate();
+    }
+    if (realTime() - m_flushedAt >= betweenRecorderFlushes) {
+        flush();
+    }
+    return {behind ? Duration{}
+                : attention() == Attention::Away && Instant(realTime()) >= m_traffic.end ? awayTick
+                                                                                         : tickTime,
+            shortened || (rebuilt && !m_polled)};
+}
+
+/// Applies the inputs whose order is certain. Returns whether more are ready than a slice can take.
+bool LiveSource::listen()
+{
+    const auto end = realTime() + sliceTime;
+    for (unsigned count = 1; !m_full && !m_connections.empty(); ++count) {
+        const auto time = realTime();
+        if (const auto since = m_merge.lateSince(m_record.newest().world(), time)) {
+            auto undone = m_record.rewind(*since);
+            m_merge.takeBack(std::move(undone), m_record.newest().world(), time);
+        }
+        auto input = m_merge.next(m_record.newest().world(), time);
+        if (!input) {
+            break;
+        }
+        const bool takesLong = m_record.takesLong(*input);
+        take(*input, takesLong);
+        m_full = whyFull(m_record.newest());
+        if (m_full) {
+            disconnect();
+            m_follows = false;
+            m_walker.reset();
+            invalidate();
+        } else if (takesLong
+                   || (count % 64 == 0 && time >= end
+                       && (m_merge.isRebuilding() || m_merge.waiting() < mostWaitingInputs))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void LiveSource::take(const mirror::Input& input, bool takesLong)
+{
+    if (takesLong) {
+        // Inputs get their times as they arrive, so the sockets are read meanwhile.
+        auto taken = std::async(std::launch::async, [&] { m_record.take(input); });
+        while (taken.wait_for(milliseconds(1)) != std::future_status::ready
+               && m_merge.waiting() < mostWaitingInputs) {
+            m_loop->sleep({});
+        }
+        taken.get();
+    } else {
+        m_record.take(input);
+    }
+    if (const auto* joined = std::get_if<mirror::NodeJoined>(&input.what);
+        joined != nullptr && !m_merge.repeatsJoin()) {
+        repeatEarlierActs(input, joined->checkpoint);
+    }
+}
+
+void LiveSource::start(Playback& playback)
+{
+    if (m_polled) {
+        m_polled->start(playback);
+        return;
+    }
+    m_follows = playback.goal().kind == Goal::Kind::Play;
+    if (m_follows) {
+        return;
+    }
+    const auto view = m_record.mirrored().view();
+    m_walker = view.frameAt(m_head);
+    if (auto* breakpoint = playback.needsPastStates(view.trace)) {
+        // Past states are available only by replaying the run.
+        const auto again = view.frameAt({});
+        view.log->forEach(again->inputs, [&](const mirror::Input& input) {
+            again->world.take(input, nullptr);
+            m_asked.update(again->world);
+            breakpoint->pass(std::min(again->world.last(), m_head), &m_asked.cluster);
+            return again->world.last() < m_head;
+        });
+        breakpoint->pass(m_head, nullptr);
+    }
+}
+
+Duration LiveSource::advance(Playback& playback)
+{
+    if (m_polled) {
+        return m_polled->advance(playback);
+    }
+    if (m_follows || !playback.running()) {
+        return untilWoken;
+    }
+    if (m_walker) {
+        return walk(playback) ? Duration{} : untilWoken;
+    }
+    // The run was shortened or is full. Only a breakpoint outlasts the first.
+    if (playback.goal().query && !m_full) {
+        playback.start(playback.goal(), last(), now());
+        start(playback);
+    } else {
+        playback.stop(Status::Kind::Paused);
+    }
+    return untilWoken;
+}
+
+/// Moves the head by one step; false if there is none yet.
+bool LiveSource::walk(Playback& playback)
+{
+    auto& world = m_walker->world;
+    const auto before = world.last();
+    const auto inputs = m_walker->inputs;
+    m_record.mirrored().view().log->forEach(inputs, [&](const mirror::Input& input) {
+        world.take(input, nullptr);
+        ++m_walker->inputs;
+        return world.last() == before;
+    });
+    if (playback.until() && m_walker->inputs > inputs && world.now() > *playback.until()) {
+        playback.stop(Status::Kind::Paused);
+        return false;
+    }
+    m_head = world.last();
+    if (m_head == before) {
+        return false;
+    }
+    if (playback.goal().query) {
+        m_asked.update(world);
+        playback.judge(m_record.mirrored().trace(), m_head, &m_asked.cluster);
+    }
+    playback.countStep();
+    return true;
+}
+
+/// Real nodes do not wait for a hand, so the head follows them then.
+void LiveSource::halt(const Playback&, Halt why)
+{
+    if (m_polled) {
+        m_polled->halt(why);
+        return;
+    }
+    // Another branch has no switch for it, and says that the nodes are not touched.
+    if (why == Halt::OtherBranch && Instant(realTime()) < m_traffic.end) {
+        m_traffic.end = {};
+        m_merge.add(mirror::UserActed{"load stop"});
+    }
+    m_follows = why == Halt::ByHand || (why == Halt::OtherBranch && m_follows);
+    m_walker.reset();
+}
+
+std::vector<LiveNode> LiveSource::nodes() const
+{
+    std::vector<LiveNode> nodes;
+    for (const auto& connection : m_connections) {
+        nodes.push_back(connection->status());
+    }
+    return nodes;
+}
+
+void LiveSource::describe(Snapshot& snapshot) const
+{
+    using Kind = Status::Kind;
+    snapshot.symptoms = m_symptoms.present();
+    snapshot.following = m_following;
+    if (m_polled) {
+        m_polled->describe(snapshot);
+        return;
+    }
+    m_evidence.grow(*m_record.mirrored().trace(), m_head);
+    snapshot.checks = m_evidence.weigh(world().monitor().checks(m_head));
+    snapshot.running = snapshot.running || m_follows;
+    if (snapshot.running) {
+        snapshot.status = {m_follows ? Kind::Following : Kind::RunningOnNodes};
+    } else if (!m_walker) { // it has not stopped at a goal
+        snapshot.status = m_full ? Status{Kind::Stopped, *m_full + "; connect again to go on"}
+                                 : Status{Kind::PausedWhileRecording};
+    }
+}
+
+/// How long new events may wait until they are shown.
+Duration LiveSource::betweenViews() const
+{
+    if (attention() == Attention::Away) {
+        return m_record.notableEvents() == m_notable ? awayIdleSnapshots : awayBusySnapshots;
+    }
+    // The window asks for the states of each snapshot, and large ones take long.
+    constexpr int restFactor = 16;
+    return std::min<Duration>(restFactor * m_stateTime->load(), milliseconds(500));
+}
+
+SourceViewPtr LiveSource::view(const Playback*)
+{
+    if (m_polled) {
+        auto view = m_polled->view(Instant(realTime()));
+        view->nodes = nodesOf(m_report);
+        report(m_polled->status(), view->trace);
+        return view;
+    }
+    m_record.writeInputs(); // nothing is shown that a crash of this process could lose
+    report(m_record.status(), m_record.mirrored().trace());
+    m_viewedHead = m_head;
+    m_viewedAt = realTime();
+    m_notable = m_record.notableEvents();
+    if (!m_moment || m_viewedAt - m_momentAt > liveMoment) {
+        m_moment = std::make_shared<const mirror::World>(world());
+        m_momentAt = m_viewedAt;
+    }
+    auto view = std::make_shared<LiveView>();
+    view->mirrored = m_record.mirrored().view();
+    view->moment = m_moment;
+    view->supervised = m_cluster.wanted.keeper != nullptr;
+    view->stateTime = m_stateTime;
+    view->trace = view->mirrored.trace;
+    view->states = std::make_shared<mirror::MirroredStates>(view->mirrored);
+    view->plan = m_plan;
+    view->last = m_head;
+    view->now = m_follows
+        ? world().now() + (m_merge.quietUntil(world(), m_viewedAt) - world().inputTime())
+        : now();
+    view->nodes = nodes();
+    std::erase_if(view->nodes, [this](const LiveNode& node) {
+        const auto* member = m_report.health.value().member(node.name);
+        return member != nullptr && member->removed;
+    });
+    return view;
+}
+
+void LiveSource::flush()
+{
+    m_flushedAt = realTime();
+    m_record.flush(m_flushedAt);
+    if (!m_polled) {
+        report(m_record.status(), m_record.mirrored().trace());
+    }
+}
+
+std::unique_ptr<Session> liveSession(WatchedCluster cluster)
+{
+    const auto loop = std::make_shared<SocketLoop>();
+    return watchingSession(std::make_unique<LiveSource>(std::move(cluster), loop), loop);
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,224 @@
+#pragma once
+
+#include "engine/node/client.h"
+#include "engine/node/workload.h"
+#include "engine/real/cluster/admin/explorer.h"
+#include "engine/real/cluster/mirror/input_merge.h"
+#include "engine/real/cluster/mirror/mirrored_run.h"
+#include "engine/real/cluster/recorder/live_record.h"
+#include "engine/real/cluster/source/cluster_monitor.h"
+#include "engine/real/cluster/source/connect.h"
+#include "engine/real/cluster/source/node_command.h"
+#include "engine/scenario/parser/plan.h"
+#include "engine/session/watching/polled_watch.h"
+#include "engine/session/watching/watching_session.h"
+#include "engine/trace/symptom_log.h"
+
+#include <boost/asio/io_context.hpp>
+
+#include <atomic>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace lightcone::session {
+
+/// What one node reports about its cluster: enough to watch all members.
+struct WatchedCluster
+{
+    scenario::PlanPtr plan{};
+    std::string name{};
+    std::vector<cluster::MemberAddress> members{};
+    cluster::TlsPtr tls{};
+    ConnectPlan wanted{};
+    Duration distance{}; ///< the round trip to the node that answered first
+    std::unique_ptr<ClusterMonitor> monitor{}; ///< it has had an answer
+};
+
+/// A session that watches real nodes. It is also a LiveWatch.
+std::unique_ptr<Session> liveSession(WatchedCluster);
+
+/// Serves the sockets while the session's thread sleeps.
+struct SocketLoop final : EventLoop
+{
+    boost::asio::io_context io{1};
+
+    void sleep(Duration most) override;
+    void wake() override;
+};
+
+/// What decides whether real nodes take a command.
+struct LiveMoment
+{
+    const scenario::Plan& plan;
+    const mirror::World& world;
+    const std::vector<LiveNode>& nodes;
+    bool supervised = false; ///< this program has started their processes
+
+    /// The line with its roles and queries resolved, because nodes receive names.
+    [[nodiscard]] Result<sim::Action> resolve(const scenario::PlannedLine&) const;
+
+    /// The error says why the nodes would not take it.
+    [[nodiscard]] Result<NodeCommand> commandOf(const sim::Action&) const;
+
+private:
+    [[nodiscard]] std::optional<std::string> whyNot(const NodeCommand&) const;
+};
+
+/// The branch of real nodes. It receives their input logs and repeats their steps, whatever the
+/// user looks at. Playback only moves the end that is shown. Its forks are simulations. Until the
+/// steps have reached the present, or if they cannot, it shows a run of polls instead.
+class LiveSource final : public WatchingSource
+{
+public:
+    LiveSource(WatchedCluster, std::shared_ptr<SocketLoop>);
+    ~LiveSource() override;
+
+    [[nodiscard]] EventId last() const override { return m_polled ? m_polled->head() : m_head; }
+    [[nodiscard]] Instant now() const override;
+
+    void start(Playback&) override;
+    Duration advance(Playback&) override;
+    BackgroundWork tend(bool hasForks) override;
+    void halt(const Playback&, Halt) override;
+    void close() override;
+
+    // live_commands.cpp
+    void act(const UserAct&, Playback&) override;
+    [[nodiscard]] std::optional<std::string> whyNotAt(const UserAct&, EventId) const override;
+
+    // what_if.cpp
+    [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
+                                    const std::string& parent) const override;
+
+    [[nodiscard]] SourceViewPtr view(const Playback*) override;
+    void describe(Snapshot&) const override;
+
+    Stretches& stretches() override
+    {
+        return m_polled ? m_polled->stretches() : m_record.stretches();
+    }
+    [[nodiscard]] bool ownsNodes() const override { return m_cluster.wanted.keeper != nullptr; }
+    Result<void> endFaults(const std::vector<std::string>& lines) override
+    {
+        return m_cluster.monitor->endFaults(lines);
+    }
+
+private:
+    class NodeConnection;
+
+    [[nodiscard]] static Duration realTime();
+    [[nodiscard]] const mirror::World& world() const { return m_record.mirrored().world(); }
+    [[nodiscard]] std::vector<LiveNode> nodes() const;
+    bool listen();
+    void take(const mirror::Input&, bool takesLong);
+    void disconnect();
+    bool walk(Playback&);
+    void flush();
+    [[nodiscard]] Duration betweenViews() const;
+
+    // live_polls.cpp
+    void begin();
+    bool tendPolls(bool isLookedAt);
+    void takeReport();
+    void takeHealth(const ClusterHealth&);
+    void takePolls(const ClusterHealth&);
+    void remark(std::string text);
+    void recordRemovals();
+    void recordRemarks(Duration reached, Instant at);
+    void showPolls(bool);
+    void repeatEarlierActs(const mirror::Input&, const cluster::Checkpoint&);
+    void repeatLastingCuts(const ClusterHealth&);
+    [[nodiscard]] Duration behind();
+    [[nodiscard]] std::string controlOf(const cluster::MemberAddress&) const;
+
+    // live_members.cpp
+    bool acceptsMembers(const describe::Value& parameters, const cluster::Welcome&);
+    bool grow();
+
+    // live_commands.cpp
+    void performRequest(const NodeCommand&, const std::string& line);
+    void injectFault(NodeCommand, const std::string& line);
+    void clientEffects(node::Client::Effects&);
+    void setLoad(const scenario::Load&, const std::string& line);
+    void tickClient();
+    bool answers(NodeId from, const cluster::NodeMessage&);
+    void complain(const std::string& line, const std::string& why);
+    NodeConnection* connectionOf(NodeId);
+    cluster::Explorer* explorerOf(NodeId);
+
+    WatchedCluster m_cluster; ///< its plan and members may be ahead of m_plan until the next tend()
+    scenario::PlanPtr m_plan;
+    std::shared_ptr<SocketLoop> m_loop;
+    LiveRecord m_record;
+    mirror::InputMerge m_merge;
+    mutable judge::Evidence m_evidence;
+    std::vector<std::unique_ptr<NodeConnection>> m_connections;
+    std::optional<std::string> m_full; ///< why no more events can be recorded
+
+    ClusterMonitor::Report m_report;
+    trace::SymptomLog m_symptoms;
+    Following m_following;
+    std::optional<Following> m_givesUp; ///< why only polls will be shown, once the user can leave
+    std::unique_ptr<PolledWatch> m_polled; ///< is shown instead of m_record
+    std::set<std::string> m_answering; ///< in m_polled
+    int m_pollsWithOtherCuts = 0; ///< in a row
+    /// They wait until the steps have reached their moment.
+    std::deque<std::pair<Duration, std::string>> m_remarks;
+
+    EventId m_head{}; ///< the last event that is shown
+    bool m_follows = true; ///< the head is the newest event, also while a fork is current
+    std::unique_ptr<mirror::Keyframe> m_walker; ///< moves the head towards a goal
+    LiveQueryView m_asked;
+
+    // Of the last view:
+    EventId m_viewedHead{};
+    Duration m_viewedAt{};
+    std::uint64_t m_notable = 0; ///< LiveRecord::notableEvents()
+    std::shared_ptr<const mirror::World> m_moment; ///< slightly out of date
+    Duration m_momentAt{};
+
+    /// How long the last state took to find.
+    std::shared_ptr<std::atomic<Duration>> m_stateTime = std::make_shared<std::atomic<Duration>>();
+
+    node::Client m_client;
+    /// The explorer's one client sends it, so a request waits for the answer to the one before.
+    struct Traffic
+    {
+        node::WorkloadPtr workload{};
+        Duration interval{};
+        Instant next{};
+        Instant end{};
+        std::uint64_t sent = 0;
+    };
+    Traffic m_traffic;
+    std::uint64_t m_ids = 0;
+    struct Pending
+    {
+        std::string line;
+        NodeId node{}; ///< the node that got the command
+        RequestId request{}; ///< for a request
+    };
+    std::map<std::uint64_t, Pending> m_pending; ///< commands without an answer yet, by id
+
+    /// A message rule on the nodes.
+    struct AddedRule
+    {
+        std::string name; ///< as the user calls it, if this explorer has added it; may be empty
+        std::string id; ///< unique among all explorers
+        std::string line;
+        std::uint64_t round = 0; ///< the monitor's, when this explorer added it
+    };
+    std::vector<AddedRule> m_rules;
+    std::vector<AddedRule>::iterator ruleOf(const std::string& nameOrNumber);
+    void learnRules(const std::vector<cluster::FaultInForce>&, bool areAll);
+
+    Duration m_flushedAt{};
+};
+
+} // namespace lightcone::session

@@ -1,0 +1,229 @@
+#include "engine/real/cluster/source/local_cluster.h"
+
+#include "engine/modules/modules.h"
+#include "engine/real/cluster/admin/cluster_file.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/transport/port_range.h"
+#include "engine/real/support/process/process.h"
+
+#include <charconv>
+#include <map>
+#include <mutex>
+#include <thread>
+
+namespace lightcone::session {
+
+namespace {
+
+using process::Process;
+
+/// One run of lightcone-node.
+struct NodeProcess
+{
+    std::unique_ptr<Process> running;
+    std::string lastLine{};
+
+    /// Reads its output. Returns false when it has ended.
+    bool goesOn()
+    {
+        while (running->nextLine()) { }
+        while (auto line = running->nextNote()) {
+            if (!line->empty()) {
+                lastLine = std::move(*line);
+            }
+        }
+        return !running->ended();
+    }
+
+    bool endsBefore(Instant deadline)
+    {
+        while (goesOn() && cluster::steadyNow() < deadline) {
+            Process::wait(std::array{running.get()}, std::chrono::milliseconds(10));
+        }
+        return !goesOn();
+    }
+};
+
+Result<NodeProcess> runNodeProgram(const LocalPlan& plan, std::vector<std::string> arguments)
+{
+    for (auto& word : modules::flags()) {
+        arguments.push_back(std::move(word));
+    }
+    auto started = Process::start({plan.program, std::move(arguments), "."});
+    return started ? Result<NodeProcess>(NodeProcess{std::move(*started)}) : started.error();
+}
+
+Result<void> initialize(const LocalPlan& plan, const cluster::PortRange& ports)
+{
+    std::vector<std::string> arguments{"init", "--protocol", plan.protocol, "--allow-faults"};
+    arguments.insert(arguments.end(),
+                     {"--dir", plan.directory, "--base-port", std::to_string(ports.base())});
+    if (plan.nodes != 0) {
+        arguments.insert(arguments.end(), {"--nodes", std::to_string(plan.nodes)});
+    }
+    auto init = runNodeProgram(plan, std::move(arguments));
+    if (!init) {
+        return init.error();
+    }
+    if (!init->endsBefore(cluster::steadyNow() + std::chrono::seconds(20))) {
+        return fail("'lightcone-node init' did not end within 20 s");
+    }
+    const auto [status, signal] = *init->running->ended();
+    return status == 0 && signal == 0
+        ? Result<void>()
+        : fail(init->lastLine.empty() ? "'lightcone-node init' has failed" : init->lastLine);
+}
+
+/// Starts, kills and watches the nodes on a thread of its own: a child ends with the thread that
+/// has started it.
+class LocalCluster final : public ProcessSupervisor
+{
+public:
+    LocalCluster(LocalPlan plan, std::optional<cluster::PortRange> ports)
+        : m_plan(std::move(plan))
+        , m_ports(std::move(ports))
+        , m_thread([this](const std::stop_token& stop) { supervise(stop); })
+    {
+    }
+
+    void kill(const std::string& node) override { order(node, false); }
+    void start(const std::string& node) override { order(node, true); }
+
+private:
+    using Orders = std::vector<std::pair<std::string, bool>>;
+
+    void order(const std::string& node, bool runs)
+    {
+        const std::lock_guard lock(m_mutex);
+        m_orders.emplace_back(node, runs);
+    }
+
+    Orders takeOrders()
+    {
+        const std::lock_guard lock(m_mutex);
+        return std::exchange(m_orders, {});
+    }
+
+    void tell(const std::string& node, bool killed, const std::string& why) const
+    {
+        if (m_plan.onEnded) {
+            m_plan.onEnded(node, killed, why);
+        }
+    }
+
+    void supervise(const std::stop_token& stop)
+    {
+        std::map<std::string, NodeProcess> nodes;
+        while (!stop.stop_requested()) {
+            for (const auto& [node, runs] : takeOrders()) {
+                const auto configuration = m_plan.directory / node / "node.toml";
+                if (!runs) {
+                    nodes.erase(node);
+                } else if (nodes.contains(node)) {
+                    continue;
+                } else if (auto made = runNodeProgram(m_plan, {"--config", configuration})) {
+                    nodes.emplace(node, std::move(*made));
+                } else {
+                    tell(node, false, made.error().message);
+                }
+            }
+            std::vector<Process*> running;
+            for (auto each = nodes.begin(); each != nodes.end();) {
+                auto& child = each->second;
+                if (child.goesOn()) {
+                    running.push_back(child.running.get());
+                    ++each;
+                } else {
+                    tell(each->first, child.running->ended()->signal != 0, child.lastLine);
+                    each = nodes.erase(each);
+                }
+            }
+            Process::wait(running, std::chrono::milliseconds(20));
+        }
+        for (const auto& each : nodes) {
+            each.second.running->terminate();
+        }
+        const auto deadline = cluster::steadyNow() + std::chrono::seconds(2);
+        for (auto& each : nodes) {
+            each.second.endsBefore(deadline);
+        }
+    }
+
+    LocalPlan m_plan;
+    std::optional<cluster::PortRange> m_ports; ///< reserved while the nodes may run
+    std::mutex m_mutex;
+    Orders m_orders; ///< which node is to run, or not
+    std::jthread m_thread;
+};
+
+/// A second supervisor could not start nodes that run, and they would end with the first one. So
+/// a directory has one, unless its cluster has just been made on these ports.
+std::shared_ptr<LocalCluster> supervisorOf(const LocalPlan& plan,
+                                           std::optional<cluster::PortRange> ports)
+{
+    static std::mutex mutex;
+    static std::map<std::filesystem::path, std::weak_ptr<LocalCluster>> byDirectory;
+    const std::lock_guard lock(mutex);
+    std::error_code ignored;
+    auto& known = byDirectory[std::filesystem::canonical(plan.directory, ignored)];
+    auto supervisor = ports ? nullptr : known.lock();
+    if (!supervisor) {
+        supervisor = std::make_shared<LocalCluster>(plan, std::move(ports));
+        known = supervisor;
+    }
+    return supervisor;
+}
+
+/// The parameter `nodes` in a node's configuration; zero if it has none.
+int nodesIn(const std::filesystem::path& configuration)
+{
+    const auto file = cluster::TomlFile::read(configuration);
+    auto parameters = file ? file->root().table("parameters") : file.error();
+    const auto word = parameters ? parameters->word("nodes") : parameters.error();
+    int nodes = 0;
+    if (word && *word) {
+        const auto& text = (*word)->value;
+        std::from_chars(text.data(), text.data() + text.size(), nodes);
+    }
+    return nodes;
+}
+
+} // namespace
+
+std::optional<LocalPlan> localClusterIn(const std::filesystem::path& directory)
+{
+    const auto file = cluster::readClusterFile(directory / "operator" / "cluster.toml");
+    if (!file) {
+        return std::nullopt;
+    }
+    return LocalPlan{{},
+                     directory,
+                     file->protocol,
+                     nodesIn(directory / file->members.front().name / "node.toml")};
+}
+
+Result<ConnectPlan> startLocalCluster(const LocalPlan& plan)
+{
+    const auto file = plan.directory / "operator" / "cluster.toml";
+    std::error_code ignored;
+    std::optional<cluster::PortRange> ports;
+    if (!std::filesystem::exists(file, ignored)) {
+        auto reserved = cluster::PortRange::reserve(plan.nodes == 0 ? 50 : plan.nodes);
+        if (const auto done = reserved ? initialize(plan, *reserved) : reserved.error(); !done) {
+            return done.error();
+        }
+        ports = std::move(*reserved);
+    }
+    auto connection = readConnectPlan(file);
+    if (connection) {
+        connection->keeper = supervisorOf(plan, std::move(ports));
+        for (const auto& entry : std::filesystem::directory_iterator(plan.directory, ignored)) {
+            if (std::filesystem::exists(entry.path() / "node.toml", ignored)) {
+                connection->keeper->start(entry.path().filename());
+            }
+        }
+    }
+    return connection;
+}
+
+} // namespace lightcone::session

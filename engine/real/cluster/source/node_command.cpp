@@ -1,0 +1,238 @@
+#include "engine/real/cluster/source/node_command.h"
+
+#include "engine/faults/actions/verbs.h"
+
+#include <algorithm>
+#include <utility>
+
+/// Translates actions on a simulated world to commands for real nodes.
+namespace lightcone::session {
+
+namespace {
+
+using trace::Direction;
+
+bool isOneWay(Direction direction)
+{
+    return direction == Direction::OneWay;
+}
+
+class Translator
+{
+public:
+    explicit Translator(const scenario::Plan& plan)
+        : m_plan(&plan)
+    {
+    }
+
+    Result<NodeCommand> operator()(const sim::Request& request) const
+    {
+        NodeCommand command;
+        command.kind = NodeCommand::Kind::Request;
+        command.targets = all();
+        command.anyone = true;
+        command.request = request.body;
+        command.only = request.to;
+        return command;
+    }
+
+    Result<NodeCommand> operator()(const sim::Crash& crash) const
+    {
+        auto command = tell({crash.node}, crash);
+        command.kind = NodeCommand::Kind::Crash;
+        return command;
+    }
+
+    Result<NodeCommand> restart(NodeId node) const
+    {
+        NodeCommand command;
+        command.kind = NodeCommand::Kind::Restart;
+        command.targets = {node};
+        return command;
+    }
+    Result<NodeCommand> operator()(const sim::Restart& act) const { return restart(act.node); }
+    Result<NodeCommand> operator()(const sim::StartNode& act) const { return restart(act.node); }
+
+    Result<NodeCommand> operator()(const sim::Pause& act) const { return tell({act.node}, act); }
+    Result<NodeCommand> operator()(const sim::Resume& act) const { return tell({act.node}, act); }
+    Result<NodeCommand> operator()(const sim::Cut& cut) const
+    {
+        return link(cut.from, cut.to, cut);
+    }
+    Result<NodeCommand> operator()(const sim::Heal& heal) const
+    {
+        return link(heal.from, heal.to, heal);
+    }
+    Result<NodeCommand> operator()(const sim::Partition& partition) const
+    {
+        for (const auto& group : partition.groups) {
+            if (std::ranges::any_of(group, isClient)) {
+                return clients();
+            }
+        }
+        return tell(all(), partition);
+    }
+    Result<NodeCommand> operator()(const sim::Isolate& act) const { return tell(all(), act); }
+    Result<NodeCommand> operator()(const sim::Rejoin& act) const { return tell(all(), act); }
+    Result<NodeCommand> operator()(const sim::HealAll& act) const { return tell(all(), act); }
+
+    Result<NodeCommand> operator()(const sim::ChangeLink& act) const
+    {
+        auto change = changed(act.change);
+        if (!change) {
+            return change.error();
+        }
+        change->from = act.from;
+        change->to = act.to;
+        change->oneWay = isOneWay(act.direction);
+        return link(act.from, act.to, *change);
+    }
+    Result<NodeCommand> operator()(const sim::ChangeNetwork& act) const
+    {
+        const auto change = changed(act.change);
+        return change ? Result<NodeCommand>(tell(all(), *change)) : change.error();
+    }
+    Result<NodeCommand> operator()(const sim::ResetLink& act) const
+    {
+        cluster::ChangeLink change{act.from, act.to, isOneWay(act.direction)};
+        change.reset = true;
+        return link(act.from, act.to, change);
+    }
+    Result<NodeCommand> operator()(const sim::ResetNetwork&) const
+    {
+        cluster::ChangeLink change;
+        change.reset = true;
+        return tell(all(), change);
+    }
+
+    Result<NodeCommand> operator()(const sim::AddRule& act) const
+    {
+        const auto& rule = act.rule;
+        if ((rule.from && isClient(*rule.from)) || (rule.to && isClient(*rule.to))) {
+            return clients();
+        }
+        return tell(all(), act);
+    }
+    Result<NodeCommand> operator()(const sim::RemoveRule& act) const { return tell(all(), act); }
+    Result<NodeCommand> operator()(const sim::ClearRules& act) const { return tell(all(), act); }
+    Result<NodeCommand> operator()(const sim::SetClock& act) const { return tell({act.node}, act); }
+    Result<NodeCommand> operator()(const sim::SetDisk& act) const
+    {
+        if (act.condition.kind == sim::DiskKind::Forgetful) {
+            return fail("a real disk cannot be made to forget: continue as a simulation for that");
+        }
+        return tell({act.node}, act);
+    }
+
+    Result<NodeCommand> operator()(const sim::ReplaceDisk&) const
+    {
+        return fail("only 'lightcone-node replace' replaces the disk of a real node: continue as a "
+                    "simulation to try it");
+    }
+
+    Result<NodeCommand> operator()(const sim::SaveDisk&) const
+    {
+        return fail("only a simulation saves and restores disks: continue as one to try it");
+    }
+    Result<NodeCommand> operator()(const sim::RestoreDisk&) const
+    {
+        return (*this)(sim::SaveDisk{});
+    }
+
+    Result<NodeCommand> operator()(const sim::SetCpu&) const
+    {
+        return fail("only a simulation can slow a processor");
+    }
+
+    Result<NodeCommand> operator()(const sim::Reseed&) const
+    {
+        return fail("only a simulation can be reseeded");
+    }
+
+    Result<NodeCommand> operator()(const sim::Load&) const { return load(); }
+    Result<NodeCommand> operator()(const sim::StopLoad&) const { return load(); }
+
+    template <class Other>
+    Result<NodeCommand> operator()(const Other&) const
+    {
+        if constexpr (sim::plainVerb<Other> != acts::Verb::Other) {
+            if (const auto* why = acts::cardOf(sim::plainVerb<Other>).notOnRealNodes) {
+                return fail(why);
+            }
+        }
+        return fail("the next event cannot be picked on real nodes: add a rule that holds, drops "
+                    "or delays messages, or continue as a simulation");
+    }
+
+private:
+    [[nodiscard]] std::vector<NodeId> all() const
+    {
+        std::vector<NodeId> ids;
+        for (const auto& member : m_plan->setup->members) {
+            ids.push_back(member.id);
+        }
+        return ids;
+    }
+
+    [[nodiscard]] NodeCommand load() const { return {NodeCommand::Kind::Load, all(), true}; }
+
+    static NodeCommand tell(std::vector<NodeId> targets, cluster::Fault fault)
+    {
+        NodeCommand command;
+        command.targets = std::move(targets);
+        command.fault = std::move(fault);
+        return command;
+    }
+
+    static Error clients()
+    {
+        return fail("the link between a real client and a node cannot be changed");
+    }
+
+    /// Reaching one end of the link is enough: it drops outgoing messages and discards
+    /// incoming ones.
+    static Result<NodeCommand> link(NodeId from, NodeId to, cluster::Fault fault)
+    {
+        if (isClient(from) || isClient(to)) {
+            return clients();
+        }
+        auto command = tell({from, to}, std::move(fault));
+        command.anyone = true;
+        return command;
+    }
+
+    static Result<cluster::AdjustLink> changed(const sim::LinkChange& change)
+    {
+        cluster::AdjustLink made;
+        if (change.duplicate || change.reorder || change.reorderBy) {
+            return fail("on a real link messages can be delayed and lost; use a rule to duplicate "
+                        "them: rule duplicate any");
+        }
+        if (change.bandwidth) {
+            return fail(
+                "a real link cannot be given a bandwidth: continue as a simulation for that");
+        }
+        made.loss = change.loss;
+        if (change.latency) {
+            made.latency = change.latency->typical;
+            if (change.latency->kind == sim::LatencyKind::Uniform) {
+                made.jitter = change.latency->high - change.latency->typical;
+            } else if (change.latency->kind != sim::LatencyKind::Constant) {
+                return fail(
+                    "expected a constant or uniform latency on real links: 50ms or 20ms..80ms");
+            }
+        }
+        return made;
+    }
+
+    const scenario::Plan* m_plan;
+};
+
+} // namespace
+
+Result<NodeCommand> nodeCommandOf(const sim::Action& action, const scenario::Plan& plan)
+{
+    return std::visit(Translator(plan), action);
+}
+
+} // namespace lightcone::session

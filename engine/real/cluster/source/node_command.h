@@ -1,0 +1,30 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/core/ids.h"
+#include "engine/real/cluster/wire/fault.h"
+#include "engine/scenario/parser/plan.h"
+#include "engine/sim/actions.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lightcone::session {
+
+/// What a scenario line means for real nodes.
+struct NodeCommand
+{
+    enum class Kind { Fault, Crash, Restart, Request, Load };
+    Kind kind = Kind::Fault;
+    std::vector<NodeId> targets{}; ///< the nodes that must get it
+    bool anyone = false; ///< one of the targets is enough
+    cluster::Fault fault{};
+    node::PayloadPtr request{};
+    NodeId only{}; ///< for a request: the only node to ask
+};
+
+/// The error says why this cannot be done to real nodes.
+Result<NodeCommand> nodeCommandOf(const sim::Action&, const scenario::Plan&);
+
+} // namespace lightcone::session

@@ -1,0 +1,251 @@
+#include "engine/real/cluster/source/node_connection.h"
+
+#include "engine/describe/described.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/released.h"
+#include "engine/trace/silence.h"
+
+#include <utility>
+
+namespace lightcone::session {
+
+namespace {
+
+constexpr Duration betweenNewBeginnings = std::chrono::seconds(2);
+
+} // namespace
+
+LiveSource::NodeConnection::NodeConnection(LiveSource& source, const cluster::MemberAddress& member)
+    : m_source(&source)
+    , m_member(member)
+    , m_subscription(member.id, source.m_merge,
+                     source.m_cluster.wanted.fromOldest && source.m_following.bytes == 0
+                         ? cluster::WatchFrom::Oldest
+                         : cluster::WatchFrom::Now)
+{
+    m_status.id = member.id;
+    m_status.name = member.name;
+    m_status.whyNoFaults = "it is not connected";
+    dial();
+}
+
+void LiveSource::NodeConnection::dial()
+{
+    auto& source = *m_source;
+    const auto& member = m_member;
+    m_status.address = source.controlOf(member);
+    const auto address = cluster::parseAddress(m_status.address);
+    if (!address) {
+        turn(LiveNode::State::Refused,
+             member.control.empty() ? "the address of its control port is not known"
+                                    : address.error().message);
+        m_subscription.end(m_status.why, {});
+        return;
+    }
+    const auto named = cluster::parseAddress(member.control);
+    m_isForwarded = !named || named->port != address->port
+        || cluster::isLoopback(*named) != cluster::isLoopback(*address)
+        || (cluster::isLoopback(*named) && named->host != address->host
+            && address->host != "localhost");
+    cluster::Explorer::Plan plan;
+    plan.address = *address;
+    plan.tls = source.m_cluster.tls;
+    plan.nodeName = member.name;
+    plan.hello = cluster::explorersHello(source.m_cluster.wanted.software, source.m_cluster.name,
+                                         source.m_cluster.wanted.token);
+    plan.hello.to = member.id;
+    plan.seed = member.id.value;
+    plan.redial.most = std::chrono::milliseconds(250); // the run waits for a restarted node
+    m_explorer.emplace(source.m_loop->io.get_executor(), std::move(plan), *this);
+    m_explorer->start();
+}
+
+/// A spare need not have started, and a removed member has stopped for good.
+bool LiveSource::NodeConnection::mayBeAbsent() const
+{
+    const auto* member = m_source->m_report.health.value().member(m_member.name);
+    const auto* card = m_source->m_plan->setup->member(id());
+    const bool isSpare = card != nullptr && card->spare;
+    // The status learns of a new member later than the run does.
+    return member == nullptr ? isSpare : member->removed || (isSpare && !member->votes);
+}
+
+void LiveSource::NodeConnection::takeStatus(const cluster::NodeStatus& status)
+{
+    if (!m_source->m_full && !(m_explorer && m_explorer->isOpen())
+        && m_source->controlOf(m_member) != m_status.address) {
+        dial();
+    }
+    if (!m_counted.empty() && status.inputs < m_counted.back().second) {
+        m_counted.clear(); // it is silent, or has restarted
+    }
+    m_counted.emplace_back(realTime(), status.inputs);
+}
+
+Duration LiveSource::NodeConnection::behind()
+{
+    const auto repeated = m_source->world().entry(id());
+    const bool isHeard = m_status.state == LiveNode::State::Connected;
+    while (!m_counted.empty()
+           && (!isHeard || std::cmp_less_equal(m_counted.front().second, repeated))) {
+        m_counted.pop_front();
+    }
+    return m_counted.empty() ? Duration::zero() : realTime() - m_counted.front().first;
+}
+
+/// Without the steps of a node that runs, the run would show outages that there are not.
+Error LiveSource::NodeConnection::giveUp(std::string why)
+{
+    m_hasGivenUp = true;
+    m_source->m_givesUp = Following{Following::Kind::PollsOnly};
+    m_source->complain("follow " + m_status.name, why);
+    return fail(std::move(why));
+}
+
+void LiveSource::NodeConnection::turn(LiveNode::State state, std::string why)
+{
+    m_status.state = state;
+    m_status.why = std::move(why);
+    m_source->invalidate();
+}
+
+Result<cluster::ExplorerMessage>
+LiveSource::NodeConnection::onOpened(const cluster::Welcome& welcome)
+{
+    const auto& card = m_source->m_plan->protocol->card();
+    if (welcome.protocol != card.id || welcome.node != m_status.id) {
+        return fail("expected " + m_status.name + " of a cluster of " + card.id
+                    + " at that address, found node " + std::to_string(welcome.node.value) + " of "
+                    + welcome.protocol);
+    }
+    if (!cluster::hasOurTypes(card, welcome.shapes)) {
+        return giveUp("it runs an incompatible build of " + card.id + " (" + welcome.software
+                      + "), whose steps this build cannot repeat");
+    }
+    m_welcome = welcome;
+    m_wasHeard = true;
+    m_lastHeard = realTime();
+    return cluster::ExplorerMessage(m_subscription.begin(realTime(), welcome));
+}
+
+Result<void> LiveSource::NodeConnection::onNodeMessage(cluster::NodeMessage& word)
+{
+    m_lastHeard = realTime();
+    // A node counts as connected from its first message, whose terms say which commands it takes.
+    if (m_status.state != LiveNode::State::Connected) {
+        turn(LiveNode::State::Connected, {});
+        m_source->m_merge.setSilent(m_status.id, false, m_lastHeard);
+    }
+    if (const auto* terms = std::get_if<cluster::Terms>(&word)) {
+        return onTerms(*terms);
+    }
+    const auto heard = m_subscription.hear(word, m_lastHeard, cluster::wallNow());
+    if (!heard) {
+        m_subscription.startOver();
+        return heard.error();
+    }
+    if (!*heard) {
+        m_source->answers(m_status.id, word);
+    }
+    if (m_status.clockOffset != m_subscription.clockOffset()) {
+        m_status.clockOffset = m_subscription.clockOffset();
+        if (m_source->attention() != Attention::Away) {
+            m_source->invalidate();
+        }
+    }
+    return {};
+}
+
+Result<void> LiveSource::NodeConnection::onTerms(const cluster::Terms& terms)
+{
+    const auto& protocol = *m_source->m_plan->protocol;
+    const auto theirs = cluster::repetitionOf(protocol, m_welcome.shapes, terms.parameters);
+    if (theirs && !theirs->exact) {
+        return giveUp(
+            "it runs release 0.2, whose steps this build cannot repeat with these parameters");
+    }
+    const auto settings = theirs
+        ? cluster::settingsOfRelease(protocol.card(), m_source->m_plan->setup->parameters,
+                                     theirs->parameters)
+        : std::nullopt;
+    if (!settings || !m_source->acceptsMembers(theirs->parameters, m_welcome)) {
+        return giveUp(
+            "its parameters differ from those of this run; if they were changed or it was "
+            "upgraded, connect again");
+    }
+    if (std::exchange(m_settings, *settings) != *settings) {
+        m_source->m_merge.hint(id(), {mirror::Hint::Kind::Settings, *settings}, realTime());
+    }
+    m_status.whyNoFaults = terms.whyNoFaults;
+    m_status.whyNoRequests = terms.whyNoRequests;
+    m_source->invalidate();
+    return {};
+}
+
+bool LiveSource::NodeConnection::inject(cluster::InjectFault command)
+{
+    if (const auto* adjust = std::get_if<cluster::AdjustLink>(&command.fault);
+        adjust != nullptr && m_welcome.version < cluster::adjustingWire) {
+        command.fault = adjust->replacing();
+    }
+    return m_explorer && m_explorer->say(command);
+}
+
+void LiveSource::NodeConnection::onClosed(const std::string& why)
+{
+    m_status.whyNoFaults = "it is not connected";
+    turn(LiveNode::State::Unreachable, why);
+    m_subscription.end(why, realTime());
+}
+
+void LiveSource::NodeConnection::onFailed(const std::string& why, bool absent, bool rejected)
+{
+    absent = absent && !m_isForwarded;
+    if (absent && std::exchange(m_wasHeard, false)) {
+        m_subscription.gone({}, realTime());
+    }
+    const auto state = rejected ? LiveNode::State::Refused
+        : absent                ? LiveNode::State::Ended
+                                : LiveNode::State::Unreachable;
+    if (m_status.state == LiveNode::State::Connecting && mayBeAbsent()) {
+        m_source->m_merge.excuse(id());
+    } else if (m_status.state == LiveNode::State::Connecting
+               || m_status.state == LiveNode::State::Silent) {
+        m_subscription.end(why, realTime());
+    }
+    if (m_status.state != state || m_status.why != why) {
+        turn(state, why);
+    }
+}
+
+void LiveSource::NodeConnection::checkFollowed()
+{
+    if (m_hasGivenUp && m_explorer && !m_explorer->isOpen()) {
+        m_explorer.reset(); // each new subscription would cost the node a checkpoint
+    }
+    const auto now = realTime();
+    const bool open = m_explorer && m_explorer->isOpen();
+    // Nodes send a watermark twenty times a second. While the explorer itself did not run, these
+    // may have waited in the socket.
+    if (const auto pause = now - std::exchange(m_checked, now); pause > trace::silentAfter / 4) {
+        m_lastHeard = std::min(m_lastHeard + pause, now);
+    }
+    const bool isAwaited =
+        open || (m_status.state == LiveNode::State::Connecting && !mayBeAbsent());
+    if (isAwaited && m_status.state != LiveNode::State::Silent
+        && now - m_lastHeard > trace::silentAfter) {
+        turn(LiveNode::State::Silent,
+             open ? "it is connected but sends nothing" : std::string(trace::sendsNothing));
+        m_source->m_merge.setSilent(m_status.id, true, now);
+    }
+    const auto& world = m_source->world();
+    const bool lost = open && m_source->m_merge.waiting() == 0 && bool(world.entry(m_status.id))
+        && !world.follows(m_status.id);
+    if (lost && now - m_beganAnew > betweenNewBeginnings) {
+        m_beganAnew = now;
+        m_subscription.startOver();
+        m_explorer->reconnect("its input log could not be followed");
+    }
+}
+
+} // namespace lightcone::session

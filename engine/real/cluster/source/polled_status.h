@@ -1,0 +1,26 @@
+#pragma once
+
+#include "engine/real/cluster/source/cluster_monitor.h"
+#include "engine/session/watching/polled_run.h"
+
+#include <vector>
+
+/// The status of real nodes as a run that is only polled.
+namespace lightcone::session {
+
+/// A run of the same members whose states have only what a status says.
+trace::About aboutPolled(const trace::About&);
+
+/// One for each member. about: from aboutPolled().
+std::vector<Poll> pollsOf(const ClusterHealth&, const trace::About&, Instant at);
+
+std::vector<LiveNode> nodesOf(const ClusterMonitor::Report&);
+
+/// Releases up to 0.4 stand still while they encode their state, and tell only the size of their
+/// directory. Its log takes up to 50 MB without any data.
+constexpr std::uint64_t mostOfRelease = 64'000'000;
+
+/// How a watch begins with nodes in this health. fromOldest: it wants their past too.
+Following followingFor(const ClusterHealth&, std::uint64_t mostBytes, bool fromOldest);
+
+} // namespace lightcone::session

@@ -1,0 +1,88 @@
+#include "engine/real/cluster/state_size.h"
+
+#include "engine/describe/scalars.h"
+
+#include <algorithm>
+#include <vector>
+
+namespace lightcone::cluster {
+
+namespace {
+
+constexpr std::size_t sizeSamples = 32;
+
+/// Sums the sizes of the parts that it gets.
+struct SizeSampler final : describe::PartReader
+{
+    /// The only way out of Layout::readAll(). Walking a million keys would take a heartbeat.
+    struct Enough
+    {
+    };
+
+    SizeOf of = SizeOf::Encoding;
+    std::size_t parts = 0;
+    std::size_t bytes = 0;
+
+    void read(const describe::Layout& layout, const void* part) override
+    {
+        bytes += estimatedBytes({&layout, part}, of);
+        if (++parts == 4 * sizeSamples * sizeSamples) {
+            throw Enough{};
+        }
+    }
+};
+
+std::size_t containerBytes(const describe::Layout& layout, const void* container, SizeOf of)
+{
+    const bool hasRuns = layout.listRuns != nullptr;
+    if (hasRuns && of == SizeOf::Copy) {
+        return 0;
+    }
+    SizeSampler sampler;
+    sampler.of = of;
+    try {
+        std::vector<describe::SharedRun> runs;
+        hasRuns ? layout.listRuns(container, runs) : layout.readAll(container, sampler);
+        for (std::size_t i = 0; i < runs.size(); i += runs.size() / sizeSamples + 1) {
+            layout.readRun(runs[i], sampler);
+        }
+    } catch (const SizeSampler::Enough&) {
+        // The rest is taken to be alike.
+    }
+    constexpr std::size_t nodeOfMap = 200; // allocating one takes as long as copying so much
+    const auto count = layout.count(container);
+    // An element of a map comes as two parts, but in a run as one pair.
+    const auto parts = count * (hasRuns ? 1 : layout.parts.size());
+    return 1 + sampler.bytes * parts / std::max<std::size_t>(sampler.parts, 1)
+        + (of == SizeOf::Copy && layout.kind == describe::ShapeKind::Map ? count * nodeOfMap : 0);
+}
+
+} // namespace
+
+std::size_t estimatedBytes(describe::Object object, SizeOf of)
+{
+    using describe::ShapeKind;
+    const auto& layout = *object.layout;
+    if (layout.kind == ShapeKind::Text) {
+        // A longer text is a snapshot under way, which soon goes.
+        const auto size = describe::detail::as<std::string>(object.address).size();
+        return 1 + (of == SizeOf::Copy ? std::min(size, std::size_t{1} << 20) : size);
+    }
+    if (layout.kind == ShapeKind::Variant) {
+        return 1
+            + estimatedBytes(
+                   {layout.parts[layout.index(object.address)].layout, layout.held(object.address)},
+                   of);
+    }
+    if (layout.kind == ShapeKind::Record) {
+        const describe::detail::Places places(layout, object.address);
+        std::size_t bytes = 0;
+        for (std::size_t i = 0; i < layout.parts.size(); ++i) {
+            bytes += estimatedBytes({layout.parts[i].layout, places[i]}, of);
+        }
+        return bytes;
+    }
+    return layout.readAll != nullptr ? containerBytes(layout, object.address, of) : 2;
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,47 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/real/cluster/wire/connection.h"
+
+#include <chrono>
+#include <string>
+#include <vector>
+
+/// A private certificate authority for one cluster, and the certificates that it issues.
+namespace lightcone::cluster {
+
+/// A certificate and its key, both PEM.
+struct Credentials
+{
+    std::string certificate;
+    std::string key;
+};
+
+/// When a certificate is valid, relative to now.
+struct Validity
+{
+    std::chrono::seconds from = -std::chrono::hours(1); ///< machines' clocks differ
+    std::chrono::seconds until = std::chrono::hours(24 * 365 * 3);
+};
+
+/// Creates an authority: a P-256 key and a self-signed certificate.
+Result<Credentials> makeAuthority(const std::string& cluster, const Validity& = {});
+
+/// Who a certificate is issued to.
+struct Subject
+{
+    std::string name; ///< "n1"
+    Role role = Role::Peer;
+    std::string cluster;
+    std::vector<std::string> hosts{}; ///< host names and addresses, for other tools; Lightcone does
+                                      ///< not check them
+    std::string clusterId{}; ///< becomes the subject's serialNumber; empty: none
+};
+Result<Credentials> certify(const Credentials& authority, const Subject&, const Validity& = {});
+
+/// Signs a certificate again with a new validity. Its key, subject and extensions stay, so that
+/// the old and the new certificate work side by side. Fails if another authority has issued it.
+Result<Credentials> renew(const Credentials& authority, const Credentials& old,
+                          const Validity& = {});
+
+} // namespace lightcone::cluster

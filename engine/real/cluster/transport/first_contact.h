@@ -1,0 +1,49 @@
+#pragma once
+
+#include "engine/real/cluster/transport/transport.h"
+
+#include <boost/asio/steady_timer.hpp>
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace lightcone::cluster {
+
+/// Connects to whichever of several nodes accepts first, as in RFC 8305: each attempt gets a short
+/// head start, so a node that hangs delays nobody for long. Destroying it cancels all attempts.
+class FirstContact final : public std::enable_shared_from_this<FirstContact>
+{
+public:
+    using OnFailed = std::function<void(const Error&)>;
+
+    FirstContact(const boost::asio::any_io_executor&, const std::vector<Dial::Plan>&, Dial::OnOpen,
+                 OnFailed);
+
+    /// Retries until `patience` has elapsed or every node has failed with a permanent error.
+    void start(Duration patience);
+
+private:
+    struct Candidate
+    {
+        Dial::Plan plan;
+        std::unique_ptr<Dial> dial{};
+        std::string why = "it does not answer";
+        Instant notBefore{};
+        bool hopeless = false;
+    };
+
+    void advance();
+    void dial(Candidate&);
+    void wait(Duration);
+
+    boost::asio::steady_timer m_timer;
+    std::vector<Candidate> m_candidates;
+    Dial::OnOpen m_onOpen;
+    OnFailed m_onFailed;
+    Instant m_deadline{};
+    bool m_over = false;
+};
+
+} // namespace lightcone::cluster

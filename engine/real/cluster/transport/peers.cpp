@@ -1,0 +1,345 @@
+#include "engine/real/cluster/transport/peers.h"
+
+#include "engine/describe/described.h"
+#include "engine/real/cluster/clocks.h"
+#include "engine/real/cluster/storage/peer_records.h"
+
+#include <utility>
+
+namespace lightcone::cluster {
+
+/// The connection to one peer.
+struct Peers::Outbound
+{
+    Outbound(const boost::asio::any_io_executor& executor, MemberAddress to,
+             const Redial::Settings& settings)
+        : peer(std::move(to))
+        , redial(settings)
+        , timer(executor)
+    {
+    }
+
+    MemberAddress peer;
+    Redial redial;
+    boost::asio::steady_timer timer;
+    std::unique_ptr<Dial> dialing;
+    ConnectionPtr connection;
+    std::string lastWhy; ///< the reason of the last failure, to log it only once
+    bool takesReports = false; ///< the connection has wire 2 or later
+    std::uint32_t wire = oldestWire;
+    PeerReport reported; ///< the last one on this connection
+    Instant confirmed{}; ///< by confirmWrites()
+    bool awaitsDataReport = false;
+    std::uint64_t boot = 0;
+    bool removed = false;
+
+    void report(const PeerReport& now, BytesView dataReport = {})
+    {
+        if (connection && takesReports
+            && connection->send(FrameKind::Report, describe::toBytes(now), dataReport)) {
+            reported = now;
+            awaitsDataReport = awaitsDataReport && dataReport.empty();
+        }
+    }
+
+    void reportIfChanged(const PeerReport& now)
+    {
+        if (now != reported) {
+            report(now);
+        }
+    }
+
+    void close(const std::string& why)
+    {
+        timer.cancel();
+        dialing.reset();
+        if (const auto open = std::exchange(connection, nullptr)) {
+            open->close(why);
+        }
+    }
+};
+
+/// Peers do not answer on this connection.
+class Peers::CloseReceiver final : public Receiver
+{
+public:
+    CloseReceiver(std::weak_ptr<Peers*> peers, NodeId peer)
+        : m_peers(std::move(peers))
+        , m_peer(peer)
+    {
+    }
+
+    Result<void> onFrame(FrameKind, BytesView) override
+    {
+        return fail("received a frame on a send-only peer connection");
+    }
+
+    void onClosed(const std::string& why) override
+    {
+        if (const auto peers = m_peers.lock()) {
+            (*peers)->closed(*(*peers)->m_outbound.at(m_peer), why);
+        }
+    }
+
+private:
+    std::weak_ptr<Peers*> m_peers;
+    NodeId m_peer;
+};
+
+Peers::Peers(const boost::asio::any_io_executor& executor, Plan plan, OnContact onContact, Log log)
+    : m_executor(executor)
+    , m_plan(std::move(plan))
+    , m_onContact(std::move(onContact))
+    , m_log(std::move(log))
+    , m_dice(m_plan.seed)
+    , m_self(std::make_shared<Peers*>(this))
+{
+    for (const auto& member : m_plan.members) {
+        if (member.id != m_plan.hello.from) {
+            m_outbound.emplace(member.id,
+                               std::make_unique<Outbound>(executor, member, m_plan.redial));
+        }
+    }
+}
+
+Peers::~Peers() = default;
+
+void Peers::start()
+{
+    for (auto& [id, outbound] : m_outbound) {
+        dial(*outbound);
+    }
+}
+
+void Peers::stop(const std::string& why)
+{
+    m_stopped = true;
+    for (auto& [id, outbound] : m_outbound) {
+        outbound->close(why);
+    }
+}
+
+void Peers::reportToAll()
+{
+    const auto now = m_plan.report();
+    const auto dataReport = m_plan.dataReport();
+    Bytes withDisks;
+    for (auto& [id, outbound] : m_outbound) {
+        const bool awaits = outbound->connection && outbound->awaitsDataReport;
+        if (awaits && withDisks.empty()) {
+            withDisks = dataReport + m_plan.knownDisks();
+        }
+        outbound->report(now, awaits ? withDisks : dataReport);
+    }
+}
+
+void Peers::announce()
+{
+    for (auto& [id, outbound] : m_outbound) {
+        outbound->awaitsDataReport = outbound->takesReports;
+    }
+    reportToAll();
+}
+
+void Peers::setRoster(const Roster& roster)
+{
+    m_roster = roster;
+    for (const auto& member : roster.added) {
+        if (member.id != m_plan.hello.from && !m_outbound.contains(member.id)) {
+            auto& added = m_outbound[member.id];
+            added = std::make_unique<Outbound>(m_executor, member, m_plan.redial);
+            dial(*added);
+        }
+    }
+    for (auto& [id, outbound] : m_outbound) {
+        sendRoster(*outbound);
+    }
+    for (const auto id : roster.removed) {
+        if (const auto found = m_outbound.find(id); found != m_outbound.end()) {
+            found->second->removed = true;
+            found->second->close("an operator has removed this member");
+        }
+    }
+}
+
+void Peers::sendRoster(Outbound& outbound) const
+{
+    if (outbound.connection && outbound.takesReports && m_roster != Roster{}) {
+        outbound.connection->send(FrameKind::Roster, describe::toBytes(m_roster));
+    }
+}
+
+void Peers::hint(NodeId peer)
+{
+    const auto found = m_outbound.find(peer);
+    if (found == m_outbound.end() || m_stopped) {
+        return;
+    }
+    auto& outbound = *found->second;
+    if (!outbound.connection && !outbound.dialing && outbound.timer.cancel() > 0) {
+        outbound.redial.succeeded();
+        dial(outbound);
+    }
+}
+
+bool Peers::isUp(NodeId peer) const
+{
+    const auto found = m_outbound.find(peer);
+    return found != m_outbound.end() && found->second->connection;
+}
+
+Duration Peers::roundTrip(NodeId peer) const
+{
+    return isUp(peer) ? m_outbound.at(peer)->connection->roundTrip() : Duration();
+}
+
+std::uint64_t Peers::bootOf(NodeId peer) const
+{
+    const auto found = m_outbound.find(peer);
+    return found == m_outbound.end() ? 0 : found->second->boot;
+}
+
+bool Peers::send(NodeId to, const MessageHeader& header, const node::PayloadPtr& message)
+{
+    const auto found = m_outbound.find(to);
+    // If its queue had no room for the data report, the next regular report tries again.
+    if (found == m_outbound.end() || !found->second->connection
+        || found->second->awaitsDataReport) {
+        return false;
+    }
+    // The message may acknowledge a write, so report the number of durable records first.
+    found->second->reportIfChanged(m_plan.report());
+    if (m_encoded != message) {
+        m_body.clear();
+        message->encode(m_body);
+        m_encoded = message;
+    }
+    // Header and message are encoded separately and sent as one frame.
+    m_header.clear();
+    const auto kind = append(header, m_header, found->second->wire);
+    if (frameHeadBytes + m_header.size() + m_body.size() > m_plan.transport.link.mostFrame) {
+        logTooLarge(found->second->peer.name, *message);
+        return false;
+    }
+    return found->second->connection->send(kind, m_header, m_body);
+}
+
+void Peers::confirmWrites(NodeId to)
+{
+    const auto found = m_outbound.find(to);
+    const auto now = steadyNow();
+    if (found != m_outbound.end() && now - found->second->confirmed >= betweenDurableUpdates) {
+        found->second->confirmed = now;
+        found->second->reportIfChanged(m_plan.report());
+    }
+}
+
+/// A protocol would repeat such a message for ever, so each type is logged once a minute.
+void Peers::logTooLarge(const std::string& peer, const node::Payload& message)
+{
+    const auto now = steadyNow();
+    const auto [last, isNew] = m_tooLarge.try_emplace(message.tag(), now);
+    if (isNew || now - last->second >= std::chrono::minutes(1)) {
+        last->second = now;
+        m_log(LogLevel::Error, "a message is too large to be sent",
+              {{"peer", peer},
+               {"type", std::string(message.name())},
+               {"bytes", std::to_string(m_body.size())},
+               {"limit", std::to_string(m_plan.transport.link.mostFrame)}});
+    }
+}
+
+void Peers::dial(Outbound& outbound)
+{
+    const auto address = parseAddress(outbound.peer.peer);
+    if (!address) {
+        m_log(LogLevel::Error, "cannot dial a peer",
+              {{"peer", outbound.peer.name}, {"why", address.error().message}});
+        return;
+    }
+    Dial::Plan plan;
+    plan.address = *address;
+    plan.tls = m_plan.tls;
+    plan.name = outbound.peer.name;
+    plan.hello = m_plan.hello;
+    plan.hello.to = outbound.peer.id;
+    plan.hello.origin = m_plan.origin();
+    plan.settings = m_plan.transport;
+    const auto id = outbound.peer.id;
+    const std::weak_ptr weak(m_self);
+    outbound.dialing = Dial::start(
+        m_executor, std::move(plan),
+        [weak, id](const ConnectionPtr& connection, const Welcome& welcome) -> ReceiverPtr {
+            const auto self = weak.lock();
+            if (!self || (*self)->m_stopped) {
+                return nullptr;
+            }
+            (*self)->opened(*(*self)->m_outbound.at(id), connection, welcome);
+            return std::make_shared<CloseReceiver>(weak, id);
+        },
+        [weak, id](const std::string& why, std::optional<Rejection> rejected) {
+            const auto self = weak.lock();
+            if (!self) {
+                return;
+            }
+            auto& there = *(*self)->m_outbound.at(id);
+            if (rejected == Rejection::Data || rejected == Rejection::Duplicate
+                || rejected == Rejection::Removed) {
+                (*self)->m_plan.onExcluded(there.peer, *rejected, why);
+                return;
+            }
+            const bool lasts = rejected && rejected != Rejection::Busy;
+            if (why != there.lastWhy) {
+                there.lastWhy = why;
+                (*self)->m_log(lasts ? LogLevel::Warning : LogLevel::Info, "cannot reach a peer",
+                               {{"peer", there.peer.name}, {"at", there.peer.peer}, {"why", why}});
+            }
+            (*self)->later(there, lasts);
+        });
+}
+
+void Peers::opened(Outbound& outbound, const ConnectionPtr& connection, const Welcome& welcome)
+{
+    outbound.connection = connection;
+    outbound.wire = welcome.version;
+    outbound.takesReports = welcome.version >= reportingWire;
+    outbound.awaitsDataReport = outbound.takesReports;
+    outbound.boot = welcome.belongs.boot;
+    outbound.report(m_plan.report(), m_plan.dataReport() + m_plan.knownDisks());
+    sendRoster(outbound);
+    outbound.redial.succeeded();
+    outbound.lastWhy.clear();
+    m_log(LogLevel::Info, "peer reached",
+          {{"peer", outbound.peer.name}, {"at", outbound.peer.peer}});
+    m_onContact(outbound.peer.id, true, {});
+}
+
+void Peers::closed(Outbound& outbound, const std::string& why)
+{
+    if (m_stopped || outbound.removed) {
+        return;
+    }
+    outbound.connection.reset();
+    m_log(LogLevel::Info, "peer lost", {{"peer", outbound.peer.name}, {"why", why}});
+    m_onContact(outbound.peer.id, false, why);
+    later(outbound, false);
+}
+
+void Peers::later(Outbound& outbound, bool wasRejected)
+{
+    if (m_stopped || outbound.removed) {
+        return;
+    }
+    outbound.timer.expires_after(outbound.redial.failed(m_dice, wasRejected));
+    outbound.timer.async_wait([weak = std::weak_ptr(m_self),
+                               id = outbound.peer.id](const boost::system::error_code& cancelled) {
+        const auto self = weak.lock();
+        if (!cancelled && self && !(*self)->m_stopped) {
+            (*self)->dial(*(*self)->m_outbound.at(id));
+        }
+    });
+    // The failed attempt may be the caller, so it is destroyed later.
+    outbound.dialing.reset();
+}
+
+} // namespace lightcone::cluster

@@ -1,0 +1,90 @@
+#include "engine/real/cluster/transport/port_range.h"
+
+#include "engine/real/cluster/random_seed.h"
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+
+#include <fcntl.h>
+#include <string>
+#include <utility>
+
+namespace lightcone::cluster {
+
+namespace {
+
+using boost::asio::ip::tcp;
+
+// Ranges begin at fixed steps, so that two of them never overlap in part. They lie below the ports
+// that the system gives to outgoing connections: a node that restarts finds its own port free.
+constexpr int lowestBase = 15'000;
+constexpr int rangeSize = 200;
+constexpr int rangeCount = 80;
+constexpr int controlAbove = 100;
+
+enum class Sharing : std::uint8_t { Exclusive, LikeAListener };
+
+bool bindTo(tcp::acceptor& acceptor, int port, Sharing sharing)
+{
+    boost::system::error_code error;
+    acceptor.open(tcp::v4(), error);
+    if (!error && sharing == Sharing::LikeAListener) {
+        acceptor.set_option(tcp::acceptor::reuse_address(true), error);
+    }
+    if (!error) {
+        acceptor.bind({boost::asio::ip::address_v4::loopback(), static_cast<std::uint16_t>(port)},
+                      error);
+    }
+    return !error;
+}
+
+} // namespace
+
+/// A socket on the base port itself, which no node uses. The system gives that port to one process
+/// only, and takes it back however the process ends.
+struct PortRange::Claim
+{
+    boost::asio::io_context io{};
+    tcp::acceptor socket{io};
+};
+
+PortRange::PortRange(std::uint16_t base, std::unique_ptr<Claim> claim)
+    : m_base(base)
+    , m_claim(std::move(claim))
+{
+}
+
+PortRange::PortRange(PortRange&&) noexcept = default;
+PortRange& PortRange::operator=(PortRange&&) noexcept = default;
+PortRange::~PortRange() = default;
+
+Result<PortRange> PortRange::reserve(int count)
+{
+    if (count < 1 || count >= controlAbove) {
+        return fail("expected 1 to 99 nodes, found " + std::to_string(count));
+    }
+    const auto first = static_cast<int>(randomSeed() % rangeCount);
+    for (int i = 0; i < rangeCount; ++i) {
+        const int base = lowestBase + rangeSize * ((first + i) % rangeCount);
+        auto claim = std::make_unique<Claim>();
+        if (!bindTo(claim->socket, base, Sharing::Exclusive)) {
+            continue;
+        }
+        // Nodes that this process starts must not inherit the claim and outlive it.
+        ::fcntl(claim->socket.native_handle(), F_SETFD, FD_CLOEXEC);
+        bool free = true;
+        for (int port = base + 1; port <= base + count && free; ++port) {
+            tcp::acceptor peer(claim->io);
+            tcp::acceptor control(claim->io);
+            free = bindTo(peer, port, Sharing::LikeAListener)
+                && bindTo(control, port + controlAbove, Sharing::LikeAListener);
+        }
+        if (free) {
+            return PortRange(static_cast<std::uint16_t>(base), std::move(claim));
+        }
+    }
+    return fail("this machine has no " + std::to_string(2 * count)
+                + " free ports beside each other");
+}
+
+} // namespace lightcone::cluster

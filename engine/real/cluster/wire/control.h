@@ -1,0 +1,174 @@
+#pragma once
+
+#include "engine/core/bytes.h"
+#include "engine/core/error.h"
+#include "engine/core/ids.h"
+#include "engine/node/effects.h"
+#include "engine/real/cluster/host/input_log.h"
+#include "engine/real/cluster/wire/fault.h"
+#include "engine/real/cluster/wire/inputs.h"
+#include "engine/real/cluster/wire/messages.h"
+
+#include <boost/describe.hpp>
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <variant>
+
+/// The messages on the control port. After Hello and Welcome they are the bodies of Control frames.
+/// The node sends first: Terms.
+namespace lightcone::cluster {
+
+// Messages of an explorer
+
+enum class WatchFrom : std::uint8_t {
+    Now, ///< the node's current state
+    Oldest, ///< the oldest entry that the node still has
+    After, ///< the entry after a known one; the oldest, if that is no longer available
+};
+BOOST_DESCRIBE_ENUM(WatchFrom, Now, Oldest, After)
+
+/// Subscribes to the node's input log. Allowed once in a connection.
+struct Watch
+{
+    WatchFrom from = WatchFrom::Now;
+    std::uint64_t incarnation = 0; ///< only for After
+    std::uint64_t entry = 0; ///< only for After
+};
+BOOST_DESCRIBE_STRUCT(Watch, (), (from, incarnation, entry))
+
+enum class Topic : std::uint8_t {
+    State, ///< as a checkpoint
+    Configuration, ///< as JSON, without secrets
+};
+BOOST_DESCRIBE_ENUM(Topic, State, Configuration)
+
+struct Inspect
+{
+    std::uint64_t id = 0; ///< repeated in the answer
+    Topic topic = Topic::State;
+};
+BOOST_DESCRIBE_STRUCT(Inspect, (), (id, topic))
+
+/// Sends a request to the node, as a client would. Only for operators.
+struct Submit
+{
+    std::uint64_t id = 0;
+    RequestId request{};
+    Bytes body{}; ///< node::Payload::encode() of the protocol's Request
+};
+BOOST_DESCRIBE_STRUCT(Submit, (), (id, request, body))
+
+/// Injects a fault. Only for operators.
+struct InjectFault
+{
+    std::uint64_t id = 0;
+    Fault fault{};
+    std::string line{}; ///< the scenario line; the node records it
+};
+
+/// Tells a node of added or removed members. Only for operators, from wire 2 on.
+struct ChangeRoster
+{
+    std::uint64_t id = 0;
+    Roster roster{};
+};
+BOOST_DESCRIBE_STRUCT(ChangeRoster, (), (id, roster))
+
+using ExplorerMessage = std::variant<Watch, Inspect, Submit, InjectFault, ChangeRoster>;
+
+// Messages of a node
+
+/// What the explorer needs to repeat the node's steps, and what it is allowed to do.
+struct Terms
+{
+    Bytes parameters{}; ///< describe::encode() of node::Setup::parameters
+    std::string whyNoFaults{}; ///< why it may not inject faults, in one sentence; empty when it may
+    std::string whyNoRequests{}; ///< why it may not send requests; empty when it may
+};
+BOOST_DESCRIBE_STRUCT(Terms, (), (parameters, whyNoFaults, whyNoRequests))
+
+/// Part of a checkpoint. The parts arrive in order and without other checkpoints between them.
+struct CheckpointPart
+{
+    std::uint64_t id = 0; ///< of the Inspect message; 0 for the start of a subscription
+    bool last = false;
+    Bytes bytes{}; ///< all parts joined are an encoded Checkpoint
+};
+BOOST_DESCRIBE_STRUCT(CheckpointPart, (), (id, last, bytes))
+
+/// The requested entries are no longer available. A checkpoint follows.
+struct InputsMissing
+{
+    std::uint64_t incarnation = 0; ///< of the first missing entry
+    std::uint64_t entry = 0;
+    bool bornAgain = false; ///< the node has restarted since
+    std::string why{}; ///< one sentence
+};
+BOOST_DESCRIBE_STRUCT(InputsMissing, (), (incarnation, entry, bornAgain, why))
+
+/// Entries of the input log, in order and without gaps.
+struct InputBatch
+{
+    EncodedEntries stretch{};
+};
+BOOST_DESCRIBE_STRUCT(InputBatch, (), (stretch))
+
+/// Later entries will have later times than this one.
+struct Watermark
+{
+    HybridTime time{};
+    std::uint64_t last = 0; ///< the number of the newest entry
+    std::int64_t wall = 0; ///< the node's own clock: nanoseconds since the Unix epoch
+};
+BOOST_DESCRIBE_STRUCT(Watermark, (), (time, last, wall))
+
+/// The answer to an Inspect of the configuration.
+struct TextReply
+{
+    std::uint64_t id = 0;
+    std::string text{};
+};
+BOOST_DESCRIBE_STRUCT(TextReply, (), (id, text))
+
+/// The answer to a Submit.
+struct RequestReply
+{
+    std::uint64_t id = 0;
+    node::Answer answer = node::Answer::Done;
+    Bytes body{}; ///< as in a Reply frame
+};
+BOOST_DESCRIBE_STRUCT(RequestReply, (), (id, answer, body))
+
+/// The node has carried out an InjectFault or a ChangeRoster.
+struct CommandAccepted
+{
+    std::uint64_t id = 0;
+};
+BOOST_DESCRIBE_STRUCT(CommandAccepted, (), (id))
+
+/// A request of the explorer was not carried out.
+struct CommandRejected
+{
+    std::uint64_t id = 0;
+    std::string why{}; ///< one sentence
+};
+BOOST_DESCRIBE_STRUCT(CommandRejected, (), (id, why))
+
+using NodeMessage = std::variant<Terms, CheckpointPart, InputsMissing, InputBatch, Watermark,
+                                 TextReply, RequestReply, CommandAccepted, CommandRejected>;
+
+// Encoding of frame bodies. Input comes from other machines: an Error says what is wrong with it.
+Bytes toBody(const ExplorerMessage&);
+Bytes toBody(const NodeMessage&);
+Result<ExplorerMessage> readExplorerMessage(BytesView body);
+Result<NodeMessage> readNodeMessage(BytesView body);
+
+/// The largest body of a Control frame. Longer checkpoints are split into parts.
+constexpr std::size_t mostPieceBytes = std::size_t{256} << 10;
+
+/// The largest checkpoint, all parts together.
+constexpr std::size_t mostCheckpointBytes = std::size_t{1} << 30;
+
+} // namespace lightcone::cluster

@@ -1,0 +1,55 @@
+#pragma once
+
+#include "engine/core/ids.h"
+#include "engine/core/time.h"
+#include "engine/faults/network/faults.h"
+#include "engine/real/cluster/wire/fault.h"
+
+#include <boost/describe.hpp>
+
+#include <cstdint>
+#include <string>
+#include <variant>
+
+/// How faults travel on the control port. The order of these types and of their fields is part of
+/// the wire format.
+namespace lightcone::cluster::wire {
+
+struct AddRule
+{
+    std::string name{};
+    faults::RuleAction action = faults::RuleAction::Hold;
+    std::string message{};
+    NodeId from{}; ///< none: any
+    NodeId to{}; ///< none: any
+    double chance = 1;
+    Duration delay{};
+    std::uint32_t limit = 0;
+};
+BOOST_DESCRIBE_STRUCT(AddRule, (), (name, action, message, from, to, chance, delay, limit))
+
+struct RemoveRule
+{
+    std::string rule{}; ///< empty: all rules
+};
+BOOST_DESCRIBE_STRUCT(RemoveRule, (), (rule))
+
+struct SetDisk
+{
+    NodeId node{};
+    double factor = 1; ///< a sync takes this many times as long
+    Duration latency{}; ///< added to each sync
+    bool full = false;
+};
+BOOST_DESCRIBE_STRUCT(SetDisk, (), (node, factor, latency, full))
+
+/// Rejoin without a node heals all links.
+using Fault = std::variant<faults::Crash, faults::Pause, faults::Resume, faults::Cut, faults::Heal,
+                           faults::Partition, faults::Isolate, faults::Rejoin, ChangeLink, AddRule,
+                           RemoveRule, faults::SetClock, SetDisk, AdjustLink>;
+
+Fault toWire(const cluster::Fault&);
+
+cluster::Fault fromWire(const Fault&);
+
+} // namespace lightcone::cluster::wire

@@ -1,0 +1,458 @@
+#include "engine/real/logs/etcd/etcd.h"
+
+#include "engine/real/logs/etcd/etcd_sentences.h"
+#include "engine/real/logs/hashicorp/hashicorp.h"
+#include "engine/real/logs/input/json_line.h"
+#include "engine/real/logs/json/json_tree.h"
+#include "engine/real/logs/members/sentence.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+
+namespace {
+
+/// "2 became leader at term 3" could be anybody's sentence.
+constexpr std::size_t shortestId = 10;
+
+/// A line without its prefix.
+struct EtcdLine
+{
+    std::optional<Stamp> stamp{};
+    std::string_view package{};
+    std::string_view text{};
+    std::optional<bool> isFatal{}; ///< nothing: it has no level, as in the journal
+    std::string_view member{}; ///< of a line in JSON, as are the next two
+    std::string_view name{};
+    std::string_view cluster{};
+    std::string own{}; ///< takes the place of `text`, if it is not empty
+};
+
+/// zap's line. Its fields are put behind the sentence.
+std::optional<EtcdLine> splitEtcdJson(std::string_view text, JsonTree& tree)
+{
+    const auto read = tree.read(text);
+    if (!read || !read->isWhole() || !(*read)["msg"] || !(*read)["level"] || (*read)["event"]) {
+        return std::nullopt;
+    }
+    const auto json = *read;
+    const auto level = json["level"].raw();
+    const auto caller = json["caller"].raw();
+    EtcdLine line{.stamp = readStamp(json["ts"].raw()),
+                  .package = json["logger"] ? json["logger"].raw()
+                                            : caller.substr(0, caller.find_first_of("/@")),
+                  .text = json["msg"].raw(),
+                  .isFatal = level == "fatal" || level == "panic",
+                  .member = json["local-member-id"].raw(),
+                  .name = json["etcd-version"] ? json["name"].raw() : "",
+                  .cluster = json["cluster-id"].raw()};
+    constexpr std::array<std::string_view, 6> shown{"level",  "ts",  "caller",
+                                                    "logger", "msg", "local-member-id"};
+    for (const auto field : json) {
+        if (std::ranges::find(shown, field.name()) == shown.end()) {
+            line.own = line.own.empty() ? json["msg"].text() : std::move(line.own);
+            fmt::format_to(std::back_inserter(line.own), " {}={}", field.name(), field.text());
+        }
+    }
+    return line;
+}
+
+/// Takes "I | ", "raft.go:419: ", "INFO: " and "rafthttp: ", where they are.
+void takeEtcdLabels(std::string_view text, EtcdLine& line)
+{
+    Scan scan;
+    text = withoutIndent(text);
+    if (text.size() > 4 && text.substr(1, 3) == " | ") {
+        line.isFatal = text.front() == 'C';
+        text.remove_prefix(4);
+    }
+    if (scan(text, "%s.go:%d: ") && !hasPart(scan.word(0), " ")) {
+        text = scan.rest();
+    }
+    if (takePrefix(text, "INFO: ") || takePrefix(text, "DEBUG: ") || takePrefix(text, "WARN: ")
+        || takePrefix(text, "ERROR: ")) {
+        line.isFatal = false;
+    } else if (takePrefix(text, "FATAL: ")) {
+        line.isFatal = true;
+    }
+    if (scan(text, "%s: ") && !hasPart(scan.word(0), " ") && scan.word(0) != "raft.node") {
+        line.package = scan.word(0);
+        text = scan.rest();
+    }
+    line.text = text;
+}
+
+/// Takes the columns of zap's console form: the level, and perhaps a logger and a caller. Pasting
+/// turns their tabs into blanks.
+bool takeEtcdColumns(std::string_view text, EtcdLine& line)
+{
+    const auto column = [&text] { return text.substr(0, text.find_first_of(" \t")); };
+    const auto skip = [&] { text = withoutIndent(text.substr(column().size())); };
+    constexpr std::array<std::string_view, 6> levels{"debug", "info",  "warn",
+                                                     "error", "panic", "fatal"};
+    const auto level = column();
+    if (std::ranges::find(levels, level) == levels.end()) {
+        return false;
+    }
+    skip();
+    const auto first = column();
+    if (!hasPart(first, ".go:")) {
+        skip();
+    }
+    if (!hasPart(column(), ".go:")) {
+        return false;
+    }
+    skip();
+    line.package = first.substr(0, first.find_first_of("/@"));
+    line.isFatal = level == "panic" || level == "fatal";
+    line.text = text;
+    return true;
+}
+
+/// `[stamp] [LEVEL] [caller] ["sentence"] [key=value]`, as programs write that embed the library.
+bool takeBracketedColumns(std::string_view text, EtcdLine& line)
+{
+    const auto stamp = takePrefix(text, "[") ? takeStamp(text) : std::nullopt;
+    Scan scan;
+    if (!stamp || !scan(text, "] [%s] [%s] [")) {
+        return false;
+    }
+    line.stamp = stamp;
+    line.isFatal = scan.word(0) == "FATAL" || scan.word(0) == "PANIC";
+    text = scan.rest();
+    const std::string_view closing = takePrefix(text, "\"") ? "\"]" : "]";
+    line.text = text.substr(0, text.find(closing));
+    if (const auto fields = textAfter(text, closing); !fields.empty()) {
+        line.own = fmt::format("{}{}", line.text, fields);
+    }
+    return true;
+}
+
+EtcdLine splitEtcdText(std::string_view text)
+{
+    EtcdLine line;
+    if (takeBracketedColumns(text, line)) {
+        return line;
+    }
+    auto rest = text;
+    takePrefix(rest, "raft");
+    rest = withoutIndent(rest);
+    if ((line.stamp = takeStamp(rest))) {
+        text = withoutIndent(rest);
+        if (Scan scan; scan(text, "%s %s[%d]: ") && !hasPart(scan.word(1), " ")) {
+            text = scan.rest(); // the journal's prefix, among other text
+        }
+    }
+    if (!line.stamp || !takeEtcdColumns(text, line)) {
+        takeEtcdLabels(text, line);
+    }
+    return line;
+}
+
+std::size_t beginningOfEtcdLine(std::string_view text)
+{
+    text = text.substr(0, longestPrefix);
+    if (text.starts_with('{') || text.starts_with("raft2")) {
+        return 0;
+    }
+    for (auto at = text.find(" | ", 1); at != std::string_view::npos;
+         at = text.find(" | ", at + 1)) {
+        if (hasPart("DINWEC", text.substr(at - 1, 1)) && (at == 1 || text[at - 2] == ' ')) {
+            return std::min(at > 1 ? stampBefore(text, at - 2) : 0, at - 1);
+        }
+    }
+    if (const auto json = findJsonObject(text, R"("level")"); json != std::string_view::npos) {
+        return json;
+    }
+    for (const std::string_view level : {" INFO: ", " WARN: ", "\tinfo\t", "\twarn\t"}) {
+        const auto at = text.find(level);
+        if (const auto stamp = at != std::string_view::npos ? stampBefore(text, at) : at;
+            stamp != std::string_view::npos) {
+            return text.substr(0, stamp).ends_with("raft") ? stamp - 4 : stamp;
+        }
+    }
+    return 0;
+}
+
+std::optional<EtcdLine> splitEtcdLine(const TextLine& given, JsonTree& tree)
+{
+    const auto text = withoutIndent(given.text);
+    if (text.starts_with('{')) {
+        return splitEtcdJson(text, tree);
+    }
+    auto line = splitEtcdText(text);
+    if (line.stamp && line.text.starts_with('[') && isHashicorpLevel(line.text)) {
+        return std::nullopt;
+    }
+    if (line.isFatal || readEtcdSentence(line.text)) {
+        return line;
+    }
+    // The lines of another logger stay, with their time. A time without a date may be prose.
+    if (const auto stamp = line.stamp || given.stamp ? std::nullopt : stampOfAnyLine(text);
+        stamp && stamp->since == Stamp::Since::Epoch) {
+        line.stamp = stamp;
+    }
+    // The library's sentence may also stand in the line of another logger.
+    const auto cue = line.text.substr(0, longestPrefix).find(" at term ");
+    for (std::size_t at = 1; cue != std::string_view::npos && at < cue; ++at) {
+        if (hasPart(" :\"", line.text.substr(at - 1, 1))) {
+            const auto sentence = readEtcdSentence(line.text.substr(at));
+            if (sentence && sentence->subject.size() >= shortestId) {
+                line.text.remove_prefix(at);
+                return line;
+            }
+        }
+    }
+    return line.stamp || given.stamp || line.text.starts_with("[WARNING] ") ? std::optional(line)
+                                                                            : std::nullopt;
+}
+
+/// The lane says who speaks, and an id would fill the room that the timeline has for the words.
+std::string_view withoutEtcdSubject(std::string_view text, std::string_view subject)
+{
+    auto rest = text;
+    takePrefix(rest, "raft.node: ");
+    return takePrefix(rest, subject) && takePrefix(rest, " ") ? rest : text;
+}
+
+/// The place of a line among those of a start, from 1; 0 for other lines.
+int stageOfEtcdStart(std::string_view text)
+{
+    constexpr std::array<std::pair<std::string_view, int>, 8> stages{
+        {{"etcd Version: ", 1},
+         {"Running: ", 1},
+         {"server has been already initialized", 2},
+         {"configuring peer listeners", 3},
+         {"starting member ", 4},
+         {"restarting member ", 4},
+         {"starting local member", 4},
+         {"restarting local member", 4}}};
+    const auto* stage = std::ranges::find_if(
+        stages, [&](const auto& each) { return text.starts_with(each.first); });
+    return stage != stages.end() ? stage->second : 0;
+}
+
+class EtcdReader
+{
+public:
+    explicit EtcdReader(MemberLog& log)
+        : m_log(log)
+    {
+    }
+
+    bool read(const TextLine& given, MemberLine& line)
+    {
+        auto split = splitEtcdLine(given, m_tree);
+        if (!split || split->package == "etcd-client") {
+            return false;
+        }
+        auto& stream = m_streams[line.stream];
+        auto sentence = readEtcdSentence(split->text);
+        line.stamp = split->stamp ? split->stamp : line.stamp;
+        line.text = split->own.empty() ? split->text : m_log.keep(std::move(split->own));
+        line.text = sentence ? withoutEtcdSubject(line.text, sentence->subject) : line.text;
+        line.topic = sentence ? "raft" : split->package;
+        line.isForeign = !sentence && !split->isFatal && !hasPart(given.program, "etcd")
+            && !hasPart(given.source, "etcd");
+        line.node = memberOf(sentence ? sentence->subject : split->member);
+        readNames(*split, line, stream);
+        if (const auto stage = stageOfEtcdStart(split->text); stage != 0) {
+            line.starts = stream.stage == 0 || stage <= stream.stage;
+            stream.stage = stage;
+            stream.isStarting = true;
+        }
+        // An excerpt may begin within a start.
+        line.starts = line.starts
+            || (stream.stage == 0 && !stream.hasTerm
+                && split->text.starts_with("now serving peer/client/metrics"));
+        stream.isStarting = stream.isStarting || split->text.starts_with("starting etcd server");
+        stream.first = stream.first ? stream.first : line.stamp;
+        if (sentence) {
+            readSentence(*sentence, line, stream);
+        } else {
+            readClue(split->isFatal.value_or(false) ? EtcdClue{Clue::Fatal}
+                         : line.isForeign && !given.program.empty()
+                         ? EtcdClue{readClueOfHost(given.program, given.text)}
+                         : readEtcdClue(line.text),
+                     line, stream);
+        }
+        return true;
+    }
+
+private:
+    struct Stream
+    {
+        int stage = 0; ///< of a start that is under way
+        std::string_view name{}; ///< of the member that is starting
+        bool isStarting = false; ///< until it has published itself
+        bool serves = false; ///< it has done so
+        bool hasTerm = false;
+        std::optional<Stamp> first{};
+        NodeId member{}; ///< of its newest line that names one
+    };
+
+    /// A member that starts logs all earlier changes of the membership again.
+    void readClue(const EtcdClue& read, MemberLine& line, const Stream& stream)
+    {
+        const bool hasRun = stream.serves
+            || (line.stamp && stream.first
+                && line.stamp->time - stream.first->time > std::chrono::seconds(10));
+        const bool isChange =
+            read.clue == Clue::Added || (read.clue == Clue::Removed && !read.peer.empty());
+        if (read.clue == Clue::None
+            || (isChange && (stream.isStarting || (read.clue == Clue::Added && !hasRun)))) {
+            return;
+        }
+        line.sentence = &m_log.sentence();
+        line.sentence->facts.clue = read.clue;
+        line.sentence->facts.peer = memberOf(read.peer);
+    }
+
+    void readVoters(std::string_view voters)
+    {
+        std::vector<NodeId> members;
+        for (Scan scan; members.size() < limits::lanes && scan(voters, "%d");
+             voters = withoutIndent(scan.rest())) {
+            members.push_back(m_log.member(fmt::format("{:x}", scan.number(0))));
+        }
+        m_log.configure(members);
+    }
+
+    NodeId memberOf(std::string_view id) { return id == "0" ? NodeId() : m_log.member(id); }
+
+    void readNames(const EtcdLine& split, MemberLine& line, Stream& stream)
+    {
+        Scan scan;
+        auto cluster = split.cluster;
+        auto text = split.text;
+        if (takePrefix(text, "name = ") || !split.name.empty()) {
+            stream.name = split.name.empty() ? text : split.name;
+        }
+        const bool restarts = takePrefix(text, "re");
+        if (scan(text, "starting member %x in cluster %x")) {
+            line.node = memberOf(scan.word(0));
+            cluster = scan.word(1);
+        }
+        if (line.node && stream.stage != 0 && !stream.name.empty()) {
+            m_log.name(line.node, std::exchange(stream.name, {}));
+        }
+        m_log.join(line.node, cluster);
+        if (!restarts
+            && (text.starts_with("starting member ")
+                || text.starts_with("starting local member"))) {
+            line.startsEmpty = true;
+            line.cluster = m_log.keep(std::string(cluster));
+        }
+        if (line.text.starts_with("published ") || line.text.starts_with("ready to serve ")) {
+            stream.isStarting = false;
+            stream.serves = true;
+        }
+        // Only the version in JSON names the member in this line.
+        if (line.text.starts_with("published ") && scan(textAfter(line.text, "{Name:"), "%s")) {
+            m_log.name(line.node ? line.node : stream.member,
+                       scan.word(0).substr(0, scan.word(0).find('}')));
+        }
+        stream.member = line.node ? line.node : stream.member;
+    }
+
+    void readSentence(EtcdSentence& read, MemberLine& line, Stream& stream)
+    {
+        auto& sentence = m_log.sentence() = std::move(read.meaning);
+        auto& facts = sentence.facts;
+        line.sentence = &sentence;
+        facts.peer = memberOf(read.peer);
+        facts.vote = read.vote ? std::optional(memberOf(*read.vote)) : std::nullopt;
+        facts.leader = read.leader ? std::optional(memberOf(*read.leader)) : std::nullopt;
+        facts.lostLeader = memberOf(read.lostLeader);
+        readVoters(read.voters);
+        stream.isStarting = stream.isStarting || read.boots;
+        stream.hasTerm = stream.hasTerm || facts.term;
+        if (read.boots && stream.stage == 0) {
+            markStart(line);
+            line.startsEmpty = facts.term == 0U && facts.lastIndex == 0U;
+        }
+        if (facts.term && facts.role != RaftRole::Follower) {
+            stream.stage = 0;
+        }
+        // Old versions call the sender of any message with a higher term their leader.
+        auto& doubted = m_doubted[line.node];
+        if (sentence.arrow == RaftSentence::Arrow::Receives && !sentence.ignored) {
+            const bool leads = sentence.message == "AppendEntries"
+                || sentence.message == "Heartbeat" || sentence.message == "InstallSnapshot";
+            doubted = {leads ? NodeId() : facts.peer, facts.ballot.value_or(0)};
+        } else if (facts.leader == doubted.first && facts.term == doubted.second) {
+            facts.leader.reset();
+        }
+    }
+
+    /// The library takes its role before it says that it is new.
+    void markStart(MemberLine& line)
+    {
+        auto& lines = m_log.lines();
+        constexpr std::size_t searched = 20;
+        for (std::size_t back = 1; back <= std::min(searched, lines.size()); ++back) {
+            auto& earlier = lines[lines.size() - back];
+            if (earlier.node == line.node && earlier.sentence != nullptr) {
+                const auto& facts = earlier.sentence->facts;
+                if (facts.role == RaftRole::Follower && facts.term == line.sentence->facts.term) {
+                    earlier.starts = true;
+                    return;
+                }
+                break;
+            }
+        }
+        line.starts = true;
+    }
+
+    MemberLog& m_log;
+    JsonTree m_tree;
+    std::map<std::uint32_t, Stream> m_streams;
+    std::map<NodeId, std::pair<NodeId, std::uint64_t>> m_doubted;
+};
+
+} // namespace
+
+Fit recogniseEtcd(const Input& input)
+{
+    constexpr std::array<std::string_view, 5> packages{"etcdserver", "rafthttp", "etcdmain",
+                                                       "embed", "mvcc"};
+    JsonTree tree;
+    const auto isOfEtcd = [&](TextLine given) {
+        given.text.remove_prefix(beginningOfEtcdLine(given.text));
+        const auto line = splitEtcdLine(given, tree);
+        const auto sentence = line ? readEtcdSentence(line->text) : std::nullopt;
+        return (sentence
+                && (sentence->subject.size() >= shortestId || sentence->boots
+                    || hasPart(line->text, " Msg")))
+            || (line && line->isFatal && std::ranges::count(packages, line->package) > 0);
+    };
+    Lines lines(input.head());
+    std::string room;
+    for (TextLine given; lines.next(given);) {
+        if (isOfEtcd(unwrapped(given, room))) {
+            return Fit::Sure;
+        }
+    }
+    return input.text.size() > input.head().size()
+            && (anyLineWith(input.text, " at term ", isOfEtcd)
+                || anyLineWith(input.text, "etcdserver", isOfEtcd))
+        ? Fit::Sure
+        : Fit::No;
+}
+
+bool readEtcdLines(MemberLog& log)
+{
+    EtcdReader reader(log);
+    return log.read(beginningOfEtcdLine, [&](const TextLine& given, MemberLine& line) {
+        return reader.read(given, line);
+    });
+}
+
+Result<std::vector<Run>> readEtcd(const Job& job)
+{
+    MemberLog log(job);
+    return readEtcdLines(log) ? log.finish("a log of etcd") : cancelled();
+}
+
+} // namespace lightcone::importing

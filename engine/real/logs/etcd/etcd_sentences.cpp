@@ -1,0 +1,269 @@
+#include "engine/real/logs/etcd/etcd_sentences.h"
+
+#include "engine/real/logs/members/sentence.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+
+namespace {
+
+using judge::raft::Action;
+
+/// "MsgVote", "MsgPreVoteResp", or "vote" in old versions.
+bool isEtcdVote(std::string_view type)
+{
+    return type == "vote" || type.starts_with("MsgVote") || type.starts_with("MsgPreVote");
+}
+
+std::string whyEtcdRefused(const EtcdSentence& read)
+{
+    const auto& facts = read.meaning.facts;
+    if (std::pair(facts.candidateTerm, facts.candidateIndex)
+        < std::pair(facts.lastTerm, facts.lastIndex)) {
+        return fmt::format("its own log is newer: index {} of term {}, against index {} of term {}",
+                           facts.lastIndex.value_or(0), facts.lastTerm.value_or(0),
+                           facts.candidateIndex.value_or(0), facts.candidateTerm.value_or(0));
+    }
+    if (facts.preVote) {
+        return "the candidate's term is behind";
+    }
+    return read.vote == "0"         ? "it already knows a leader of this term"
+        : read.vote == read.subject ? "it had voted for itself"
+                                    : "it had voted for another";
+}
+
+/// What follows "[logterm: 2, index: 8, vote: 0] ". The term is always the voter's own.
+bool readEtcdAnswer(std::string_view text, EtcdSentence& read)
+{
+    Scan scan;
+    auto& meaning = read.meaning;
+    auto& facts = meaning.facts;
+    const bool old = scan(text, "voted for ");
+    if (!old && !(scan(text, "%s %s %s ") && isEtcdVote(scan.word(1)))) {
+        return false;
+    }
+    const auto verb = old ? "cast" : scan.word(0);
+    facts.preVote = !old && scan.word(1) == "MsgPreVote";
+    if (!scan(scan.rest(), "%x [logterm: %d, index: %d] at term %d")) {
+        return false;
+    }
+    read.peer = scan.word(0);
+    facts.candidateTerm = scan.number(1);
+    facts.candidateIndex = scan.number(2);
+    facts.term = scan.number(3);
+    meaning.arrow = RaftSentence::Arrow::IsAsked;
+    facts.action = verb == "cast" ? Action::Grant : Action::Refuse;
+    if (verb == "ignored") {
+        meaning.ignored = true;
+        facts.why = "its leader's lease had not run out";
+        return true;
+    }
+    facts.ballot = facts.preVote ? std::nullopt : facts.term;
+    meaning.answers = verb == "cast";
+    if (verb != "cast") {
+        facts.why = whyEtcdRefused(read);
+    } else if (!facts.preVote) {
+        read.vote = read.peer;
+    }
+    return true;
+}
+
+/// What follows "[term: 3] ".
+bool readEtcdOtherTerm(std::string_view text, EtcdSentence& read)
+{
+    Scan scan;
+    auto& meaning = read.meaning;
+    meaning.ignored = scan(text, "ignored a %s message with lower term from %x [term: %d]");
+    if (!meaning.ignored
+        && !scan(text, "received a %s message with higher term from %x [term: %d]")) {
+        return false;
+    }
+    const auto type = scan.word(0);
+    const bool asks = type == "MsgVote" || type == "MsgPreVote";
+    read.peer = scan.word(1);
+    meaning.facts.ballot = scan.number(2);
+    meaning.facts.preVote = type == "MsgPreVote";
+    meaning.arrow = asks ? RaftSentence::Arrow::IsAsked : RaftSentence::Arrow::Receives;
+    meaning.message = ourNameOfEtcdMessage(type);
+    if (meaning.ignored) {
+        meaning.facts.action = asks ? Action::Refuse : Action::None;
+        meaning.facts.why = "its own term is higher";
+    } else {
+        meaning.facts.clue = Clue::HigherTerm;
+    }
+    return true;
+}
+
+/// The lines of a candidate.
+bool readEtcdCampaign(std::string_view text, EtcdSentence& read)
+{
+    Scan scan;
+    auto& facts = read.meaning.facts;
+    if (scan(text, "is starting a new election at term %d")) {
+        facts.term = scan.number(0);
+        facts.action = Action::Campaign;
+        facts.clue = Clue::NoHeartbeat;
+        return true;
+    }
+    if (scan(text, "[term %d] received MsgTimeoutNow from %x")) {
+        facts.term = facts.ballot = scan.number(0);
+        facts.action = Action::Campaign;
+        facts.clue = Clue::TakeOver;
+        read.peer = scan.word(1);
+        read.meaning.arrow = RaftSentence::Arrow::Receives;
+        read.meaning.message = "TimeoutNow";
+        return true;
+    }
+    if (scan(text, "[logterm: %d, index: %d] ")) {
+        facts.lastTerm = scan.number(0);
+        facts.lastIndex = scan.number(1);
+        text = scan.rest();
+    }
+    if (scan(text, "sent %s request to %x at term %d")) {
+        facts.action = Action::Ask;
+    } else if (scan(text, "received %s from %x at term %d")) {
+        facts.action = Action::HearGrant;
+    } else if (scan(text, "received %s rejection from %x at term %d")) {
+        facts.action = Action::HearRefusal;
+    }
+    if (facts.action == Action::None || !isEtcdVote(scan.word(0))) {
+        return false;
+    }
+    facts.preVote = scan.word(0).starts_with("MsgPreVote");
+    read.peer = scan.word(1);
+    facts.term = scan.number(2);
+    facts.ballot = scan.number(2) + (facts.preVote ? 1 : 0);
+    read.meaning.arrow =
+        facts.action == Action::Ask ? RaftSentence::Arrow::Asks : RaftSentence::Arrow::HearsAnswer;
+    return true;
+}
+
+bool readEtcdRole(std::string_view text, EtcdSentence& read)
+{
+    Scan scan;
+    auto& facts = read.meaning.facts;
+    if (!scan(text, "became %s at term %d")) {
+        return false;
+    }
+    const auto role = scan.word(0);
+    facts.term = scan.number(1);
+    if (role == "leader") {
+        facts.role = RaftRole::Leader;
+        read.leader = read.subject;
+    } else if (role == "candidate") {
+        facts.role = RaftRole::Candidate;
+        facts.ballot = facts.term;
+        read.vote = read.subject;
+    } else if (role == "pre-candidate") {
+        facts.role = RaftRole::PreCandidate;
+        facts.ballot = scan.number(1) + 1;
+    } else if (role == "follower") {
+        facts.role = RaftRole::Follower;
+    }
+    return facts.role.has_value();
+}
+
+bool readEtcdState(std::string_view text, EtcdSentence& read)
+{
+    Scan scan;
+    auto& facts = read.meaning.facts;
+    if (scan(text, "elected leader %x at term %d")) {
+        read.leader = scan.word(0);
+        facts.term = scan.number(1);
+    } else if (scan(text, "changed leader from %x to %x at term %d")) {
+        read.lostLeader = scan.word(0);
+        read.leader = scan.word(1);
+        facts.term = scan.number(2);
+    } else if (scan(text, "lost leader %x at term %d")) {
+        read.lostLeader = scan.word(0);
+        read.leader = "0";
+        facts.term = scan.number(1);
+    } else if (scan(text, "no leader at term %d;")) {
+        facts.term = scan.number(0);
+    } else if (scan(text, "[commit: %d, lastindex: %d, lastterm: %d]")) {
+        facts.commit = scan.number(0);
+        facts.lastIndex = scan.number(1);
+        facts.lastTerm = scan.number(2);
+    } else if (scan(text, "[commit: %d]")) {
+        facts.commit = scan.number(0);
+    } else if (scan(text, "[term %d] starts to transfer leadership to %x")) {
+        facts.term = scan.number(0);
+        facts.clue = Clue::HandOver;
+        read.peer = scan.word(1);
+    } else if (text.starts_with("stepped down to follower since quorum")) {
+        facts.clue = Clue::LostQuorum;
+    } else if (scan(text, "switched to configuration voters=(%s)")) {
+        read.voters = scan.word(0);
+    } else {
+        constexpr std::array<std::string_view, 9> others{"switched to configuration",
+                                                         "has received ",
+                                                         "[quorum:",
+                                                         "[q:",
+                                                         "[term ",
+                                                         "stepped down to follower",
+                                                         "sends MsgTimeoutNow",
+                                                         "is unpromotable",
+                                                         "cannot campaign"};
+        return std::ranges::any_of(others, [&](auto each) { return text.starts_with(each); });
+    }
+    return true;
+}
+
+} // namespace
+
+std::optional<EtcdSentence> readEtcdSentence(std::string_view text)
+{
+    Scan scan;
+    if (scan(text,
+             "newRaft %x [peers: [%s], term: %d, commit: %d, applied: %d, lastindex: %d, "
+             "lastterm: %d]")) {
+        return EtcdSentence{.subject = scan.word(0),
+                            .meaning = {{.term = scan.number(2),
+                                         .lastIndex = scan.number(5),
+                                         .lastTerm = scan.number(6),
+                                         .commit = scan.number(3)}},
+                            .boots = true};
+    }
+    takePrefix(text, "raft.node: ");
+    if (!scan(text, "%x ")) {
+        return std::nullopt;
+    }
+    EtcdSentence read{scan.word(0)};
+    auto& facts = read.meaning.facts;
+    text = scan.rest();
+    bool known = false;
+    if (scan(text, "[logterm: %d, index: %d, vote: %x] ")) {
+        facts.lastTerm = scan.number(0);
+        facts.lastIndex = scan.number(1);
+        read.vote = scan.word(2);
+        known = readEtcdAnswer(scan.rest(), read);
+    } else if (scan(text, "[term: %d] ")) {
+        facts.term = scan.number(0);
+        known = readEtcdOtherTerm(scan.rest(), read);
+    } else {
+        known =
+            readEtcdRole(text, read) || readEtcdCampaign(text, read) || readEtcdState(text, read);
+    }
+    return known ? std::optional(std::move(read)) : std::nullopt;
+}
+
+std::string_view ourNameOfEtcdMessage(std::string_view type)
+{
+    using Names = std::pair<std::string_view, std::string_view>;
+    constexpr std::array<Names, 10> names{{{"MsgApp", "AppendEntries"},
+                                           {"MsgAppResp", "Appended"},
+                                           {"MsgHeartbeat", "Heartbeat"},
+                                           {"MsgHeartbeatResp", "HeartbeatAnswer"},
+                                           {"MsgVote", "RequestVote"},
+                                           {"MsgVoteResp", "Vote"},
+                                           {"MsgPreVote", "RequestPreVote"},
+                                           {"MsgPreVoteResp", "PreVote"},
+                                           {"MsgSnap", "InstallSnapshot"},
+                                           {"MsgTimeoutNow", "TimeoutNow"}}};
+    const auto* known = std::ranges::find(names, type, &Names::first);
+    return known != names.end() ? known->second : type;
+}
+
+} // namespace lightcone::importing

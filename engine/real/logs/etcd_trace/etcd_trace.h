@@ -1,0 +1,11 @@
+#pragma once
+
+#include "engine/real/logs/importer.h"
+
+namespace lightcone::importing {
+
+/// The trace that etcd/raft writes when it is built with the tag `with_tla`.
+Fit recogniseEtcdTrace(const Input&);
+Result<std::vector<Run>> readEtcdTrace(const Job&);
+
+} // namespace lightcone::importing

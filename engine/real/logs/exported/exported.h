@@ -1,0 +1,11 @@
+#pragma once
+
+#include "engine/real/logs/importer.h"
+
+namespace lightcone::importing {
+
+/// What `lightcone-cli export --format json` writes.
+Fit recogniseExported(const Input&);
+Result<std::vector<Run>> readExported(const Job&);
+
+} // namespace lightcone::importing

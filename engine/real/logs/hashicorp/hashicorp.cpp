@@ -1,0 +1,441 @@
+#include "engine/real/logs/hashicorp/hashicorp.h"
+
+#include "engine/core/ascii.h"
+#include "engine/real/logs/hashicorp/hashicorp_clues.h"
+#include "engine/real/logs/input/json_line.h"
+#include "engine/real/logs/json/json_tree.h"
+#include "engine/real/logs/members/sentence.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <set>
+
+namespace lightcone::importing {
+
+namespace {
+
+/// A line without its prefix.
+struct HashicorpLine
+{
+    std::optional<Stamp> stamp{};
+    std::string_view module{};
+    std::string_view text{};
+
+    std::string own{}; ///< takes the place of `text`, if it is not empty
+
+    /// A program may give the library's logger any name.
+    [[nodiscard]] bool showsRaft() const
+    {
+        const std::string_view said = own.empty() ? text : own;
+        return module == "raft" || module.ends_with(".raft")
+            || said.starts_with("initial configuration: index=")
+            || (said.starts_with("entering ") && hasPart(said, "=\"Node at "));
+    }
+};
+
+/// Writes a line in JSON as the text form has it.
+std::optional<HashicorpLine> splitHashicorpJson(std::string_view text, JsonTree& tree)
+{
+    const auto read = tree.read(text);
+    if (!read || !read->isWhole() || !(*read)["@message"]) {
+        return std::nullopt;
+    }
+    const auto json = *read;
+
+    HashicorpLine line{readStamp(json["@timestamp"].raw()),
+                       json["@module"].raw(),
+                       {},
+
+                       json["@message"].text()};
+    const auto* gap = ": ";
+    for (const auto field : json) {
+        if (field.name().starts_with('@') || field.raw() == "{}") {
+            continue;
+        }
+        const auto value = field["ID"]
+            ? fmt::format("{{Voter {} {}}}", field["ID"].raw(), field["Address"].raw())
+            : field["IP"] ? fmt::format("{}:{}", field["IP"].raw(), field["Port"].raw())
+                          : field.text();
+        const auto* quote = hasPart(value, " ") ? "\"" : "";
+        fmt::format_to(std::back_inserter(line.own), "{}{}={}{}{}", std::exchange(gap, " "),
+                       field.name(), quote, value, quote);
+    }
+    return line;
+}
+
+std::optional<HashicorpLine> splitHashicorpLine(const TextLine& given, JsonTree& tree)
+{
+    auto text = withoutIndent(given.text);
+    if (text.starts_with('{')) {
+        return splitHashicorpJson(text, tree);
+    }
+    HashicorpLine line{takeStamp(text)};
+    Scan scan;
+    if (!isHashicorpLevel(withoutIndent(text)) || !scan(withoutIndent(text), "[%s]")) {
+        line.text = given.text;
+        return given.text.starts_with("==> ") ? std::optional(line) : std::nullopt;
+    }
+
+    line.text = withoutIndent(scan.rest());
+    if (scan(line.text, "%s: ") && !hasPart(scan.word(0), " ")) {
+        line.module = scan.word(0);
+        line.text = scan.rest();
+    }
+    return line;
+}
+
+std::size_t beginningOfHashicorpLine(std::string_view text)
+{
+    text = text.substr(0, longestPrefix);
+    if (text.starts_with('{')) {
+        return 0;
+    }
+    for (auto at = text.find('['); at != std::string_view::npos; at = text.find('[', at + 1)) {
+        if (isHashicorpLevel(text.substr(at))) {
+            auto rest = text;
+            const auto end = text.substr(0, at).find_last_not_of(' ') + 1;
+            return takeStamp(rest) && text.size() - rest.size() == end
+                ? 0
+                : std::min(stampBefore(text, end), at);
+        }
+    }
+    const auto json = findJsonObject(text, "\"@");
+    return json != std::string_view::npos ? json : 0;
+}
+
+/// By the journal's unit, or by the module. Empty if the line does not tell.
+std::string_view hashicorpProduct(std::string_view program, std::string_view module)
+{
+    constexpr std::array<std::pair<std::string_view, std::string_view>, 6> beginnings{
+        {{"nomad", "Nomad"},
+         {"consul", "Consul"},
+         {"vault", "Vault"},
+         {"agent.server", "Consul"},
+         {"storage.raft", "Vault"},
+         {"core.cluster", "Vault"}}};
+    // Nomad has modules that are named after the other two.
+    const bool isOwn = !module.starts_with("consul") && !module.starts_with("vault");
+    for (const auto name : {program, isOwn ? module : std::string_view()}) {
+        for (const auto& [beginning, product] : beginnings) {
+            if (name.starts_with(beginning)) {
+                return product;
+            }
+        }
+    }
+    return {};
+}
+
+/// "term=3", or "in term 3" in old versions.
+std::optional<std::uint64_t> hashicorpTerm(std::string_view text)
+{
+    Scan scan;
+    return scan(hashicorpField(text, "term"), "%d") || scan(textAfter(text, " in term "), "%d")
+        ? std::optional(scan.number(0))
+        : std::nullopt;
+}
+
+class HashicorpReader
+{
+public:
+    HashicorpReader(MemberLog& log, bool preVotes)
+        : m_log(log)
+        , m_preVotes(preVotes)
+    {
+    }
+
+    bool read(const TextLine& given, MemberLine& line)
+    {
+        auto split = splitHashicorpLine(given, m_tree);
+        if (!split) {
+            return false;
+        }
+        const bool isRaft = split->showsRaft();
+        line.stamp = split->stamp ? split->stamp : line.stamp;
+        line.text = split->own.empty() ? split->text : m_log.keep(std::move(split->own));
+        m_log.assign(line, hashicorpProduct(given.program, split->module));
+        if (isRaft) {
+            m_raftModules.emplace(split->module);
+        }
+        line.topic = m_raftModules.contains(split->module) ? "raft" : split->module;
+        auto& stream = m_streams[line.stream];
+        if (std::exchange(stream.block, line.block) != line.block) {
+            stream.wanted.reset();
+        }
+        readNames(line, stream);
+        m_lower.assign(line.text.substr(0, longestPrefix));
+        std::ranges::transform(m_lower, m_lower.begin(), ascii::toLower);
+        const bool isOfLibrary = line.topic == "raft";
+        line.starts = isOfLibrary && m_lower.starts_with("initial configuration");
+        if (line.starts) {
+            stream = {.joins = true, .block = line.block};
+            line.startsEmpty = hasPart(m_lower, "index=0");
+        }
+        RaftSentence sentence;
+        if ((isOfLibrary
+             && (readRole(line.text, sentence, stream) || readCampaign(line.text, sentence)
+                 || readRefusal(line.text, sentence)))
+            || readClue(line.text, sentence.facts, stream)) {
+            line.sentence = &(m_log.sentence() = std::move(sentence));
+        }
+        return true;
+    }
+
+private:
+    struct Stream
+    {
+        bool joins = false; ///< the next member that joins the gossip is this one
+        std::optional<std::uint64_t> wanted{}; ///< the term of its last campaign
+        std::uint32_t block = 0;
+        NodeId own{}; ///< the member that writes it
+        NodeId gossipName{}; ///< of that member, until a line has its address
+    };
+
+    bool readClue(std::string_view text, RaftFacts& facts, const Stream& stream)
+    {
+        Scan scan;
+        if (m_lower.starts_with("voting for self") || m_lower.starts_with("pre-voting for self")) {
+            const auto id = hashicorpField(text, "id");
+            m_log.merge(m_log.member(id), stream.own);
+            return false;
+        }
+        // The gossip names a server in a way that only other lines link to its address.
+        if (auto name = textAfter(text, "ew leader elected: "); !name.empty()) {
+            takePrefix(name, "payload=");
+            const auto leader = m_log.aliased(name.substr(0, name.find(' ')));
+            facts.leader = leader ? std::optional(leader) : std::nullopt;
+            return facts.leader.has_value();
+        }
+        if (scan(text, "memberlist: Suspect %s has failed")) {
+            facts.peer = m_log.aliased(scan.word(0));
+            facts.clue = Clue::Unreachable;
+            return static_cast<bool>(facts.peer);
+        }
+        const auto [clue, peer] = readHashicorpClue(text, m_lower);
+        facts.clue = clue;
+        facts.peer = m_log.member(peer);
+        return clue != Clue::None;
+    }
+
+    /// It names the leader that it has missed; old versions do not, and an empty name is nobody.
+    void readTimeout(std::string_view text, RaftFacts& facts)
+    {
+        Scan scan;
+        auto last = hashicorpField(text, "last-leader-addr");
+        last = last.empty() ? hashicorpField(text, "last-leader") : last;
+        last = scan(text, "Heartbeat timeout from \"%s\"") ? scan.word(0) : last;
+        facts.lostLeader = m_log.member(last);
+        if (!last.empty() || (!hasPart(text, "last-leader") && !hasPart(text, " from "))) {
+            facts.clue = Clue::NoHeartbeat;
+        }
+    }
+
+    /// The library names a member by its address or by its id, and the program by a name.
+    void readNames(MemberLine& line, Stream& stream)
+    {
+        Scan scan;
+        const auto text = line.text;
+        if (scan(textAfter(text, "Node at "), "%s [") && !scan.word(0).starts_with("0.0.0.0:")
+            && !scan.word(0).starts_with("[::]:") && !scan.word(0).starts_with(':')) {
+            line.node = m_log.member(scan.word(0));
+            m_log.alias(std::exchange(stream.gossipName, {}), line.node);
+            stream.own = line.node;
+        }
+        std::vector<NodeId> members;
+        for (auto rest = textAfter(text, " ID:"); scan(rest, "%s Address:%s}");
+             rest = textAfter(scan.rest(), " ID:")) {
+            members.push_back(m_log.member(scan.word(1)));
+            m_log.alias(m_log.member(scan.word(0)), members.back());
+        }
+        m_log.configure(members);
+        if (scan(textAfter(text, "{Voter "), "%s %s}")) {
+            m_log.alias(m_log.member(scan.word(0)), m_log.member(scan.word(1)));
+        }
+        constexpr std::array<std::pair<std::string_view, std::string_view>, 4> pairs{
+            {{"from", "address"},
+             {"leader-id", "leader-address"},
+             {"last-leader-id", "last-leader-addr"},
+             {"server-id", "server-addr"}}};
+        for (const auto& [id, address] : pairs) {
+            if (const auto found = hashicorpField(text, address);
+                line.topic == "raft" && !found.empty()) {
+                m_log.alias(m_log.member(hashicorpField(text, id)), m_log.member(found));
+            }
+        }
+        const auto callServer = [&](std::string_view name, std::string_view address) {
+            takePrefix(address, "tcp/");
+            m_log.alias(m_log.member(name), m_log.member(address));
+            m_log.name(m_log.member(address), name.substr(0, name.find('.')));
+        };
+        if (scan(hashicorpField(text, "server"), "%s (Addr: %s)")) {
+            callServer(scan.word(0), scan.word(1));
+        } else if (text.starts_with("adding server: ")) {
+            callServer(hashicorpField(text, "name"), hashicorpField(text, "addr"));
+        }
+        stream.joins = stream.joins && !line.node; // JSON does not print the node's address.
+        if (stream.joins && scan(textAfter(text, "EventMemberJoin: "), "%s ")) {
+            stream.joins = false;
+            line.node = stream.gossipName = m_log.member(scan.word(0));
+            m_log.name(line.node, scan.word(0).substr(0, scan.word(0).find('.')));
+        }
+    }
+
+    bool readRole(std::string_view text, RaftSentence& sentence, Stream& stream)
+    {
+        auto& facts = sentence.facts;
+        const auto term = hashicorpTerm(text);
+        if (hasPart(m_lower, "entering follower state")) {
+            auto leader = hashicorpField(text, "leader-address");
+            leader = leader.empty() ? hashicorpField(text, "leader") : leader;
+            Scan scan;
+            leader = scan(textAfter(text, "(Leader: \""), "%s\"") ? scan.word(0) : leader;
+            facts.role = RaftRole::Follower;
+            facts.leader = m_log.member(leader);
+        } else if (hasPart(m_lower, "entering candidate state")) {
+            // It names the term that it wants, which a pre-vote does not begin yet.
+            const bool asksFirst = m_preVotes && term > 0U;
+            facts.role = asksFirst ? RaftRole::PreCandidate : RaftRole::Candidate;
+            facts.term = asksFirst ? std::optional(term.value_or(1) - 1) : term;
+            facts.leader = NodeId();
+            facts.ballot = stream.wanted = term;
+        } else if (m_lower.starts_with("pre-vote successful")) {
+            facts.role = RaftRole::Candidate;
+            // The line has the term of an answer, which may be lower.
+            facts.term = stream.wanted == term ? term : std::nullopt;
+        } else if (m_lower.starts_with("election won")) {
+            facts.role = RaftRole::Leader;
+            facts.term = term;
+        } else if (hasPart(m_lower, "entering leader state")) {
+            facts.role = RaftRole::Leader;
+        }
+        return facts.role.has_value();
+    }
+
+    bool readCampaign(std::string_view text, RaftSentence& sentence)
+    {
+        auto& facts = sentence.facts;
+        Scan scan;
+        const auto from =
+            scan(text, "Vote granted from %s ") ? scan.word(0) : hashicorpField(text, "from");
+        facts.preVote = hasPart(m_lower, "pre-vote");
+        if (m_lower.starts_with("asking for ")) {
+            facts.action = judge::raft::Action::Ask;
+            sentence.arrow = RaftSentence::Arrow::Asks;
+        } else if (m_lower.starts_with("vote granted") || m_lower.starts_with("pre-vote granted")) {
+            // "pre-vote denied" is also logged for a member that could not be reached.
+            facts.action = judge::raft::Action::HearGrant;
+            sentence.arrow = RaftSentence::Arrow::HearsAnswer;
+        } else if (hasPart(m_lower, "reached, starting election")
+                   || hasPart(m_lower, "reached, restarting election")) {
+            facts.action = judge::raft::Action::Campaign;
+            if (m_lower.starts_with("heartbeat")) {
+                readTimeout(text, facts);
+            }
+            return true;
+        } else {
+            return false;
+        }
+        facts.peer = m_log.member(from.substr(0, from.find_last_not_of('.') + 1));
+        facts.ballot = hashicorpTerm(text);
+        facts.term = facts.preVote ? std::nullopt : facts.ballot;
+        return true;
+    }
+
+    bool readRefusal(std::string_view text, RaftSentence& sentence)
+    {
+        constexpr std::array<std::pair<std::string_view, std::string_view>, 5> reasons{
+            {{"we have a leader", "it still had a leader"},
+             {"last term is greater", "its own log ends in a later term"},
+             {"last index is greater", "its own log is longer"},
+             {"not in configuration", "the candidate is no member"},
+             {"not a voter", "the candidate is no voter"}}};
+        const auto* reason = std::ranges::find_if(
+            reasons, [&](const auto& each) { return hasPart(m_lower, each.first); });
+        if (!m_lower.starts_with("rejecting ") || reason == reasons.end()) {
+            return false;
+        }
+        Scan scan;
+        auto from = hashicorpField(text, "from");
+        from = from.empty() ? hashicorpField(text, "candidate") : from;
+        from = scan(text, "Rejecting vote request from %s ") ? scan.word(0) : from;
+        sentence.arrow = RaftSentence::Arrow::IsAsked;
+        sentence.facts.action = judge::raft::Action::Refuse;
+        sentence.facts.peer = m_log.member(from);
+        sentence.facts.why = reason->second;
+        return true;
+    }
+
+    MemberLog& m_log;
+    bool m_preVotes;
+    JsonTree m_tree;
+    std::string m_lower;
+    std::set<std::string_view> m_raftModules;
+    std::map<std::uint32_t, Stream> m_streams;
+};
+
+} // namespace
+
+Fit recogniseHashicorp(const Input& input)
+{
+    constexpr std::array<std::string_view, 9> parts{"entering ",
+                                                    "nitial configuration",
+                                                    "ejecting vote request",
+                                                    "ailed to contact",
+                                                    "eartbeat timeout",
+                                                    "ailed to heartbeat",
+                                                    "lection timeout reached",
+                                                    "ipelining replication",
+                                                    "ailed to make "};
+    JsonTree tree;
+    const auto isOfLibrary = [&](TextLine given) {
+        given.text.remove_prefix(beginningOfHashicorpLine(given.text));
+        const auto line = splitHashicorpLine(given, tree);
+        return line
+            && (line->module.starts_with("agent.server") || line->module.starts_with("nomad.")
+                || line->module.ends_with("storage.raft")
+                || (line->showsRaft() && std::ranges::any_of(parts, [&](auto part) {
+                        return hasPart(line->text, part) || hasPart(line->own, part);
+                    })));
+    };
+    Lines lines(input.head());
+    std::string room;
+    for (TextLine given; lines.next(given);) {
+        if (isOfLibrary(unwrapped(given, room))) {
+            return Fit::Sure;
+        }
+    }
+    return input.text.size() > input.head().size()
+            && (anyLineWith(input.text, "raft: ", isOfLibrary)
+                || anyLineWith(input.text, "\"@module\"", isOfLibrary))
+        ? Fit::Sure
+        : Fit::No;
+}
+
+bool isHashicorpLevel(std::string_view text)
+{
+    constexpr std::array<std::string_view, 6> levels{"[TRACE]", "[DEBUG]", "[INFO]",
+                                                     "[WARN]",  "[ERR]",   "[ERROR]"};
+    return std::ranges::any_of(levels, [&](auto level) { return text.starts_with(level); });
+}
+
+bool readHashicorpLines(MemberLog& log)
+{
+    const bool preVotes = std::ranges::any_of(log.job().inputs, [](const Input& input) {
+        return anyLineWith(input.text, "pre-vote", [](const TextLine& line) {
+            return hasPart(line.text, "pre-vote successful")
+                || hasPart(line.text, "pre-vote campaign") || hasPart(line.text, "pre-vote request")
+                || hasPart(line.text, "for pre-vote");
+        });
+    });
+    HashicorpReader reader(log, preVotes);
+    return log.read(beginningOfHashicorpLine, [&](const TextLine& given, MemberLine& line) {
+        return reader.read(given, line);
+    });
+}
+
+Result<std::vector<Run>> readHashicorp(const Job& job)
+{
+    MemberLog log(job);
+    return readHashicorpLines(log) ? log.finish("a log of hashicorp/raft") : cancelled();
+}
+
+} // namespace lightcone::importing

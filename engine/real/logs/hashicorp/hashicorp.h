@@ -1,0 +1,17 @@
+#pragma once
+
+#include "engine/real/logs/members/member_log.h"
+
+namespace lightcone::importing {
+
+/// The logs of programs that use hashicorp/raft: Consul, Nomad, Vault.
+Fit recogniseHashicorp(const Input&);
+Result<std::vector<Run>> readHashicorp(const Job&);
+
+/// False if the job was cancelled.
+bool readHashicorpLines(MemberLog&);
+
+/// Whether the text begins with "[INFO]" or the like.
+bool isHashicorpLevel(std::string_view text);
+
+} // namespace lightcone::importing

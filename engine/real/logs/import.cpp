@@ -1,0 +1,241 @@
+#include "engine/real/logs/import.h"
+
+#include "engine/real/logs/importer.h"
+#include "engine/real/logs/input/memory.h"
+#include "engine/real/logs/input/unreadable.h"
+#include "engine/real/logs/text/presets.h"
+#include "engine/real/logs/text/text_log.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr std::string_view textFormat = "text";
+constexpr std::size_t mostFilesNamed = 5;
+
+/// An importer, and how well each input fits it.
+struct Choice
+{
+    const Importer* importer = nullptr;
+    std::vector<Fit> fits{};
+    Fit best = Fit::No;
+};
+
+bool isBlankInput(const Input& input)
+{
+    return input.text.find_first_not_of(" \t\n") == std::string::npos;
+}
+
+Choice choiceOf(const Importer& importer, std::span<const Input> inputs)
+{
+    Choice choice{&importer};
+    for (const auto& input : inputs) {
+        auto fit = input.binary ? Fit::No : importer.recognise(input);
+        if (fit == Fit::Possible && !unreadableFormatOf(input).title.empty()) {
+            fit = Fit::No;
+        }
+        choice.fits.push_back(fit);
+        choice.best = std::max(choice.best, fit);
+    }
+    return choice;
+}
+
+/// Without an importer if nothing reads the inputs.
+Choice bestChoice(std::span<const Input> inputs)
+{
+    Choice best{.best = Fit::Beside};
+    for (const auto& importer : importers()) {
+        if (best.best == Fit::Sure) {
+            break;
+        }
+        if (auto choice = choiceOf(importer, inputs); choice.best > best.best) {
+            best = std::move(choice);
+        }
+    }
+    return best;
+}
+
+const Importer* importerNamed(std::string_view id)
+{
+    const auto all = importers();
+    const auto found = std::ranges::find(all, id, &Importer::id);
+    return found != all.end() ? &*found : nullptr;
+}
+
+/// For a format that the caller names: the files that fit it, or else all that are text.
+Choice forcedChoice(const Importer& importer, std::span<const Input> inputs)
+{
+    auto choice = importer.id == textFormat ? Choice{&importer} : choiceOf(importer, inputs);
+    choice.fits.resize(inputs.size());
+    for (std::size_t i = 0; i < inputs.size(); ++i) {
+        const bool isLog = !inputs[i].inFolder
+            || (choice.best <= Fit::Beside && !inputs[i].name.ends_with(".mapping"));
+        if (isLog && !inputs[i].binary && !isBlankInput(inputs[i])) {
+            choice.fits[i] = std::max(choice.fits[i], Fit::Possible);
+        }
+    }
+    return choice;
+}
+
+Error refusalOf(std::span<const Input> inputs)
+{
+    if (inputs.empty()) {
+        return fail("expected at least one log");
+    }
+    const auto* input = &inputs.front();
+    for (const auto& each : inputs) {
+        input = isBlankInput(*input) ? &each : input;
+    }
+    const auto format = unreadableFormatOf(*input);
+    return Error{fmt::format("expected a log, a history or a trace, but this is {}{}{}",
+                             format.title.empty() ? "another file" : format.title,
+                             format.advice.empty() ? "" : ": ", format.advice),
+                 input->name};
+}
+
+Result<std::vector<Run>> readChoice(const Choice& choice, std::span<const Input> inputs,
+                                    const Mapping* mapping, const Progress& progress)
+{
+    std::vector<std::string_view> leftOut;
+    for (std::size_t i = 0; i < choice.fits.size(); ++i) {
+        if (choice.fits[i] == Fit::No) {
+            leftOut.push_back(inputs[i].name);
+        }
+    }
+    if (choice.importer == nullptr || leftOut.size() == inputs.size()) {
+        return refusalOf(inputs);
+    }
+    if (leftOut.empty()) {
+        return choice.importer->read({inputs, progress, mapping});
+    }
+    std::vector<Input> fitting;
+    for (std::size_t i = 0; i < inputs.size(); ++i) {
+        if (choice.fits[i] != Fit::No) {
+            fitting.push_back(inputs[i]);
+        }
+    }
+    const auto more = leftOut.size() - std::min(leftOut.size(), mostFilesNamed);
+    leftOut.resize(leftOut.size() - more);
+    fitting.front().remarks.push_back(
+        fmt::format("Files of another kind are left out: {}{}.", fmt::join(leftOut, ", "),
+                    more > 0 ? fmt::format(" and {} more", more) : ""));
+    return choice.importer->read({fitting, progress, mapping});
+}
+
+/// One journal may have both etcd and a user of hashicorp/raft.
+Result<std::vector<Run>> readByContent(std::span<const Input> inputs, const Progress& progress)
+{
+    const auto choice = bestChoice(inputs);
+    auto runs = readChoice(choice, inputs, nullptr, progress);
+    const auto other = runs && choice.importer->id == "etcd"
+        ? choiceOf(*importerNamed("hashicorp"), inputs)
+        : Choice{};
+    if (other.best != Fit::Sure) {
+        return runs;
+    }
+    auto more = readChoice(other, inputs, nullptr, progress);
+    if (!more) {
+        return more;
+    }
+    std::ranges::move(*more, std::back_inserter(*runs));
+    return runs;
+}
+
+Result<std::vector<Run>> readByOptions(std::span<const Input> inputs, const Options& options,
+                                       const Progress& progress)
+{
+    const auto mapping = options.mapping ? options.mapping : presetNamed(options.format, inputs);
+    if (!mapping && options.format.empty()) {
+        return readByContent(inputs, progress);
+    }
+    const auto* importer = importerNamed(mapping ? textFormat : options.format);
+    if (importer == nullptr) {
+        return fail(fmt::format("expected a format ({}), found '{}'",
+                                fmt::join(formatNames(), ", "), options.format));
+    }
+    return readChoice(forcedChoice(*importer, inputs), inputs, mapping ? &*mapping : nullptr,
+                      progress);
+}
+
+} // namespace
+
+bool Job::goesOn(std::size_t input, std::size_t offset) const
+{
+    double all = 1;
+    double done = static_cast<double>(offset);
+    for (std::size_t i = 0; i < inputs.size(); ++i) {
+        all += static_cast<double>(inputs[i].text.size());
+        done += i < input ? static_cast<double>(inputs[i].text.size()) : 0;
+    }
+    progress.report(std::min(done / all, 1.0) / 2);
+    return !progress.cancelled();
+}
+
+Progress Job::finishing() const
+{
+    auto half = progress;
+    half.report = [whole = progress.report](double share) { whole(0.5 + share / 2); };
+    return half;
+}
+
+std::vector<std::string> formatNames()
+{
+    std::vector<std::string> names;
+    for (const auto& importer : importers()) {
+        names.emplace_back(importer.id);
+    }
+    names.insert(names.end(), {"6.824", "go", "shiviz", "zookeeper", "patroni"});
+    return names;
+}
+
+Recognition recognise(std::span<const Input> inputs)
+{
+    using Is = Recognition::Is;
+    const auto choice = bestChoice(inputs);
+    if (choice.importer == nullptr) {
+        return {Is::Unreadable,
+                {},
+                inputs.empty() ? "" : std::string(unreadableFormatOf(inputs.front()).title)};
+    }
+    const std::string id(choice.importer->id);
+    if (id != textFormat) {
+        return {Is::Known, id, std::string(choice.importer->title)};
+    }
+    if (const auto preset = choice.best > Fit::Possible ? presetFor(inputs) : std::nullopt) {
+        return {Is::Known, id, titleOf(*preset)};
+    }
+    const auto mapping = proposeMapping(inputs);
+    const bool isInferred = std::ranges::any_of(mapping.rules, &MappingRule::isGuess)
+        || std::ranges::any_of(mapping.fields, &Assignment::isGuess);
+    return {choice.best > Fit::Possible || isInferred ? Is::Known : Is::Unknown, id,
+            titleOf(mapping)};
+}
+
+Result<std::vector<Run>> importRuns(std::span<const Input> inputs, const Options& options,
+                                    const Progress& progress)
+{
+    const auto largest =
+        std::ranges::max_element(inputs, {}, [](const Input& each) { return each.text.size(); });
+    return withinMemory(inputs.empty() ? "" : largest->name,
+                        [&] { return readByOptions(inputs, options, progress); });
+}
+
+Result<Run> preview(std::span<const Input> inputs, const Mapping& mapping, std::size_t lines)
+{
+    std::vector<Input> beginnings;
+    for (const auto& input : inputs) {
+        std::size_t end = 0;
+        for (std::size_t i = 0; i < lines && end < input.text.size(); ++i) {
+            end = std::min(input.text.find('\n', end), input.text.size()) + 1;
+        }
+        beginnings.push_back(
+            {input.name, input.text.substr(0, end), input.binary, false, input.inFolder});
+    }
+    auto runs = importRuns(beginnings, {mapping});
+    return runs ? Result<Run>(std::move(runs->front())) : runs.error();
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,78 @@
+#pragma once
+
+#include "engine/real/logs/input/input.h"
+#include "engine/real/logs/run/run.h"
+#include "engine/real/logs/text/mapping.h"
+
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace lightcone::importing {
+
+struct Recognition
+{
+    enum class Is : std::uint8_t {
+        Known, ///< importRuns() reads it
+        Unknown, ///< text of which only the form is guessed: importRuns() takes that, so ask first
+        Unreadable, ///< `title` still names it, if anything does
+    };
+    Is is = Is::Unreadable;
+    std::string format{}; ///< Importer::id; "text" takes a mapping
+    std::string title{}; ///< after "this is": "a Zipkin trace"
+};
+
+/// The format that fits the inputs best.
+Recognition recognise(std::span<const Input>);
+
+struct Options
+{
+    std::optional<Mapping> mapping{}; ///< reads all inputs by it, whatever their format
+    std::string format{}; ///< an Importer::id or a preset; empty: by content
+};
+
+/// What Options::format may be.
+std::vector<std::string> formatNames();
+
+/// All runs of the inputs, at least one; ImportReport::name tells them apart. The error is
+/// "cancelled" if the work was.
+Result<std::vector<Run>> importRuns(std::span<const Input>, const Options& = {},
+                                    const Progress& = {});
+
+/// The first run of the first `lines` lines of each input; some milliseconds for 2,000.
+Result<Run> preview(std::span<const Input>, const Mapping&, std::size_t lines);
+
+/// The mappings that are built in.
+std::vector<Mapping> presets();
+
+/// The preset that reads the inputs, or else a guess of time, node, topic and text. In a log of
+/// Raft, it infers what that leaves unread.
+Mapping proposeMapping(std::span<const Input>);
+
+/// A word of a line, and what it means. Offsets are bytes of Sample::text.
+struct Marked
+{
+    std::string meaning;
+    std::size_t begin = 0;
+    std::size_t end = 0;
+};
+
+/// A line, and how a mapping reads it.
+struct Sample
+{
+    std::string file;
+    std::uint64_t line = 0;
+    std::string text{}; ///< without a prefix of journalctl, docker compose or kubectl
+    bool understood = false;
+    std::vector<Marked> words{};
+    std::uint64_t alike = 1; ///< lines that differ from it only in numbers
+};
+
+/// One line of each kind among the first few thousand, in their order.
+Result<std::vector<Sample>> samples(std::span<const Input>, const Mapping&, std::size_t most);
+
+/// The mapping that also knows what this word of the line means, there and in lines like it.
+Result<Mapping> markWord(const Mapping&, std::string_view line, const Marked&);
+
+} // namespace lightcone::importing

@@ -1,0 +1,347 @@
+#include "engine/real/logs/input/lines.h"
+
+#include "engine/core/ascii.h"
+#include "engine/real/logs/input/json_line.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cstring>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr unsigned journalPrefix = 1; ///< Apr 29 10:17:50 HOST etcd[1224]:
+constexpr unsigned composePrefix = 2; ///< etcd-1  |
+constexpr unsigned podPrefix = 4; ///< [pod/etcd-0/etcd]
+constexpr unsigned containerStampPrefix = 8; ///< 2026-03-01T14:05:09.250000000Z [stderr F]
+constexpr std::size_t linesForPrefixes = 200;
+constexpr auto noPlace = std::string_view::npos;
+
+bool isBlankLine(std::string_view text)
+{
+    return std::ranges::all_of(text, [](char letter) { return letter == ' ' || letter == '\t'; });
+}
+
+bool isOfServiceName(char letter)
+{
+    return (letter >= 'a' && letter <= 'z') || (letter >= '0' && letter <= '9') || letter == '-'
+        || letter == '_' || letter == '.';
+}
+
+bool takeJournalPrefix(TextLine& line)
+{
+    auto rest = line.text;
+    const auto stamp = takeStamp(rest);
+    // The journal writes "Apr 29 …", or ISO's form with a zone.
+    const auto written = line.text.substr(0, line.text.size() - rest.size());
+    if (!stamp || !rest.starts_with(' ') || written.size() < 15
+        || (written.front() < 'A' && written[10] != 'T')) {
+        return false;
+    }
+    const auto hostEnd = rest.find(' ', 1);
+    const auto unitEnd =
+        hostEnd == noPlace ? noPlace : std::min(rest.find(' ', hostEnd + 1), rest.size());
+    if (unitEnd == noPlace || hostEnd == 1 || !rest.substr(0, unitEnd).ends_with("]:")) {
+        return false;
+    }
+    const auto unit = rest.substr(hostEnd + 1, unitEnd - hostEnd - 3);
+    const auto process = unit.find_last_not_of("0123456789");
+    if (process == noPlace || process == 0 || process + 1 == unit.size() || unit[process] != '[') {
+        return false;
+    }
+    line.stamp = stamp;
+    line.source = rest.substr(1, hostEnd - 1);
+    line.program = unit.substr(0, process);
+    line.text = rest.substr(std::min(unitEnd + 1, rest.size()));
+    return true;
+}
+
+bool takeComposePrefix(TextLine& line)
+{
+    constexpr std::array<std::string_view, 6> levels{"trace", "debug",   "info",
+                                                     "warn",  "warning", "error"};
+    const auto text = line.text;
+    const auto name = text.substr(
+        0,
+        static_cast<std::size_t>(std::ranges::find_if_not(text, isOfServiceName) - text.begin()));
+    const auto bar = text.find_first_not_of(' ', name.size());
+    if (name.empty() || name.front() < 'a' || bar == noPlace || bar == name.size()
+        || text[bar] != '|' || (bar + 1 < text.size() && text[bar + 1] != ' ')
+        || std::ranges::count(levels, name) > 0) {
+        return false;
+    }
+    line.source = name;
+    line.text = text.substr(std::min(bar + 2, text.size()));
+    return true;
+}
+
+bool takePodPrefix(TextLine& line)
+{
+    const auto end = line.text.starts_with("[pod/") ? line.text.find(']') : noPlace;
+    if (end == noPlace) {
+        return false;
+    }
+    line.source = line.text.substr(5, line.text.find_first_of("/]", 5) - 5);
+    line.text = line.text.substr(std::min(end + 2, line.text.size()));
+    return true;
+}
+
+bool takeContainerStamp(TextLine& line)
+{
+    auto rest = line.text;
+    const auto stamp = rest.size() >= 30 && rest[10] == 'T' ? takeStamp(rest) : std::nullopt;
+    if (!stamp || (!rest.empty() && rest.front() != ' ')) {
+        return false;
+    }
+    const bool hasStream = (rest.starts_with(" stdout ") || rest.starts_with(" stderr "))
+        && rest.size() > 8 && (rest[8] == 'F' || rest[8] == 'P');
+    if (!hasStream && stamp->grain != Duration(1)) {
+        return false;
+    }
+    line.stamp = stamp;
+    line.text = rest.substr(std::min<std::size_t>(hasStream ? 10 : 1, rest.size()));
+    return true;
+}
+
+/// Returns the kinds that it has taken.
+unsigned takePrefixes(TextLine& line, unsigned kinds)
+{
+    unsigned taken = 0;
+    const auto take = [&](unsigned kind, bool (*taker)(TextLine&)) {
+        taken |= (kinds & kind) != 0 && taker(line) ? kind : 0;
+    };
+    take(journalPrefix, takeJournalPrefix);
+    take(composePrefix, takeComposePrefix);
+    take(podPrefix, takePodPrefix);
+    take(containerStampPrefix, takeContainerStamp);
+    return taken;
+}
+
+/// "logs/etcd-1.log:" and "etcd-1.log:57:".
+void takeGrepPrefix(TextLine& line)
+{
+    constexpr std::array<std::string_view, 3> endings{".log", ".txt", ".out"};
+    const auto colon = line.text.substr(0, 200).find_first_of(": ");
+    if (colon == noPlace || line.text[colon] != ':') {
+        return;
+    }
+    const auto file = line.text.substr(0, colon);
+    for (const auto ending : endings) {
+        if (const auto at = file.rfind(ending); at != noPlace && at > 0) {
+            auto rest = line.text.substr(colon + 1);
+            const auto digits = rest.find_first_not_of("0123456789");
+            const bool isNumbered = digits != noPlace && digits > 0 && rest[digits] == ':';
+            line.text = isNumbered && !takeStamp(rest) ? rest.substr(digits + 1)
+                                                       : line.text.substr(colon + 1);
+            line.source = file.substr(0, at);
+            return;
+        }
+    }
+}
+
+void takeDockerJson(TextLine& line, std::string& room)
+{
+    const auto key = line.text.starts_with('{') ? line.text.find('"') : noPlace;
+    const auto keys = line.text.substr(std::min(key, line.text.size()));
+    if (!keys.starts_with("\"log\"") && !keys.starts_with("\"stream\"")
+        && !keys.starts_with("\"attrs\"")
+        && !(keys.starts_with("\"time\"") && keys.find("\"stream\"") != noPlace)) {
+        return;
+    }
+    auto inner = line;
+    const auto take = [&](std::string_view path, std::string_view written) {
+        if (path == "log" && written.starts_with('"')) {
+            inner.text = plainJson(written, room);
+        } else if (path == "time" && written.size() > 2) {
+            inner.stamp = readStamp(written.substr(1, written.size() - 2));
+        }
+    };
+    if (visitJsonObject(line.text, take)) {
+        line = inner;
+        line.text = line.text.substr(0, line.text.find_last_not_of("\r\n") + 1);
+    }
+}
+
+} // namespace
+
+Lines::Lines(std::string_view text)
+    : m_text(text)
+{
+    std::size_t lines = 0;
+    std::size_t composed = 0;
+    unsigned found = 0;
+    for (TextLine line; lines < linesForPrefixes && next(line); ++lines) {
+        const auto taken = takePrefixes(line, ~0U);
+        found |= taken;
+        composed += (taken & composePrefix) != 0 ? 1 : 0;
+    }
+    // Other lines can look like those of docker compose by chance.
+    m_prefixes = composed * 3 >= lines ? found : found & ~composePrefix;
+    m_offset = 0;
+    m_number = 0;
+}
+
+bool Lines::next(TextLine& line)
+{
+    while (m_offset < m_text.size()) {
+        const auto end = std::min(m_text.find('\n', m_offset), m_text.size());
+        const auto whole = m_text.substr(m_offset, end - m_offset);
+        m_offset = std::min(end + 1, m_text.size());
+        if (whole.starts_with('\r')) {
+            std::uint32_t skipped = 1;
+            std::from_chars(whole.data() + 1, whole.data() + whole.size(), skipped);
+            m_number += skipped;
+            continue;
+        }
+        line = {++m_number, whole, whole, {}, {}, end == m_text.size()};
+        if (m_prefixes != 0) {
+            takePrefixes(line, m_prefixes);
+        }
+        if (!isBlankLine(line.text)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+std::string skippedLines(std::uint32_t count)
+{
+    return count < 2 ? std::string(count, '\n')
+                     : std::string("\r").append(std::to_string(count)).append("\n");
+}
+
+TextLine unwrapped(TextLine line, std::string& room)
+{
+    const auto unindent = [&] {
+        line.text.remove_prefix(std::min(line.text.find_first_not_of(" \t>"), line.text.size()));
+    };
+    unindent();
+    if (!line.text.starts_with('{')) {
+        takeGrepPrefix(line);
+        takePrefixes(line, line.stamp ? podPrefix : journalPrefix | podPrefix);
+        unindent();
+    }
+    takeDockerJson(line, room);
+    return line;
+}
+
+std::string_view pastBanner(std::string_view text)
+{
+    constexpr std::size_t longestBanner = 60;
+    constexpr std::size_t leastStamped = 3;
+    constexpr std::array<std::string_view, 6> ofLog{"eader", "EADER", "andidate",
+                                                    "erm ",  "Test",  "{\""};
+    Lines lines(text);
+    std::size_t end = 0;
+    std::size_t stamped = 0;
+    for (TextLine line; stamped < leastStamped && lines.next(line);) {
+        const auto has = [&](auto word) { return line.text.find(word) != noPlace; };
+        if (line.stamp || line.text.starts_with('{') || stampOfAnyLine(line.text)) {
+            ++stamped;
+        } else if (line.number > longestBanner || stamped > 1 || std::ranges::any_of(ofLog, has)) {
+            return text;
+        } else {
+            end = lines.offset();
+        }
+    }
+    return text.substr(stamped == leastStamped ? end : 0);
+}
+
+std::string_view sourceInPrefix(std::string_view prefix)
+{
+    const auto belongs = [](char letter) {
+        return ascii::isAlnum(letter) || letter == '.' || letter == '-' || letter == '_'
+            || letter == '/';
+    };
+    while (!prefix.empty()) {
+        if (takeStamp(prefix)) {
+            continue;
+        }
+        const auto word = prefix.substr(
+            0,
+            static_cast<std::size_t>(std::ranges::find_if_not(prefix, belongs) - prefix.begin()));
+        const bool hasLetter = word.find_first_not_of("0123456789.-_/") != noPlace;
+        if (hasLetter ? !word.ends_with(".go") : std::ranges::count(word, '.') == 3) {
+            return word;
+        }
+        prefix.remove_prefix(std::min(word.size() + 1, prefix.size()));
+    }
+    return {};
+}
+
+bool anyLineWith(std::string_view text, std::string_view cue,
+                 const std::function<bool(const TextLine&)>& visit)
+{
+    constexpr std::size_t mostLines = 3'000;
+    std::string room;
+    for (std::size_t seen = 0; seen < mostLines && !text.empty(); ++seen) {
+        const auto* found =
+            static_cast<const char*>(memmem(text.data(), text.size(), cue.data(), cue.size()));
+        if (found == nullptr) {
+            break;
+        }
+        const auto at = static_cast<std::size_t>(found - text.data());
+        const auto begin = text.rfind('\n', at) + 1;
+        const auto end = std::min(text.find('\n', at), text.size());
+        const auto whole = text.substr(begin, end - begin);
+        if (visit(unwrapped({0, whole, whole}, room))) {
+            return true;
+        }
+        text.remove_prefix(end);
+    }
+    return false;
+}
+
+std::string cutRemark(const Input& input)
+{
+    return "The last line of " + input.name + " is cut, so it is not judged.";
+}
+
+bool isDyingLine(std::string_view text)
+{
+    constexpr std::array<std::string_view, 13> beginnings{"panic: ",
+                                                          "fatal error: ",
+                                                          "SIGABRT: ",
+                                                          "SIGSEGV: ",
+                                                          "SIGQUIT: ",
+                                                          "SIGBUS: ",
+                                                          "Segmentation fault",
+                                                          "Assertion failed",
+                                                          "terminate called ",
+                                                          "*** Aborted at ",
+                                                          "Exception in thread \"main\"",
+                                                          "thread 'main' panicked",
+                                                          "Fatal Python error"};
+    return std::ranges::any_of(beginnings, [&](auto each) { return text.starts_with(each); })
+        || (text.ends_with("' failed.") && text.find(": Assertion ") != noPlace);
+}
+
+bool continuesLine(std::string_view text)
+{
+    constexpr std::array<std::string_view, 14> beginnings{" ",
+                                                          "\t",
+                                                          "goroutine ",
+                                                          "created by ",
+                                                          "panic: ",
+                                                          "fatal error: ",
+                                                          "[signal ",
+                                                          "Caused by: ",
+                                                          "Exception in thread ",
+                                                          "Traceback (most",
+                                                          "thread '",
+                                                          "stack backtrace:",
+                                                          "note: run with ",
+                                                          "During handling of"};
+    if (std::ranges::any_of(beginnings, [&](auto each) { return text.starts_with(each); })) {
+        return true;
+    }
+    // A call in Go's trace, "main.(*Raft).tick(0xc000, …)", or the name of an exception.
+    const auto word = text.substr(0, text.find_first_of(" :"));
+    const auto call = word.find('(');
+    return (call != noPlace && text.ends_with(')')
+            && (word.find('.') < call || word.starts_with("panic(")))
+        || word.ends_with("Exception") || (word.ends_with("Error") && word != "Error");
+}
+
+} // namespace lightcone::importing

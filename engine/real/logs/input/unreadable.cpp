@@ -1,0 +1,112 @@
+#include "engine/real/logs/input/unreadable.h"
+
+#include "engine/real/logs/input/lines.h"
+#include "engine/trace/formats/blocks.h"
+
+#include <array>
+
+namespace lightcone::importing {
+namespace {
+
+using namespace std::string_view_literals;
+
+struct FileMagic
+{
+    std::size_t at;
+    std::string_view bytes;
+    Unreadable format;
+};
+
+constexpr std::string_view emptyTitle = "an empty file";
+constexpr std::string_view jsonTitle = "a JSON document";
+constexpr std::string_view namelessTitle = "a history of Jepsen without processes";
+constexpr std::string_view unpackAdvice = "unpack it first";
+constexpr std::array fileMagics{
+    FileMagic{0, "PK\3\4", {"a zip archive", unpackAdvice}},
+    FileMagic{257, "ustar\0"sv, {"a tar archive", unpackAdvice}},
+    FileMagic{257, "ustar  \0"sv, {"a tar archive", unpackAdvice}},
+    FileMagic{0, "\x28\xb5\x2f\xfd", {"a file packed with zstd", unpackAdvice}},
+    FileMagic{0, "\xfd\x37zXZ", {"a file packed with xz", unpackAdvice}},
+    FileMagic{4, "1AY&SY", {"a file packed with bzip2", unpackAdvice}},
+    FileMagic{0, "\x1f\x8b", {"a file packed with gzip twice", unpackAdvice}},
+    FileMagic{0, "LPKSHHRH", {"a journal of systemd", "print it with 'journalctl --file'"}},
+    FileMagic{0, "JEPSEN\0"sv, {"Jepsen's binary record of a test", "open the folder around it"}},
+    FileMagic{0, trace::formats::fileMark, {"a saved run of Lightcone", "open it by itself"}},
+    FileMagic{0, "\xd4\xc3\xb2\xa1", {"a capture of packets"}},
+    FileMagic{0, "\x0a\x0d\x0d\x0a\x1c", {"a capture of packets"}},
+    FileMagic{0, "SQLite format 3\0"sv, {"a database of SQLite"}},
+    FileMagic{0, "\x7f\x45LF", {"a program"}},
+    FileMagic{0, "\x89PNG", {"a picture"}},
+    FileMagic{0, "\xff\xd8\xff", {"a picture"}},
+    FileMagic{0, "%PDF-", {"a PDF document"}},
+};
+
+/// JSON that is spread over lines, or is one list.
+bool isJsonDocument(std::string_view head)
+{
+    Lines lines(head);
+    TextLine first;
+    if (!lines.next(first)) {
+        return false;
+    }
+    const auto text = first.text.substr(first.text.find_first_not_of(" \t"));
+    const auto second = text.find_first_not_of(" \t", 1);
+    return (text.starts_with('{') || text.starts_with('['))
+        && (second == std::string_view::npos || (text.starts_with('[') && text[second] == '{'));
+}
+
+} // namespace
+
+Unreadable binaryFormatOf(std::string_view bytes)
+{
+    for (const auto& magic : fileMagics) {
+        if (bytes.size() > magic.at && bytes.substr(magic.at).starts_with(magic.bytes)) {
+            return magic.format;
+        }
+    }
+    return {};
+}
+
+Unreadable unreadableFormatOf(const Input& input)
+{
+    const auto head = input.head();
+    if (input.binary) {
+        const auto known = binaryFormatOf(head);
+        return known.title.empty() ? Unreadable{"a binary file"} : known;
+    }
+    const auto has = [&](std::string_view text) { return head.find(text) != head.npos; };
+    const auto begin = head.find_first_not_of(" \t\n");
+    if (begin == head.npos) {
+        return {emptyTitle};
+    }
+    const auto start = head.substr(begin);
+    constexpr std::string_view onlyStates = "it has states, but no nodes and no events";
+    if (start.starts_with('{') && has("\"vars\"") && has("\"states\"")) {
+        return {"a trace in the Informal Trace Format (ITF)", onlyStates};
+    }
+    if (has("@!@!@STARTMSG") || has("TLC2 Version ")) {
+        return {"output of the model checker TLC", onlyStates};
+    }
+    if (start.starts_with('{') && has("\"traceEvents\"")) {
+        return {"a trace in Chrome's format", "Perfetto shows it"};
+    }
+    if (start.starts_with("<?xml") || start.starts_with("<svg") || start.starts_with("<html")
+        || start.starts_with("<!DOCTYPE") || start.starts_with("<!doctype")) {
+        return {"a web page or an XML document"};
+    }
+    if (start.substr(0, 3).find("{:") != head.npos && has(":type :invoke") && !has(":process")) {
+        return {namelessTitle, "give each operation its :process"};
+    }
+    if (isJsonDocument(head)) {
+        return {jsonTitle, "'jq -c .[]' writes a list as one object for each line"};
+    }
+    return {};
+}
+
+bool mayBeHistory(const Input& input)
+{
+    const auto title = unreadableFormatOf(input).title;
+    return title == emptyTitle || title == jsonTitle || title == namelessTitle;
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "engine/real/logs/input/stamp.h"
+
+#include <map>
+#include <vector>
+
+namespace lightcone::importing {
+
+/// Two loggers of one host may write its local time, one with the zone and one without. Where
+/// neighbours in a file show that, the rarer kind of stamp is read like the usual one.
+///
+/// files: the stamps of each, in its order. They have a `zone` as in Stamp, and that `time`.
+template <class Stamped>
+void settleZones(const std::map<std::uint32_t, std::vector<Stamped*>>& files,
+                 Duration Stamped::*time)
+{
+    const auto written = [time](const Stamped* each) {
+        return each->*time + Quarters(each->zone.value_or(0));
+    };
+    std::int64_t moreWithZone = 0;
+    for (const auto& file : files) {
+        for (const auto* each : file.second) {
+            moreWithZone += each->zone ? 1 : -1;
+        }
+    }
+    for (const auto& [file, all] : files) {
+        std::int64_t moreLocal = 0;
+        std::optional<std::int8_t> local;
+        for (std::size_t i = 1; i < all.size(); ++i) {
+            const auto zone = all[i]->zone ? all[i]->zone : all[i - 1]->zone;
+            if (zone.value_or(0) != 0 && !(all[i]->zone && all[i - 1]->zone)) {
+                const auto step = abs(written(all[i]) - written(all[i - 1]));
+                moreLocal += step < abs(all[i]->*time - all[i - 1]->*time) / 2 ? 1 : -1;
+                local = local ? local : zone;
+            }
+        }
+        for (std::size_t i = 0; moreLocal > 0 && i < all.size(); ++i) {
+            local = all[i]->zone.value_or(0) != 0 ? all[i]->zone : local;
+            const auto zone = moreWithZone <= 0 ? std::nullopt
+                : all[i]->zone                  ? all[i]->zone
+                                                : local;
+            all[i]->*time = written(all[i]) - Quarters(zone.value_or(0));
+            all[i]->zone = zone;
+        }
+    }
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,137 @@
+#include "engine/real/logs/jepsen/jepsen.h"
+
+#include "engine/real/logs/jepsen/jepsen_story.h"
+#include "engine/real/logs/members/sentence.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+
+namespace {
+
+std::string_view jepsenFolderOf(std::string_view path)
+{
+    return path.substr(0, path.rfind('/') + 1);
+}
+
+bool hasJepsensName(const Input& input)
+{
+    const auto name = input.fileName();
+    return name == "history.edn" || name == "history.txt" || name == "jepsen.log"
+        || name == "results.edn";
+}
+
+bool mayBeNodeLog(const Input& input)
+{
+    const auto name = input.fileName();
+    return input.inFolder && !hasJepsensName(input)
+        && (hasPart(name, ".log") || name.ends_with(".out") || hasPart(name, "stderr"));
+}
+
+/// Jepsen has a folder for each node, and Maelstrom one folder with a file for each.
+void addNodeLogs(std::span<const Input> inputs, std::map<std::string_view, JepsenFiles>& runs)
+{
+    for (std::uint32_t i = 0; i < inputs.size(); ++i) {
+        auto own = jepsenFolderOf(inputs[i].name);
+        own.remove_suffix(own.empty() ? 0 : 1);
+        const auto run = runs.find(jepsenFolderOf(own));
+        const auto folder = own.substr(jepsenFolderOf(own).size());
+        const auto file = inputs[i].fileName();
+        if (run != runs.end() && mayBeNodeLog(inputs[i]) && folder != "elle") {
+            run->second.nodeLogs[i] =
+                folder == "node-logs" ? file.substr(0, file.find('.')) : folder;
+        }
+    }
+}
+
+/// The files that Jepsen writes into one folder are one run. Any other history is one by itself.
+std::map<std::string_view, JepsenFiles> jepsenRunsOf(std::span<const Input> inputs)
+{
+    std::map<std::string_view, std::pair<JepsenFiles, JepsenForm>> found;
+    for (std::uint32_t i = 0; i < inputs.size(); ++i) {
+        const auto& input = inputs[i];
+        const auto form = jepsenFormOf(input);
+        auto& [files, best] = found[hasJepsensName(input) ? jepsenFolderOf(input.name)
+                                                          : std::string_view(input.name)];
+        if (form > best) {
+            best = form;
+            files.history = i;
+        }
+        files.log = form == JepsenForm::Log ? i : files.log;
+        files.results = input.fileName() == "results.edn" ? i : files.results;
+    }
+    std::map<std::string_view, JepsenFiles> runs;
+    for (const auto& [folder, each] : found) {
+        // independent/KEY/ repeats a part of the history above it.
+        const auto part = folder.rfind("independent/");
+        if (each.second != JepsenForm::None
+            && (part == std::string_view::npos || !runs.contains(folder.substr(0, part)))) {
+            runs.emplace(folder, each.first);
+        }
+    }
+    addNodeLogs(inputs, runs);
+    return runs;
+}
+
+/// "lin-kv/20250620T005715.126+0900"
+std::string nameOfJepsenRun(std::string_view path)
+{
+    path = path.substr(0, path.find_last_not_of('/') + 1);
+    const auto last = path.rfind('/');
+    return std::string(last == std::string_view::npos || last == 0
+                           ? path
+                           : path.substr(path.rfind('/', last - 1) + 1));
+}
+
+/// The test's map in the log names the nodes, which the history does only in faults.
+void addJepsenNodes(std::string_view log, Builder& builder)
+{
+    history::edn::Reader reader(textAfter(log, "\n :nodes "));
+    if (const auto nodes = reader.next(); nodes && *nodes) {
+        for (const auto& node : (*nodes)->children) {
+            builder.node(node.text);
+        }
+    }
+}
+
+} // namespace
+
+Fit recogniseJepsen(const Input& input)
+{
+    return jepsenFormOf(input) != JepsenForm::None     ? Fit::Sure
+        : hasJepsensName(input) || mayBeNodeLog(input) ? Fit::Beside
+                                                       : Fit::No;
+}
+
+Result<std::vector<Run>> readJepsenRuns(const Job& job)
+{
+    const auto found = jepsenRunsOf(job.inputs);
+    if (found.empty() || found.size() > limits::runs) {
+        return Error{fmt::format("expected 1 to {} histories or logs of Jepsen, found {}",
+                                 limits::runs, found.size()),
+                     job.inputs.front().name};
+    }
+    std::vector<Run> runs;
+    for (const auto& [path, files] : found) {
+        Builder builder("a run of Jepsen or Maelstrom", job.inputs);
+        builder.setOneClock();
+        builder.report().name = nameOfJepsenRun(path);
+        builder.report().files = {job.inputs[files.history].name};
+        addJepsenNodes(files.log ? job.inputs[*files.log].head() : "", builder);
+        const auto marks = tellJepsenHistory(job, files, builder);
+        if (marks && !builder.failed()) {
+            judgeJepsenHistory(job, files, *marks, builder);
+        }
+        if (!marks || !tellNodeLogs(job, files, *marks, builder) || job.progress.cancelled()) {
+            return cancelled();
+        }
+        auto run = builder.finish(job.finishing());
+        if (!run) {
+            return run.error();
+        }
+        runs.push_back(std::move(*run));
+    }
+    return runs;
+}
+
+} // namespace lightcone::importing

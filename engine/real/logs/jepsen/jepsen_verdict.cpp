@@ -1,0 +1,219 @@
+#include "engine/analysis/checkers/linearizability/linearizability.h"
+#include "engine/analysis/checkers/workloads/histories.h"
+#include "engine/analysis/history/jepsen/jepsen.h"
+#include "engine/real/logs/jepsen/jepsen.h"
+#include "engine/real/logs/jepsen/jepsen_story.h"
+#include "engine/real/logs/members/sentence.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <set>
+
+namespace lightcone::importing {
+
+namespace {
+
+using judge::Standing;
+
+constexpr std::uint64_t mostStepsOfImport = 50'000'000;
+constexpr std::size_t mostMemoryOfImport = std::size_t{1} << 29U;
+constexpr std::size_t mostCulprits = 100;
+
+std::string withLineOf(const Error& error)
+{
+    return error.line != 0 ? fmt::format("line {}: {}", error.line, error.message) : error.message;
+}
+
+/// What could explain an impossible history, and is not in it; empty if nothing could.
+std::string doubtAbout(const history::History& history,
+                       const std::vector<history::WrittenTimes>& times,
+                       const judge::KeyJudgement& key, const judge::SearchLimits& limits)
+{
+    if (!key.couldStart.empty()) {
+        return fmt::format("all is explained if the value at the start was {}",
+                           history::shown(key.couldStart.front().second));
+    }
+    const auto disagreement = history::disagreementOf(history, times);
+    if (disagreement && disagreement->kind == history::Disagreement::Kind::Opposite) {
+        const auto byTime = judge::checkLinearizability(history::inTimeOrder(history, times),
+                                                        judge::modelFor(history), limits);
+        if (byTime && byTime->standing == Standing::Holds) {
+            return "lines and times disagree, and the order of the times explains all";
+        }
+    }
+    return {};
+}
+
+Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Builder& builder,
+                                   std::uint16_t rule)
+{
+    std::vector<history::WrittenTimes> times;
+    const auto history = history::readJepsen(describe::TextSource::of(marks.text), &times);
+    if (!history) {
+        return history.error();
+    }
+    if (const auto why = judge::whyNothingToJudge(*history)) {
+        return fail(*why);
+    }
+    const judge::SearchLimits limits{mostStepsOfImport, job.progress.cancelled, mostMemoryOfImport};
+    const auto model = judge::modelFor(*history);
+    auto judgement = judge::checkLinearizability(*history, model, limits);
+    if (!judgement) {
+        return judgement.error();
+    }
+    if (judgement->standing == Standing::NotJudged) {
+        return fail("the search for an order gave up; lightcone-cli check can search longer");
+    }
+    if (judgement->standing == Standing::Holds && !judge::saysWhatItHeld(*history)) {
+        builder.notJudged({}, rule, judge::nothingWasRead);
+        return Standing::NotJudged;
+    }
+    judge::findStarts(*history, model, limits, *judgement);
+    std::size_t culprits = 0;
+    for (const auto& key : judgement->keys) {
+        if (!key.culprit || ++culprits > mostCulprits) {
+            continue;
+        }
+        const auto byLine = marks.events.find(history->operations()[*key.culprit].lineEnded);
+        const auto mark = marks.operations.size() == history->operations().size()
+            ? marks.operations[*key.culprit].second
+            : byLine != marks.events.end() ? byLine->second
+                                           : Mark();
+        const auto how = judge::sentence(*history, key);
+        if (const auto doubt = doubtAbout(*history, times, key, limits); !doubt.empty()) {
+            builder.record(mark, rule, judge::Verdict::doubted(how, doubt));
+        } else {
+            builder.violation(mark, rule, how);
+        }
+    }
+    return judgement->standing;
+}
+
+void tellModels(const judge::JudgedHistory& judged, Builder& builder)
+{
+    for (auto& sentence : judged.sentencesOnModels()) {
+        builder.report().remarks.push_back(std::move(sentence));
+    }
+}
+
+/// The broken rules trade places, so that the one with the simplest anomaly comes first.
+void addRulesOf(const judge::JudgedHistory& judged, Builder& builder)
+{
+    const auto verdicts = judged.verdicts();
+    auto breach = judged.verdict.breaches.begin();
+    std::set<std::string> placed;
+    for (std::size_t i = 0; i < verdicts.size(); ++i) {
+        if (verdicts[i].isBroken()) {
+            while (!placed.insert(breach->rule).second) {
+                ++breach;
+            }
+            const auto card =
+                std::ranges::find(judged.rules, breach->rule, &node::InvariantCard::name);
+            builder.rule(card != judged.rules.end() ? *card : judged.rules[i]);
+        } else if (const auto rule = builder.rule(judged.rules[i]);
+                   verdicts[i].standing() == Standing::NotJudged) {
+            builder.notJudged({}, rule, verdicts[i].text);
+        }
+    }
+}
+
+void tellJudgedHistory(const judge::JudgedHistory& judged, const JepsenMarks& marks,
+                       Builder& builder)
+{
+    addRulesOf(judged, builder);
+    std::set<std::string> told;
+    std::size_t count = 0;
+    for (const auto& breach : judged.verdict.breaches) {
+        const bool isFirstOfRule = told.insert(breach.rule).second;
+        if (++count > mostCulprits && !isFirstOfRule) {
+            continue;
+        }
+        auto how = breach.text;
+        for (const auto& each : breach.explanation.operations) {
+            const auto line = judged.lines.find(each.request);
+            how += fmt::format("\n{}: {} (line {})", each.label, each.text,
+                               line != judged.lines.end() ? line->second : each.request);
+        }
+        for (const auto& step : breach.explanation.steps) {
+            how += "\n" + step.text;
+        }
+        const auto mark = marks.events.find(breach.event.value);
+        builder.violation(mark != marks.events.end() ? mark->second : Mark(),
+                          builder.rule({breach.rule, {}, {}}), how);
+    }
+    builder.report().remarks.push_back(
+        fmt::format("Judged as the workload {}{}.", judged.workload,
+                    judged.isolation ? fmt::format(", {}", nameOf(*judged.isolation)) : ""));
+    tellModels(judged, builder);
+}
+
+/// The top `:valid?` may be false only because some kind of request never succeeded.
+void tellJepsensOwnVerdict(const Input& results, Builder& builder)
+{
+    history::edn::Reader reader(results.text);
+    const auto read = reader.next();
+    const auto* all = read && *read ? &**read : nullptr;
+    const auto* workload = all != nullptr ? all->find("workload") : nullptr;
+    for (const auto* part : {workload, all}) {
+        if (const auto* valid = part != nullptr ? part->find("valid?") : nullptr) {
+            builder.report().remarks.push_back(
+                fmt::format("results.edn says :valid? {} of the {}.", history::edn::toText(*valid),
+                            part == all ? "whole test" : "workload"));
+        }
+    }
+}
+
+} // namespace
+
+judge::HistoryOptions askedOfMaelstrom(std::string_view log)
+{
+    judge::HistoryOptions options;
+    auto command = textAfter(log, "Command line:\n");
+    command = command.substr(0, command.find('\n'));
+    const auto wordAfter = [&](std::string_view option) {
+        const auto rest = textAfter(command, option);
+        return rest.substr(0, rest.find(' '));
+    };
+    const auto workload = wordAfter(hasPart(command, " -w ") ? " -w " : " --workload ");
+    if (hasPart(command, " --bin ") && judge::checkWorkloadName(workload)) {
+        options.workload = workload;
+    }
+    if (const auto isolation = judge::isolationOf(wordAfter(" --consistency-models "));
+        isolation && hasPart(command, " --consistency-models ")) {
+        options.isolation = *isolation;
+    }
+    return options;
+}
+
+void judgeJepsenHistory(const Job& job, const JepsenFiles& files, const JepsenMarks& marks,
+                        Builder& builder)
+{
+    if (files.results) {
+        tellJepsensOwnVerdict(job.inputs[*files.results], builder);
+    }
+    auto options = askedOfMaelstrom(files.log ? job.inputs[*files.log].head() : "");
+    const auto workload = judge::workloadOf(describe::TextSource::of(marks.text), options);
+    if (workload && *workload == judge::linearizableWorkload) {
+        const auto rule = builder.rule({"Linearizability",
+                                        "Each operation takes effect at one moment between its "
+                                        "request and its answer.",
+                                        "Herlihy and Wing 1990"});
+        if (const auto searched = searchJepsenOrder(job, marks, builder, rule); !searched) {
+            builder.notJudged({}, rule, withLineOf(searched.error()));
+        } else if (options.workload.empty() && judge::hasRegisterTransactions(marks.text)) {
+            tellModels(judge::modelsAfterSearch(marks.text, *searched), builder);
+        }
+        return;
+    }
+    const auto judged = workload ? judge::judgeHistory(marks.text, options) : workload.error();
+    if (judged) {
+        tellJudgedHistory(*judged, marks, builder);
+    } else {
+        builder.notJudged(
+            {},
+            builder.rule({"The workload's rules", "The answers are as the workload demands.", {}}),
+            withLineOf(judged.error()));
+    }
+}
+
+} // namespace lightcone::importing

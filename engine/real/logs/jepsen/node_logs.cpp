@@ -1,0 +1,136 @@
+#include "engine/real/logs/etcd/etcd.h"
+#include "engine/real/logs/hashicorp/hashicorp.h"
+#include "engine/real/logs/jepsen/jepsen_story.h"
+#include "engine/real/logs/members/sentence.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// A test sets its nodes up, and fetches their logs, within this time of its operations.
+constexpr Duration setUpTime = 7min;
+
+/// Any log: a time near the beginning of a line, and the usual words of a program that dies.
+bool readAnyLines(MemberLog& log)
+{
+    constexpr std::array<std::string_view, 5> fatalParts{
+        "ASSERTION FAILED", "Assertion failed", "Check failed: ", " PANIC: ", " panicked at "};
+    const auto read = [&](const TextLine& given, MemberLine& line) {
+        line.stamp = given.stamp ? given.stamp : stampOfAnyLine(given.text);
+        line.text = given.text;
+        const bool follows =
+            !log.lines().empty() && log.lines().back().place.input == line.place.input;
+        const bool isIndented = given.whole.starts_with(' ') || given.whole.starts_with('\t');
+        if (isDyingLine(given.text) || std::ranges::any_of(fatalParts, [&](auto part) {
+                return hasPart(given.text, part);
+            })) {
+            line.sentence = &log.sentence();
+            line.sentence->facts.clue = Clue::Fatal;
+            return true;
+        }
+        // A program in Python may survive its traceback, which is still worth a look.
+        return line.stamp || !follows || given.text.starts_with("Traceback")
+            || !(isIndented || continuesLine(given.text));
+    };
+    return log.read([](std::string_view) { return std::size_t{0}; }, read);
+}
+
+/// Brings a file's stamps to the clock of the history. False if they do not fit the test.
+bool alignWith(const JepsenMarks& marks, std::span<MemberLine* const> lines)
+{
+    std::vector<Stamp> last;
+    for (auto line = lines.rbegin(); line != lines.rend() && last.size() < 2; ++line) {
+        if (const auto& own = (*line)->stamp) {
+            last.push_back(*own);
+        }
+    }
+    if (!marks.span || last.empty()) {
+        return false;
+    }
+    // The very last line may be another program's, with another clock.
+    const bool fitsBefore = last.back().time >= marks.span->first - setUpTime
+        && last.back().time <= marks.span->second + setUpTime;
+    const bool isOdd =
+        abs(last.front().time - last.back().time) > marks.span->second - marks.span->first;
+    const auto stamp = fitsBefore && isOdd ? last.back() : last.front();
+    if (stamp.since != Stamp::Since::Epoch) {
+        return stamp.since != Stamp::Since::Anything;
+    }
+    const auto early = marks.span->first - setUpTime - stamp.time;
+    const auto late = stamp.time - marks.span->second - setUpTime;
+    const Duration zone = early > Duration() || late > Duration()
+        ? std::chrono::round<Quarters>(marks.span->second - stamp.time)
+        : Quarters();
+    for (auto* line : lines) {
+        if (line->stamp) {
+            line->stamp->time += zone;
+        }
+    }
+    return abs(zone) <= 26h;
+}
+
+/// Lines that have no place in time are left out, unless they tell of an end.
+void placeLines(MemberLog& log, const JepsenMarks& marks, Builder& builder)
+{
+    std::map<std::uint32_t, std::vector<MemberLine*>> files;
+    for (auto& line : log.lines()) {
+        files[line.place.input].push_back(&line);
+    }
+    std::vector<std::string_view> unplaced;
+    for (const auto& [input, lines] : files) {
+        if (alignWith(marks, lines)) {
+            continue;
+        }
+        for (auto* line : lines) {
+            const bool ends = line->clue() == Clue::Fatal || line->text.starts_with("Traceback");
+            line->stamp.reset();
+            line->lines = ends ? line->lines : 0;
+        }
+        unplaced.push_back(log.job().inputs[input].name);
+    }
+    if (!unplaced.empty()) {
+        builder.report().remarks.push_back(fmt::format(
+            "The times of {}{} do not fit the history, so only crashes are shown, at the end.",
+            unplaced.front(), unplaced.size() > 1 ? ", …" : ""));
+    }
+    std::erase_if(log.lines(), [](const MemberLine& line) { return line.lines == 0; });
+}
+
+} // namespace
+
+bool tellNodeLogs(const Job& job, const JepsenFiles& files, const JepsenMarks& marks,
+                  Builder& builder)
+{
+    constexpr std::array readers{readEtcdLines, readHashicorpLines, readAnyLines};
+    std::array<std::vector<std::uint32_t>, readers.size()> inputs;
+    for (const auto& each : files.nodeLogs) {
+        const auto& input = job.inputs[each.first];
+        inputs
+            .at(recogniseEtcd(input) == Fit::Sure            ? 0
+                    : recogniseHashicorp(input) == Fit::Sure ? 1
+                                                             : 2)
+            .push_back(each.first);
+        builder.report().files.push_back(input.name);
+    }
+    for (std::size_t i = 0; i < readers.size(); ++i) {
+        if (inputs.at(i).empty()) {
+            continue;
+        }
+        MemberLog log(job, inputs.at(i));
+        if (!readers.at(i)(log)) {
+            return false;
+        }
+        placeLines(log, marks, builder);
+        log.addTo(builder, files.nodeLogs);
+        builder.mergeFilesByTime();
+        // A test wipes and replaces nodes, and its verdict is that of its history.
+        builder.raftOptions().rules = Rules::None;
+    }
+    return true;
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,225 @@
+#include "engine/real/logs/live/followed_run.h"
+
+#include "engine/analysis/query/cluster.h"
+#include "engine/real/logs/run/draft.h"
+#include "engine/session/playback/breakpoint.h"
+#include "engine/trace/formats/lightcone_file.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace lightcone::importing {
+namespace {
+
+struct ChangeListener final : trace::StateRecorder
+{
+    std::function<void(EventId, NodeId, BytesView)> see;
+
+    void node(EventId event, const trace::NodeState& node, const describe::ShapePtr&,
+              BytesView state) override
+    {
+        see(event, node.id, state);
+    }
+    void flight(EventId, EventId, Instant, bool) override { }
+    void links(EventId, const std::vector<trace::LinkState>&) override { }
+    void rules(EventId, const std::vector<std::string>&) override { }
+};
+
+/// The first and the last line of a run in each of its logs.
+auto lineRangesOf(const FollowedRun& run)
+{
+    std::map<std::uint32_t, std::pair<std::uint32_t, std::uint32_t>> ranges;
+    for (const auto& [log, line] : run.places) {
+        if (line != 0) {
+            auto& range = ranges.try_emplace(log, line, line).first->second;
+            range = {std::min(range.first, line), std::max(range.second, line)};
+        }
+    }
+    return ranges;
+}
+
+/// Whether the query holds at each event from `first` to `last`.
+Result<std::vector<bool>> answersOf(const query::Query& query, const FollowedRun& run,
+                                    EventId first, EventId last)
+{
+    std::set changes{first};
+    if (query.asksCluster()) {
+        run.forEachChange(first, last,
+                          [&](EventId event, NodeId, BytesView) { changes.insert(event); });
+    }
+    session::Breakpoint breakpoint(query, run.trace);
+    breakpoint.pass(EventId(first.value - 1), nullptr);
+    trace::ClusterState state;
+    std::vector<bool> answers;
+    for (auto event = first; event <= last; ++event.value) {
+        if (changes.contains(event)) {
+            state = run.states->at(event);
+        }
+        state.now = (*run.trace)[event].at;
+        const query::RecordedCluster cluster(state);
+        const auto holds = breakpoint.reached(event, &cluster);
+        if (!holds) {
+            return holds.error();
+        }
+        answers.push_back(*holds);
+    }
+    return answers;
+}
+
+} // namespace
+
+FollowedRun::FollowedRun(Run run, std::span<const Input> inputs)
+    : trace(std::move(run.trace))
+    , states(std::move(run.states))
+    , checks(judge::checksOf(*trace))
+    , places(trace->size() + 1)
+{
+    (void)states->at(last()); // builds their index before the window asks
+    std::map<std::string_view, std::uint32_t> indices;
+    for (const auto& input : inputs) {
+        indices.emplace(input.name, static_cast<std::uint32_t>(logs.size()));
+        logs.push_back(input.name);
+    }
+    forEach(*trace, EventId(1), last(), [&](EventId id, const trace::Event& event) {
+        const auto [file, line] = fileAndLineOf(event);
+        const auto index = indices.find(file);
+        // A summary stands at the line of its cause.
+        places[id.value] =
+            index != indices.end() ? Place{index->second, line} : places[event.cause.value];
+    });
+}
+
+FollowedRun FollowedRun::currentOf(std::vector<Run> runs, std::span<const Input> inputs)
+{
+    std::vector<FollowedRun> all;
+    std::vector<std::uint32_t> lastBeginnings(inputs.size());
+    for (auto& run : runs) {
+        for (const auto& [log, range] : lineRangesOf(all.emplace_back(std::move(run), inputs))) {
+            lastBeginnings[log] = std::max(lastBeginnings[log], range.first);
+        }
+    }
+    return std::move(*std::find_if(all.begin(), all.end() - 1, [&](const FollowedRun& run) {
+        return std::ranges::all_of(lineRangesOf(run), [&](const auto& each) {
+            return each.second.second >= lastBeginnings[each.first];
+        });
+    }));
+}
+
+bool FollowedRun::takeNotesOf(const FollowedRun& other) const
+{
+    bool hasAll = true;
+    for (auto note : other.trace->annotations().upTo(other.last())) {
+        const bool isArrow = static_cast<bool>(note.to);
+        note.event = sameEvent(other, note.event);
+        note.to = isArrow ? sameEvent(other, note.to) : EventId();
+        hasAll = note.event && (note.to || !isArrow) && trace->annotations().put(note) && hasAll;
+    }
+    return hasAll;
+}
+
+EventId FollowedRun::sameEvent(const FollowedRun& other, EventId event) const
+{
+    while (event.value > 1 && other.places[event.value].line == 0) {
+        --event.value;
+    }
+    if (event.value <= 1) {
+        return event;
+    }
+    const auto place = other.places[event.value];
+    EventId found;
+    for (EventId each(1); each.value < places.size(); ++each.value) {
+        const auto [log, line] = places[each.value];
+        if (line == place.line && logs[log] == other.logs[place.input]) {
+            if ((*trace)[each].kind == (*other.trace)[event].kind) {
+                return each;
+            }
+            found = found ? found : each;
+        }
+    }
+    return found;
+}
+
+void FollowedRun::forEachChange(EventId first, EventId last,
+                                const std::function<void(EventId, NodeId, BytesView)>& see) const
+{
+    ChangeListener listener;
+    listener.see = see;
+    states->tell(first, last, listener);
+}
+
+Result<void> FollowedRun::save(const std::string& path, const Progress& progress) const
+{
+    return trace::formats::saveLightcone(
+        path, *trace, last(), {states.get(), std::nullopt, {progress.report, progress.cancelled}});
+}
+
+OnsetFinder::OnsetFinder(std::string query, const FollowedRun& run, EventId seen)
+    : m_query(std::move(query))
+{
+    (void)find(run, seen);
+}
+
+Result<std::vector<EventId>> OnsetFinder::find(const FollowedRun& run, EventId last)
+{
+    // Nodes and fields have other numbers in each import.
+    const auto query =
+        query::Query::parse(m_query, query::Context::of(run.trace->about(), query::Scope::Both));
+    std::vector<EventId> onsets;
+    if (!query) {
+        return onsets; // it names something that these lines no longer have
+    }
+    if (query->asksPastStates()) {
+        return fail("states at earlier events cannot be asked of logs that grow");
+    }
+    std::vector<std::uint32_t> judged;
+    std::vector<std::string_view> names;
+    for (const auto& log : run.logs) {
+        judged.push_back(m_judged[log]);
+        names.emplace_back(m_judged.find(log)->first);
+    }
+    std::vector<EventId> fresh;
+    for (EventId event(1); event <= last; ++event.value) {
+        if (const auto [log, line] = run.places[event.value]; line != 0 && line > judged[log]) {
+            fresh.push_back(event);
+            auto& newest = m_judged[run.logs[log]];
+            newest = std::max(newest, line);
+        }
+    }
+    const auto first = fresh.empty() ? last : EventId(fresh.front().value - 1);
+    const auto answers = answersOf(*query, run, first, last);
+    if (!answers) {
+        return answers.error();
+    }
+    const auto holds = [&](std::uint64_t event) -> bool {
+        return event <= last.value && (*answers)[event - first.value];
+    };
+    if (query->asksEvents()) {
+        std::erase_if(fresh, [&](EventId event) { return !holds(event.value); });
+        return fresh;
+    }
+    // The query holds for a range of events. That is new unless it has a known onset.
+    const auto lineOf = [&](EventId event) {
+        const auto [log, line] = run.places[event.value];
+        return std::pair(line, line != 0 ? names[log] : std::string_view());
+    };
+    decltype(m_found) found;
+    for (EventId event(1); event <= first && !m_found.empty(); ++event.value) {
+        found.insert(m_found.extract(lineOf(event)));
+    }
+    for (auto event = first.value; event <= last.value; ++event) {
+        const EventId onset(event);
+        const auto known = found.size();
+        for (; holds(event); ++event) {
+            found.insert(m_found.extract(lineOf(EventId(event))));
+        }
+        if (event > onset.value && onset != first && found.size() == known) {
+            onsets.push_back(onset);
+            found.insert(lineOf(onset));
+        }
+    }
+    m_found = std::move(found);
+    return onsets;
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,122 @@
+#include "engine/real/logs/live/log_recorder.h"
+
+#include <utility>
+
+namespace lightcone::importing {
+
+LogRecorder::LogRecorder(const FollowOptions& options)
+    : m_options(options.import)
+    , m_newest(std::make_shared<LogRevision>(LogRevision::empty()))
+    , m_folder(options.watch, "logs")
+    , m_stretches(m_folder.path(),
+                  [this](const session::Stretch& stretch) { return writerOf(stretch); })
+{
+    m_stretches.follow(m_newest->run->trace);
+    if (!m_folder.path().empty()) {
+        noteWrite(m_folder.claim());
+    }
+}
+
+LogRecorder::~LogRecorder()
+{
+    m_stretches.write();
+    writePart();
+}
+
+void LogRecorder::take(LogRevision revision)
+{
+    const auto& before = *m_newest->run;
+    const auto& run = *revision.run;
+    if (const auto query = m_stretches.armedQuery(); query.empty()) {
+        m_trigger.reset();
+    } else if (!m_trigger || m_trigger->query() != query) {
+        m_trigger.emplace(query, before, before.last());
+    }
+    m_stretches.moveTo(run.trace, [&](EventId event) { return run.sameEvent(before, event); });
+    m_newest = std::make_shared<LogRevision>(std::move(revision));
+    for (const auto& check : run.checks) {
+        if (check.verdict.isBroken()
+            && m_broken.emplace(run.trace->about().card.title, check.card.name).second) {
+            m_stretches.keep(check.recorded, check.card.name + ": " + check.verdict.text);
+        }
+    }
+    if (!m_trigger) {
+        return;
+    }
+    if (const auto onsets = m_trigger->findNew(run); !onsets) {
+        m_stretches.fire(onsets.error());
+    } else {
+        for (const auto event : *onsets) {
+            m_stretches.fire(event);
+        }
+    }
+}
+
+std::optional<KeptLines::Selection> LogRecorder::shorten(const FollowedRun& shown)
+{
+    const auto max = m_folder.settings().mostEvents;
+    if (m_newest->lines.weight() < (m_stretches.waits() ? 4 * max : max)) {
+        return std::nullopt;
+    }
+    m_stretches.write();
+    writePart();
+    KeptLines::Selection selection{max / 4};
+    for (const auto& note : shown.trace->annotations().upTo(shown.last())) {
+        selection.pinned.push_back(m_newest->run->sameEvent(shown, note.event));
+        selection.pinned.push_back(m_newest->run->sameEvent(shown, note.to));
+    }
+    return selection;
+}
+
+session::Stretches::Writer LogRecorder::writerOf(const session::Stretch& stretch) const
+{
+    return [whole = m_newest, options = m_options, stretch](const std::filesystem::path& file) {
+        const KeptLines::Selection selection{whole->lines.weight(), stretch.from};
+        const auto run = whole->next(selection, {}, options).run;
+        (void)run->takeNotesOf(*whole->run);
+        run->trace->annotations().put(trace::Annotation{
+            run->sameEvent(*whole->run, stretch.trigger), {}, "kept because: " + stretch.why});
+        return run->save(file.string());
+    };
+}
+
+void LogRecorder::writePart()
+{
+    ++m_parts;
+    if (m_folder.path().empty() || m_newest->run->logs.empty()) {
+        return;
+    }
+    if (m_part.valid()) {
+        noteWrite(m_part.get());
+    }
+    m_folder.removeOldest();
+    if (const auto claimed = m_folder.claim(); !claimed) {
+        return noteWrite(claimed);
+    }
+    const auto file = m_folder.path() / session::flightPartName(m_parts);
+    m_part = std::async(std::launch::async,
+                        [run = m_newest->run, file] { return run->save(file.string()); });
+}
+
+void LogRecorder::noteWrite(const Result<void>& written)
+{
+    m_problem = written ? "" : "The flight recorder cannot write: " + written.error().text();
+}
+
+void LogRecorder::flush(Duration now)
+{
+    if (m_part.valid() && m_part.wait_for(Duration{}) == std::future_status::ready) {
+        noteWrite(m_part.get());
+    }
+    m_stretches.flush((*m_newest->run->trace)[m_newest->run->last()].at, now);
+}
+
+session::RecorderStatus LogRecorder::status() const
+{
+    auto status = m_stretches.status();
+    status.shortenings = m_parts;
+    status.problem = m_problem.empty() ? status.problem : m_problem;
+    return status;
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,52 @@
+#pragma once
+
+#include "engine/real/logs/live/follower.h"
+#include "engine/session/watching/flight_folder.h"
+#include "engine/session/watching/stretches.h"
+
+#include <future>
+#include <set>
+
+namespace lightcone::importing {
+
+/// The newest import of followed logs, their flight recording, and the stretches around triggers.
+/// For one thread.
+class LogRecorder
+{
+public:
+    explicit LogRecorder(const FollowOptions&);
+    LogRecorder(const LogRecorder&) = delete;
+    LogRecorder& operator=(const LogRecorder&) = delete;
+
+    /// Writes the last part, and the stretch that is being kept.
+    ~LogRecorder();
+
+    void take(LogRevision);
+    [[nodiscard]] const std::shared_ptr<const LogRevision>& newest() const { return m_newest; }
+
+    /// If there are too many lines, it records them and says which stay. shown: has the notes.
+    std::optional<KeptLines::Selection> shorten(const FollowedRun& shown);
+
+    /// now: any steady clock.
+    void flush(Duration now);
+
+    session::Stretches& stretches() { return m_stretches; }
+    [[nodiscard]] session::RecorderStatus status() const;
+
+private:
+    [[nodiscard]] session::Stretches::Writer writerOf(const session::Stretch&) const;
+    void writePart();
+    void noteWrite(const Result<void>&);
+
+    Options m_options;
+    std::shared_ptr<const LogRevision> m_newest;
+    session::FlightFolder m_folder;
+    std::future<Result<void>> m_part;
+    std::uint64_t m_parts = 0;
+    std::string m_problem;
+    std::optional<OnsetFinder> m_trigger;
+    std::set<std::pair<std::string, std::string>> m_broken; ///< runs and their rules
+    session::Stretches m_stretches;
+};
+
+} // namespace lightcone::importing

@@ -1,0 +1,407 @@
+#include "engine/real/logs/members/member_log.h"
+
+#include "engine/real/logs/input/zones.h"
+#include "engine/real/logs/members/clusters.h"
+#include "engine/real/logs/members/member_writer.h"
+#include "engine/real/logs/members/sentence.h"
+
+#include <algorithm>
+#include <numeric>
+
+namespace lightcone::importing {
+namespace {
+
+/// "vault-0" for "vault-0.vault-internal.svc:8201", and the first part of a UUID.
+std::string_view shortNameOf(std::string_view id)
+{
+    constexpr std::size_t uuidLength = 36;
+    if (id.size() == uuidLength && id[8] == '-' && id[13] == '-') {
+        return id.substr(0, 8);
+    }
+    const bool isHost = hasPart(id, ":") && id.front() > '9' && id.front() != '[';
+    return isHost && id.find('.') < id.find(':') ? id.substr(0, id.find('.')) : std::string_view();
+}
+
+/// Excerpts and clusters are told apart by their stamps, before the builder sees these.
+void settleZonesOfLines(std::deque<MemberLine>& lines)
+{
+    const auto isConverted = [](const MemberLine& line) {
+        return line.stamp && line.stamp->zone.value_or(0) != 0;
+    };
+    if (std::ranges::none_of(lines, isConverted)) {
+        return;
+    }
+    std::map<std::uint32_t, std::vector<Stamp*>> files;
+    for (auto& line : lines) {
+        if (line.stamp && line.stamp->since == Stamp::Since::Epoch) {
+            files[line.place.input].push_back(&*line.stamp);
+        }
+    }
+    settleZones(files, &Stamp::time);
+}
+
+} // namespace
+
+MemberLog::MemberLog(const Job& job, std::vector<std::uint32_t> inputs)
+    : m_job(job)
+    , m_inputs(std::move(inputs))
+{
+    if (m_inputs.empty()) {
+        m_inputs.resize(job.inputs.size());
+        std::iota(m_inputs.begin(), m_inputs.end(), 0);
+    }
+}
+
+bool MemberLog::read(Beginning beginning, const Reader& reader)
+{
+    for (const auto input : m_inputs) {
+        Position at{input};
+        Lines lines(m_job.inputs[input].text);
+        ++m_block;
+        std::size_t count = 0;
+        for (TextLine given; lines.next(given);) {
+            if (count++ % 4096 == 0 && !m_job.goesOn(input, lines.offset())) {
+                return false;
+            }
+            take(given, beginning, reader, at);
+        }
+    }
+    settleZonesOfLines(m_lines);
+    return true;
+}
+
+std::uint32_t MemberLog::streamOf(Position& at, std::string_view source,
+                                  std::optional<std::uint32_t> parent)
+{
+    const auto next = static_cast<std::uint32_t>(m_streams.size());
+    const auto [stream, isNew] = at.streams.try_emplace({parent ? *parent + 1 : 0, source}, next);
+    if (isNew) {
+        const auto file = m_job.inputs[at.input].fileName();
+        m_streams.push_back(
+            {std::string(source.empty() ? file.substr(0, file.rfind(".log")) : source),
+             parent.value_or(next)});
+        m_streams.back().current = next;
+    }
+    return stream->second;
+}
+
+void MemberLog::take(const TextLine& written, Beginning beginning, const Reader& reader,
+                     Position& at)
+{
+    auto given = unwrapped(written, at.room);
+    if (given.text.data() == at.room.data()) {
+        given.text = keep(std::string(given.text));
+    }
+    MemberLine line{.stamp = given.stamp,
+                    .place = {at.input, given.number},
+                    .stream = streamOf(at, given.source, std::nullopt),
+                    .block = m_block};
+    if (const auto begin = beginning(given.text); begin > 0) {
+        if (const auto source = sourceInPrefix(given.text.substr(0, begin)); !source.empty()) {
+            line.stream = streamOf(at, source, line.stream);
+        }
+        given.text.remove_prefix(begin);
+    }
+    const bool isDead = at.follows && m_lines.back().clue() == Clue::Fatal;
+    if ((at.followsMember && !isDead && readDying(given, line)) || reader(given, line)) {
+        auto& stream = m_streams[line.stream];
+        stream.program = line.isForeign ? stream.program : given.program;
+        checkEnd(given, line);
+        m_lines.push_back(line);
+        at.follows = true;
+        at.followsMember = at.followsMember || !line.isForeign;
+    } else if (at.follows
+               && (continuesLine(written.text) || continuesLine(given.text)
+                   || (isDead && (hasPart(given.text, "0x") || isDyingLine(given.text))))) {
+        auto& last = m_lines.back();
+        const auto* first = last.trace.empty() ? given.whole.data() : last.trace.data();
+        last.trace = {first, given.whole.data() + given.whole.size()};
+        ++last.lines;
+    } else {
+        m_unread.push_back({line.place, given.whole});
+        at.follows = false;
+        at.followsMember = false;
+        ++m_block;
+        if (given.cut && given.text.starts_with('{') && !given.text.ends_with('}')) {
+            m_remarks.push_back(cutRemark(m_job.inputs[at.input]));
+        }
+    }
+}
+
+/// The runtime's last words have no form of the log.
+bool MemberLog::readDying(const TextLine& given, MemberLine& line)
+{
+    if (!isDyingLine(given.text)) {
+        return false;
+    }
+    const auto stream = m_streams[line.stream].current;
+    if (given.program != m_streams[stream].program) {
+        return false;
+    }
+    line.stream = stream;
+    line.text = given.text;
+    line.sentence = &sentence();
+    line.sentence->facts.clue = Clue::Fatal;
+    return true;
+}
+
+/// A last line without its end counts, unless its term has visibly lost digits.
+void MemberLog::checkEnd(const TextLine& given, MemberLine& line)
+{
+    const auto term = line.sentence != nullptr ? line.sentence->facts.term : std::nullopt;
+    auto& highest = m_streams[line.stream].highestTerm;
+    const auto& input = m_job.inputs[line.place.input];
+    if (given.cut && term && given.text.back() >= '0' && given.text.back() <= '9'
+        && (input.cut || lacksDigits(*term, highest))) {
+        line.sentence = nullptr;
+        m_remarks.push_back(cutRemark(input));
+    }
+    highest = std::max(highest, term.value_or(0));
+}
+
+void MemberLog::assign(MemberLine& line, std::string_view product)
+{
+    auto& stream = m_streams[line.stream];
+    if (!product.empty() && stream.product.empty()) {
+        stream.product = product;
+        stream.ofProducts.emplace(product, line.stream);
+    } else if (const auto known = stream.ofProducts.find(product);
+               known != stream.ofProducts.end()) {
+        stream.current = known->second;
+    } else if (!product.empty()) {
+        const auto next = stream.current = static_cast<std::uint32_t>(m_streams.size());
+        stream.ofProducts.emplace(product, next);
+        m_streams.push_back({stream.name + " " + std::string(product), next, std::string(product)});
+    }
+    line.stream = stream.current;
+}
+
+NodeId MemberLog::member(std::string_view id)
+{
+    if (id.empty()) {
+        return {};
+    }
+    auto found = m_ids.find(id);
+    if (found == m_ids.end()) {
+        m_members.push_back({std::string(id)});
+        found = m_ids.emplace(id, NodeId(static_cast<std::uint32_t>(m_members.size()))).first;
+    }
+    return found->second;
+}
+
+NodeId MemberLog::aliased(std::string_view id) const
+{
+    const auto found = m_ids.find(id);
+    return found != m_ids.end() && resolved(found->second) != found->second ? found->second
+                                                                            : NodeId();
+}
+
+void MemberLog::alias(NodeId other, NodeId member)
+{
+    if (other && !known(other).sameAs) {
+        merge(other, member);
+    }
+}
+
+void MemberLog::merge(NodeId other, NodeId member)
+{
+    other = resolved(other);
+    member = resolved(member);
+    if (other && member && other != member) {
+        known(other).sameAs = member;
+    }
+}
+
+void MemberLog::name(NodeId member, std::string_view name)
+{
+    if (member && known(member).name.empty()) {
+        known(member).name = name;
+    } else if (member && !name.empty() && name != known(member).name) {
+        known(member).hasSeveralNames = true;
+    }
+}
+
+void MemberLog::join(NodeId member, std::string_view cluster)
+{
+    if (member && known(member).cluster.empty()) {
+        known(member).cluster = cluster;
+    }
+}
+
+void MemberLog::configure(std::span<const NodeId> members)
+{
+    for (const auto each : members) {
+        if (each && members.front() && known(each).configuredWith != members.front()) {
+            known(each).configuredWith = members.front();
+            m_links.emplace_back(each, members.front());
+        }
+    }
+}
+
+NodeId MemberLog::resolved(NodeId member) const
+{
+    // A member has few ids. The bound keeps a hostile chain of them cheap.
+    constexpr int mostIds = 16;
+    for (int i = 0; member && i < mostIds && m_members[member.value - 1].sameAs; ++i) {
+        member = m_members[member.value - 1].sameAs;
+    }
+    return member;
+}
+
+/// A line without a member belongs to the nearest one that has: first within its block, then
+/// within its stream. The first lines of a process belong to what follows.
+void MemberLog::findMembers()
+{
+    // Noise before a few lines is no source of its own.
+    std::vector<bool> namesMember(m_streams.size());
+    for (const auto& line : m_lines) {
+        namesMember[line.stream] = namesMember[line.stream] || line.node;
+    }
+    for (auto& line : m_lines) {
+        const auto parent = m_streams[line.stream].parent;
+        line.stream = !namesMember[line.stream] && namesMember[parent] ? parent : line.stream;
+    }
+    const auto spread = [this](auto first, auto last, bool withinBlock, bool forwards) {
+        std::vector<const MemberLine*> nearest(m_streams.size());
+        for (; first != last; ++first) {
+            auto& known = nearest[first->stream];
+            if (known != nullptr && withinBlock
+                && (known->block != first->block || (forwards && first->starts))) {
+                known = nullptr;
+            }
+            if (first->node) {
+                known = &*first;
+            } else if (known != nullptr) {
+                first->node = known->node;
+            }
+        }
+    };
+    for (const bool withinBlock : {true, false}) {
+        spread(m_lines.begin(), m_lines.end(), withinBlock, true);
+        spread(m_lines.rbegin(), m_lines.rend(), withinBlock, false);
+    }
+    // A prefix may also name a part of one program, as "[raft]" and "[store]" do.
+    std::map<std::uint32_t, std::optional<NodeId>> ofParents; // nothing: several members
+    std::vector<bool> isOwn(m_streams.size());
+    for (const auto& line : m_lines) {
+        isOwn[line.stream] = isOwn[line.stream] || !line.isForeign;
+        if (const auto node = resolved(line.node)) {
+            auto& only = ofParents.try_emplace(m_streams[line.stream].parent, node).first->second;
+            only = only == node ? only : std::nullopt;
+        }
+    }
+    for (auto& line : m_lines) {
+        if (!line.node && isOwn[line.stream]) {
+            const auto& stream = m_streams[line.stream];
+            const auto only = ofParents[stream.parent].value_or(NodeId());
+            line.node = only ? only : member(stream.name.empty() ? "member" : stream.name);
+        } else if (!line.node) {
+            m_unread.push_back({line.place, line.text});
+        }
+    }
+    std::erase_if(m_lines, [](const MemberLine& line) { return !line.node; });
+}
+
+/// Joins the ids that only their spelling parts, and gives each member its best name.
+void MemberLog::nameMembers()
+{
+    std::map<std::string_view, std::optional<NodeId>> named; // nothing: several members
+    for (const auto& [id, each] : m_ids) {
+        if (std::string_view port = id; takePrefix(port, "localhost:")) {
+            const auto same = m_ids.find("127.0.0.1:" + std::string(port));
+            merge(each, same != m_ids.end() ? same->second : NodeId());
+        }
+        if (!known(each).name.empty()) {
+            auto& only = named.try_emplace(known(each).name, resolved(each)).first->second;
+            only = only == resolved(each) ? only : std::nullopt;
+        }
+    }
+    for (const auto& [id, each] : m_ids) {
+        if (const auto same = named.find(id); same != named.end() && known(each).name.empty()) {
+            alias(each, same->second.value_or(NodeId()));
+        }
+    }
+    for (const auto& [id, each] : m_ids) {
+        name(resolved(each), known(each).name);
+        join(resolved(each), known(each).cluster);
+    }
+    for (const auto& [id, each] : m_ids) {
+        name(each, shortNameOf(id));
+    }
+    for (auto& line : m_lines) {
+        line.node = resolved(line.node);
+    }
+}
+
+Result<std::vector<Run>> MemberLog::finish(const std::string& format)
+{
+    findMembers();
+    if (m_lines.empty()) {
+        return Error{"expected lines of " + format + ", found none", m_job.inputs.front().name};
+    }
+    nameMembers();
+    std::vector<LoggedCluster> clusters;
+    for (auto& each : ClusterFinder(*this).find()) {
+        std::ranges::move(generationsOf(std::move(each)), std::back_inserter(clusters));
+    }
+    if (clusters.size() > limits::runs) {
+        return Error{"expected the logs of at most " + std::to_string(limits::runs) + " clusters",
+                     m_job.inputs.front().name};
+    }
+    std::vector<Run> runs;
+    for (auto& cluster : clusters) {
+        Builder builder(format, m_job.inputs);
+        builder.report().name = clusters.size() > 1 ? cluster.name : "";
+        builder.raftOptions().mayBeSeveralClusters = cluster.isUncertain;
+        MemberWriter writer(*this, builder, cluster.number);
+        if (runs.empty()) {
+            writer.tellRest();
+        }
+        writer.tell(cluster.members);
+        auto run = builder.finish(m_job.finishing());
+        if (!run) {
+            return run.error();
+        }
+        runs.push_back(std::move(*run));
+    }
+    return runs;
+}
+
+void MemberLog::addTo(Builder& builder, const std::map<std::uint32_t, std::string>& nodeOfInput)
+{
+    for (auto& line : m_lines) {
+        const auto lane = member(nodeOfInput.at(line.place.input));
+        merge(line.node, lane);
+        line.node = lane;
+    }
+    LinesOfMembers members;
+    for (auto& line : m_lines) {
+        line.node = resolved(line.node);
+        known(line.node).name.clear();
+        members[line.node].push_back(&line);
+    }
+    MemberWriter writer(*this, builder, std::nullopt);
+    writer.tellRest();
+    writer.tell(members);
+}
+
+void describeRaftMessages(node::Card& card)
+{
+    using node::Voice;
+    card.pictures.messages = {
+        {"RequestPreVote", "", "could I win?"},
+        {"PreVote", "granted", "you could", Voice::Consent},
+        {"PreVote", "", "", Voice::Refusal},
+        {"RequestVote", "term", "asks for votes, term {term}"},
+        {"Vote", "granted", "yes", Voice::Consent},
+        {"Vote", "", "", Voice::Refusal},
+        {"Heartbeat", "", "heartbeat", Voice::Routine},
+        {"HeartbeatAnswer", "", "", Voice::Routine},
+        {"AppendEntries", "entries", "append {entries}"},
+        {"Appended", "success", "ok, up to {index}", Voice::Consent},
+        {"Appended", "index", "", Voice::Refusal},
+        {"TimeoutNow", "", "take over"},
+    };
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,389 @@
+#include "engine/real/logs/members/member_writer.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <set>
+
+namespace lightcone::importing {
+
+namespace {
+
+using Arrow = RaftSentence::Arrow;
+
+/// Lines of one member that stand together in a file.
+struct MemberExcerpt
+{
+    std::vector<MemberLine*> lines{};
+    std::optional<Stamp> first{};
+    std::optional<Stamp> last{};
+    std::size_t number = 0;
+};
+
+/// Threads write their lines a little out of order.
+bool stepsBack(const Stamp& before, const Stamp& after)
+{
+    return before.since == after.since
+        && before.time - after.time > after.grain + std::chrono::seconds(1);
+}
+
+/// Turns an excerpt round that has the newest line first, as `journalctl -r` writes it.
+bool turnIfReversed(std::vector<MemberLine*>& lines)
+{
+    std::size_t rises = 0;
+    std::size_t falls = 0;
+    for (std::size_t i = 1; i < lines.size(); ++i) {
+        const auto& before = lines[i - 1]->stamp;
+        const auto& after = lines[i]->stamp;
+        if (before && after && before->grain == after->grain) {
+            rises += after->time > before->time ? 1U : 0U;
+            falls += after->time < before->time ? 1U : 0U;
+        }
+    }
+    const bool reversed = falls > 1 + 4 * rises;
+    if (reversed) {
+        std::ranges::reverse(lines);
+    }
+    return reversed;
+}
+
+/// A process goes on logging while it shuts down. This marks its last line.
+void markStops(const std::vector<MemberLine*>& lines)
+{
+    constexpr auto longestStop = std::chrono::seconds(30);
+    for (std::size_t i = 0; i < lines.size(); ++i) {
+        const auto& first = *lines[i];
+        if (first.clue() != Clue::Shutdown
+            && (first.clue() != Clue::Removed || first.sentence->facts.peer)) {
+            continue;
+        }
+        auto* last = lines[i];
+        for (; i + 1 < lines.size() && !lines[i + 1]->starts; ++i) {
+            const auto& stamp = lines[i + 1]->stamp;
+            if (stamp && first.stamp && stamp->time - first.stamp->time > longestStop) {
+                break;
+            }
+            last = lines[i + 1]->isForeign ? last : lines[i + 1];
+        }
+        last->stops = true;
+    }
+}
+
+std::string keyOfVote(char what, bool preVote, std::uint64_t key)
+{
+    return fmt::format("{}{}{}", what, preVote ? "p" : "", key);
+}
+
+} // namespace
+
+MemberWriter::MemberWriter(const MemberLog& log, Builder& builder, std::optional<std::size_t> run)
+    : m_log(log)
+    , m_builder(builder)
+    , m_run(run)
+{
+    describeRaftMessages(builder.card());
+}
+
+void MemberWriter::tellRest()
+{
+    for (const auto& line : m_log.m_unread) {
+        m_builder.notUnderstood(line.place, line.text);
+    }
+    auto& remarks = m_builder.report().remarks;
+    remarks.insert(remarks.end(), m_log.m_remarks.begin(), m_log.m_remarks.end());
+}
+
+void MemberWriter::shiftZones(const LinesOfMembers& members)
+{
+    for (const auto& [member, shift] : zoneShiftsOf(members)) {
+        if (shift == Duration::zero()) {
+            continue;
+        }
+        for (auto* line : members.at(member)) {
+            if (line->stamp) {
+                line->stamp->time += shift;
+            }
+        }
+        m_builder.setZoneShift(laneOf(member), shift);
+        m_builder.report().remarks.push_back(
+            fmt::format("By its votes, the log of {} is of another time zone.",
+                        m_builder.nameOf(laneOf(member))));
+    }
+}
+
+void MemberWriter::tell(LinesOfMembers& members)
+{
+    for (const auto& member : m_log.m_members) {
+        m_names[member.name] += !member.sameAs && member.run == m_run.value_or(0) ? 1 : 0;
+    }
+    shiftZones(members);
+    for (auto& member : members) {
+        order(member.second);
+        markStops(member.second);
+        gatherAsks(member.second);
+    }
+    // Equal stamps stand in this order, so it must not be that in which the files were named.
+    std::set<std::pair<std::string_view, NodeId>> byFile;
+    for (const auto& [member, lines] : members) {
+        byFile.emplace(m_builder.fileOf(lines.front()->place), member);
+    }
+    for (const auto& each : byFile) {
+        Turn turn;
+        for (const auto* line : members.at(each.second)) {
+            if (m_builder.failed()) {
+                return;
+            }
+            tellLine(*line, turn);
+        }
+    }
+}
+
+NodeId MemberWriter::laneOf(NodeId member)
+{
+    member = m_log.resolved(member);
+    if (!member) {
+        return {};
+    }
+    auto& lane = m_lanes[member];
+    if (!lane) {
+        const auto& known = m_log.m_members[member.value - 1];
+        lane = m_builder.node(known.id);
+        if (!known.name.empty() && !known.hasSeveralNames && m_names[known.name] == 1 && lane) {
+            m_builder.rename(lane, known.name);
+        }
+    }
+    return lane;
+}
+
+/// Excerpts are shown in the order of their times. The rules do not rely on that order.
+void MemberWriter::order(std::vector<MemberLine*>& lines)
+{
+    std::vector<MemberExcerpt> excerpts;
+    for (auto* line : lines) {
+        if (excerpts.empty() || excerpts.back().lines.back()->block != line->block) {
+            excerpts.push_back({.number = excerpts.size()});
+        }
+        excerpts.back().lines.push_back(line);
+    }
+    bool reversed = false;
+    for (auto& excerpt : excerpts) {
+        reversed = turnIfReversed(excerpt.lines) || reversed;
+        for (auto* line : excerpt.lines) {
+            if (line->stamp && excerpt.last && stepsBack(*excerpt.last, *line->stamp)) {
+                line->seam = judge::raft::Action::Gap;
+            }
+            excerpt.first = excerpt.first ? excerpt.first : line->stamp;
+            excerpt.last = line->stamp ? line->stamp : excerpt.last;
+        }
+    }
+    if (reversed) {
+        m_builder.report().remarks.push_back(
+            fmt::format("The lines of {} stand newest first, and were read from the end.",
+                        m_builder.nameOf(laneOf(lines.front()->node))));
+    }
+    auto time = Duration::min();
+    std::vector<std::pair<Duration, std::size_t>> byTime;
+    for (const auto& excerpt : excerpts) {
+        time = excerpt.first ? excerpt.first->time : time;
+        byTime.emplace_back(time, excerpt.number);
+    }
+    std::ranges::sort(byTime);
+    lines.clear();
+    const MemberExcerpt* before = nullptr;
+    for (const auto& each : byTime) {
+        const auto& excerpt = excerpts[each.second];
+        if (before != nullptr) {
+            const bool follows = before->number < excerpt.number && before->last && excerpt.first
+                && before->last->time < excerpt.first->time;
+            excerpt.lines.front()->seam =
+                follows ? judge::raft::Action::Gap : judge::raft::Action::Overlap;
+        }
+        lines.insert(lines.end(), excerpt.lines.begin(), excerpt.lines.end());
+        before = &excerpt;
+    }
+}
+
+/// A request for a vote is known by its term. Pre-votes repeat theirs, so they are counted.
+void MemberWriter::gatherAsks(const std::vector<MemberLine*>& lines)
+{
+    auto time = Duration::min();
+    for (const auto* line : lines) {
+        time = std::max(time, line->stamp ? line->stamp->time : time);
+        if (line->sentence == nullptr) {
+            continue;
+        }
+        const auto& facts = line->sentence->facts;
+        const Pair pair{line->node, m_log.resolved(facts.peer), facts.preVote};
+        if (line->sentence->arrow == Arrow::Asks) {
+            auto& asks = m_asks[pair];
+            const auto ballot = facts.ballot.value_or(0);
+            asks.push_back({time, ballot, facts.preVote ? asks.size() + 1 : ballot});
+        } else if (line->sentence->arrow == Arrow::HearsAnswer) {
+            m_answered.emplace(pair,
+                               facts.preVote ? m_asks[pair].size() : facts.ballot.value_or(0));
+        }
+    }
+}
+
+/// The candidate's last request before a line that does not name the request's term.
+MemberWriter::Ask* MemberWriter::askBefore(const Pair& pair, const MemberLine& line)
+{
+    if (!line.stamp) {
+        return nullptr;
+    }
+    auto& asks = m_asks[pair];
+    const auto after = std::ranges::upper_bound(
+        asks, line.stamp->time + line.stamp->grain - Duration(1), {}, &Ask::time);
+    if (after == asks.begin()) {
+        return nullptr;
+    }
+    auto& ask = *std::prev(after);
+    const auto& own = line.sentence->facts.term;
+    return ask.received || (own && ask.ballot < *own) ? nullptr : &ask;
+}
+
+Content MemberWriter::requestOf(const RaftFacts& facts, std::optional<std::uint64_t> index,
+                                std::optional<std::uint64_t> term)
+{
+    std::vector<Field> fields;
+    if (facts.ballot) {
+        fields.push_back({"term", *facts.ballot});
+    }
+    if (index && term) {
+        fields.push_back({"lastLogIndex", *index});
+        fields.push_back({"lastLogTerm", *term});
+    }
+    return m_builder.content(facts.preVote ? "RequestPreVote" : "RequestVote", fields);
+}
+
+Content MemberWriter::answerOf(const RaftFacts& facts, bool granted)
+{
+    const auto* name = facts.preVote ? "PreVote" : "Vote";
+    return facts.ballot ? m_builder.content(name, {{"term", *facts.ballot}, {"granted", granted}})
+                        : m_builder.content(name, {{"granted", granted}});
+}
+
+/// A voter may log a request twice: when it raises its term, and when it answers.
+Mark MemberWriter::tellRequest(const MemberLine& given, const Line& line, RaftFacts& facts,
+                               Turn& turn)
+{
+    const Pair pair{m_log.resolved(given.sentence->facts.peer), given.node, facts.preVote};
+    if (turn.request && turn.requester == pair && facts.ballot == turn.requestKey) {
+        return {};
+    }
+    const bool guessed = facts.preVote || !facts.ballot;
+    turn.requester = pair;
+    turn.requestKey = guessed ? ~std::uint64_t{0} : *facts.ballot;
+    if (auto* ask = guessed ? askBefore(pair, given) : nullptr) {
+        ask->received = true;
+        facts.ballot = ask->ballot;
+        turn.requestKey = ask->key;
+    }
+    const auto content = requestOf(facts, facts.candidateIndex, facts.candidateTerm);
+    turn.request = m_builder.receive(
+        line, {facts.peer, content, keyOfVote('q', facts.preVote, turn.requestKey), guessed});
+    return turn.request;
+}
+
+/// Returns the first event of the line; none if it has no arrow.
+Mark MemberWriter::tellArrows(const MemberLine& given, const Line& line, RaftFacts& facts,
+                              Turn& turn)
+{
+    const auto& sentence = *given.sentence;
+    if (!facts.peer || facts.peer == line.node || sentence.arrow == Arrow::None) {
+        return {};
+    }
+    const Pair pair{given.node, m_log.resolved(sentence.facts.peer), facts.preVote};
+    if (sentence.arrow == Arrow::Asks) {
+        const auto key = facts.preVote ? ++turn.asks[pair] : facts.ballot.value_or(0);
+        return m_builder.send(line,
+                              {facts.peer, requestOf(facts, facts.lastIndex, facts.lastTerm),
+                               keyOfVote('q', facts.preVote, key), false,
+                               m_answered.contains({pair, key})});
+    }
+    if (sentence.arrow == Arrow::HearsAnswer) {
+        const auto key = facts.preVote ? turn.asks[pair] : facts.ballot.value_or(0);
+        return m_builder.receive(line,
+                                 {facts.peer,
+                                  answerOf(facts, facts.action == judge::raft::Action::HearGrant),
+                                  keyOfVote('a', facts.preVote, key)});
+    }
+    const bool asked = sentence.arrow == Arrow::IsAsked;
+    auto first = asked
+        ? tellRequest(given, line, facts, turn)
+        : m_builder.receive(
+            line,
+            {facts.peer,
+             m_builder.content(sentence.message, {{"term", facts.ballot.value_or(0)}})});
+    if (sentence.ignored || facts.action == judge::raft::Action::Refuse) {
+        using enum node::Reason::Kind;
+        m_builder.explain(asked ? turn.request : first,
+                          {sentence.ignored ? Ignores : Refuses, facts.why});
+    }
+    if (asked && sentence.answers) {
+        const auto sent = m_builder.send(line,
+                                         {facts.peer, answerOf(facts, *sentence.answers),
+                                          keyOfVote('a', facts.preVote, turn.requestKey)});
+        if (!first) {
+            m_builder.cause(turn.request, first = sent);
+        }
+    }
+    if (asked && facts.action != judge::raft::Action::None) {
+        turn.request = {};
+    }
+    return first;
+}
+
+/// Returns the event of a start or an end; none for another line.
+Mark MemberWriter::tellLife(const MemberLine& given, const Line& line, RaftFacts& facts, Turn& turn)
+{
+    using trace::Kind;
+    const auto time = given.stamp.value_or(Stamp{}).time;
+    // The lines of a start may be missing, and other threads write for a moment after an end.
+    const bool isBack = turn.down && given.stamp && time - *turn.down > std::chrono::seconds(1)
+        && (facts.role || facts.term || (!m_run && !given.isForeign && facts.clue == Clue::None));
+    if (given.starts || isBack) {
+        turn.request = {};
+        facts.restarted = true;
+        return std::exchange(turn.down, std::nullopt) || m_run
+            ? m_builder.event(line, turn.begun ? Kind::Restart : Kind::Start)
+            : Mark();
+    }
+    const bool dies = facts.clue == Clue::Fatal;
+    if (turn.down || !(dies || (given.stops && m_run && !facts.role))) {
+        return {};
+    }
+    turn.down = given.stamp ? time : turn.newest;
+    return m_builder.event(
+        line, Kind::Crash, {},
+        static_cast<std::uint8_t>(dies ? trace::CrashReason::Hand : trace::CrashReason::Stopped));
+}
+
+void MemberWriter::tellLine(const MemberLine& given, Turn& turn)
+{
+    const Line line{laneOf(given.node), given.place, given.stamp, given.text, given.topic};
+    auto facts = given.sentence != nullptr ? given.sentence->facts : RaftFacts();
+    for (auto* node : {&facts.vote, &facts.leader}) {
+        *node = *node ? std::optional(laneOf(**node)) : std::nullopt;
+    }
+    facts.peer = laneOf(facts.peer);
+    facts.lostLeader = laneOf(facts.lostLeader);
+    facts.seam = given.seam;
+    auto mark = tellLife(given, line, facts, turn);
+    if (!mark && given.sentence != nullptr) {
+        mark = tellArrows(given, line, facts, turn);
+    }
+    // The library logs its configuration before its start.
+    turn.begun = turn.begun || given.starts || facts.term || facts.role || facts.leader
+        || facts.clue != Clue::None || facts.action != judge::raft::Action::None;
+    turn.newest = given.stamp ? given.stamp->time : turn.newest;
+    mark = mark ? mark : m_builder.note(line);
+    if (!given.trace.empty()) {
+        m_builder.extend(mark, given.trace);
+    }
+    if (given.sentence != nullptr || facts.restarted || given.seam != judge::raft::Action::None) {
+        m_builder.raft(mark, std::move(facts));
+    }
+    m_builder.understood(given.lines);
+}
+
+} // namespace lightcone::importing

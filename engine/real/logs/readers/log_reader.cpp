@@ -1,0 +1,178 @@
+#include "engine/real/logs/readers/log_reader.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <thread>
+#include <vector>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr std::size_t maxFollowedLineBytes = 1 << 20;
+constexpr std::size_t maxFollowedFiles = 500; ///< each needs a descriptor
+
+/// Polls, because inotify misses the writes of other machines to a shared folder.
+class PlannedLineSource final : public LineSource
+{
+public:
+    explicit PlannedLineSource(FollowPlan plan)
+        : m_plan(std::move(plan))
+    {
+    }
+
+    bool read(LineSink& sink) override
+    {
+        using namespace std::chrono_literals;
+        for (const auto& command : std::exchange(m_plan.commands, {})) {
+            m_streams.push_back(
+                commandReader(command, m_watchdog ? *m_watchdog : m_watchdog.emplace(), sink));
+        }
+        if (const auto now = std::chrono::steady_clock::now(); now >= m_nextScan) {
+            scan(sink);
+            m_nextScan = now + 400ms;
+        }
+        bool isBusy = false;
+        const auto hasEnded = [&](const std::unique_ptr<LogReader>& reader) {
+            const auto activity = reader->poll();
+            isBusy = isBusy || activity == LogReader::Activity::Busy;
+            return activity == LogReader::Activity::Ended;
+        };
+        std::erase_if(m_streams, hasEnded);
+        std::erase_if(m_files, [&](const auto& each) { return hasEnded(each.second); });
+        std::this_thread::sleep_for(isBusy ? 4ms : 50ms);
+        return !m_streams.empty() || !m_plan.paths.empty();
+    }
+
+private:
+    void scan(LineSink& sink)
+    {
+        for (const auto& path : std::exchange(m_plan.paths, {})) {
+            std::error_code ignored;
+            if (path == "-" || std::filesystem::is_fifo(path, ignored)) {
+                m_files.erase(path);
+                m_streams.push_back(pipeReader(path, sink));
+                continue;
+            }
+            m_plan.paths.push_back(path);
+            if (!std::filesystem::is_directory(path, ignored)) {
+                addFile(path, path, sink);
+                continue;
+            }
+            if (m_files.erase(path) > 0) { // it did not exist before
+                sink.setState(path, session::LiveNode::State::Connected, {});
+            }
+            for (const auto& file : filesBelow(path)) {
+                const auto extension = std::filesystem::path(file).extension();
+                if (extension != ".gz" && extension != ".mapping" && extension != ".follow") {
+                    addFile(file, path, sink);
+                }
+            }
+        }
+    }
+
+    void addFile(const std::string& path, const std::string& given, LineSink& sink)
+    {
+        if (m_files.contains(path)) {
+            return;
+        }
+        if (m_files.size() < maxFollowedFiles) {
+            m_files[path] = fileReader(path, path != given, m_known, sink);
+        } else if (!std::exchange(m_wasFull, true)) {
+            sink.setState(given, session::LiveNode::State::Refused,
+                          fmt::format("only {} files are followed", maxFollowedFiles));
+        }
+    }
+
+    FollowPlan m_plan; ///< without the commands and pipes that have a reader
+    std::optional<process::Watchdog> m_watchdog;
+    std::deque<FileFingerprint> m_known;
+    std::vector<std::unique_ptr<LogReader>> m_streams;
+    std::map<std::string, std::unique_ptr<LogReader>> m_files;
+    std::chrono::steady_clock::time_point m_nextScan;
+    bool m_wasFull = false;
+};
+
+} // namespace
+
+LogReader::Activity LogReader::poll()
+{
+    const auto activity = readMore();
+    const auto now = Clock::now();
+    m_lastWhole = m_partial.empty() ? now : m_lastWhole;
+    if (m_state) {
+        const bool waits =
+            m_state == State::Connected && now - m_lastWhole > std::chrono::seconds(1);
+        if (waits) {
+            m_why.clear(); // It would be told again when the line is complete.
+        }
+        const std::pair shown(*m_state, waits ? "its last line is not complete yet" : m_why);
+        if (std::exchange(m_reported, shown) != shown) {
+            m_sink.setState(m_name, shown.first, shown.second);
+        }
+    }
+    return activity;
+}
+
+void LogReader::feed(std::string_view bytes)
+{
+    std::string lines;
+    while (!bytes.empty()) {
+        const auto end = bytes.find('\n');
+        auto piece = bytes.substr(0, end);
+        bytes.remove_prefix(std::min(piece.size() + 1, bytes.size()));
+        // A writer without O_APPEND leaves a hole of zeros after a truncation.
+        piece.remove_prefix(std::min(piece.find_first_not_of('\0'), piece.size()));
+        if (!m_skipsLine) {
+            m_partial += piece;
+        }
+        if (m_partial.size() > maxFollowedLineBytes) {
+            note(fmt::format("a line over 1 MiB is left out after line {}", m_lineCount));
+            m_partial.clear();
+            m_skipsLine = true;
+        }
+        if (end != bytes.npos) {
+            if (!std::exchange(m_skipsLine, false) && accepts(m_partial)) {
+                lines.append(m_partial).push_back('\n');
+                ++m_lineCount;
+            }
+            m_partial.clear();
+        }
+    }
+    if (!lines.empty()) {
+        m_sink.append(m_name, lines);
+    }
+}
+
+void LogReader::finishLine()
+{
+    feed(m_partial.empty() ? "" : "\n");
+}
+
+void LogReader::dropPartialLine()
+{
+    m_skipsLine = false;
+    if (!std::exchange(m_partial, {}).empty()) {
+        note(fmt::format("half a line is left out after line {}", m_lineCount));
+    }
+}
+
+void LogReader::setState(State state, std::string why)
+{
+    m_state = state;
+    m_why = std::move(why);
+    m_lastWhole = Clock::now(); // or a partial line would hide the news
+}
+
+void LogReader::note(std::string text)
+{
+    m_sink.remark(m_name, fmt::format("Log {}: {}.", m_name, text));
+    setState(m_state.value_or(State::Connected), std::move(text));
+}
+
+std::unique_ptr<LineSource> lineSourceOf(const FollowPlan& plan)
+{
+    return std::make_unique<PlannedLineSource>(plan);
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,259 @@
+#include "engine/analysis/checkers/raft/judge.h"
+
+#include "engine/real/logs/run/builder.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <utility>
+
+namespace lightcone::importing {
+
+namespace {
+
+using judge::raft::Action;
+
+std::optional<judge::raft::Role> roleForRules(std::optional<RaftRole> role)
+{
+    switch (role.value_or(RaftRole::Unknown)) {
+    case RaftRole::Follower:
+    case RaftRole::Learner:
+        return judge::raft::Role::Follower;
+    case RaftRole::PreCandidate:
+        return judge::raft::Role::PreCandidate;
+    case RaftRole::Candidate:
+        return judge::raft::Role::Candidate;
+    case RaftRole::Leader:
+        return judge::raft::Role::Leader;
+    case RaftRole::Unknown:
+        break;
+    }
+    return std::nullopt;
+}
+
+void fillFact(judge::raft::Fact& fact, const RaftFacts& told)
+{
+    fact.term = told.term;
+    fact.role = roleForRules(told.role);
+    fact.vote = told.vote.value_or(NodeId());
+
+    fact.log = {told.lastTerm, told.lastIndex};
+    fact.commit = told.commit;
+    fact.peerLog = {told.candidateTerm, told.candidateIndex};
+    fact.action = told.action;
+    fact.peer = told.peer;
+    fact.ballot = told.ballot;
+    fact.preVote = told.preVote;
+
+    if (told.action != Action::None) {
+        return;
+    }
+    if (told.refused) {
+        fact.action = Action::Refuse;
+        fact.peer = told.refused;
+    } else if (told.timedOut) {
+        fact.action = Action::Campaign;
+    } else if (fact.vote && told.candidateTerm) {
+        // Only a line that names the candidate's log is certain to be the moment of the vote.
+        fact.action = Action::Grant;
+        fact.peer = fact.vote;
+    }
+}
+
+/// Gives the facts of a run to Raft's rules, and writes what they find into the run.
+class RaftRuleChecker
+{
+public:
+    explicit RaftRuleChecker(Builder& builder)
+        : m_builder(builder)
+        , m_judge({showsStarts(builder)}, [&builder](NodeId node) { return builder.nameOf(node); })
+        , m_onlyCampaignsHaveTerms(
+              std::ranges::all_of(builder.facts(), [](const Builder::Told& each) {
+                  return !each.facts.term || (each.facts.termIsGuess && each.facts.timedOut);
+              }))
+    {
+    }
+
+    void listen()
+    {
+        for (const auto& [mark, told] : m_builder.facts()) {
+            const judge::raft::Fact plain{.node = m_builder.seen(mark).node, .place = ++m_places};
+            if (isClient(plain.node)) {
+                continue;
+            }
+            for (const auto action : {told.seam, told.restarted ? Action::Boot : Action::None}) {
+                if (action != Action::None) {
+                    auto fact = plain;
+                    fact.action = action;
+                    m_judge.add(fact);
+                }
+            }
+            auto fact = plain;
+            fillFact(fact, told);
+            if (m_onlyCampaignsHaveTerms) {
+                carryTerm(fact);
+            } else {
+                weighTerm(fact, told.termIsGuess);
+            }
+            m_judge.add(fact);
+        }
+    }
+
+    void tellVerdicts()
+    {
+        auto verdicts = m_judge.verdicts();
+        const auto& options = m_builder.raftOptions();
+        for (std::size_t i = 0; i < (options.rules == Rules::All ? verdicts.size() : 1); ++i) {
+            auto verdict = withDoubts(
+                verdicts.at(i),
+                i == 0 && (options.mayBeSeveralClusters || areOfTwoTimes(verdicts.at(i))));
+            const auto& card = judge::raft::cardOf(static_cast<judge::raft::Rule>(i));
+            const auto rule = m_builder.rule(
+                {std::string(card.name), std::string(card.sentence), std::string(card.section)});
+            if (verdict.earlier) {
+                const auto place = m_builder.seen(toldAt(verdict.earlier).mark).place;
+                verdict.text +=
+                    fmt::format(" (against {}:{})", m_builder.fileOf(place), place.line);
+            }
+            auto mark = verdict.event ? toldAt(verdict.event).mark : Mark();
+            if (i == 0 && options.onLeaders
+                && (verdict.isVacuous() || verdict.standing() == judge::Standing::Holds)) {
+                verdict = *options.onLeaders;
+                mark = Mark(static_cast<std::uint32_t>(verdict.event.value));
+            }
+            if (options.mayHaveOldNodes && verdict.standing() > judge::Standing::Holds) {
+                verdict = judge::Verdict::notJudged(
+                    "nodes of the run before may still write, so it is not known whether "
+                    + verdict.finding());
+            }
+            if (i > 0 && options.restartsNodes && !showsStarts(m_builder)
+                && verdict.standing() == judge::Standing::Suspect) {
+                verdict =
+                    judge::Verdict::notJudged("this test restarts nodes, and no line shows when");
+            }
+            if (i == 0 && verdict.standing() == judge::Standing::Holds) {
+                tellScope(verdict.examined());
+            }
+            m_builder.record(mark, rule, verdict);
+        }
+    }
+
+private:
+    struct Member
+    {
+        bool leads = false;
+        bool hasOtherRoles = false;
+        bool lacksTerm = false; ///< no line has stated that of its lead yet
+        std::optional<std::uint64_t> term{};
+    };
+
+    void tellScope(std::uint64_t terms)
+    {
+        if (const auto lines = m_builder.raftOptions().unreadLines; lines > 0) {
+            m_builder.report().remarks.push_back(
+                fmt::format("'One leader a term' holds only for the {} whose leader was read. {} "
+                            "not read in full, and could hide another leader.",
+                            terms == 1 ? "one term" : fmt::format("{} terms", terms),
+                            lines == 1 ? "One line was" : fmt::format("{} lines were", lines)));
+        }
+    }
+
+    /// A log without a single start may be one that leaves them out.
+    static bool showsStarts(const Builder& builder)
+    {
+        return std::ranges::any_of(builder.facts(), [&](const Builder::Told& each) {
+            return each.facts.restarted && !builder.seen(each.mark).text.empty();
+        });
+    }
+
+    /// A win gets the term of its campaign's first line. That may be one less, but is so for all.
+    void carryTerm(judge::raft::Fact& fact)
+    {
+        auto& term = m_members[fact.node].term;
+        const auto own = std::exchange(fact.term, std::nullopt);
+        if (fact.role == judge::raft::Role::Leader) {
+            fact.term = std::exchange(term, std::nullopt);
+        } else if (own || fact.role == judge::raft::Role::Follower) {
+            term = own;
+        }
+    }
+
+    /// An inferred column may hold the term of a message, or one before a change. So it counts only
+    /// in the first line of a lead that has it. Without the role, that line must agree with the
+    /// last one before the win.
+    void weighTerm(judge::raft::Fact& fact, bool isGuess)
+    {
+        auto& member = m_members[fact.node];
+        const bool saysLeader = fact.role == judge::raft::Role::Leader;
+        if (fact.role) {
+            member.lacksTerm =
+                saysLeader && (member.lacksTerm || !member.leads || !member.hasOtherRoles);
+            member.leads = saysLeader;
+            member.hasOtherRoles = member.hasOtherRoles || !saysLeader;
+        }
+        if (!fact.term) {
+            return;
+        }
+        const bool agrees = std::exchange(member.term, fact.term) == fact.term;
+        const bool counts = std::exchange(member.lacksTerm, false) && (saysLeader || agrees);
+        if (isGuess && counts) {
+            fact.role = judge::raft::Role::Leader;
+        } else if (isGuess) {
+            fact.term.reset();
+        }
+    }
+
+    [[nodiscard]] const Builder::Told& toldAt(EventId place) const
+    {
+        return m_builder.facts()[place.value - 1];
+    }
+
+    /// A folder may still hold a node's file from an earlier run.
+    [[nodiscard]] bool areOfTwoTimes(const judge::Verdict& verdict) const
+    {
+        if (!verdict.event || !verdict.earlier) {
+            return false;
+        }
+        const auto endsOf = [this](EventId place) {
+            return m_builder.endsOf(m_builder.seen(toldAt(place).mark).node);
+        };
+        const auto end = m_builder.seen(endsOf(verdict.earlier).second);
+        const auto begin = m_builder.seen(endsOf(verdict.event).first);
+        return end.place.input != begin.place.input && begin.at - end.at > std::chrono::minutes(1);
+    }
+
+    [[nodiscard]] judge::Verdict withDoubts(const judge::Verdict& verdict, bool mayBeSeveral) const
+    {
+        const auto isGuess = [this](EventId place) {
+            return place && (toldAt(place).facts.isGuess || toldAt(place).facts.termIsGuess);
+        };
+        const bool isInferred = isGuess(verdict.event) || isGuess(verdict.earlier);
+        if (!verdict.isBroken() || (!isInferred && !mayBeSeveral)) {
+            return verdict;
+        }
+        auto doubted =
+            judge::Verdict::doubted(verdict.text,
+                                    isInferred ? "the mapping of these lines is inferred"
+                                               : "no line shows that they are of one cluster",
+                                    verdict.event);
+        doubted.earlier = verdict.earlier;
+        return doubted;
+    }
+
+    Builder& m_builder;
+    judge::raft::Judge m_judge;
+    bool m_onlyCampaignsHaveTerms;
+    std::uint64_t m_places = 0; ///< Fact::place is the number in Builder::facts(), from 1
+    std::map<NodeId, Member> m_members;
+};
+
+} // namespace
+
+void judgeRaft(Builder& builder)
+{
+    RaftRuleChecker checker(builder);
+    checker.listen();
+    checker.tellVerdicts();
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,135 @@
+/// A lane keeps its order, so one stamp that is hours ahead would take all later lines with it.
+
+#include "engine/real/logs/input/zones.h"
+#include "engine/real/logs/run/draft.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+namespace {
+
+/// Threads and buffers bring lines out of order by less than this.
+constexpr Duration usualDisorder = std::chrono::minutes(1);
+constexpr Duration slackOfZones = std::chrono::minutes(5);
+constexpr std::size_t mostOddInARow = 3;
+
+/// The events with a stamp that one file gives one lane.
+using StampedEntries = std::vector<Entry*>;
+
+/// The first step back that is the difference of two time zones; zero if there is none.
+Quarters zoneStepIn(const StampedEntries& all)
+{
+    for (std::size_t i = 1; i < all.size(); ++i) {
+        const auto step = all[i - 1]->stamp - all[i]->stamp;
+        const auto zone = std::chrono::round<Quarters>(step);
+        if (zone >= std::chrono::hours(1) && zone <= std::chrono::hours(26)
+            && step < zone + usualDisorder && step > zone - slackOfZones) {
+            return zone;
+        }
+    }
+    return {};
+}
+
+/// Two loggers may take turns, each in its own zone. Moves the rarer one's lines, and returns them.
+StampedEntries joinZones(const StampedEntries& all)
+{
+    const auto zone = zoneStepIn(all);
+    std::array<StampedEntries, 2> sides{StampedEntries{all.front()}, StampedEntries()};
+    std::size_t turns = 0;
+    Quarters apart{}; // how far the second side is ahead
+    for (std::size_t i = 1; zone != Quarters() && i < all.size(); ++i) {
+        const auto step = all[i]->stamp - all[i - 1]->stamp;
+        if (abs(abs(step) - zone) < slackOfZones) {
+            const auto ahead = (step > Duration()) == (turns % 2 == 0) ? zone : -zone;
+            if (turns++ > 0 && ahead != apart) {
+                return {};
+            }
+            apart = ahead;
+        }
+        sides.at(turns % 2).push_back(all[i]);
+    }
+    if (turns < 2) {
+        return {};
+    }
+    const bool movesFirst = sides[0].size() < sides[1].size();
+    const auto& rarer = movesFirst ? sides[0] : sides[1];
+    for (auto* entry : rarer) {
+        entry->moved = static_cast<std::int8_t>((movesFirst ? apart : -apart).count());
+        entry->stamp += Quarters(entry->moved);
+    }
+    return rarer;
+}
+
+/// The few stamps without which the others are in order.
+StampedEntries outliersIn(const StampedEntries& all)
+{
+    const auto falls = [&](std::size_t from, std::size_t to) {
+        return to < all.size() && all[from]->stamp - all[to]->stamp > usualDisorder;
+    };
+    StampedEntries odd;
+    for (std::size_t i = 1; i < all.size(); ++i) {
+        if (!falls(i - 1, i) || falls(i, i + 1)) {
+            continue;
+        }
+        auto first = i - 1;
+        while (first > 0 && i - first <= mostOddInARow && falls(first - 1, i)) {
+            --first;
+        }
+        const auto count = i - first;
+        if (i + 1 < all.size() && !falls(i - 1, i + 1)) {
+            odd.push_back(all[i]);
+        } else if (count <= mostOddInARow
+                   && (falls(i - 1, i + count) || (count == 1 && first > 0))) {
+            std::ranges::copy(std::span(all).subspan(first, count), std::back_inserter(odd));
+        }
+    }
+    return odd;
+}
+
+void reportOddStamps(Draft& draft, const StampedEntries& odd, std::string_view what)
+{
+    if (!odd.empty() && odd.front()->place.input < draft.archive->files.size()) {
+        const auto place = odd.front()->place;
+        draft.report.remarks.push_back(
+            fmt::format("{}: {}:{}{}.", what, draft.archive->files[place.input], place.line,
+                        odd.size() > 1 ? fmt::format(" and {} more", odd.size() - 1) : ""));
+    }
+}
+
+} // namespace
+
+void mendOddStamps(Draft& draft)
+{
+    std::map<std::uint32_t, StampedEntries> files;
+    for (auto& entry : draft.archive->entries) {
+        if (entry.grain != 0) {
+            files[entry.place.input].push_back(&entry);
+        }
+    }
+    settleZones(files, &Entry::stamp);
+    // Vector clocks, and not the file, give the order of their lanes.
+    if (!draft.clocks.empty()) {
+        return;
+    }
+    StampedEntries moved;
+    StampedEntries odd;
+    for (const auto& file : files) {
+        std::map<NodeId, StampedEntries> lanes;
+        for (auto* entry : file.second) {
+            lanes[entry->lane].push_back(entry);
+        }
+        for (const auto& lane : lanes) {
+            std::ranges::copy(joinZones(lane.second), std::back_inserter(moved));
+            std::ranges::copy(outliersIn(lane.second), std::back_inserter(odd));
+        }
+    }
+    for (auto* entry : odd) {
+        entry->stamp = {};
+        entry->grain = 0;
+    }
+    reportOddStamps(draft, moved, "Lines of another time zone than those around them are moved");
+    reportOddStamps(draft, odd, "Stamps that do not fit the lines around them are not used");
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,183 @@
+#include "engine/real/logs/run/draft.h"
+
+#include <algorithm>
+#include <chrono>
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+namespace {
+
+/// The time that is nearest to `near`, of all that a stamp without a day or a year can mean.
+Duration completedStamp(const Entry& entry, Duration near)
+{
+    using namespace std::chrono;
+    if (entry.since == Stamp::Since::Midnight) {
+        const auto time = entry.stamp % days(1);
+        return time + round<days>(near - time);
+    }
+    const auto time = entry.stamp % days(366);
+    const year_month_day written(sys_days(year(yearOfYearless) / January / 1) + floor<days>(time));
+    const auto around = year_month_day(sys_days(floor<days>(near))).year();
+    Duration best = Duration::max() / 2;
+    for (const auto each : {around - years(1), around, around + years(1)}) {
+        const Duration meant =
+            sys_days(each / written.month() / written.day()).time_since_epoch() + time % days(1);
+        best = abs(meant - near) < abs(best - near) ? meant : best;
+    }
+    return best;
+}
+
+/// A stamp is completed by the one before it on its lane; the first by the run's fullest stamp.
+/// Returns whether a lane's stamps jump.
+bool completeStamps(Draft& draft, const Entry& fullest)
+{
+    using namespace std::chrono;
+    constexpr Duration middle = sys_days(year(yearOfYearless) / July / 1).time_since_epoch();
+    const bool counts = fullest.since == Stamp::Since::Anything;
+    const auto anchor = counts || fullest.since == Stamp::Since::Epoch
+        ? fullest.stamp
+        : completedStamp(fullest, middle);
+    std::vector<Duration> near(draft.laneCount(), anchor);
+    std::optional<Duration> firstCount;
+    bool jumps = false;
+    for (auto& entry : draft.archive->entries) {
+        if (entry.grain == 0 || counts) {
+            continue;
+        }
+        auto& before = near[draft.laneNumber(entry.lane)];
+        if (entry.since == Stamp::Since::Anything) {
+            firstCount = firstCount.value_or(entry.stamp);
+            entry.stamp = anchor + (entry.stamp - *firstCount);
+        } else if (entry.since != Stamp::Since::Epoch) {
+            entry.stamp = completedStamp(entry, before);
+        }
+        jumps |= entry.stamp < before - minutes(1) || entry.stamp > before + minutes(10);
+        before = entry.stamp = std::clamp(entry.stamp, Duration{}, latestStamp - days(400));
+    }
+    return jumps;
+}
+
+/// An event without a stamp follows the one before it in its file, where that says anything. The
+/// first ones of a lane stand at its first stamp.
+void fillMissingStamps(Draft& draft)
+{
+    const Entry* before = nullptr;
+    for (auto& entry : draft.archive->entries) {
+        if (entry.grain != 0) {
+            before = &entry;
+        } else if (before != nullptr && before->place.input == entry.place.input
+                   && (draft.oneClock || !entry.lane || !entry.previous)) {
+            entry.stamp = before->stamp;
+        }
+    }
+    for (std::size_t lane = 1; lane < draft.laneCount() && !draft.oneClock; ++lane) {
+        auto first = draft.lane(lane).first;
+        while (first && draft[first].grain == 0) {
+            first = draft[first].next;
+        }
+        for (auto mark = first ? draft[first].previous : Mark(); mark;
+             mark = draft[mark].previous) {
+            draft[mark].stamp = draft[first].stamp;
+        }
+    }
+}
+
+/// Merges the events that several files have added to each member's lane. Those of a file without
+/// times stand at the end.
+void sortLanes(Draft& draft)
+{
+    const auto end = std::ranges::max(draft.archive->entries, {}, &Entry::stamp).stamp;
+    for (std::size_t number = 1; number < draft.members.size(); ++number) {
+        auto& lane = draft.members[number];
+        std::map<std::uint32_t, Duration> newest; // by file
+        std::vector<std::pair<Duration, Mark>> order;
+        for (auto mark = lane.first; mark; mark = draft[mark].next) {
+            if (draft[mark].grain != 0) {
+                newest.try_emplace(draft[mark].place.input, draft[mark].stamp);
+            }
+        }
+        for (auto mark = lane.first; mark; mark = draft[mark].next) {
+            auto& entry = draft[mark];
+            auto& time = newest.try_emplace(entry.place.input, end).first->second;
+            time = entry.grain != 0 ? std::max(time, entry.stamp) : time;
+            entry.stamp = entry.grain != 0 ? entry.stamp : time;
+            order.emplace_back(time, mark);
+        }
+        std::sort(order.begin(), order.end());
+        lane.first = lane.last = {};
+        for (const auto& each : order) {
+            draft[each.second].previous = draft[each.second].next = {};
+            draft.link(each.second, lane.last);
+        }
+    }
+}
+
+} // namespace
+
+void placeInTime(Draft& draft)
+{
+    auto& entries = draft.archive->entries;
+    const Entry* fullest = nullptr;
+    for (const auto& entry : entries) {
+        if (entry.grain != 0 && (fullest == nullptr || entry.since > fullest->since)) {
+            fullest = &entry;
+        }
+    }
+    if (fullest == nullptr) {
+        return;
+    }
+    draft.archive->hasTimes = true;
+    if (completeStamps(draft, Entry(*fullest))) {
+        mendOddStamps(draft);
+    }
+    auto first = Duration::max();
+    for (const auto& entry : entries) {
+        first = entry.grain != 0 ? std::min(first, entry.stamp) : first;
+    }
+    bool missing = false;
+    for (auto& entry : entries) {
+        entry.stamp -= entry.grain != 0 ? first : Duration{};
+        missing |= entry.grain == 0;
+    }
+    draft.beginning = first;
+    draft.since = fullest->since;
+    if (missing) {
+        fillMissingStamps(draft);
+    }
+    if (draft.mergesFiles) {
+        sortLanes(draft);
+    }
+}
+
+std::string Builder::timeOf(Mark mark, bool withDate) const
+{
+    using namespace std::chrono;
+    auto& draft = *m_draft;
+    const auto& entry = draft[mark];
+    if (entry.grain == 0) {
+        return {};
+    }
+    const auto time = entry.stamp + draft.lane(entry.lane).zone - Quarters(entry.moved);
+    if (draft.since == Stamp::Since::Anything) {
+        return toText(time);
+    }
+    const auto day = floor<days>(draft.beginning + time);
+    const year_month_day date{sys_days(day)};
+    const hh_mm_ss clock(floor<milliseconds>(draft.beginning + time - day));
+    std::string text;
+    if (withDate && draft.since >= Stamp::Since::NewYear) {
+        const bool hasYear = draft.since == Stamp::Since::Epoch;
+        text = fmt::format("{}{:02}-{:02} ",
+                           hasYear ? fmt::format("{}-", static_cast<int>(date.year())) : "",
+                           static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()));
+    }
+    text += fmt::format("{:02}:{:02}:{:02}.{:03}", clock.hours().count(), clock.minutes().count(),
+                        clock.seconds().count(), clock.subseconds().count());
+    for (Duration digit = milliseconds(1); digit < Duration(entry.grain); digit *= 10) {
+        text.pop_back();
+    }
+    text.resize(text.size() - (text.ends_with('.') ? 1 : 0));
+    return text + (entry.zone.value_or(0) != 0 ? " UTC" : "");
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,185 @@
+#include "engine/real/logs/run/draft.h"
+
+#include <algorithm>
+
+namespace lightcone::importing {
+namespace {
+
+/// Finds the messages in vector clocks. An entry that rises names an event of another node. The
+/// senders are those of these events that no other of them knows.
+class ClockFollower
+{
+public:
+    explicit ClockFollower(Draft& draft)
+        : m_draft(draft)
+        , m_lanes(draft.laneCount())
+        , m_known(draft.laneCount())
+    {
+        for (const auto& clock : draft.clocks) {
+            const auto lane = draft[clock.mark].lane;
+            Stamped stamped{&clock};
+            for (const auto& tick : ticksOf(clock)) {
+                stamped.own = tick.node == lane ? tick.count : stamped.own;
+                stamped.sum += static_cast<double>(tick.count);
+            }
+            m_lanes[draft.laneNumber(lane)].push_back(stamped);
+        }
+    }
+
+    void follow()
+    {
+        const auto content = m_draft.content("message", {});
+        for (std::size_t lane = 0; lane < m_lanes.size(); ++lane) {
+            sortLane(lane);
+        }
+        for (const auto& lane : m_lanes) {
+            std::ranges::fill(m_known, 0);
+            for (const auto& stamped : lane) {
+                findSenders(stamped);
+            }
+        }
+        // Receipts come first: a line that receives and sends is a receipt with a send after it.
+        for (auto& arrow : m_arrows) {
+            arrow.receipt = endAt(arrow.receipt, trace::Kind::Deliver, arrow.from, content);
+        }
+        for (const auto& arrow : m_arrows) {
+            const auto send = arrow.send && arrow.receipt
+                ? endAt(arrow.send, trace::Kind::Send, m_draft[arrow.receipt].node, content)
+                : Mark();
+            if (send) {
+                m_draft[arrow.receipt].cause = send;
+                m_draft[send].received = true;
+            }
+        }
+    }
+
+private:
+    struct Stamped
+    {
+        const VectorClock* clock = nullptr;
+        std::uint64_t own = 0;
+        double sum = 0;
+    };
+
+    struct Arrow
+    {
+        NodeId from;
+        Mark send; ///< none if the log lacks that event
+        Mark receipt;
+    };
+
+    [[nodiscard]] std::span<const Tick> ticksOf(const VectorClock& clock) const
+    {
+        return std::span(m_draft.ticks).subspan(clock.begin, clock.end - clock.begin);
+    }
+
+    /// A lane that has a count twice has restarted, and keeps the order of its lines.
+    void sortLane(std::size_t number)
+    {
+        auto& stamped = m_lanes[number];
+        if (std::ranges::is_sorted(stamped, {}, &Stamped::own)) {
+            return;
+        }
+        auto sorted = stamped;
+        std::ranges::sort(sorted, {}, &Stamped::own);
+        if (std::ranges::adjacent_find(sorted, {}, &Stamped::own) != sorted.end()) {
+            m_restarted.emplace(number, std::move(sorted));
+            return;
+        }
+        std::vector<Mark> marks;
+        auto& lane = m_draft.lane(number);
+        std::size_t place = 0;
+        for (auto mark = lane.first; mark; mark = m_draft[mark].next) {
+            const bool counted = place < stamped.size() && stamped[place].clock->mark == mark;
+            marks.push_back(counted ? sorted[place++].clock->mark : mark);
+        }
+        lane.first = lane.last = {};
+        for (const auto mark : marks) {
+            m_draft.link(mark, lane.last);
+        }
+        stamped = std::move(sorted);
+    }
+
+    /// The one event with that count.
+    [[nodiscard]] const Stamped* eventOf(const Tick& tick) const
+    {
+        const auto number = m_draft.laneNumber(tick.node);
+        const auto restarted = m_restarted.find(number);
+        const auto& lane = restarted != m_restarted.end() ? restarted->second : m_lanes[number];
+        const auto found = std::ranges::lower_bound(lane, tick.count, {}, &Stamped::own);
+        return found != lane.end() && found->own == tick.count ? &*found : nullptr;
+    }
+
+    void learn(const Tick& tick)
+    {
+        auto& known = m_known[m_draft.laneNumber(tick.node)];
+        known = std::max(known, tick.count);
+    }
+
+    void findSenders(const Stamped& receiver)
+    {
+        const auto mark = receiver.clock->mark;
+        const auto isNews = [&](const Tick& tick) {
+            return tick.node != m_draft[mark].lane
+                && tick.count > m_known[m_draft.laneNumber(tick.node)];
+        };
+        m_risen.clear();
+        for (const auto& tick : ticksOf(*receiver.clock)) {
+            if (isNews(tick)) {
+                m_risen.emplace_back(tick, eventOf(tick));
+            }
+        }
+        // An event has a greater sum than all that it knows.
+        std::ranges::stable_sort(m_risen, std::ranges::greater{}, [](const auto& each) {
+            return each.second ? each.second->sum : 0;
+        });
+        for (const auto& [tick, sender] : m_risen) {
+            if (!isNews(tick)) {
+                continue;
+            }
+            m_arrows.push_back({tick.node, sender ? sender->clock->mark : Mark(), mark});
+            learn(tick);
+            for (const auto& each : sender ? ticksOf(*sender->clock) : std::span<const Tick>()) {
+                learn(each);
+            }
+        }
+    }
+
+    /// Turns the line's note into an end of a message, or adds one beside it.
+    Mark endAt(Mark line, trace::Kind kind, NodeId peer, Content content)
+    {
+        auto mark = line;
+        if (m_draft[line].kind != trace::Kind::Note) {
+            mark = m_draft.add(m_draft[line]);
+            if (!mark) {
+                return {};
+            }
+            m_draft.link(mark, kind == trace::Kind::Send ? line : m_draft[line].previous);
+        }
+        auto& entry = m_draft[mark];
+        entry.cause = kind == trace::Kind::Deliver ? Mark() : mark != line ? line : entry.cause;
+        entry.kind = kind;
+        entry.detail = 0;
+        entry.peer = peer;
+        entry.content = content;
+        return mark;
+    }
+
+    Draft& m_draft;
+    std::vector<std::vector<Stamped>> m_lanes;
+    std::map<std::size_t, std::vector<Stamped>> m_restarted; ///< lanes, ordered by count
+    std::vector<std::uint64_t> m_known; ///< by lane: what the present lane knows of it
+    std::vector<std::pair<Tick, const Stamped*>> m_risen;
+    std::vector<Arrow> m_arrows;
+};
+
+} // namespace
+
+void followVectorClocks(Draft& draft)
+{
+    if (!draft.clocks.empty()) {
+        ClockFollower(draft).follow();
+    }
+}
+
+} // namespace lightcone::importing

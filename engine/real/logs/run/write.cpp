@@ -1,0 +1,331 @@
+#include "engine/describe/described.h"
+#include "engine/explain/episodes/stored/stored_episode.h"
+#include "engine/real/logs/run/draft.h"
+#include "engine/real/logs/run/states.h"
+#include "engine/trace/origins.h"
+#include "engine/trace/time_of_day.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+namespace {
+
+using trace::Kind;
+
+/// A shape in a file may have 10,000 parts.
+constexpr std::size_t mostCardParts = 9'000;
+
+/// Reads its entry only when somebody asks.
+class ImportedPayload final : public node::Payload
+{
+public:
+    ImportedPayload(std::shared_ptr<const Archive> archive, std::uint32_t index)
+        : Payload(std::in_place)
+        , m_index(index)
+        , m_archive(std::move(archive))
+    {
+    }
+
+    [[nodiscard]] const describe::ShapePtr& shape() const override
+    {
+        static const auto text = withLogged(*describe::shapeOf<node::Text>(), false);
+        if (!entry().content) {
+            return text;
+        }
+        const auto& kind = m_archive->kinds[body().kind];
+        return entry().inferred ? kind.inferred : kind.logged;
+    }
+
+    [[nodiscard]] std::string_view name() const override { return shape()->name; }
+    [[nodiscard]] std::uint16_t tag() const override { return 0; }
+
+    [[nodiscard]] describe::Value describe() const override
+    {
+        Bytes bytes;
+        encode(bytes);
+        return describe::decodeValue(shape(), bytes).value();
+    }
+
+    void encode(Bytes& out) const override
+    {
+        const auto& own = entry();
+        ByteWriter writer(out);
+        if (own.content) {
+            writer.raw(body().bytes);
+        } else {
+            writer.text(own.text);
+        }
+        // The members of trace::Logged.
+        writer.text(file());
+        writer.varint(own.place.line);
+        writer.text(m_archive->topics[own.topic]);
+        writer.text(own.content ? own.text : "");
+        writer.byte(own.inferred ? 1 : 0);
+        writer.zigzag(own.grain != 0 ? (own.at - own.stamp).count() : 0);
+    }
+
+    [[nodiscard]] const Entry& entry() const { return m_archive->entries[m_index]; }
+    [[nodiscard]] std::string_view file() const
+    {
+        const auto input = entry().place.input;
+        return input < m_archive->files.size() ? std::string_view(m_archive->files[input]) : "";
+    }
+
+private:
+    [[nodiscard]] const Body& body() const { return m_archive->bodies[entry().content.value - 1]; }
+
+    std::uint32_t m_index;
+    std::shared_ptr<const Archive> m_archive;
+};
+
+/// n2 comes before n10.
+bool precedesByName(std::string_view one, std::string_view other)
+{
+    const auto parts = [](std::string_view name) {
+        const auto digits = name.substr(name.find_last_not_of("0123456789") + 1);
+        return std::tuple(name.substr(0, name.size() - digits.size()), digits.size(), digits);
+    };
+    return parts(one) < parts(other);
+}
+
+std::size_t partsOfShape(const describe::Shape& shape)
+{
+    std::size_t parts = 1;
+    for (const auto& field : shape.fields) {
+        parts += partsOfShape(*field.shape);
+    }
+    return parts + (shape.of ? partsOfShape(*shape.of) : 0)
+        + (shape.key ? partsOfShape(*shape.key) : 0);
+}
+
+trace::Channel channelOfEntry(const Entry& entry)
+{
+    return entry.kind == Kind::Request ? trace::Channel::Request
+        : entry.kind == Kind::Reply    ? trace::Channel::Reply
+                                       : static_cast<trace::Channel>(entry.detail);
+}
+
+/// One alternative for each name, with all fields that occur under that name.
+describe::ShapePtr variantOfKinds(const Archive& archive, const std::vector<bool>& used)
+{
+    NameTable names;
+    std::vector<describe::Shape> records;
+    std::size_t parts = 0;
+    for (std::size_t kind = 0; kind < used.size(); ++kind) {
+        const auto& shape = *archive.kinds[kind].bare;
+        if (!used[kind] || parts + partsOfShape(shape) > mostCardParts) {
+            continue;
+        }
+        parts += partsOfShape(shape);
+        const auto number = names.add(shape.name);
+        if (number == records.size()) {
+            records.push_back(shape);
+        }
+        for (const auto& field : shape.fields) {
+            if (!records[number].fieldIndex(field.name)) {
+                records[number].fields.push_back(field);
+            }
+        }
+    }
+    describe::Shape variant{describe::ShapeKind::Variant};
+    for (const auto& record : records) {
+        variant.fields.push_back({record.name, std::make_shared<const describe::Shape>(record)});
+    }
+    return records.empty() ? nullptr : std::make_shared<const describe::Shape>(std::move(variant));
+}
+
+/// Fills the card's shapes of messages, requests and replies, and tags each entry with its
+/// alternative there.
+void describeContents(Draft& draft)
+{
+    auto& archive = *draft.archive;
+    const std::array shapes{&draft.card.message, &draft.card.request, &draft.card.reply};
+    std::vector used(shapes.size(), std::vector<bool>(archive.kinds.size()));
+    const auto forEachContent = [&](auto see) {
+        for (std::size_t i = 0; !archive.kinds.empty() && i < archive.entries.size(); ++i) {
+            auto& entry = archive.entries[i];
+            if (entry.content) {
+                see(entry, static_cast<std::size_t>(channelOfEntry(entry)) % shapes.size(),
+                    archive.bodies[entry.content.value - 1].kind);
+            }
+        }
+    };
+    forEachContent(
+        [&](Entry&, std::size_t channel, std::size_t kind) { used[channel][kind] = true; });
+    std::vector tags(shapes.size(), std::vector<std::uint16_t>(archive.kinds.size()));
+    for (std::size_t channel = 0; channel < shapes.size(); ++channel) {
+        auto& shape = *shapes[channel];
+        shape = shape ? shape : variantOfKinds(archive, used[channel]);
+        for (std::size_t kind = 0; shape && kind < archive.kinds.size(); ++kind) {
+            tags[channel][kind] = static_cast<std::uint16_t>(
+                shape->fieldIndex(archive.kinds[kind].bare->name).value_or(0));
+        }
+    }
+    forEachContent([&](Entry& entry, std::size_t channel, std::size_t kind) {
+        entry.tag = tags[channel][kind];
+    });
+}
+
+trace::About aboutOfDraft(Draft& draft, const describe::ShapePtr& state)
+{
+    describeContents(draft);
+    trace::About about;
+    about.card = draft.card;
+    about.card.id = about.card.id.empty() ? "imported" : about.card.id;
+    if (about.card.title.empty()) {
+        about.card.title = draft.report.name.empty() ? "Imported run" : draft.report.name;
+    }
+    about.card.family = trace::importedFamily;
+    about.card.state = about.card.state ? about.card.state : state;
+    for (std::uint32_t id = 1; id < draft.members.size(); ++id) {
+        about.members.push_back({NodeId(id), draft.members[id].name, {}});
+    }
+    std::ranges::stable_sort(about.members, precedesByName, &node::Member::name);
+    for (const auto& client : draft.clients) {
+        about.clients.push_back(client.name);
+    }
+    about.origin = draft.archive->hasTimes ? trace::importedOrigin : trace::importedWithoutTimes;
+    return about;
+}
+
+/// The files that gave an event, or a line that is listed as not understood.
+std::vector<std::string> filesOfDraft(const Draft& draft)
+{
+    const auto& all = draft.archive->files;
+    std::vector<bool> used(all.size() + 1);
+    for (const auto mark : draft.order) {
+        used[std::min<std::size_t>(draft[mark].place.input, all.size())] = true;
+    }
+    NameTable unread;
+    for (const auto& line : draft.report.unread) {
+        unread.add(line.file);
+    }
+    const auto withUnread = unread.size();
+    std::vector<std::string> files;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (used[i] || unread.add(all[i]) < withUnread) {
+            files.push_back(all[i]);
+        }
+    }
+    return files;
+}
+
+class DraftWriter
+{
+public:
+    DraftWriter(Draft& draft, trace::Trace& trace)
+        : ids(draft.size() + 1)
+        , m_draft(draft)
+        , m_trace(trace)
+    {
+        const auto& report = draft.report;
+        const auto text = fmt::format("read as {}: {} of {} lines gave facts", report.format,
+                                      report.withFacts.value_or(0), report.lines);
+        record({.payload = trace::reportPayload(text, report)});
+        if (draft.since == Stamp::Since::Epoch) {
+            const trace::TimeOfDay time(draft.beginning);
+            record({.payload = node::makePayload(node::Text{trace::beginningNote(time)})});
+        }
+    }
+
+    void write(Mark mark)
+    {
+        const auto& entry = m_draft[mark];
+        m_now = std::max(m_now, Instant(entry.at));
+        ids[mark.value] =
+            record({EventId(ids[entry.cause.value]), m_now, entry.node, entry.peer, entry.kind,
+                    entry.detail, entry.tag, entry.request, payloadOf(mark)});
+        if (const auto reason = m_draft.reasons.find(mark); reason != m_draft.reasons.end()) {
+            m_trace.explain(EventId(ids[mark.value]), reason->second);
+        }
+        writeAfter(mark);
+    }
+
+    void writeAfter(Mark mark)
+    {
+        const auto& all = m_draft.afterwords;
+        for (auto each = all.lower_bound(mark); each != all.end() && each->first == mark; ++each) {
+            write(each->second);
+        }
+    }
+
+    void writePaths()
+    {
+        const auto renumber = [&](EventId& mark) { mark = EventId(ids[mark.value]); };
+        std::ranges::sort(m_draft.paths, {},
+                          [&](const auto& each) { return ids[each.first.value]; });
+        for (auto& [request, path] : m_draft.paths) {
+            std::ranges::for_each(path.legs, renumber, &analysis::Leg::event);
+            if (path.failure) {
+                renumber(path.failure->step);
+            }
+            analysis::statePath(m_trace.marks(), EventId(ids[request.value]), path);
+        }
+    }
+
+    std::vector<std::uint32_t> ids; ///< by mark
+
+private:
+    node::PayloadPtr payloadOf(Mark mark)
+    {
+        const auto& entry = m_draft[mark];
+        const auto summary =
+            entry.kind == Kind::Say ? m_draft.summaries.find(mark) : m_draft.summaries.end();
+        if (summary == m_draft.summaries.end()) {
+            return {new ImportedPayload(m_draft.archive, mark.value - 1), false};
+        }
+        for (auto& event : summary->second.evidence) {
+            event = EventId(ids[event.value]);
+        }
+        return episodes::payloadOf(summary->second, m_trace.about(),
+                                   {.file = m_draft.archive->files[entry.place.input],
+                                    .line = entry.place.line,
+                                    .inferred = true});
+    }
+
+    std::uint32_t record(trace::Event event)
+    {
+        m_trace.record(EventId(++m_size), std::move(event));
+        return m_size;
+    }
+
+    Draft& m_draft;
+    trace::Trace& m_trace;
+    std::uint32_t m_size = 0;
+    Instant m_now{};
+};
+
+} // namespace
+
+std::pair<std::string_view, std::uint32_t> fileAndLineOf(const trace::Event& event)
+{
+    if (const auto* payload = dynamic_cast<const ImportedPayload*>(event.payload.get())) {
+        return {payload->file(), payload->entry().place.line};
+    }
+    return {};
+}
+
+Result<Run> writeRun(Draft& draft, const Progress& progress)
+{
+    draft.report.files = draft.report.files.empty() ? filesOfDraft(draft) : draft.report.files;
+    const auto state = stateShapeOf(draft);
+    const auto trace = std::make_shared<trace::Trace>(aboutOfDraft(draft, state));
+    DraftWriter writer(draft, *trace);
+    for (std::size_t i = 0; i < draft.order.size(); ++i) {
+        writer.write(draft.order[i]);
+        if (i % 16384 == 0) {
+            progress.report(static_cast<double>(i) / static_cast<double>(draft.order.size()));
+            if (progress.cancelled()) {
+                return fail("cancelled");
+            }
+        }
+    }
+    writer.writeAfter({});
+    writer.writePaths();
+    auto states = statesOf(draft, state, writer.ids, trace);
+    progress.report(1);
+    return Run{trace, std::move(states), std::move(draft.report)};
+}
+
+} // namespace lightcone::importing

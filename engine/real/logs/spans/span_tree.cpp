@@ -1,0 +1,216 @@
+#include "engine/real/logs/spans/span_tree.h"
+
+#include "engine/describe/utf8.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace lightcone::importing {
+namespace {
+
+/// Lengths are true on any clock, but starts only within a service. A callee that cannot have run
+/// when its clock says is put in the middle of its caller.
+Duration startInParent(const SpanTree::Span& parent, const SpanTree::Span& child)
+{
+    const auto start = child.start - parent.start;
+    const auto room = std::max(parent.length - child.length, Duration::zero());
+    const bool wasAnswered = parent.traced->kind == TracedSpan::Kind::Client
+        && (!parent.traced->failed || (child.traced->failed && child.length <= parent.length));
+    const bool isSkewed = start < Duration::zero() || (wasAnswered && start > room);
+    return child.isCalled && isSkewed ? room / 2 : start;
+}
+
+/// By so much a child may seem to end after what has waited for it.
+Duration slackInSpan(const SpanTree::Span& parent, Duration child)
+{
+    return std::min(parent.length / 100, child / 2);
+}
+
+} // namespace
+
+/// A span while the walk goes back through it. Times are from the root's start.
+struct SpanTree::Visit
+{
+    std::size_t span = 0;
+    std::vector<Placed> children{}; ///< not passed yet
+    Duration start{};
+    Duration floor{}; ///< its start, or that of an ancestor that began later
+    bool isOfFailedTry = false;
+    std::optional<std::size_t> later{}; ///< the child from which the walk has come back
+};
+
+SpanTree::SpanTree(std::vector<Span> spans, std::vector<node::WaitCard>& rows)
+    : m_spans(std::move(spans))
+    , m_rows(&rows)
+{
+}
+
+analysis::StatedPath SpanTree::pathOf(std::size_t root)
+{
+    return {legsOf(root),
+            m_spans[root].traced->failed ? std::optional(failureOf(root)) : std::nullopt};
+}
+
+NodeId SpanTree::calleeOf(const Span& span) const
+{
+    const auto called =
+        std::ranges::find_if(span.children, [&](std::size_t i) { return m_spans[i].isCalled; });
+    return span.traced->kind == TracedSpan::Kind::Client && called != span.children.end()
+        ? m_spans[*called].node
+        : span.remote;
+}
+
+std::vector<SpanTree::Placed> SpanTree::childrenOf(const Span& parent) const
+{
+    std::vector<Placed> all;
+    for (const auto i : parent.children) {
+        const auto from = startInParent(parent, m_spans[i]);
+        if (from <= parent.length && from >= -m_spans[i].length) {
+            all.push_back({i, from, from + m_spans[i].length});
+        }
+    }
+    std::ranges::sort(
+        all, {}, [](const Placed& each) { return std::tuple(each.to, -each.from, each.span); });
+    std::map<std::pair<std::string_view, NodeId>, Placed*> newest;
+    for (auto& each : all) {
+        const auto& span = m_spans[each.span];
+        auto* before = std::exchange(newest[{span.traced->name, span.node}], &each);
+        if (before != nullptr && m_spans[before->span].traced->failed && before->to <= each.from) {
+            // A try that reached nobody may not say whom it called.
+            const auto callee = calleeOf(m_spans[before->span]);
+            before->nextTry =
+                !callee || callee == calleeOf(span) ? std::optional(each.span) : std::nullopt;
+        }
+    }
+    return all;
+}
+
+/// What a span did between two children on the path. Either may be missing.
+analysis::Leg SpanTree::ownLeg(const Visit& visit, const Placed* earlier) const
+{
+    using Is = analysis::Leg::Kind;
+    const auto& span = m_spans[visit.span];
+    const EventId begin(span.begin.value);
+    if (earlier != nullptr && visit.later && earlier->nextTry == visit.later) {
+        return {Is::Retry, span.node, {}, begin};
+    }
+    if (span.traced->kind != TracedSpan::Kind::Client && !span.remote) {
+        return {Is::Work, span.node, {}, begin};
+    }
+    if (visit.later && m_spans[*visit.later].isCalled) {
+        const auto& callee = m_spans[*visit.later];
+        return {Is::Travel, span.node, callee.node, EventId(callee.call.value)};
+    }
+    if (earlier != nullptr && m_spans[earlier->span].isCalled) {
+        const auto& callee = m_spans[earlier->span];
+        // If only the caller has failed, the answer may never have come.
+        return span.traced->failed && !callee.traced->failed
+            ? analysis::Leg{Is::Silence, span.node, callee.node, begin}
+            : analysis::Leg{Is::Travel, callee.node, span.node, EventId(callee.end.value)};
+    }
+    if (span.remote && !span.traced->failed) {
+        return {Is::Work, span.remote, {}, begin};
+    }
+    return {Is::Silence, span.node, span.remote, begin};
+}
+
+/// Back from a span's end into the child that ended last, and on from that child's start. A file
+/// may nest its spans to any depth, so this does not recurse.
+std::vector<analysis::Leg> SpanTree::legsOf(std::size_t root) const
+{
+    std::vector<analysis::Leg> legs;
+    auto reached = m_spans[root].length;
+    std::vector<Visit> visits{{root, childrenOf(m_spans[root])}};
+    while (!visits.empty()) {
+        auto& visit = visits.back();
+        const auto now = reached - visit.start;
+        const auto ranBeside = [&](const Placed& each) {
+            return each.from >= now
+                || (visit.later
+                    && each.to - now > slackInSpan(m_spans[visit.span], each.to - each.from));
+        };
+        while (!visit.children.empty() && ranBeside(visit.children.back())) {
+            visit.children.pop_back();
+        }
+        const auto* child = visit.children.empty() ? nullptr : &visit.children.back();
+        const auto from = child != nullptr
+            ? std::max(visit.floor, visit.start + std::min(child->to, now))
+            : visit.floor;
+        if (from < reached) {
+            auto& leg = legs.emplace_back(ownLeg(visit, child));
+            leg.from = Instant(from);
+            leg.to = Instant(std::exchange(reached, from));
+            leg.isOfFailedTry = visit.isOfFailedTry;
+        }
+        if (child == nullptr || reached <= visit.floor) {
+            visits.pop_back();
+            continue;
+        }
+        const auto start = visit.start + child->from;
+        Visit next{child->span, childrenOf(m_spans[child->span]), start,
+                   std::max(start, visit.floor), visit.isOfFailedTry || child->nextTry};
+        visit.later = child->span;
+        visit.children.pop_back();
+        visits.push_back(std::move(next));
+    }
+    std::ranges::reverse(legs);
+    return legs;
+}
+
+/// The deepest failure that came up through failed spans. Of equally deep ones the first counts,
+/// because later ones may be its effects: a call that was cancelled, or one that was to undo.
+analysis::Wait SpanTree::failureOf(std::size_t root)
+{
+    struct Failed
+    {
+        const Span* span = nullptr;
+        NodeId caller{};
+        std::size_t calls = 0;
+    };
+    Failed deepest;
+    for (std::vector<Failed> open{{&m_spans[root]}}; !open.empty();) {
+        auto each = open.back();
+        open.pop_back();
+        const auto& span = *each.span;
+        const auto others = open.size();
+        const auto children = childrenOf(span);
+        for (auto placed = children.rbegin(); placed != children.rend(); ++placed) {
+            const auto& child = m_spans[placed->span];
+            if (child.traced->failed && !placed->nextTry
+                && placed->to - span.length <= slackInSpan(span, child.length)) {
+                open.push_back({&child, span.node, each.calls + (child.isCalled ? 1 : 0)});
+            }
+        }
+        each.calls += span.traced->kind == TracedSpan::Kind::Client ? 1 : 0;
+        if (open.size() == others && (deepest.span == nullptr || each.calls > deepest.calls)) {
+            deepest = each;
+        }
+    }
+    const auto& span = deepest.span != nullptr ? *deepest.span : m_spans[root];
+    const auto callee = span.isCalled ? span.node : calleeOf(span);
+    return {.node = span.isCalled ? deepest.caller : span.node,
+            .row = rowOf(span.traced->name, static_cast<bool>(callee)),
+            .peers = std::vector<NodeId>(callee ? 1 : 0, callee),
+            .step = EventId(span.begin.value)};
+}
+
+std::uint32_t SpanTree::rowOf(const std::string& name, bool isCall)
+{
+    constexpr std::size_t mostNames = 1000;
+    constexpr std::size_t longest = 100;
+    std::pair key(std::string(describe::utf8Prefix(name, longest)), isCall);
+    key.first += key.first.size() < name.size() ? "…" : "";
+    if (m_rows->size() >= mostNames && !m_rowNumbers.contains(key)) {
+        key.first = "…";
+    }
+    auto& row = m_rowNumbers[key];
+    if (row == 0) {
+        m_rows->push_back({key.first,
+                           isCall ? "the call “{name}” from {node} to {peers} failed"
+                                  : "“{name}” failed in {node}"});
+        row = static_cast<std::uint32_t>(m_rows->size());
+    }
+    return row;
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,290 @@
+#include "engine/real/logs/spans/spans.h"
+
+#include "engine/core/ascii.h"
+#include "engine/real/logs/json/json_files.h"
+#include "engine/real/logs/members/sentence.h"
+#include "engine/real/logs/spans/span.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+
+namespace lightcone::importing {
+
+namespace {
+
+constexpr Duration spanMicrosecond = std::chrono::microseconds(1);
+
+/// The spans of a document. Without a span's id, or where the text ends in it, it is `unread`.
+struct DocumentSpans
+{
+    std::uint32_t input = 0;
+    std::vector<TracedSpan>& spans;
+    std::vector<Json>& unread;
+
+    void add(Json json, TracedSpan span)
+    {
+        span.place = {input, json.line()};
+        if (!json.isWhole() || span.id.empty() || span.trace.empty()) {
+            unread.push_back(json);
+        } else {
+            spans.push_back(std::move(span));
+        }
+    }
+};
+
+/// Hexadecimal ids come in either case, and with or without their zeros. Base64 stays as it is.
+std::string spanIdOf(Json json)
+{
+    auto id = json.text();
+    if (std::ranges::all_of(id, ascii::isHexDigit)) {
+        std::ranges::transform(id, id.begin(), ascii::toLower);
+        id.erase(0, id.find_first_not_of('0'));
+    }
+    return id;
+}
+
+Json eitherMember(Json json, std::string_view one, std::string_view other)
+{
+    return json[one] ? json[one] : json[other];
+}
+
+/// "CLIENT", "client" or "SPAN_KIND_CLIENT"; or OpenTelemetry's number.
+TracedSpan::Kind spanKindOf(std::string_view word)
+{
+    using enum TracedSpan::Kind;
+    takePrefix(word, "SPAN_KIND_");
+    const auto is = [&](auto... names) { return ((word == names) || ...); };
+    return is("2", "SERVER", "server")    ? Server
+        : is("3", "CLIENT", "client")     ? Client
+        : is("4", "PRODUCER", "producer") ? Producer
+        : is("5", "CONSUMER", "consumer") ? Consumer
+                                          : Internal;
+}
+
+std::optional<Stamp> spanStampOf(Json json, Duration unit)
+{
+    return json.number() == 0U ? std::nullopt : readStamp(json.raw(), unit);
+}
+
+std::optional<Duration> spanLengthOf(Json json)
+{
+    const auto stamp = readStamp(json.raw(), spanMicrosecond);
+    return stamp ? std::optional(stamp->time) : std::nullopt;
+}
+
+/// The value in a list of {key, value}, in the forms of OpenTelemetry and of Jaeger.
+Json spanAttribute(Json list, std::string_view key)
+{
+    for (const auto each : list) {
+        if (each["key"].raw() == key) {
+            const auto value = each["value"] ? each["value"] : eitherMember(each, "vStr", "vBool");
+            return value.isObject() && value.begin() != value.end() ? *value.begin() : value;
+        }
+    }
+    return {};
+}
+
+std::string remoteOfSpan(Json attributes)
+{
+    for (const auto* key : {"peer.service", "db.system", "messaging.system"}) {
+        if (const auto found = spanAttribute(attributes, key)) {
+            return found.text();
+        }
+    }
+    return {};
+}
+
+TracedSpan openTelemetrySpanOf(Json json, const std::string& service)
+{
+    const auto code = json["status"]["code"].raw();
+    TracedSpan span{.trace = spanIdOf(eitherMember(json, "traceId", "trace_id")),
+                    .id = spanIdOf(eitherMember(json, "spanId", "span_id")),
+                    .parent = spanIdOf(eitherMember(json, "parentSpanId", "parent_span_id")),
+                    .service = service,
+                    .name = json["name"].text(),
+                    .remote = remoteOfSpan(json["attributes"]),
+                    .kind = spanKindOf(json["kind"].raw()),
+                    .start =
+                        spanStampOf(eitherMember(json, "startTimeUnixNano", "start_time_unix_nano"),
+                                    Duration(1)),
+                    .failed = code == "2" || code == "STATUS_CODE_ERROR"};
+    const auto end =
+        spanStampOf(eitherMember(json, "endTimeUnixNano", "end_time_unix_nano"), Duration(1));
+    if (span.start && end && end->time >= span.start->time) {
+        span.length = end->time - span.start->time;
+    }
+    for (const auto link : json["links"]) {
+        if (span.parent.empty() && spanIdOf(link["traceId"]) == span.trace) {
+            span.parent = spanIdOf(link["spanId"]);
+            span.follows = true;
+        }
+    }
+    return span;
+}
+
+Json openTelemetryResources(Json document)
+{
+    document = document["result"] ? document["result"] : document;
+    return document["batches"] ? document["batches"]
+                               : eitherMember(document, "resourceSpans", "resource_spans");
+}
+
+void harvestOpenTelemetry(Json document, DocumentSpans& harvest)
+{
+    for (const auto resource : openTelemetryResources(document)) {
+        const auto service =
+            spanAttribute(resource["resource"]["attributes"], "service.name").text();
+        for (const auto* scopes : {"scopeSpans", "scope_spans", "instrumentationLibrarySpans"}) {
+            for (const auto scope : resource[scopes]) {
+                for (const auto json : scope["spans"]) {
+                    harvest.add(json, openTelemetrySpanOf(json, service));
+                }
+            }
+        }
+    }
+}
+
+TracedSpan jaegerSpanOf(Json json, std::string service)
+{
+    const auto tags = json["tags"];
+    TracedSpan span{.trace = spanIdOf(eitherMember(json, "traceID", "traceId")),
+                    .id = spanIdOf(eitherMember(json, "spanID", "spanId")),
+                    .parent = spanIdOf(json["parentSpanID"]),
+                    .service = std::move(service),
+                    .name = json["operationName"].text(),
+                    .remote = remoteOfSpan(tags),
+                    .kind = spanKindOf(spanAttribute(tags, "span.kind").raw()),
+                    .start = spanStampOf(json["startTime"], spanMicrosecond),
+                    .length = spanLengthOf(json["duration"]),
+                    .failed = spanAttribute(tags, "error").isTrue()};
+    for (const auto reference : json["references"]) {
+        const bool follows = reference["refType"].raw() == "FOLLOWS_FROM";
+        if (spanIdOf(eitherMember(reference, "traceID", "traceId")) == span.trace
+            && (span.parent.empty() || (span.follows && !follows))) {
+            span.parent = spanIdOf(eitherMember(reference, "spanID", "spanId"));
+            span.follows = follows;
+        }
+    }
+    return span;
+}
+
+/// A download, one trace, or a list of traces.
+void harvestJaeger(Json json, DocumentSpans& harvest)
+{
+    if (json["data"]) {
+        harvestJaeger(json["data"], harvest);
+    }
+    for (const auto each : json.isArray() ? json : Json()) {
+        harvestJaeger(each, harvest);
+    }
+    std::map<std::string_view, std::string> services;
+    for (const auto process : json["processes"]) {
+        services[process.name()] = process["serviceName"].text();
+    }
+    for (const auto span : json["spans"]) {
+        const auto own = span["process"]["serviceName"];
+        harvest.add(span, jaegerSpanOf(span, own ? own.text() : services[span["processID"].raw()]));
+    }
+}
+
+/// A list of spans, or a list of such lists.
+void harvestZipkin(Json list, DocumentSpans& harvest)
+{
+    for (const auto json : list.isArray() ? list : Json()) {
+        if (json.isArray()) {
+            harvestZipkin(json, harvest);
+            continue;
+        }
+        const auto local = json["localEndpoint"];
+        harvest.add(json,
+                    {.trace = spanIdOf(json["traceId"]),
+                     .id = spanIdOf(json["id"]),
+                     .parent = spanIdOf(json["parentId"]),
+                     .service = eitherMember(local, "serviceName", "ipv4").text(),
+                     .name = json["name"].text(),
+                     .remote = json["remoteEndpoint"]["serviceName"].text(),
+                     .kind = spanKindOf(json["kind"].raw()),
+                     .start = spanStampOf(json["timestamp"], spanMicrosecond),
+                     .length = spanLengthOf(json["duration"]),
+                     .failed = json["tags"]["error"].kind() != Json::Kind::None,
+                     .shared = json["shared"].isTrue()});
+    }
+}
+
+using SpanHarvester = void (*)(Json, DocumentSpans&);
+
+/// Whether the start of the input has a span, or the beginning of one, with that member.
+Fit fitsSpans(const Input& input, SpanHarvester harvester, std::string_view member)
+{
+    JsonTree tree;
+    const auto document = tree.read(input.head());
+    std::vector<TracedSpan> spans;
+    std::vector<Json> unread;
+    DocumentSpans harvest{0, spans, unread};
+    harvester(document ? *document : Json(), harvest);
+    return (!spans.empty() || !unread.empty()) && hasPart(input.head(), member) ? Fit::Sure
+                                                                                : Fit::No;
+}
+
+Result<std::vector<Run>> readSpans(const Job& job, const std::string& format,
+                                   SpanHarvester harvester)
+{
+    Builder builder(format, job.inputs);
+    std::vector<TracedSpan> spans;
+    const auto read = readJsonDocuments(
+        job, builder, [&](Json document, std::uint32_t input, std::vector<Json>& unread) {
+            const auto before = spans.size();
+            DocumentSpans harvest{input, spans, unread};
+            harvester(document, harvest);
+            if (spans.size() == before) {
+                unread.push_back(document);
+            }
+        });
+    if (!read) {
+        return read.error();
+    }
+    if (spans.empty()) {
+        return Error{
+            fmt::format("this is {}, but expected spans with ids in it, found none", format),
+            job.inputs.front().name};
+    }
+    tellSpans(std::move(spans), builder);
+    return finishedAlone(builder, job);
+}
+
+} // namespace
+
+Fit recogniseOpenTelemetry(const Input& input)
+{
+    JsonTree tree;
+    const auto document = tree.read(input.head());
+    return document && openTelemetryResources(*document).isArray() ? Fit::Sure : Fit::No;
+}
+
+Fit recogniseJaeger(const Input& input)
+{
+    return fitsSpans(input, harvestJaeger, "\"operationName\"");
+}
+
+Fit recogniseZipkin(const Input& input)
+{
+    return fitsSpans(input, harvestZipkin, "\"localEndpoint\"");
+}
+
+Result<std::vector<Run>> readOpenTelemetry(const Job& job)
+{
+    return readSpans(job, "an OpenTelemetry trace", harvestOpenTelemetry);
+}
+
+Result<std::vector<Run>> readJaeger(const Job& job)
+{
+    return readSpans(job, "a Jaeger trace", harvestJaeger);
+}
+
+Result<std::vector<Run>> readZipkin(const Job& job)
+{
+    return readSpans(job, "a Zipkin trace", harvestZipkin);
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,641 @@
+#include "engine/real/logs/summary/leaderships.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::importing {
+namespace {
+
+using namespace std::chrono_literals;
+using judge::raft::Action;
+
+/// Election timeouts are at most ten seconds, so campaigns further apart are of two elections.
+constexpr Duration gapOfCampaigns = 30s;
+constexpr Duration gapOfPreVotes = 15s;
+/// The lines of two nodes about one moment are at most this far apart.
+constexpr Duration sameMoment = 3s;
+constexpr Duration longestStop = 60s;
+constexpr Duration calmAfterFull = 1h;
+constexpr Duration gapOfClusters = 5min;
+
+// These bound the work for a hostile log.
+constexpr std::size_t mostPeers = 8;
+constexpr std::size_t leadershipsSearched = 4;
+constexpr std::size_t mostWaitingCampaigns = 1'000;
+
+/// Reads the facts in the order of the trace.
+class LeadershipFinder
+{
+public:
+    explicit LeadershipFinder(const Builder& builder)
+        : m_builder(builder)
+    {
+    }
+
+    Leaderships find() &&
+    {
+        for (const auto& [mark, facts] : m_builder.facts()) {
+            const auto seen = m_builder.seen(mark);
+            if (!isClient(seen.node)) {
+                add({mark, seen.node, facts.peer, facts.clue, seen.rank, seen.at, seen.grain,
+                     facts.isGuess},
+                    facts);
+            }
+        }
+        addUnwon(splitIntoSeries(m_pending));
+        return std::move(m_found);
+    }
+
+private:
+    struct Member
+    {
+        std::optional<RaftRole> role{};
+        std::optional<std::uint64_t> term{};
+        bool hasOtherRoles = false; ///< than leader
+        bool isDeposed = false; ///< a column still calls it the leader
+        std::optional<std::size_t> leads{};
+        std::optional<std::size_t> campaign{};
+        bool announced = false; ///< its campaign has no role yet
+        NodeId follows{};
+        bool knowsLeader = false; ///< since `boot`
+        Cited last{};
+        Cited boot{};
+        Cited stop{};
+        Cited higherTerm{};
+        std::vector<Unreached> unreached{};
+    };
+
+    using Series = std::vector<std::vector<std::size_t>>;
+
+    void add(const Cited& line, const RaftFacts& facts)
+    {
+        auto& member = m_members[line.node];
+        if (facts.restarted) {
+            boot(line, member);
+        }
+        if (facts.lostLeader) {
+            imply(facts.lostLeader, {}, line);
+            member.knowsLeader = true;
+            if (member.campaign && member.role != RaftRole::Follower) {
+                m_found.campaigns[*member.campaign].boot = {};
+                m_found.campaigns[*member.campaign].leadership = newest();
+            }
+        }
+        // A supervisor goes on as before when it has started its database again.
+        if (member.stop.clue == Clue::Shutdown && facts.role && facts.role == member.role
+            && !facts.term && line.at - member.stop.at > sameMoment) {
+            member.stop = {};
+        }
+        addClue(line, facts, member);
+        addRole(line, facts, member);
+        addVote(line, facts, member);
+        if (facts.leader.value_or(NodeId()) && facts.role != RaftRole::Leader) {
+            const auto leader = facts.leader.value_or(NodeId());
+            if (std::exchange(member.follows, leader) != leader || facts.term) {
+                claim(leader, facts.term, line, false);
+            }
+            member.knowsLeader = true;
+        }
+        member.last = line;
+    }
+
+    [[nodiscard]] std::optional<std::size_t> newest() const
+    {
+        return m_found.all.empty() || m_isOutdated ? std::nullopt
+                                                   : std::optional(m_found.all.size() - 1);
+    }
+
+    void boot(Cited line, Member& member)
+    {
+        line.clue = Clue::None;
+        endLeadership(line, member);
+        member = {.hasOtherRoles = member.hasOtherRoles, .boot = line};
+    }
+
+    static bool isStopping(const Member& member, const Cited& line)
+    {
+        return member.stop && line.at - member.stop.at < longestStop;
+    }
+
+    void endLeadership(const Cited& line, const Member& member)
+    {
+        if (member.leads && !m_found.all[*member.leads].end) {
+            m_found.all[*member.leads].end = line;
+            m_found.all[*member.leads].beforeEnd = member.last;
+        }
+    }
+
+    void addClue(Cited line, const RaftFacts& facts, Member& member)
+    {
+        switch (line.clue) {
+        case Clue::Shutdown:
+        case Clue::Fatal:
+            if (!isStopping(member, line) || member.stop.clue < line.clue) {
+                m_found.notices.push_back(member.stop = line);
+                endLeadership(line, member);
+            }
+            break;
+        case Clue::HandOver:
+        case Clue::LostQuorum:
+            if (!member.leads && member.role.value_or(RaftRole::Leader) == RaftRole::Leader) {
+                imply(line.node, facts.term, line);
+            }
+            if (line.clue == Clue::LostQuorum) {
+                endLeadership(line, member);
+            } else if (member.leads) {
+                auto& handOver = m_found.all[*member.leads].handOver;
+                handOver = handOver && line.at - handOver.at < sameMoment ? handOver : line;
+            }
+            break;
+        case Clue::LostLock:
+        case Clue::Stated:
+            endLeadership(line, member);
+            break;
+        case Clue::Recovery:
+            endLeadership(line, member);
+            if (member.leads) {
+                m_found.all[*member.leads].recovery = line;
+            }
+            break;
+        case Clue::Request:
+            m_found.requests.push_back(line);
+            break;
+        case Clue::SlowDisk:
+        case Clue::LateHeartbeats:
+            m_found.delays[line.node].push_back(line);
+            break;
+        case Clue::ProbeFailed:
+            m_found.contacts[line.node].push_back(line);
+            break;
+        case Clue::Unreachable:
+        case Clue::Reached:
+            m_found.contacts[line.node].push_back(line);
+            addReach(line, member);
+            break;
+        case Clue::Added:
+        case Clue::Removed:
+            line.peer = line.peer ? line.peer : line.node;
+            addMembership(line, member);
+            break;
+        case Clue::Full:
+            if (!m_full || line.at - m_full.at > calmAfterFull) {
+                m_found.notices.push_back(line);
+            }
+            m_full = line;
+            break;
+        case Clue::TakeOver:
+            imply(line.peer, facts.term, line);
+            break;
+        case Clue::HigherTerm:
+            member.higherTerm = line;
+            break;
+        case Clue::NoHeartbeat:
+        case Clue::None:
+            break;
+        }
+    }
+
+    void addReach(const Cited& line, Member& member)
+    {
+        auto& all = member.unreached;
+        const auto known =
+            std::ranges::find(all, line.peer, [](const Unreached& each) { return each.last.peer; });
+        if (line.clue == Clue::Reached) {
+            all.erase(known, known == all.end() ? known : std::next(known));
+        } else if (isStopping(member, line)) { // It closes its own connections.
+            return;
+        } else if (known != all.end()) {
+            *known = {line.at - known->last.at > longestStop ? line : known->first, line};
+        } else if (all.size() < mostPeers) {
+            all.push_back({line, line});
+            // A candidate finds out when it asks for votes.
+            if (member.campaign
+                && (member.role == RaftRole::Candidate || member.role == RaftRole::PreCandidate)) {
+                auto& own = m_found.campaigns[*member.campaign].unreached;
+                own.resize(std::min(own.size() + 1, mostPeers), all.back());
+            }
+        }
+    }
+
+    static std::vector<Unreached> recentlyUnreached(const Member& member, const Cited& line)
+    {
+        auto recent = member.unreached;
+        std::erase_if(recent,
+                      [&](const Unreached& each) { return line.at - each.last.at > longestStop; });
+        return recent;
+    }
+
+    /// Each member logs the change, and it is told once.
+    void addMembership(const Cited& line, Member& member)
+    {
+        if (std::exchange(m_memberships[line.peer], line.clue) != line.clue) {
+            m_found.notices.push_back(line);
+            if (line.clue == Clue::Removed) {
+                m_found.removals[line.peer].push_back(line);
+            }
+        }
+        if (line.clue == Clue::Removed && line.peer == line.node) {
+            endLeadership(line, member);
+            member.stop = member.stop ? member.stop : line;
+        }
+    }
+
+    void stepDown(const Cited& line, Member& member)
+    {
+        if (const auto leads = std::exchange(member.leads, std::nullopt)) {
+            auto& leadership = m_found.all[*leads];
+            leadership.stepDown = line;
+            if (line.at - member.higherTerm.at < sameMoment) {
+                leadership.deposedBy = member.higherTerm;
+            }
+        }
+    }
+
+    /// Whether the line shows that its node no longer leads.
+    [[nodiscard]] static bool deposes(const Cited& line, const RaftFacts& facts,
+                                      const Leadership& leadership)
+    {
+        if (facts.term && leadership.term && *facts.term > *leadership.term) {
+            return facts.role || !facts.termIsGuess;
+        }
+        // The lines of a winner can stand a little after those of a node that names it.
+        return facts.role.value_or(RaftRole::Leader) != RaftRole::Leader
+            && (leadership.isFirstHand || leadership.isImplied
+                || line.at - leadership.begin.at > sameMoment);
+    }
+
+    void addRole(const Cited& line, const RaftFacts& facts, Member& member)
+    {
+        if (member.leads && deposes(line, facts, m_found.all[*member.leads])) {
+            stepDown(line, member);
+            member.isDeposed = facts.termIsGuess && member.hasOtherRoles;
+        }
+        const bool announces = facts.action == Action::Campaign || facts.timedOut;
+        const bool campaigns =
+            facts.role == RaftRole::Candidate || facts.role == RaftRole::PreCandidate;
+        if (announces || campaigns) {
+            addCampaign(line, facts, member);
+        } else if (facts.role == RaftRole::Leader && !member.isDeposed) {
+            lead(line, facts, member);
+        } else if (facts.role && member.campaign && member.role != facts.role) {
+            auto& yielded = m_found.campaigns[*member.campaign].yielded;
+            yielded = yielded ? yielded : line;
+        }
+        if (facts.role) {
+            member.announced = false;
+            member.role = facts.role;
+            member.hasOtherRoles = member.hasOtherRoles || facts.role != RaftRole::Leader;
+            member.isDeposed = member.isDeposed && facts.role == RaftRole::Leader;
+        }
+        member.term = facts.term ? facts.term : member.term;
+    }
+
+    /// A node that has followed for a while since its last campaign has had a leader. Unless a line
+    /// has named that one, it need not be the newest that is known.
+    void noteEarlierCampaign(const Cited& line, Member& member)
+    {
+        const auto* last = member.campaign ? &m_found.campaigns[*member.campaign] : nullptr;
+        member.follows = {};
+        if (last != nullptr && last->yielded && line.at - last->yielded.at > sameMoment) {
+            member.knowsLeader = true;
+            m_isOutdated = !m_found.all.empty() && !m_found.all.back().isFirstHand
+                && m_confirmed.rank < last->line.rank;
+        }
+    }
+
+    void confirm(const Cited& line)
+    {
+        m_confirmed = line;
+        m_isOutdated = false;
+    }
+
+    void addCampaign(const Cited& line, const RaftFacts& facts, Member& member)
+    {
+        const bool announces = facts.action == Action::Campaign || facts.timedOut;
+        // A column of roles says "candidate" in each line of a campaign.
+        const bool repeats = !announces && member.role == facts.role && !facts.ballot
+            && (!facts.term || facts.term == member.term);
+        const bool goesOn = member.announced || repeats
+            || (!announces && member.role == RaftRole::PreCandidate
+                && facts.role == RaftRole::Candidate);
+        if (!goesOn || !member.campaign) {
+            noteEarlierCampaign(line, member);
+            const bool isTrigger = line.clue == Clue::NoHeartbeat || line.clue == Clue::TakeOver;
+            member.campaign = m_found.campaigns.size();
+            m_found.campaigns.push_back({.node = line.node,
+                                         .line = line,
+                                         .leadership = newest(),
+                                         .trigger = isTrigger ? line : Cited(),
+                                         .boot = member.knowsLeader ? Cited() : member.boot,
+                                         .unreached = recentlyUnreached(member, line)});
+            m_pending.push_back(*member.campaign);
+        }
+        member.announced = !facts.role;
+        if (facts.role) {
+            auto& campaign = m_found.campaigns[*member.campaign];
+            campaign.preVote = facts.role == RaftRole::PreCandidate;
+            campaign.ballot = facts.ballot ? facts.ballot : campaign.ballot;
+            campaign.term = facts.term && !repeats ? facts.term : campaign.term;
+            joinIfLate(*member.campaign);
+        }
+    }
+
+    /// A campaign for a term that has been won already belongs to that election.
+    void joinIfLate(std::size_t place)
+    {
+        const auto& campaign = m_found.campaigns[place];
+        const auto* leadership = m_found.all.empty() ? nullptr : &m_found.all.back();
+        if (leadership == nullptr || !leadership->election || !leadership->term || !campaign.ballot
+            || *campaign.ballot > *leadership->term || m_pending.empty()
+            || m_pending.back() != place) {
+            return;
+        }
+        auto& joined = m_found.elections[*leadership->election].campaigns;
+        const auto last =
+            joined.empty() ? leadership->begin : m_found.campaigns[joined.back()].line;
+        if (campaign.line.at - std::max(last.at, leadership->begin.at) < gapOfPreVotes) {
+            joined.push_back(place);
+            m_pending.pop_back();
+        }
+    }
+
+    void lead(const Cited& line, const RaftFacts& facts, Member& member)
+    {
+        member.knowsLeader = true;
+        if (member.leads && m_found.all[*member.leads].isFirstHand) {
+            m_confirmed = *member.leads + 1 == m_found.all.size() ? line : m_confirmed;
+            // What seemed to end it has not.
+            auto& leadership = m_found.all[*member.leads];
+            leadership.end = leadership.end.clue == Clue::Fatal ? leadership.end : Cited();
+            leadership.term = leadership.term ? leadership.term : facts.term;
+            return;
+        }
+        const bool wins =
+            member.role == RaftRole::Candidate || member.role == RaftRole::PreCandidate;
+        const auto ballot =
+            wins && member.campaign ? m_found.campaigns[*member.campaign].ballot : std::nullopt;
+        claim(line.node, facts.term ? facts.term : ballot, line, true);
+    }
+
+    /// Votes, and from them the campaigns of nodes whose own lines are missing.
+    void addVote(const Cited& line, const RaftFacts& facts, const Member& member)
+    {
+        const bool hears = facts.action == Action::HearGrant || facts.action == Action::HearRefusal;
+        const bool answers = facts.action == Action::Grant || facts.action == Action::Refuse;
+        const auto other = hears || answers ? facts.peer
+            : facts.refused                 ? facts.refused
+                                            : facts.vote.value_or(NodeId());
+        if (!other || other == line.node) {
+            return;
+        }
+        const auto candidate = hears ? line.node : other;
+        const auto voter = hears ? other : line.node;
+        auto& place = m_members[candidate].campaign;
+        const auto* known = place ? &m_found.campaigns[*place] : nullptr;
+        const bool fits = known != nullptr && line.at - known->line.at < gapOfPreVotes
+            && (!facts.ballot || !known->ballot || facts.ballot <= known->ballot);
+        if (!fits && !answers) {
+            return;
+        }
+        if (!fits) {
+            place = m_found.campaigns.size();
+            m_found.campaigns.push_back({.node = candidate,
+                                         .line = line,
+                                         .ballot = facts.ballot,
+                                         .preVote = facts.preVote,
+                                         .leadership = newest(),
+                                         .unreached = recentlyUnreached(member, line)});
+            m_pending.push_back(*place);
+            joinIfLate(*place);
+        }
+        auto& campaign = m_found.campaigns[place.value_or(0)];
+        if (facts.refused || facts.action == Action::Refuse
+            || facts.action == Action::HearRefusal) {
+            if (campaign.refusals.size() < mostPeers) {
+                campaign.refusals.push_back({voter, candidate, facts.why});
+            }
+        } else if (!facts.preVote && (hears || answers)
+                   && (!campaign.ballot || facts.ballot == campaign.ballot
+                       || !campaign.isFirstHand())
+                   && campaign.voters.size() < mostPeers * mostPeers) {
+            campaign.ballot = campaign.isFirstHand() ? campaign.ballot : facts.ballot;
+            campaign.preVote = campaign.preVote && campaign.isFirstHand();
+            campaign.voters.push_back(voter);
+        }
+    }
+
+    /// The node must have led, though no line has said so.
+    void imply(NodeId node, std::optional<std::uint64_t> term, const Cited& line)
+    {
+        const auto recent =
+            std::span(m_found.all).last(std::min(m_found.all.size(), leadershipsSearched));
+        if (!recent.empty() && recent.back().node == node) {
+            confirm(line);
+        }
+        if (!node || std::ranges::count(recent, node, &Leadership::node) > 0
+            || (!recent.empty() && line.at - recent.back().begin.at < sameMoment)) {
+            return;
+        }
+        confirm(line);
+        auto& member = m_members[node];
+        const bool hasSteppedDown = member.role.value_or(RaftRole::Leader) != RaftRole::Leader;
+        member.leads = hasSteppedDown ? std::nullopt : std::optional(m_found.all.size());
+        m_found.all.push_back({.node = node,
+                               .term = term,
+                               .begin = line,
+                               .isImplied = true,
+                               .end = isStopping(member, line) ? member.stop : Cited()});
+        if (term) {
+            m_byTerm[*term] = m_found.all.size() - 1;
+        }
+    }
+
+    /// The known leadership that a line is about.
+    [[nodiscard]] std::optional<std::size_t>
+    leadershipOf(NodeId node, std::optional<std::uint64_t> term, bool isFirstHand)
+    {
+        if (const auto known = term ? m_byTerm.find(*term) : m_byTerm.end();
+            known != m_byTerm.end()) {
+            // After a start, the same term is one of another cluster.
+            const auto& leadership = m_found.all[known->second];
+            const bool isAnew = isFirstHand && m_members[node].boot.rank > leadership.begin.rank;
+            if (leadership.node == node && !isAnew) {
+                return known->second;
+            }
+        }
+        const auto* last = m_found.all.empty() ? nullptr : &m_found.all.back();
+        const bool isLast = last != nullptr && last->node == node && (!term || !last->term)
+            && (isFirstHand ? !last->isFirstHand && m_members[node].leads == m_found.all.size() - 1
+                            : !last->isImplied || !term);
+        return isLast ? std::optional(m_found.all.size() - 1) : std::nullopt;
+    }
+
+    /// What a node says of a leader can be out of date.
+    [[nodiscard]] bool isStale(NodeId node, std::optional<std::uint64_t> term,
+                               const Cited& line) const
+    {
+        const auto& all = m_found.all;
+        if (term) {
+            return !all.empty() && all.back().term >= term;
+        }
+        return all.size() > 1 && all[all.size() - 2].node == node
+            && line.at - all.back().begin.at < sameMoment;
+    }
+
+    void claim(NodeId node, std::optional<std::uint64_t> term, const Cited& line, bool isFirstHand)
+    {
+        auto place = leadershipOf(node, term, isFirstHand);
+        if (!place && !isFirstHand && isStale(node, term, line)) {
+            return;
+        }
+        const bool isNew = !place;
+        if (!place) {
+            place = m_found.all.size();
+            m_found.elections.push_back({.former = formerOf(term, node, line), .winner = place});
+            m_found.all.push_back({.node = node,
+                                   .begin = line,
+                                   .election = m_found.elections.size() - 1,
+                                   .unreached = recentlyUnreached(m_members[line.node], line)});
+        }
+        if (*place + 1 == m_found.all.size()) {
+            confirm(line);
+        }
+        auto& leadership = m_found.all[*place];
+        leadership.term = leadership.term ? leadership.term : term;
+        if (leadership.term) {
+            m_byTerm[*leadership.term] = *place;
+        }
+        const bool confirms = isFirstHand && !leadership.isFirstHand;
+        if (confirms && line.at - leadership.begin.at < sameMoment) {
+            leadership.begin = line;
+        }
+        leadership.isFirstHand = leadership.isFirstHand || isFirstHand;
+        if (isNew || confirms) {
+            m_members[node].leads = place;
+        }
+        if (leadership.election && (isNew || (confirms && leadership.begin.mark == line.mark))) {
+            takeCampaigns(leadership, m_found.elections[*leadership.election]);
+        }
+    }
+
+    /// Without terms, nodes whose lines all come much later may be those of another cluster.
+    [[nodiscard]] bool areStrangers(NodeId node, const Cited& line) const
+    {
+        const auto isLate = [this](NodeId each) {
+            const auto first = m_builder.endsOf(each).first;
+            return !first || m_builder.seen(first).at - m_confirmed.at > gapOfClusters;
+        };
+        const auto last = m_builder.endsOf(m_found.all.back().node).second;
+        return isLate(node) && isLate(line.node) && m_found.all.back().node != node
+            && (!last || line.node != node || line.at - m_builder.seen(last).at > gapOfClusters);
+    }
+
+    [[nodiscard]] std::optional<std::size_t> formerOf(std::optional<std::uint64_t> term,
+                                                      NodeId node, const Cited& line) const
+    {
+        const auto& all = m_found.all;
+        if (!newest() || (!term && areStrangers(node, line))) {
+            return std::nullopt;
+        }
+        for (auto i = all.size(); i > 0 && all.size() - i < leadershipsSearched; --i) {
+            if (!term || all[i - 1].term < term) {
+                return i - 1;
+            }
+        }
+        return std::nullopt;
+    }
+
+    [[nodiscard]] static bool isCalmAfter(const Campaign& campaign, Duration next)
+    {
+        return campaign.yielded
+            ? next - campaign.yielded.at > sameMoment
+            : next - campaign.line.at > (campaign.preVote ? gapOfPreVotes : gapOfCampaigns);
+    }
+
+    [[nodiscard]] Series splitIntoSeries(const std::vector<std::size_t>& campaigns) const
+    {
+        Series series;
+        for (const auto place : campaigns) {
+            const auto& campaign = m_found.campaigns[place];
+            const auto* last = series.empty() ? nullptr : &m_found.campaigns[series.back().back()];
+            // A candidate that has yielded still waits for the end of its election.
+            const bool waits = last != nullptr && last->node == campaign.node && last->yielded
+                && !campaign.boot && campaign.line.at - last->line.at < gapOfPreVotes
+                && campaign.leadership == last->leadership && last->ballot && !last->preVote;
+            if (last == nullptr || (!waits && isCalmAfter(*last, campaign.line.at))) {
+                series.emplace_back();
+            }
+            series.back().push_back(place);
+        }
+        return series;
+    }
+
+    void addUnwon(const Series& series)
+    {
+        for (const auto& each : series) {
+            m_found.elections.push_back({each, m_found.campaigns[each.front()].leadership});
+        }
+    }
+
+    /// Without a stamp or a term, nothing ties a campaign to the win in another node's file.
+    [[nodiscard]] bool isUnplaced(const Campaign& campaign, const Leadership& leadership) const
+    {
+        return !m_builder.hasTimes() && !campaign.ballot && !campaign.term
+            && campaign.node != leadership.node
+            && m_builder.seen(campaign.line.mark).place.input
+            != m_builder.seen(leadership.begin.mark).place.input;
+    }
+
+    void takeCampaigns(const Leadership& leadership, Election& election)
+    {
+        std::vector<std::size_t> taken;
+        std::vector<std::size_t> later;
+        for (const auto place : m_pending) {
+            const auto& campaign = m_found.campaigns[place];
+            const bool isLater = leadership.term
+                && (campaign.ballot ? campaign.ballot : campaign.term) > leadership.term;
+            ((isLater || isUnplaced(campaign, leadership)) && later.size() < mostWaitingCampaigns
+                 ? later
+                 : taken)
+                .push_back(place);
+        }
+        m_pending = std::move(later);
+        auto series = splitIntoSeries(taken);
+        if (!series.empty()) {
+            const auto& last = m_found.campaigns[series.back().back()];
+            const bool isOwn = last.node == leadership.node && !last.yielded && !last.preVote;
+            if (isOwn || !isCalmAfter(last, leadership.begin.at)) {
+                election.campaigns.insert(election.campaigns.end(), series.back().begin(),
+                                          series.back().end());
+                series.pop_back();
+            }
+        }
+        addUnwon(series);
+    }
+
+    const Builder& m_builder;
+    Leaderships m_found;
+    std::map<NodeId, Member> m_members;
+    std::map<std::uint64_t, std::size_t> m_byTerm; ///< the newest leadership of each
+    std::vector<std::size_t> m_pending; ///< campaigns without an election
+    std::map<NodeId, Clue> m_memberships; ///< the last change of each
+    Cited m_full;
+    Cited m_confirmed; ///< the newest line that names the newest leader
+    bool m_isOutdated = false; ///< an election with an unknown winner has come since
+};
+
+} // namespace
+
+bool mayPrecede(const Cited& one, const Cited& other)
+{
+    return one.node == other.node || other.grain == Duration::zero()
+        ? one.rank < other.rank
+        : one.at < other.at + other.grain;
+}
+
+Leaderships leadershipsOf(const Builder& builder)
+{
+    return LeadershipFinder(builder).find();
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,422 @@
+#include "engine/real/logs/summary/reasons.h"
+
+#include "engine/real/logs/members/sentence.h"
+#include "engine/real/logs/summary/plain_words.h"
+
+#include <algorithm>
+
+namespace lightcone::importing {
+namespace {
+
+using namespace std::chrono_literals;
+using episodes::LogGap;
+using episodes::LoggedReason;
+
+/// How long before an election a line can be its reason, unless the leader's own order decides.
+constexpr Duration reachOfClues = 60s;
+/// A shorter delay does not outlast the usual election timeout of one second.
+constexpr Duration leastDelay = 500ms;
+constexpr Duration slackOfDelays = 2s;
+constexpr std::size_t delaysSearched = 64;
+constexpr std::size_t lastLinesSearched = 3;
+
+/// How long the disk or the heartbeat was late, by the line's own words.
+Duration delayIn(std::string_view text)
+{
+    for (const std::string_view cue : {"exceeded-duration", "timeout for", "duration of", "took"}) {
+        auto word = textAfter(text, cue);
+        word.remove_prefix(std::min(word.find_first_not_of(" =:\""), word.size()));
+        word = word.substr(0, word.find_first_of(" ,)\""));
+        if (const auto delay = parseDuration(word)) {
+            return *delay;
+        }
+        if (Scan scan; scan(word, "%dm%d")) { // Go's "1m2.5s"
+            return std::chrono::minutes(std::min<std::uint64_t>(scan.number(0), 1'000) + 1);
+        }
+    }
+    return {};
+}
+
+/// Tries the reasons from the most to the least direct evidence.
+class ReasonFinder
+{
+public:
+    ReasonFinder(const Election& election, const Leaderships& found, const Builder& builder)
+        : m_found(found)
+        , m_builder(builder)
+        , m_former(election.former ? &found.all[*election.former] : nullptr)
+        , m_winner(election.winner ? &found.all[*election.winner] : nullptr)
+    {
+        for (const auto place : election.campaigns) {
+            const auto& campaign = found.campaigns[place];
+            if (m_winner == nullptr || mayPrecede(campaign.line, m_winner->begin)) {
+                m_campaigns.push_back(&campaign);
+            }
+        }
+        // Another candidate may have been alone in missing the leader.
+        const auto weight = [this](const Campaign* each) {
+            return (each->isFirstHand() ? 2 : 0)
+                + (m_winner != nullptr && each->node == m_winner->node ? 1 : 0);
+        };
+        const auto best = std::ranges::max_element(m_campaigns, {}, weight);
+        m_campaign = best != m_campaigns.end() ? *best : nullptr;
+        m_end = m_winner != nullptr ? m_winner->begin : m_campaigns.back()->line;
+        m_begin = m_campaign != nullptr ? m_campaign->line : m_end;
+        if (m_former != nullptr && m_former->end && mayPrecede(m_former->end, m_end)) {
+            m_ending = m_former->end;
+        }
+    }
+
+    Explanation find() &&
+    {
+        const bool isKnown = removal() || handOver()
+            || (m_ending.clue != Clue::LostQuorum && ending()) || delay() || ending() || request()
+            || higherTerm() || lastWords();
+        if (!isKnown) {
+            const bool isOfCandidate =
+                !isDeposedEarlier() && (start() || unreachable() || silence() || timer());
+            if (!isOfCandidate && !stepDown()) {
+                give(LoggedReason::Unknown, {m_begin});
+            }
+            if (m_result.namesFormer) {
+                addGap();
+            }
+        }
+        return std::move(m_result);
+    }
+
+private:
+    bool give(LoggedReason reason, std::vector<Cited> lines, NodeId witness = {})
+    {
+        std::erase_if(lines, [](const Cited& line) { return !line; });
+        m_result = {reason, witness, std::move(lines)};
+        return true;
+    }
+
+    [[nodiscard]] bool isOfFormer(const Cited& line) const
+    {
+        return m_former == nullptr || m_former->isImplied || line.rank > m_former->begin.rank;
+    }
+
+    /// The newest of these lines before the election's end, unless it is old.
+    [[nodiscard]] Cited recentOf(const std::vector<Cited>& lines) const
+    {
+        const auto after = std::ranges::upper_bound(lines, m_end.rank, {}, &Cited::rank);
+        const auto line = after != lines.begin() ? *std::prev(after) : Cited();
+        return line && isOfFormer(line) && m_begin.at - line.at < reachOfClues ? line : Cited();
+    }
+
+    bool removal()
+    {
+        const auto lines =
+            m_former != nullptr ? m_found.removals.find(m_former->node) : m_found.removals.end();
+        const auto line = lines != m_found.removals.end() ? recentOf(lines->second) : Cited();
+        const bool endedBefore =
+            m_ending && m_ending.clue != Clue::Removed && m_ending.rank < line.rank;
+        return line && !endedBefore && give(LoggedReason::Removed, {line});
+    }
+
+    bool handOver()
+    {
+        const auto told = std::ranges::find(
+            m_campaigns, Clue::TakeOver, [](const Campaign* each) { return each->trigger.clue; });
+        const auto received = told != m_campaigns.end() ? (*told)->trigger : Cited();
+        auto sent = m_former != nullptr ? m_former->handOver : Cited();
+        const bool reachesWinner =
+            received || !sent.peer || m_winner == nullptr || sent.peer == m_winner->node;
+        const bool failed = !received && m_ending.clue == Clue::LostQuorum;
+        if (!mayPrecede(sent, m_end) || m_begin.at - sent.at > reachOfClues || !reachesWinner
+            || failed) {
+            sent = {};
+        }
+        if (!sent && !received) {
+            return false;
+        }
+        const bool stops = m_ending.clue == Clue::Shutdown;
+        give(stops ? LoggedReason::ShutdownAndHandOver : LoggedReason::HandOver,
+             {stops ? m_ending : Cited(), sent ? sent : received});
+        if (!sent && !stops) {
+            addGap();
+        }
+        return true;
+    }
+
+    bool ending()
+    {
+        if (m_ending.clue == Clue::Stated && m_former->recovery) {
+            return give(LoggedReason::Fatal, {m_ending, m_former->recovery});
+        }
+        return m_ending && give(reasonOfEnd(m_ending.clue), {m_ending});
+    }
+
+    [[nodiscard]] std::string_view textOf(const Cited& line) const
+    {
+        return line ? m_builder.seen(line.mark).text : std::string_view();
+    }
+
+    [[nodiscard]] Cited lineBefore(NodeId node, const Cited& line) const
+    {
+        const auto mark = m_builder.lineBefore(node, line.rank);
+        if (!mark) {
+            return {};
+        }
+        const auto seen = m_builder.seen(mark);
+        return {.mark = mark, .node = node, .rank = seen.rank, .at = seen.at, .grain = seen.grain};
+    }
+
+    /// Where no reader knows the program's words, the leader's last lines may have the usual ones.
+    bool lastWords()
+    {
+        if (m_former == nullptr || m_builder.hasClues()) {
+            return false;
+        }
+        if (const auto& down = m_former->stepDown; down && down.rank < m_begin.rank) {
+            return saysLostQuorum(textOf(down)) && give(LoggedReason::LostQuorum, {down});
+        }
+        auto line = lineBefore(m_former->node, m_begin);
+        for (std::size_t i = 0; i < lastLinesSearched && line && isOfFormer(line); ++i) {
+            if (saysShutdown(textOf(line))) {
+                return give(LoggedReason::Shutdown, {line});
+            }
+            line = lineBefore(line.node, line);
+        }
+        return false;
+    }
+
+    /// A leader logs a delay when it is over, which may be after the election.
+    bool delay()
+    {
+        const auto lines =
+            m_former != nullptr ? m_found.delays.find(m_former->node) : m_found.delays.end();
+        if (lines == m_found.delays.end()) {
+            return false;
+        }
+        const auto begin = m_ending ? std::min(m_ending.at, m_begin.at) : m_begin.at;
+        const std::span all(lines->second);
+        const auto first = std::partition_point(all.begin(), all.end(), [&](const Cited& line) {
+            return line.at < begin - slackOfDelays;
+        });
+        Cited best;
+        const auto later = all.subspan(static_cast<std::size_t>(first - all.begin()));
+        for (const auto& line : later.first(std::min(later.size(), delaysSearched))) {
+            const auto length = delayIn(m_builder.seen(line.mark).text);
+            const bool covers = length >= leastDelay && line.grain != Duration::zero()
+                && line.at - length < begin + m_begin.grain && isOfFormer(line);
+            best = covers && (!best || line.clue < best.clue) ? line : best;
+        }
+        return best
+            && give(best.clue == Clue::SlowDisk ? LoggedReason::SlowDisk
+                                                : LoggedReason::LateHeartbeats,
+                    {best, m_ending});
+    }
+
+    bool request()
+    {
+        const auto line = recentOf(m_found.requests);
+        return line && give(LoggedReason::Request, {line});
+    }
+
+    /// The leader was well until a node came that had campaigned in vain.
+    bool higherTerm()
+    {
+        if (m_former == nullptr || !m_former->deposedBy || m_campaigns.empty()
+            || !mayPrecede(m_former->stepDown, m_end)) {
+            return false;
+        }
+        const auto& deposed = m_former->deposedBy;
+        const auto& first = *m_campaigns.front(); // Another node may have passed its term on.
+        std::size_t campaigns = 0;
+        for (const auto* each : m_campaigns) {
+            const bool isBefore = each->line.at + each->line.grain < deposed.at;
+            if (isBefore && each->node != first.node) {
+                return false;
+            }
+            campaigns += each->node == first.node && each->isFirstHand()
+                    && each->line.at < deposed.at + deposed.grain
+                ? 1
+                : 0;
+        }
+        return campaigns > 1 && give(LoggedReason::HigherTerm, {first.line, deposed}, first.node);
+    }
+
+    /// Then the candidate missed a leader that had stepped down for another reason.
+    [[nodiscard]] bool isDeposedEarlier() const
+    {
+        return m_former != nullptr && m_former->deposedBy
+            && m_former->deposedBy.at + m_begin.grain + leastDelay < m_begin.at
+            && m_campaigns.size() > 1;
+    }
+
+    bool start()
+    {
+        const auto* campaign = m_campaign;
+        if (campaign == nullptr || !campaign->boot
+            || campaign->line.at - campaign->boot.at >= reachOfClues) {
+            return false;
+        }
+        // A log of unknown words does not show whether the node has had a leader in earlier terms.
+        const bool isFirst = campaign->ballot.value_or(campaign->term.value_or(0)) <= 1
+            || (m_builder.hasClues() && (!campaign->ballot || timerLine()));
+        return (campaign->trigger || (m_former == nullptr && isFirst))
+            && (m_winner == nullptr || m_winner->isFirstHand)
+            && give(LoggedReason::Start, {campaign->line}, campaign->node);
+    }
+
+    bool unreachable()
+    {
+        Cited best;
+        const auto search = [&](const std::vector<Unreached>& all) {
+            for (const auto& [first, last] : all) {
+                const auto& line = isOfFormer(first) ? first : last;
+                const bool isLeader = m_former != nullptr
+                    ? line.node != m_former->node && (!line.peer || line.peer == m_former->node)
+                    : !line.peer;
+                best =
+                    isLeader && isOfFormer(line) && (!best || line.rank < best.rank) ? line : best;
+            }
+        };
+        if (m_campaign != nullptr) {
+            search(m_campaign->unreached);
+        } else {
+            search(m_winner->unreached);
+        }
+        return best && give(LoggedReason::Unreachable, {best}, best.node);
+    }
+
+    bool silence()
+    {
+        return m_campaign != nullptr && m_campaign->trigger.clue == Clue::NoHeartbeat
+            && (m_former != nullptr ? m_former->node != m_campaign->node : !m_campaign->boot)
+            && give(LoggedReason::HeartbeatsStopped, {m_campaign->trigger}, m_campaign->node);
+    }
+
+    /// The candidate's line that says that its timer ran out: the campaign's, or the one before.
+    [[nodiscard]] Cited timerLine() const
+    {
+        if (m_campaign != nullptr ? !m_campaign->isFirstHand() : m_begin.node != m_winner->node) {
+            return {};
+        }
+        if (m_begin.clue == Clue::NoHeartbeat
+            || saysTimerRanOut(textOf(m_begin), m_campaign != nullptr)) {
+            return m_begin;
+        }
+        const auto before = m_builder.hasClues() ? Cited() : lineBefore(m_begin.node, m_begin);
+        return before && m_begin.at - before.at <= leastDelay + before.grain
+                && saysTimerRanOut(textOf(before), false)
+            ? before
+            : Cited();
+    }
+
+    bool timer()
+    {
+        const auto line = timerLine();
+        if (!line) {
+            return false;
+        }
+        give(LoggedReason::HeartbeatsStopped, {line}, line.node);
+        // Otherwise the node may never have heard of that leader.
+        const auto own = m_campaign != nullptr ? m_campaign->term : std::nullopt;
+        const auto term = own || m_winner == nullptr ? own : m_winner->term;
+        m_result.namesFormer = m_former != nullptr && m_former->node != line.node
+            && !m_builder.hasClues() && m_former->term && term == *m_former->term + 1
+            && line.at - m_former->begin.at > line.grain + leastDelay;
+        return true;
+    }
+
+    /// A leader that hears of a higher term only from the winner does not know the reason.
+    bool stepDown()
+    {
+        if (m_former == nullptr) {
+            return false;
+        }
+        if (const auto& deposed = m_former->deposedBy; deposed && mayPrecede(deposed, m_end)) {
+            return (m_campaign != nullptr || deposed.peer != m_winner->node)
+                && give(LoggedReason::Stated, {deposed});
+        }
+        const auto& down = m_former->stepDown;
+        return down && down.rank <= m_begin.rank && saysWhy(textOf(down))
+            && give(LoggedReason::Stated, {down});
+    }
+
+    [[nodiscard]] bool lacksLines(NodeId node) const
+    {
+        const auto first = m_builder.endsOf(node).first;
+        return !first || m_builder.seen(first).rank > m_end.rank;
+    }
+
+    /// Names the log that could say more.
+    void addGap()
+    {
+        auto& result = m_result;
+        const bool isUnknown =
+            result.reason == LoggedReason::Unknown || result.reason == LoggedReason::Stated;
+        const auto set = [&](LogGap gap, NodeId node, Mark line = {}) {
+            result.gap = gap;
+            result.gapOf = node;
+            result.gapLine = line;
+        };
+        const auto candidate = m_campaign != nullptr ? m_campaign->node
+            : m_winner != nullptr                    ? m_winner->node
+                                                     : NodeId();
+        if (m_former != nullptr && lacksLines(m_former->node)) {
+            set(LogGap::Missing, m_former->node);
+        } else if (isUnknown && lacksLines(candidate)) {
+            set(LogGap::Missing, candidate);
+        } else if (m_former == nullptr || m_winner == nullptr
+                   || result.reason == LoggedReason::Start
+                   || result.reason == LoggedReason::Stated) {
+            return;
+        } else if (m_former->end.clue != Clue::None) { // It has noticed only afterwards.
+            result.lines.push_back(m_former->end);
+        } else if (m_former->end && m_former->beforeEnd.rank < m_begin.rank) {
+            set(LogGap::Restarts, m_former->node, m_former->end.mark);
+        } else if (const auto last = m_builder.endsOf(m_former->node).second;
+                   m_builder.seen(last).rank < m_begin.rank) {
+            set(LogGap::Ends, m_former->node, last);
+        } else if (!isUnknown && m_builder.hasClues()) {
+            set(LogGap::Silent, m_former->node);
+        }
+    }
+
+    const Leaderships& m_found;
+    const Builder& m_builder;
+    const Leadership* m_former;
+    const Leadership* m_winner;
+    std::vector<const Campaign*> m_campaigns;
+    const Campaign* m_campaign = nullptr; ///< the one that is explained
+    Cited m_begin;
+    Cited m_end;
+    Cited m_ending; ///< the former leader's own, if it came before the election's end
+    Explanation m_result;
+};
+
+} // namespace
+
+LoggedReason reasonOfEnd(Clue clue)
+{
+    switch (clue) {
+    case Clue::None:
+        return LoggedReason::Restart;
+    case Clue::Shutdown:
+        return LoggedReason::Shutdown;
+    case Clue::Fatal:
+    case Clue::Recovery:
+        return LoggedReason::Fatal;
+    case Clue::LostQuorum:
+        return LoggedReason::LostQuorum;
+    case Clue::LostLock:
+        return LoggedReason::LostLock;
+    case Clue::Removed:
+        return LoggedReason::Removed;
+    default:
+        return LoggedReason::Stated;
+    }
+}
+
+Explanation explanationOf(const Election& election, const Leaderships& found,
+                          const Builder& builder)
+{
+    return ReasonFinder(election, found, builder).find();
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,309 @@
+#include "engine/describe/utf8.h"
+#include "engine/real/logs/summary/plain_words.h"
+#include "engine/real/logs/summary/reasons.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <set>
+
+namespace lightcone::importing {
+namespace {
+
+using episodes::LoggedEpisode;
+using episodes::LoggedKind;
+
+constexpr std::size_t longestQuote = 110;
+constexpr std::size_t mostRefusals = 4;
+
+void addOnce(std::vector<NodeId>& nodes, NodeId node, const Builder& builder)
+{
+    const auto nameOf = [&](NodeId each) { return std::string_view(builder.nameOf(each)); };
+    const auto place = std::ranges::lower_bound(nodes, nameOf(node), {}, nameOf);
+    if (place == nodes.end() || *place != node) {
+        nodes.insert(place, node);
+    }
+}
+
+/// From one stamp to the other, as if both were as coarse as the coarser one.
+std::optional<Duration> timeBetween(const Cited& from, const Cited& to, Duration& grain)
+{
+    if (from.grain == Duration::zero() || to.grain == Duration::zero()) {
+        return std::nullopt;
+    }
+    const auto coarser = std::max(from.grain, to.grain);
+    const auto time =
+        to.at - from.at + (to.grain > from.grain ? coarser - Duration(1) : Duration());
+    if (time < Duration::zero()) {
+        return std::nullopt;
+    }
+    grain = std::max<Duration>(coarser, std::chrono::milliseconds(1));
+    return time - time % coarser;
+}
+
+class SummaryWriter
+{
+public:
+    explicit SummaryWriter(Builder& builder)
+        : m_builder(builder)
+        , m_found(leadershipsOf(builder))
+    {
+    }
+
+    void write()
+    {
+        for (const auto& [mark, episode] : m_builder.knownEpisodes()) {
+            const Cited line{mark, m_builder.seen(mark).node};
+            tell(episode, {line}, line);
+        }
+        if (!m_builder.raftOptions().summarises) {
+            return;
+        }
+        for (const auto& election : m_found.elections) {
+            tellElection(election);
+        }
+        for (const auto& leadership : m_found.all) {
+            const auto clue = leadership.end.clue;
+            if ((clue == Clue::LostQuorum || clue == Clue::LostLock || clue == Clue::Stated)
+                && !m_quoted.contains(leadership.end.mark)) {
+                tell({.kind = LoggedKind::StepDown,
+                      .node = leadership.node,
+                      .former = leadership.node,
+                      .formerTerm = leadership.term,
+                      .reason = reasonOfEnd(clue)},
+                     {leadership.end}, leadership.end);
+            }
+        }
+        for (const auto& line : m_found.notices) {
+            const auto kind = line.clue == Clue::Shutdown ? LoggedKind::Stop
+                : line.clue == Clue::Fatal                ? LoggedKind::Crash
+                : line.clue == Clue::Added                ? LoggedKind::Added
+                : line.clue == Clue::Removed              ? LoggedKind::Removed
+                                                          : LoggedKind::Full;
+            const bool isOfPeer = kind == LoggedKind::Added || kind == LoggedKind::Removed;
+            if (!m_quoted.contains(line.mark)) {
+                tell({.kind = kind, .node = isOfPeer ? line.peer : line.node}, {line}, line);
+            }
+        }
+    }
+
+private:
+    [[nodiscard]] episodes::Quote quoteOf(const Cited& line, bool withDate) const
+    {
+        const auto seen = m_builder.seen(line.mark);
+        auto text = seen.text.substr(0, seen.text.find('\n'));
+        text = text.substr(0, text.find_last_not_of(" \t") + 1);
+        text.remove_prefix(std::min(text.find_first_not_of(" \t"), text.size()));
+        const std::string_view file = m_builder.fileOf(seen.place);
+        return {line.node, m_builder.timeOf(line.mark, withDate),
+                std::string(describe::utf8Prefix(text, longestQuote))
+                    + (text.size() > longestQuote ? "…" : ""),
+                fmt::format("{}:{}", file.substr(file.rfind('/') + 1), seen.place.line)};
+    }
+
+    /// The summary stands after `last`.
+    void tell(LoggedEpisode episode, std::vector<Cited> lines, const Cited& last)
+    {
+
+        std::string day;
+        for (std::size_t i = 0; i < lines.size(); ++i) {
+            if (std::ranges::count(std::span(lines).first(i), lines[i].mark, &Cited::mark) == 0) {
+                const auto time = m_builder.timeOf(lines[i].mark, true);
+                const auto own = time.empty() ? day : time.substr(0, time.find(' '));
+                episode.quotes.push_back(quoteOf(lines[i], std::exchange(day, own) != own));
+                m_quoted.insert(lines[i].mark);
+            }
+        }
+        episode.evidence.emplace_back(last.mark.value);
+        m_builder.summarise(last.mark, std::move(episode));
+    }
+
+    void addCampaigns(const Election& election, LoggedEpisode& episode) const
+    {
+        const Campaign* won = nullptr;
+        bool isCounted = true;
+        for (const auto place : election.campaigns) {
+            const auto& campaign = m_found.campaigns[place];
+
+            isCounted = isCounted && campaign.ballot && campaign.isFirstHand();
+            addOnce(episode.candidates, campaign.node, m_builder);
+            std::ranges::for_each(campaign.refusals,
+                                  [&](auto& each) { addRefusal(each, episode); });
+            const bool isOfTerm = !campaign.ballot || campaign.ballot == episode.term;
+            won = election.winner && campaign.node == episode.node && isOfTerm ? &campaign : won;
+        }
+        for (const auto voter : won != nullptr ? won->voters : std::vector<NodeId>()) {
+            addOnce(episode.voters, voter, m_builder);
+        }
+        if (!election.campaigns.empty()) {
+            episode.campaigns = isCounted ? election.campaigns.size() : 1;
+            episode.evidence.emplace_back(
+                m_found.campaigns[election.campaigns.front()].line.mark.value);
+        }
+    }
+
+    static void addRefusal(const episodes::RefusedVote& refusal, LoggedEpisode& episode)
+    {
+        const auto known = std::ranges::find_if(episode.refusals, [&](const auto& each) {
+            return each.voter == refusal.voter && each.candidate == refusal.candidate;
+        });
+        if (known != episode.refusals.end()) {
+            known->why = known->why.empty() ? refusal.why : known->why;
+        } else if (episode.refusals.size() < mostRefusals) {
+            episode.refusals.push_back(refusal);
+        }
+    }
+
+    void addDurations(const Election& election, const Leadership& winner,
+                      LoggedEpisode& episode) const
+    {
+        if (winner.begin.node != winner.node || winner.begin.isGuess) {
+            return;
+        }
+        if (election.former && *election.former + 1 == election.winner && episode.formerTerm
+            && episode.term
+            && (*episode.term == *episode.formerTerm + 1
+                || (episode.campaigns > 1 && !episode.skipsTerms))) {
+            const auto& former = m_found.all[*election.former];
+            const auto& end = former.end.clue == Clue::Fatal ? former.end : former.stepDown;
+            // A node that campaigns has stepped down at some earlier time.
+            const bool isCampaign = std::ranges::any_of(election.campaigns, [&](std::size_t place) {
+                return m_found.campaigns[place].line.mark == end.mark;
+            });
+            // No line has the time of a crash that only its recovery shows.
+            if (end && !former.recovery && !isCampaign && mayPrecede(end, winner.begin)) {
+                episode.leaderless = timeBetween(end, winner.begin, episode.grain);
+            }
+        }
+        const auto isOwn = [&](std::size_t place) {
+            return m_found.campaigns[place].line.node == winner.node
+                && m_found.campaigns[place].isFirstHand();
+        };
+        // Between two campaigns it may have followed somebody.
+        if (!episode.leaderless && std::ranges::count_if(election.campaigns, isOwn) == 1) {
+            const auto first = std::ranges::find_if(election.campaigns, isOwn);
+            episode.campaigned =
+                timeBetween(m_found.campaigns[*first].line, winner.begin, episode.grain);
+        }
+    }
+
+    /// The peers that the candidate failed to reach while it campaigned, and did not reach again.
+    void addUnreached(const Election& election, LoggedEpisode& episode,
+                      std::vector<Cited>& lines) const
+    {
+        const auto contacts = m_found.contacts.find(episode.node);
+        if (contacts == m_found.contacts.end()) {
+            return;
+        }
+        const auto& all = contacts->second;
+        const auto first = m_found.campaigns[election.campaigns.front()].line.rank;
+        const auto last = m_found.campaigns[election.campaigns.back()].line.rank;
+        std::map<std::string, Cited> newest;
+        for (auto line = std::ranges::upper_bound(all, first, {}, &Cited::rank);
+             line != all.end() && line->rank < last; ++line) {
+            if (line->peer) {
+                newest[m_builder.nameOf(line->peer)] = *line;
+            }
+        }
+        for (const auto& [name, line] : newest) {
+            if (line.clue != Clue::Reached) {
+                const auto text = m_builder.seen(line.mark).text;
+                (saysConnectionRefused(text) ? episode.refusedConnections : episode.unreached)
+                    .push_back(line.peer);
+                lines.push_back(line);
+            }
+        }
+    }
+
+    /// Whether a term between the two leaders has no campaign in the lines.
+    [[nodiscard]] bool skipsTerms(const Election& election, const LoggedEpisode& episode) const
+    {
+        const auto next = episode.formerTerm.value_or(0) + 1;
+        return episode.formerTerm && episode.term > next
+            && std::ranges::none_of(election.campaigns, [&](std::size_t place) {
+                   const auto& campaign = m_found.campaigns[place];
+                   return campaign.ballot.value_or(campaign.term.value_or(next)) <= next;
+               });
+    }
+
+    /// A node that starts asks for votes until it finds the leader.
+    [[nodiscard]] bool isRoutine(const Election& election) const
+    {
+        return std::ranges::all_of(election.campaigns, [&](std::size_t place) {
+            const auto& campaign = m_found.campaigns[place];
+            return campaign.boot && campaign.isFirstHand() && (campaign.yielded || election.winner)
+                && (campaign.preVote || !campaign.ballot);
+        });
+    }
+
+    void tellElection(const Election& election)
+    {
+        LoggedEpisode episode;
+        const auto* winner = election.winner ? &m_found.all[*election.winner] : nullptr;
+        if (winner != nullptr) {
+            episode.node = winner->node;
+            episode.term = winner->term;
+        } else if (isRoutine(election)) {
+            return;
+        } else {
+            const auto own = std::find_if(
+                election.campaigns.rbegin(), election.campaigns.rend(),
+                [this](std::size_t place) { return m_found.campaigns[place].isFirstHand(); });
+            const auto& last =
+                m_found
+                    .campaigns[own != election.campaigns.rend() ? *own : election.campaigns.back()];
+            episode = {LoggedKind::Unwon, last.node, last.preVote ? std::nullopt : last.ballot};
+        }
+        if (winner != nullptr && !election.former
+            && (election.campaigns.empty() || (!winner->isFirstHand && isRoutine(election)))) {
+            episode.kind = LoggedKind::Leads;
+            return tell(std::move(episode), {winner->begin}, winner->begin);
+        }
+        if (election.former) {
+            episode.former = m_found.all[*election.former].node;
+            episode.formerTerm = m_found.all[*election.former].term;
+        }
+        addCampaigns(election, episode);
+        auto explanation = explanationOf(election, m_found, m_builder);
+        const auto hasYielded = [this](std::size_t place) {
+            return m_found.campaigns[place].yielded && !m_found.campaigns[place].ballot;
+        };
+        if (winner == nullptr
+            && (explanation.reason == episodes::LoggedReason::Unknown || !explanation.namesFormer)
+            && election.former && std::ranges::all_of(election.campaigns, hasYielded)) {
+            return; // It has found the leader again.
+        }
+        episode.reason = explanation.reason;
+        episode.witness = explanation.witness;
+        episode.gap = explanation.gap;
+        episode.gapOf = explanation.gapOf;
+        episode.gapTime = explanation.gapLine ? m_builder.timeOf(explanation.gapLine, false) : "";
+        const auto last =
+            winner != nullptr ? winner->begin : m_found.campaigns[election.campaigns.back()].line;
+        if (winner != nullptr) {
+            episode.skipsTerms = skipsTerms(election, episode);
+            addDurations(election, *winner, episode);
+        } else {
+            addUnreached(election, episode, explanation.lines);
+        }
+        if (!explanation.namesFormer) {
+            episode.former = {};
+            episode.formerTerm.reset();
+        }
+        explanation.lines.push_back(last);
+        tell(std::move(episode), std::move(explanation.lines), last);
+    }
+
+    Builder& m_builder;
+    Leaderships m_found;
+    std::set<Mark> m_quoted;
+};
+
+} // namespace
+
+void summariseLog(Builder& builder)
+{
+    SummaryWriter(builder).write();
+}
+
+} // namespace lightcone::importing

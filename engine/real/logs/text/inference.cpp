@@ -1,0 +1,686 @@
+/// Infers from a log of somebody's Raft where its lines have the node, the term and the role.
+
+#include "engine/real/logs/input/json_line.h"
+#include "engine/real/logs/text/appended_runs.h"
+#include "engine/real/logs/text/labels.h"
+#include "engine/real/logs/text/leader_evidence.h"
+#include "engine/real/logs/text/line_events.h"
+#include "engine/real/logs/text/presets.h"
+#include "engine/real/logs/text/text_log.h"
+
+#include <algorithm>
+#include <charconv>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <set>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr std::size_t linesForInference = 3'000;
+constexpr std::size_t inputsForInference = 8;
+constexpr std::size_t bytesOfInferredLine = 400;
+constexpr std::size_t mostInferredNodes = 16;
+constexpr std::size_t leastLinesOfRun = 20;
+
+constexpr std::string_view roleWord = "(?i:follower|candidate|leader)";
+
+/// A line, with what the mapping reads in it so far.
+struct Specimen
+{
+    std::string line;
+    std::size_t textAt = 0;
+    std::size_t run = 0;
+    std::string writer{}; ///< the node, or else its file or source
+    bool hasNode = false;
+    char role = 0; ///< its first letter, in lower case
+    std::string term{};
+    bool isHearsay = false; ///< the role is that of another node
+};
+
+bool isHearsay(const Reading& reading, std::string_view file, Hearsay& hearsay)
+{
+    const auto origin = reading.line.source.empty() ? file : reading.line.source;
+    return !hearsay.otherWinner(reading, reading.has(Slot::Node) ? reading[Slot::Node] : origin)
+                .empty();
+}
+
+/// The order in which files were named must not change what is inferred.
+std::vector<std::reference_wrapper<const Input>> firstByName(std::span<const Input> inputs,
+                                                             std::size_t most)
+{
+    std::multimap<std::string_view, const Input*> byName;
+    for (const auto& input : inputs) {
+        byName.emplace(input.name, &input);
+    }
+    std::vector<std::reference_wrapper<const Input>> first;
+    for (auto each = byName.begin(); each != byName.end() && first.size() < most; ++each) {
+        first.emplace_back(*each->second);
+    }
+    return first;
+}
+
+/// unread: gets the lines that fit no form. separatesRuns: also those without a line between them.
+std::vector<Specimen> specimensOf(const Mapping& mapping, std::span<const Input> inputs,
+                                  std::vector<std::string>* unread = nullptr,
+                                  bool separatesRuns = false)
+{
+    std::vector<Specimen> all;
+    auto reader = LineReader::of(mapping);
+    const auto sample = firstByName(inputs, reader ? inputsForInference : 0);
+    const auto files = nodesOfFiles(inputs);
+    std::string room;
+    Hearsay hearsay;
+    for (const Input& input : sample) {
+        const auto& file = files[static_cast<std::size_t>(&input - inputs.data())];
+        Lines lines(input.binary ? "" : std::string_view(input.text));
+        std::size_t run = 0;
+        auto left = linesForInference / sample.size();
+        std::optional<AppendedRuns> appended;
+        if (separatesRuns) {
+            appended.emplace(mapping, LineReader::of(mapping).value());
+        }
+        auto from = lines;
+        for (Reading reading; left-- > 0 && reader->read(lines, reading); from = lines) {
+            run += reading.is == Reading::Is::Begins || reading.is == Reading::Is::Ends ? 1 : 0;
+            if (reading.is == Reading::Is::NotUnderstood && unread != nullptr) {
+                unread->emplace_back(reading.line.text.substr(0, bytesOfInferredLine));
+            }
+            if (reading.is != Reading::Is::Event) {
+                continue;
+            }
+            run +=
+                appended && appended->before(reading, from) != AppendedRuns::Boundary::None ? 1 : 0;
+            const auto whole =
+                mapping.fields.empty() ? reading.searched : compactJson(reading.searched, room);
+            const auto line = whole.substr(0, bytesOfInferredLine);
+            const auto role = reading[Slot::Role];
+            const auto textAt =
+                mapping.fields.empty() ? line.find(reading[Slot::Text].substr(0, 40)) : 0;
+            all.push_back({std::string(line), textAt == line.npos ? 0 : textAt, run,
+                           reading.has(Slot::Node) ? std::string(reading[Slot::Node])
+                                                   : input.name + std::string(reading.line.source),
+                           reading.has(Slot::Node),
+                           role.empty() ? '\0' : static_cast<char>(role.front() | 0x20),
+                           std::string(reading[Slot::Term]), isHearsay(reading, file, hearsay)});
+        }
+    }
+    return all;
+}
+
+/// The pattern without its named groups.
+std::string withoutNames(std::string pattern)
+{
+    for (auto at = pattern.find("(?<"); at != pattern.npos; at = pattern.find("(?<", at + 1)) {
+        if (pattern[at + 3] != '!' && pattern[at + 3] != '=') {
+            pattern.replace(at, pattern.find('>', at) + 1 - at, "(?:");
+        }
+    }
+    return pattern;
+}
+
+class ColumnInference
+{
+public:
+    ColumnInference(Mapping& mapping, std::span<const Input> inputs)
+        : m_mapping(mapping)
+        , m_inputs(inputs)
+        , m_lines(specimensOf(mapping, inputs, &m_unread))
+    {
+    }
+
+    void infer()
+    {
+        if (m_lines.empty()
+            || !occurs(R"((?i:leader|elected|append\W?entr|request\W?vote)|领导|\d[(\[|:]L\b)")
+            || !occurs(R"((?i)term|\bT:?\d|elect|vote|candidate|任期|选举)")) {
+            return;
+        }
+        std::vector<std::string_view> texts;
+        for (const auto& each : m_lines) {
+            texts.push_back(std::string_view(each.line).substr(each.textAt));
+        }
+        m_labels = labelsIn(texts);
+        inferNode();
+        inferGroup();
+        // The output of a test has several nodes, which would seem to be one.
+        if (share([](const Specimen& each) { return each.hasNode; }) < 0.3 && !m_hasOrigins
+            && m_lines.back().run > 0) {
+            inferEvidence();
+            return;
+        }
+        const auto before = m_mapping.rules.size();
+        inferRoles();
+        inferTerm();
+        if (mixesNodes()
+            || (sharedTerms().first > 0 && !inferRuns() && !hasAppendedRuns()
+                && contradictsItself())) {
+            m_mapping.rules.resize(before);
+            std::erase_if(m_mapping.fields, [](const Assignment& each) { return each.isGuess; });
+        } else {
+            inferEvidence();
+        }
+    }
+
+private:
+    /// The values of a pattern's group in each line, and where they stand.
+    struct Column
+    {
+        std::string pattern{};
+        std::vector<std::string_view> values{};
+        double share = 0;
+        double offset = 0;
+    };
+
+    template <class Test>
+    [[nodiscard]] double share(Test test) const
+    {
+        return static_cast<double>(std::ranges::count_if(m_lines, test))
+            / static_cast<double>(std::max<std::size_t>(m_lines.size(), 1));
+    }
+
+    [[nodiscard]] std::size_t count(const std::string& source, bool withoutRole = false) const
+    {
+        auto pattern = Pattern::compile(source, Pattern::Ends::Text);
+        return static_cast<std::size_t>(std::ranges::count_if(m_lines, [&](const Specimen& each) {
+            return pattern && (!withoutRole || each.role == 0) && pattern->search(each.line);
+        }));
+    }
+
+    /// Whether any line matches, also one that fits no form.
+    [[nodiscard]] bool occurs(const std::string& source) const
+    {
+        auto pattern = Pattern::compile(source, Pattern::Ends::Text);
+        const auto matches = [&](const std::string& line) { return pattern->search(line); };
+        return pattern
+            && (std::ranges::any_of(m_lines, matches, &Specimen::line)
+                || std::ranges::any_of(m_unread, matches));
+    }
+
+    [[nodiscard]] Column columnOf(std::string source, std::string_view group) const
+    {
+        Column column{std::move(source), std::vector<std::string_view>(m_lines.size())};
+        auto pattern = Pattern::compile(column.pattern, Pattern::Ends::Text);
+        double found = 0;
+        for (std::size_t i = 0; pattern && i < m_lines.size(); ++i) {
+            if (pattern->search(m_lines[i].line) && !pattern->group(group).empty()) {
+                column.values[i] = pattern->group(group);
+                column.offset +=
+                    static_cast<double>(column.values[i].data() - m_lines[i].line.data());
+                ++found;
+            }
+        }
+        column.offset /= std::max(found, 1.0);
+        column.share = found / static_cast<double>(m_lines.size());
+        return column;
+    }
+
+    void add(MappingRule rule, bool isFirst = false)
+    {
+        rule.isGuess = true;
+        auto& rules = m_mapping.rules;
+        rules.insert(isFirst ? rules.begin() : rules.end(), std::move(rule));
+    }
+
+    [[nodiscard]] bool hasKey(std::string_view meaning) const
+    {
+        return std::ranges::count(m_mapping.fields, meaning, &Assignment::meaning) > 0;
+    }
+
+    void readAgain() { m_lines = specimensOf(m_mapping, m_inputs); }
+
+    /// Few values, which come again and again.
+    static bool namesNodes(const Column& column, bool mayBeOne = false)
+    {
+        std::set<std::string_view> distinct;
+        std::size_t changes = 0;
+        std::size_t found = 0;
+        std::string_view last;
+        for (const auto value : column.values) {
+            if (!value.empty()) {
+                distinct.insert(value);
+                changes += std::exchange(last, value) != value ? 1 : 0;
+                ++found;
+            }
+        }
+        if (distinct.size() == 1) {
+            return mayBeOne && column.share >= 0.5;
+        }
+        return column.share >= 0.3 && distinct.size() <= mostInferredNodes
+            && (changes > distinct.size() || found < mostInferredNodes);
+    }
+
+    /// Nodes write side by side. The values of a count, such as a term, follow each other.
+    [[nodiscard]] bool valuesOverlap(const Column& column) const
+    {
+        std::map<std::size_t, std::map<std::string_view, std::pair<std::size_t, std::size_t>>> runs;
+        std::size_t found = 0;
+        for (std::size_t i = 0; i < m_lines.size(); ++i) {
+            if (const auto value = column.values[i]; !value.empty()) {
+                ++found;
+                runs[m_lines[i].run].try_emplace(value, found, found).first->second.second = found;
+            }
+        }
+        std::size_t spanned = 0;
+        std::size_t most = 0;
+        for (const auto& [run, spans] : runs) {
+            auto [begin, end] = spans.begin()->second;
+            for (const auto& [value, span] : spans) {
+                spanned += span.second + 1 - span.first;
+                begin = std::min(begin, span.first);
+                end = std::max(end, span.second);
+            }
+            most += (end + 1 - begin) * spans.size();
+        }
+        return found < 2 * mostInferredNodes || spanned * 4 > most;
+    }
+
+    [[nodiscard]] std::vector<Column> nodeColumns() const
+    {
+        const auto number = R"((?<node>\d{1,5})(?!\.?\d))" + std::string(beginsNoStamp);
+        std::vector<std::string> patterns{
+            nodeInSentence().pattern, fmt::format(R"(\b{}\W{{1,4}}{})", roleWord, number),
+            R"((?:^|\d\]? |[A-Z]{4} |\.go:\d+: )(?<node>\d{1,2})(?=[ :,\]])(?!:\d))"};
+        for (const auto& label : m_labels) {
+            if (label.names == NumberLabel::Names::Anything) {
+                patterns.push_back(label.pattern + number);
+            }
+        }
+        // The number of a worker or a client is missing where Raft writes.
+        const auto ofRaft =
+            columnOf("(?i)(?<word>leader|candidate|follower|term|vote|request|append)", "word");
+        const auto isOfRaft = [&](const Column& column) {
+            double both = 0;
+            for (std::size_t i = 0; i < m_lines.size(); ++i) {
+                both += !ofRaft.values[i].empty() && !column.values[i].empty() ? 1 : 0;
+            }
+            return both * 10 >= ofRaft.share * static_cast<double>(m_lines.size());
+        };
+        std::vector<Column> columns;
+        for (const auto& pattern : patterns) {
+            const bool isNamed = &pattern == patterns.data();
+            if (auto column = columnOf(pattern, "node"); namesNodes(column, isNamed)
+                && (isNamed || (isOfRaft(column) && valuesOverlap(column)))) {
+                columns.push_back(std::move(column));
+            }
+        }
+        return columns;
+    }
+
+    /// A line names its writer before other nodes, so the first frequent column wins.
+    void inferNode()
+    {
+        m_hasOrigins = !m_mapping.oneClock && !originsOf(m_inputs).empty();
+        const auto known = share([](const Specimen& each) { return each.hasNode; });
+        const auto sentence = std::ranges::find(m_mapping.rules, nodeInSentence());
+        if (known > 0.3 && sentence == m_mapping.rules.end()) { // The form has it.
+            m_node = nodeOfForm();
+            return;
+        }
+        const auto columns = m_hasOrigins ? std::vector<Column>() : nodeColumns();
+        const auto most = std::ranges::max_element(columns, {}, &Column::share);
+        const Column* best = nullptr;
+        for (const auto& each : columns) {
+            const bool isFirst = best == nullptr || each.offset < best->offset - 1;
+            best = each.share >= 0.75 * most->share && isFirst ? &each : best;
+        }
+        if (best == nullptr) {
+            if (sentence != m_mapping.rules.end() && known > 0 && known < 0.3) {
+                // Where few lines name a node, "a vote from server 2" would make that the writer.
+                sentence->pattern.insert(0, "(?<!from |to |for )");
+                readAgain();
+            }
+            return;
+        }
+        m_node = withoutNames(best->pattern);
+        if (sentence == m_mapping.rules.end() || best->pattern != sentence->pattern) {
+            std::erase(m_mapping.rules, nodeInSentence());
+            add({best->pattern}, true);
+            readAgain();
+            inferOtherNode(R"((?:^|:\d\d |\.\d{3,6} )(?<node>\d{1,2}) [a-z])");
+        }
+        inferOtherNode(R"(\b(?i:id|me)\W{1,3}(?<node>\d{1,2})\b)");
+    }
+
+    /// The lines without that column may name their writer in another way.
+    void inferOtherNode(std::string pattern)
+    {
+        const auto column = columnOf(std::move(pattern), "node");
+        std::set<std::string_view> known;
+        std::set<std::string_view> added;
+        for (std::size_t i = 0; i < m_lines.size(); ++i) {
+            const auto value = column.values[i];
+            if (m_lines[i].hasNode && !value.empty() && value != m_lines[i].writer) {
+                return;
+            }
+            if (m_lines[i].hasNode) {
+                known.insert(m_lines[i].writer);
+            } else if (!value.empty()) {
+                added.insert(value);
+            }
+        }
+        if (!added.empty()
+            && std::includes(known.begin(), known.end(), added.begin(), added.end())) {
+            add({column.pattern});
+            readAgain();
+        }
+    }
+
+    /// A pattern for the node that the form reads, with the sign or the letter before it.
+    [[nodiscard]] std::string nodeOfForm() const
+    {
+        const auto line = std::ranges::find_if(m_lines, &Specimen::hasNode);
+        const auto letters =
+            line->writer.substr(0, line->writer.find_last_not_of("0123456789") + 1);
+        return !letters.empty() && letters != line->writer
+            ? "\\b" + Pattern::escape(letters) + "\\d+"
+            : withoutNames(nodeInSentence().pattern);
+    }
+
+    void inferGroup()
+    {
+        for (const auto& label : m_labels) {
+            if (label.names != NumberLabel::Names::Group || !m_mapping.groups.empty()) {
+                continue;
+            }
+            auto column =
+                columnOf(fmt::format(R"({}(?<{}>\d+))", label.pattern, groupMeaning), groupMeaning);
+            if (column.share >= 0.5 && namesNodes(column)) {
+                m_mapping.groups = groupMeaning;
+                add({std::move(column.pattern)});
+            }
+        }
+    }
+
+    /// How many lines the first tests have. In later ones, the nodes of earlier tests may still
+    /// write.
+    [[nodiscard]] std::size_t earlyLines() const
+    {
+        constexpr std::size_t least = 80;
+        auto end = std::min(least, m_lines.size());
+        while (end < m_lines.size() && m_lines[end].run == m_lines[end - 1].run) {
+            ++end;
+        }
+        return end;
+    }
+
+    /// A node that is a candidate right after it was the leader is a sign of a stale column. One
+    /// that leads again and again within a few lines is a sign that the word is about other nodes.
+    [[nodiscard]] bool namesRoles(const Column& column) const
+    {
+        std::map<std::pair<std::size_t, std::string>, char> roles;
+        std::map<std::pair<std::size_t, std::string>, std::size_t> ledLast;
+        std::set<char> seen;
+        std::size_t changes = 0;
+        std::size_t wrong = 0;
+        for (std::size_t i = 0, end = earlyLines(); i < end; ++i) {
+            const auto& line = m_lines[i];
+            const auto read = column.values[i].empty()
+                ? '\0'
+                : static_cast<char>(column.values[i].front() | 0x20);
+            const auto role = line.role != 0 ? line.role : read;
+            auto& last = roles[{line.run, line.writer}];
+            if (role != 0 && role != last) {
+                ++changes;
+                wrong += last == 'l' && role == 'c' ? 1 : 0;
+                const auto led = ledLast.find({line.run, line.writer});
+                wrong += last == 'f' && role == 'l' && led != ledLast.end()
+                        && i < led->second + leastLinesOfRun
+                    ? 1
+                    : 0;
+                last = role;
+            }
+            if (role == 'l') {
+                ledLast[{line.run, line.writer}] = i;
+            }
+            seen.insert(read);
+        }
+        return column.share >= 0.25 && seen.contains('l')
+            && (seen.contains('f') || seen.contains('c')) && wrong * 20 <= changes;
+    }
+
+    void inferRoleColumn()
+    {
+        const auto word = fmt::format(R"((?<role>{})(?![A-Za-z]))", roleWord);
+        const std::string letter = R"((?<role>[FCL])(?![A-Za-z0-9]))";
+        const auto first = "^(?>.*?" + m_node + ")";
+        const std::string term = R"((?:(?i:t|term)?\W{0,3}\d+\W{1,4})?)";
+        const std::string key = R"((?:(?i:state|role|status)\W{1,3})?)";
+        std::vector<std::string> patterns{R"((?i:state|role|status)\W{1,3})" + word};
+        if (!m_node.empty()) {
+            patterns.insert(patterns.begin(),
+                            {first + R"(\W{1,4})" + term + key + word,
+                             fmt::format(R"(^(?:(?!{0}).)*?(?<![a-z] )\b(?={1}){2})", m_node,
+                                         R"(\w+\W{1,4}\d|\w+\W{1,4})" + m_node, word),
+                             first + R"([^\w ]{1,2})" + term + letter});
+        }
+        for (const auto& pattern : patterns) {
+            if (!namesRoles(columnOf(pattern, "role"))) {
+                continue;
+            }
+            if (!pattern.ends_with(letter)) {
+                return add({pattern});
+            }
+            for (const std::string role : {"Follower", "Candidate", "Leader"}) {
+                add({pattern.substr(0, pattern.size() - letter.size()) + role.front()
+                         + "(?![A-Za-z0-9])",
+                     {{"role", role}}});
+            }
+            return;
+        }
+    }
+
+    void inferRoles()
+    {
+        auto phrases = rolePhrases();
+        std::ranges::move(boldPhrases(m_node), std::back_inserter(phrases));
+        for (auto& phrase : phrases) {
+            if (std::ranges::count(m_mapping.rules, phrase) == 0
+                && count(phrase.pattern, true) > 0) {
+                add(std::move(phrase));
+                readAgain();
+            }
+        }
+        m_phrases = m_mapping.rules;
+        if (!hasKey("role") && share([](const Specimen& each) { return each.role != 0; }) < 0.4) {
+            inferRoleColumn();
+        }
+        if (m_mapping.rules.size() > m_phrases.size()) {
+            readAgain();
+        }
+    }
+
+    /// A node's term hardly ever falls. Unless a key names it, most of its lines must repeat it.
+    [[nodiscard]] bool namesTerms(const Column& column) const
+    {
+        std::map<std::pair<std::size_t, std::string>, std::uint64_t> terms;
+        std::size_t pairs = 0;
+        std::size_t falls = 0;
+        std::size_t rises = 0;
+        for (std::size_t i = 0, end = earlyLines(); i < end; ++i) {
+            const auto value = column.values[i];
+            std::uint64_t term = 0;
+            if (std::from_chars(value.data(), value.data() + value.size(), term).ec
+                == std::errc()) {
+                const auto [last, isNew] =
+                    terms.try_emplace({m_lines[i].run, m_lines[i].writer}, term);
+                pairs += isNew ? 0 : 1;
+                falls += term < last->second ? 1 : 0;
+                rises += term > std::exchange(last->second, term) ? 1 : 0;
+            }
+        }
+        const auto isKey = [&](std::string_view sign) {
+            return column.pattern.find("(?i:term)" + Pattern::escape(sign)) != std::string::npos;
+        };
+        return column.share >= 0.05 && pairs > 1 && falls * 30 <= pairs
+            && (rises * 10 <= pairs * 7 || isKey("=") || isKey("\""));
+    }
+
+    void inferTermColumn()
+    {
+        const auto number = R"((?<term>\d{1,6})(?![\d.]))" + std::string(beginsNoStamp);
+        std::vector<std::string> patterns;
+        if (!m_node.empty()) {
+            const auto first = "^(?>.*?" + m_node + ")";
+            const auto role = fmt::format(R"((?:(?:{}|[FCL])\W{{1,4}})?)", roleWord);
+            patterns = {first + R"(\W{0,4})" + role + R"((?:T|[Tt]erm|at|@)[^\w-]{0,3})" + number,
+                        fmt::format(R"(^(?:(?!{}).)*?\bT:?{}\W{{1,3}}{})", m_node, number, m_node),
+                        first + R"([^\w ]{1,2})" + role + number};
+        }
+        for (const auto& label : m_labels) {
+            if (label.names == NumberLabel::Names::Term) {
+                patterns.push_back(label.pattern + number);
+            }
+        }
+        // A later pattern is less sure to be the node's own term, so it must be far more frequent.
+        Column best;
+        for (const auto& pattern : patterns) {
+            if (auto column = columnOf(pattern, "term");
+                column.share > 2 * best.share && namesTerms(column)) {
+                best = std::move(column);
+            }
+        }
+        if (!best.pattern.empty()) {
+            add({best.pattern});
+            readAgain();
+        }
+    }
+
+    void inferTerm()
+    {
+        if (!hasKey("term")
+            && share([](const Specimen& each) { return !each.term.empty(); }) < 0.5) {
+            inferTermColumn();
+        }
+        // The term may stand anywhere in the line with which a node takes the lead.
+        for (const auto& phrase : m_phrases) {
+            const bool isOfRole = phrase.pattern.find("(?<role>") != std::string::npos
+                || std::ranges::count(phrase.sets, Assignment{"role", "leader"}) > 0;
+            // Its tests of the words before are slow, and needless within a word.
+            const auto* start = phrase.pattern.starts_with("(?<![a-z,]") ? R"(\b)" : "";
+            const auto column = columnOf(
+                !isOfRole
+                    ? std::string("^$")
+                    : fmt::format(
+                        R"(^(?=.*?{}(?:{})).*?(?:(?<![A-Za-z_])(?:c?T|(?i:(?:my|cur(?:rent)?|rf\.current)?_?term))|任期)(?:\W{{0,3}}| is |为)(?<term>\d++){})",
+                        start, withoutNames(phrase.pattern), beginsNoStamp),
+                "term");
+            for (std::size_t i = 0; i < m_lines.size(); ++i) {
+                if (m_lines[i].role == 'l' && m_lines[i].term.empty()
+                    && !column.values[i].empty()) {
+                    add({column.pattern});
+                    readAgain();
+                    break;
+                }
+            }
+        }
+    }
+
+    /// Without a line in which a winner states its term, other lines must tell who led.
+    void inferEvidence()
+    {
+        const bool hasWins = std::ranges::any_of(m_lines, [this](const Specimen& each) {
+            return each.role == 'l' && !each.term.empty() && (each.hasNode || m_hasOrigins);
+        });
+        // A long sample may end before the first leader.
+        const bool awaitsLeader = m_lines.size() > linesForInference / 2 && !occurs("(?i)leader");
+        for (auto& phrase : hasWins ? std::vector<MappingRule>() : indirectPhrases()) {
+            if (awaitsLeader || occurs(phrase.pattern)) {
+                add(std::move(phrase));
+            }
+        }
+    }
+
+    /// The file may hold several runs, each of which begins with the same line.
+    bool inferRuns()
+    {
+        const auto first = m_lines.front().line.substr(m_lines.front().textAt);
+        if (!m_mapping.run.empty() || first.empty()) {
+            return false;
+        }
+        const auto beginning = Pattern::escape(first) + "$";
+        const auto runs = count(beginning);
+        if (runs < 2 || (runs * leastLinesOfRun > m_lines.size() && !contradictsItself())) {
+            return false;
+        }
+        const bool wasAbsurd = contradictsItself();
+        m_mapping.run = beginning;
+        readAgain();
+        if (m_lines.empty() || (wasAbsurd ? contradictsItself() : sharedTerms().first > 0)) {
+            m_mapping.run.clear();
+            readAgain();
+        }
+        return !m_mapping.run.empty();
+    }
+
+    /// Whether the contradictions end once the runs are separated as the import will do it.
+    bool hasAppendedRuns()
+    {
+        if (m_inputs.size() == 1 && !m_lines.empty() && m_lines.back().run == 0) {
+            m_lines = specimensOf(m_mapping, m_inputs, nullptr, true);
+        }
+        return !m_lines.empty() && m_lines.back().run > 0 && !contradictsItself();
+    }
+
+    /// Whether lines without a node are of several: one node does not become a candidate for the
+    /// same term twice in a row, nor win two elections in a row.
+    [[nodiscard]] bool mixesNodes() const
+    {
+        constexpr std::size_t end = 20;
+        const auto isRepeated = [this](const Specimen& one, const Specimen& next) {
+            const bool isOnce = one.term.empty()
+                ? one.role == 'l' && !m_hasOrigins && one.line.find("lection") != one.line.npos
+                : one.role == 'c';
+            return !one.hasNode && isOnce && next.role == one.role && one.term == next.term
+                && one.writer == next.writer && one.line.size() > end
+                && next.line.ends_with(one.line.substr(one.line.size() - end));
+        };
+        // Lines of JSON end alike, whatever they say.
+        return m_node.empty() && (m_mapping.fields.empty() || !m_hasOrigins)
+            && std::ranges::adjacent_find(m_lines, isRepeated) != m_lines.end();
+    }
+
+    /// How many terms have two leaders, and how many have any.
+    [[nodiscard]] std::pair<std::size_t, std::size_t> sharedTerms() const
+    {
+        std::map<std::pair<std::size_t, std::string>, std::set<std::string>> leaders;
+        for (const auto& each : std::span(m_lines).first(earlyLines())) {
+            if (each.role == 'l' && !each.term.empty() && !each.isHearsay) {
+                leaders[{each.run, each.term}].insert(each.writer);
+            }
+        }
+        const auto shared =
+            std::ranges::count_if(leaders, [](const auto& each) { return each.second.size() > 1; });
+        return {m_mapping.groups.empty() ? static_cast<std::size_t>(shared) : 0, leaders.size()};
+    }
+
+    /// No Raft has two leaders in most of its terms. Then the lines mean something else.
+    [[nodiscard]] bool contradictsItself() const
+    {
+        const auto [shared, all] = sharedTerms();
+        return shared >= 3 && 2 * shared >= all;
+    }
+
+    Mapping& m_mapping;
+    std::span<const Input> m_inputs;
+    std::vector<std::string> m_unread; ///< the lines that fit no form
+    std::vector<Specimen> m_lines;
+    std::vector<NumberLabel> m_labels;
+    std::vector<MappingRule> m_phrases; ///< the rules before any column of roles
+    std::string m_node; ///< a pattern without groups for the writer's name; may be empty
+    bool m_hasOrigins = false; ///< files or prefixes tell the nodes apart
+};
+
+} // namespace
+
+void inferColumns(Mapping& mapping, std::span<const Input> inputs)
+{
+    const bool hasClocks = std::ranges::any_of(mapping.lines, [](const std::string& form) {
+        return form.find("(?<clock>") != std::string::npos;
+    });
+    if (!hasClocks && mapping.epoch.empty()) {
+        ColumnInference(mapping, inputs).infer();
+    }
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,225 @@
+#include "engine/real/logs/text/leader_evidence.h"
+
+#include <algorithm>
+#include <charconv>
+#include <fmt/format.h>
+
+namespace lightcone::importing {
+namespace {
+
+/// A node's number, with any word before it that does not name another count.
+std::string seenNode(std::string_view meaning)
+{
+    return fmt::format(
+        R"([\[(<{{ :=#"]{{0,3}}(?:(?!term|t\d|ind|log|com|len)[a-z]{{1,9}}[ :=#_\[(-]{{0,2}})?)"
+        R"((?<{}>\d{{1,5}})(?![.:]?\d))",
+        meaning);
+}
+
+/// The number before a verb, unless it is a term, a line of the source or a part of a time.
+std::string subjectNode(std::string_view meaning)
+{
+    return fmt::format(
+        R"((?<!\d)(?<!\d[.:/])(?<!\.go:|\.cpp:|\.cc:|\.c:|\.py:|\.rs:|\.java:)(?<!\bT)(?<!term)(?<!term\W)(?<!term\W\W)(?<{}>\d{{1,5}}))"
+        R"([^\w>=→-]{{0,4}}(?:(?:has|is|was|now|state|role|at|in|term\W{{0,2}}\d+|T\d+))"
+        R"([^\w>=→-]{{1,3}}){{0,3}})",
+        meaning);
+}
+
+std::optional<std::uint64_t> termIn(std::string_view text)
+{
+    std::uint64_t term = 0;
+    const auto read = std::from_chars(text.data(), text.data() + text.size(), term);
+    return read.ec == std::errc() && term > 0 ? std::optional(term) : std::nullopt;
+}
+
+constexpr std::string_view seenTerm =
+    R"((?:(?<![a-z])(?:(?:args?\.|election|new|cur(?:rent)?|my)?_?term|(?-i:T))|任期))"
+    R"((?:[^\w-]{0,4}| is\W{0,3}| to |为)(?<seenTerm>\d{1,9})\b(?!:\d\d:|-\d\d-))";
+
+} // namespace
+
+std::vector<MappingRule> indirectPhrases()
+{
+    const std::string term(seenTerm);
+    const auto anyTerm = "(?=.*?" + term + ")";
+    const auto candidate = seenNode("seenCandidate");
+    const auto leader = seenNode("seenLeader");
+    const std::string becomes =
+        R"((?:bec[ao]m\w*|(?:chang|turn|switch|trans|conver|promot)\w*(?: \w+){0,3} ?(?:in)?to|)"
+        R"(-+>|=+>|→|成为|变为|转为)\W{0,2}(?:the |a |new )*)";
+    const auto win = "(?:(?:" + becomes
+        + R"(|elected\W(?:as )?(?:the |new )*|当选)(?:leader\b|领导)|w[io]ns? (?:the )?elect))";
+    const auto campaign = "(?:" + becomes + "c[ao]n?didate|"
+        + R"((?:start|begin|initiat|launch)\w*\W(?:an? |the |new |leader )*(?:elect|vot)|)"
+          R"((?:send|sent|broadcast)\w*\W(?:an? )?(?:request\W?vote|vote\W?request)|)"
+          R"(\b(?:get|got) (?:a )?vote from|electionterm|(?:开始|发起)选举|请求投票))";
+    const std::string request = R"((?:request\W?vote|vote\W?request|\bRV\b|election))";
+    const std::string append = R"((?:append\W?entr|heart\W?beat|\bAE\b|\bHB\b))";
+    const std::string from = R"(\w*(?: rpc| request| message| msg| received)*[^a-z]{1,30}from)";
+    const std::string noAnswer = "(?i)^(?!.*(?:repl[yi]|respon))";
+    // Most lines fail the first of these tests, which is quick.
+    const std::string noVoter = R"((?i)^(?=.*(?:didate|elect|vot|选举|投票)))"
+                                R"((?!.*(?:receiv|recv|reject|deny|denied|reset|\bgrant)))";
+    const Assignment campaigns{"seenCandidate", std::string(ownNode)};
+    const Assignment leads{"seenLeader", std::string(ownNode)};
+    return {
+        {"(?i)^(?=.*(?:lead|elect|领导))(?=.*?" + subjectNode("seenWinner") + win + ")(?:.*?" + term
+         + ")?"},
+        // The arguments of a call, as Go and JSON print them.
+        {"(?i)" + term + R"(\W{1,4}candidate_?(?:id)?)" + candidate},
+        {"(?i)" + term + R"(\W{1,4}leader_?(?:id)?)" + leader},
+        {R"((?i)\bcandidate_?id)" + candidate + anyTerm},
+        {R"((?i)\bleader_?id)" + leader + R"(\W{1,4})" + term},
+        {noAnswer + ".*?" + request + from + candidate + R"(\D{0,30}?)" + term},
+        {R"((?i)(?:\bvoted?(?: granted| denied)?|\bvotes|投票) ?(?:for|to|给))" + candidate
+         + R"((?: by\D{1,8}\d+)?\D{0,30}?)" + term},
+        {noVoter + anyTerm + ".*?" + subjectNode("seenCandidate") + campaign},
+        {noVoter + anyTerm + ".*?" + campaign, {campaigns}},
+        {noAnswer + ".*?" + append + from + leader + R"((?:\D{0,30}?)" + term + ")?"},
+        {R"((?i)(?<!not )(?<!no )\bleader(?:_?id)?(?: is| selected|\W? win\W+\w+ is)?\W{0,3})"
+         R"((?:(?:S|n|node|server|peer|raft)\W?)?(?<seenLeader>\d{1,5})(?![.:]?\d))"},
+        {R"((?i)(?:-> ?|\bas |\bis |我是|成为|状态\W{0,4})(?:the |a )?(?:leader\b|领导))"
+         R"((?!\W{0,3}(?:false|\?|\d)))",
+         {leads}},
+    };
+}
+
+void LeaderEvidence::add(const Reading& reading, Mark mark, std::string_view writer,
+                         std::optional<RaftRole> role)
+{
+    const auto nodeOf = [&](Slot slot) {
+        return identityOf(reading[slot] == ownNode ? writer : reading[slot]);
+    };
+    const auto note = [](std::vector<Claim>& claims, const Claim& claim) {
+        if (claims.size() < 2 && std::ranges::count(claims, claim.node, &Claim::node) == 0) {
+            claims.push_back(claim);
+        }
+    };
+    const auto line = static_cast<std::uint32_t>(reading.line.number);
+    if (!writer.empty()) {
+        m_names.try_emplace(identityOf(writer), writer);
+    }
+    const auto ownTerm = termIn(reading[Slot::Term]);
+    const auto term = termIn(reading[Slot::SeenTerm]);
+    const auto winner = reading.has(Slot::SeenWinner) ? nodeOf(Slot::SeenWinner)
+        : role == RaftRole::Leader                    ? identityOf(writer)
+                                                      : "";
+    m_hasLeaderRole = m_hasLeaderRole || (role == RaftRole::Leader && !writer.empty());
+    if (!winner.empty()) {
+        const Claim claim{winner, mark, line};
+        if (ownTerm && role == RaftRole::Leader && !writer.empty()) {
+            m_hasRole = true;
+            note(m_stated[*ownTerm], claim);
+        }
+        const auto won = reading.has(Slot::SeenWinner) ? term : std::nullopt;
+        if (won) {
+            m_campaigns[winner].insert(*won);
+        }
+        m_leaders.erase(winner); // A node that says so itself may lead a second time.
+        addLeader({winner, mark, line, won.has_value(), true}, won);
+    } else if (const auto candidate = nodeOf(Slot::SeenCandidate); !candidate.empty() && term) {
+        if (m_campaigns[candidate].insert(*term).second) {
+            m_unclaimed.insert(candidate);
+        }
+    } else if (const Claim claim{nodeOf(Slot::SeenLeader), mark, line, term.has_value()};
+               !claim.node.empty()) {
+        if (term && !role && reading[Slot::SeenLeader] == ownNode) {
+            note(m_stated[*term], claim);
+        }
+        addLeader(claim, term);
+    }
+}
+
+/// A line may give the term of its reader, or tell of a leader long after its time. So a term
+/// counts only if the node has campaigned for it, and a line without one counts only for the first
+/// lead.
+void LeaderEvidence::addLeader(Claim claim, std::optional<std::uint64_t> term)
+{
+    const auto campaigns = m_campaigns.find(claim.node);
+    const bool hasCampaigned = campaigns != m_campaigns.end();
+    if (term && !(hasCampaigned ? campaigns->second.contains(*term) : m_campaigns.empty())) {
+        return;
+    }
+    const bool isFirst = m_leaders.insert(claim.node).second;
+    const bool isFresh = m_unclaimed.erase(claim.node) > 0;
+    if (!term && (!isFirst || !isFresh)) {
+        return;
+    }
+    auto& claims = m_claims[term ? *term : *campaigns->second.rbegin()];
+    const auto known = std::ranges::find(claims, claim.node, &Claim::node);
+    if (known == claims.end() && claims.size() < 2) {
+        claims.push_back(std::move(claim));
+    } else if (known != claims.end() && claim.hasOwnTerm && !known->hasOwnTerm) {
+        *known = std::move(claim);
+    }
+}
+
+std::optional<judge::Verdict> LeaderEvidence::contradiction() const
+{
+    for (const auto& [term, claims] : m_hasRole ? m_stated : m_claims) {
+        if (claims.size() < 2) {
+            continue;
+        }
+        const auto [first, second] = std::minmax(
+            claims[0], claims[1], [](const Claim& a, const Claim& b) { return a.line < b.line; });
+        const auto both = fmt::format("lines {} and {} may show two leaders of term {}", first.line,
+                                      second.line, term);
+        const EventId event(second.mark.value);
+        // Several runs in one file share their first terms.
+        const bool mayBeSeveralRuns =
+            m_followsRun || m_claims.empty() || term == m_claims.begin()->first;
+        const bool isClear =
+            (first.hasOwnTerm || first.isWin) && (second.hasOwnTerm || second.isWin);
+        if (!m_hasRole && isClear && !m_campaigns.empty() && !mayBeSeveralRuns) {
+            return judge::Verdict::doubted(both, "their mapping is inferred", event);
+        }
+        if (!m_hasRole || first.hasOwnTerm || second.hasOwnTerm) {
+            return judge::Verdict::notJudged(both + ", but they do not say it clearly", event);
+        }
+    }
+    return std::nullopt;
+}
+
+LeadersByTerm LeaderEvidence::leaders() const
+{
+    LeadersByTerm all;
+    for (const auto& [term, claims] : m_claims) {
+        for (const auto& claim : claims) {
+            all[term].emplace(claim.node, claim.line);
+        }
+    }
+    return all;
+}
+
+void LeaderEvidence::tell(Builder& builder) const
+{
+    auto& verdict = builder.raftOptions().onLeaders;
+    verdict = contradiction();
+    // The summaries would say that no winner is known.
+    builder.raftOptions().summarises &= m_hasLeaderRole || m_claims.empty();
+    if (verdict || m_hasRole || m_claims.empty()) {
+        return;
+    }
+    verdict = judge::Verdict::holds(m_claims.size());
+    for (const auto& [term, claims] : m_claims) {
+        const auto& claim = claims.front();
+        if (const auto name = m_names.find(claim.node);
+            !m_hasLeaderRole && claim.mark && name != m_names.end()) {
+            builder.knownEpisodes().push_back(
+                {claim.mark,
+                 {episodes::LoggedKind::Leads, builder.node(name->second),
+                  claim.hasOwnTerm ? std::optional(term) : std::nullopt}});
+        }
+    }
+    const auto& [term, claims] = *m_claims.begin();
+    const auto& claim = claims.front();
+    builder.report().remarks.push_back(
+        fmt::format("Leaders are also inferred from campaigns and messages. By them, line {} shows "
+                    "node {} as {}.",
+                    claim.line, claim.node,
+                    claim.hasOwnTerm ? fmt::format("the leader of term {}", term)
+                                     : "a leader; its campaign stands for its term"));
+}
+
+} // namespace lightcone::importing

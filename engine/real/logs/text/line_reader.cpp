@@ -1,0 +1,384 @@
+#include "engine/real/logs/text/line_reader.h"
+
+#include "engine/real/logs/input/json_line.h"
+
+#include <algorithm>
+#include <bit>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr std::size_t mostFurtherLines = 31;
+
+/// Counts each "\n" that is outside square brackets.
+std::size_t lineEndsIn(std::string_view pattern)
+{
+    std::size_t count = 0;
+    bool inClass = false;
+    for (std::size_t at = 0; at < pattern.size(); ++at) {
+        inClass = pattern[at] == '[' || (inClass && pattern[at] != ']');
+        if (pattern[at] == '\\' && ++at < pattern.size()) {
+            count += pattern[at] == 'n' && !inClass ? 1 : 0;
+        }
+    }
+    return std::min(count, mostFurtherLines);
+}
+
+const char* endOfView(std::string_view text)
+{
+    return text.data() + text.size();
+}
+
+/// Whether the pattern expects blanks between the parts of JSON.
+bool spellsJsonBlanks(std::string_view pattern)
+{
+    constexpr std::array<std::string_view, 6> parts{"\": ", "\":\\s", "\":.",
+                                                    "\" :", ", \"",   ",\\s"};
+    return std::ranges::any_of(parts,
+                               [&](auto part) { return pattern.find(part) != pattern.npos; });
+}
+
+/// No part of the line's stamp is a node or a term, whatever stands before it.
+void forgetGuessesInStamp(Reading& reading)
+{
+    const auto stamp = reading[Slot::Time];
+    const std::less<const char*> precedes;
+    for (auto left = reading.guessed; left != 0; left &= left - 1) {
+        const auto slot = static_cast<Slot>(std::countr_zero(left));
+        const auto* value = reading[slot].data();
+        if (slot != Slot::Time && !precedes(value, stamp.data())
+            && precedes(value, endOfView(stamp)) && stamp.find(':') != stamp.npos) {
+            reading.given &= ~(1U << static_cast<unsigned>(slot));
+            reading.guessed &= reading.given;
+        }
+    }
+}
+
+/// Of the slots that one guess has filled. In "became leader for term 7" the term is the node's
+/// own, unlike that of a column, so only the role is in doubt. A campaign may name its term in
+/// advance.
+std::uint32_t guessesAmong(std::uint32_t slots, const Reading& reading)
+{
+    constexpr auto term = 1U << static_cast<unsigned>(Slot::Term);
+    constexpr auto both = term | 1U << static_cast<unsigned>(Slot::Role);
+    return (slots & both) == both && !reading.has(Slot::TimedOut) ? slots & ~term : slots;
+}
+
+} // namespace
+
+std::string inLowerCase(std::string_view text)
+{
+    std::string lower(text);
+    for (auto& letter : lower) {
+        letter = letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
+    }
+    return lower;
+}
+
+std::optional<RaftRole> raftRoleIn(std::string_view written)
+{
+    auto word = inLowerCase(written);
+    std::erase_if(word, [](char letter) { return letter == '-' || letter == '_'; });
+    word.erase(0, word.starts_with("state") ? 5 : word.starts_with("role") ? 4 : 0);
+    return word == "follower"    ? std::optional(RaftRole::Follower)
+        : word == "precandidate" ? std::optional(RaftRole::PreCandidate)
+        : word == "candidate"    ? std::optional(RaftRole::Candidate)
+        : word == "leader"       ? std::optional(RaftRole::Leader)
+        : word == "learner"      ? std::optional(RaftRole::Learner)
+                                 : std::nullopt;
+}
+
+LineReader::Target LineReader::targetOf(std::string_view meaning, unsigned group,
+                                        std::string_view value)
+{
+    const auto slot = slotOf(meaning);
+    m_known |= 1U << static_cast<unsigned>(slot);
+    return {slot, meaning, group, value};
+}
+
+Result<void> LineReader::add(std::vector<Search>& searches, const std::string& source,
+                             Pattern::Ends ends)
+{
+    auto pattern = Pattern::compile(source, ends);
+    if (!pattern) {
+        return fail(pattern.error().message + ", in " + source);
+    }
+    searches.push_back({source, std::move(*pattern), {}, lineEndsIn(source)});
+    if (&searches == &m_forms || &searches == &m_rules) {
+        for (const auto& group : searches.back().pattern.groups()) {
+            searches.back().targets.push_back(targetOf(group.name, group.number, {}));
+        }
+    }
+    return {};
+}
+
+Result<LineReader> LineReader::of(const Mapping& mapping, Depth depth)
+{
+    LineReader reader;
+    Result<void> added;
+    const auto add = [&](std::vector<Search>& searches, const std::string& source, bool manyLines) {
+        if (added && !source.empty()) {
+            added = reader.add(searches, source,
+                               manyLines ? Pattern::Ends::EachLine : Pattern::Ends::Text);
+        }
+        return added && !source.empty();
+    };
+    bool manyLines = false;
+    for (const auto& form : mapping.lines) {
+        add(reader.m_forms, form, lineEndsIn(form) > 0);
+        manyLines = manyLines || lineEndsIn(form) > 0;
+    }
+    for (const auto& rule : mapping.rules) {
+        if (depth == Depth::Rules && add(reader.m_rules, rule.pattern, manyLines)) {
+            const auto* clue = std::ranges::find(clueNames, rule.cause);
+            reader.m_rules.back().clue =
+                clue != clueNames.end() ? static_cast<Clue>(clue - clueNames.begin()) : Clue::None;
+            reader.m_rules.back().isGuess = rule.isGuess;
+            reader.m_rules.back().ignoresSpacing = rule.isGuess && !spellsJsonBlanks(rule.pattern);
+            for (const auto& each : rule.sets) {
+                reader.m_rules.back().targets.push_back(
+                    reader.targetOf(each.meaning, 0, each.value));
+            }
+            const auto& targets = reader.m_rules.back().targets;
+            reader.m_rules.back().isIndirect = !targets.empty()
+                && std::ranges::all_of(targets,
+                                       [](const Target& each) { return isIndirect(each.slot); });
+        }
+    }
+    for (const auto& pattern : mapping.ignored) {
+        add(reader.m_ignored, pattern, false);
+    }
+    add(reader.m_run, mapping.run, false);
+    add(reader.m_end, mapping.end, false);
+    for (const auto& field : mapping.fields) {
+        reader.m_fields.push_back(reader.targetOf(field.meaning, 0, field.value));
+        reader.m_fields.back().isGuess = field.isGuess;
+        reader.m_guessesRoles |= field.isGuess && reader.m_fields.back().slot == Slot::Role;
+    }
+    reader.m_fieldRooms.resize(reader.m_fields.size());
+    return added ? Result<LineReader>(std::move(reader)) : added.error();
+}
+
+void LineReader::put(const Target& target, std::string_view value, Reading& reading)
+{
+    if (value.data() == nullptr || (value.empty() && target.slot != Slot::Text)) {
+        return;
+    }
+    if (target.slot == Slot::Other) {
+        const auto isIt = [&](const auto& each) { return each.first == target.meaning; };
+        if (std::ranges::none_of(reading.others, isIt)) {
+            reading.others.emplace_back(target.meaning, value);
+        }
+    } else if (!reading.has(target.slot)) {
+        reading.values[static_cast<std::size_t>(target.slot)] = value;
+        reading.given |= 1U << static_cast<unsigned>(target.slot);
+    }
+}
+
+void LineReader::putAll(const Search& search, std::string_view searched, Reading& reading)
+{
+    const auto* searchedEnd = searched.data() + std::min(searched.size(), limits::lineBytes - 3);
+    for (const auto& target : search.targets) {
+        auto value = target.group != 0 ? search.pattern.group(target.group) : target.value;
+        // The text goes on where the search had to end.
+        if (target.slot == Slot::Text && target.group != 0 && searched.size() > limits::lineBytes
+            && value.data() != nullptr && endOfView(value) >= searchedEnd) {
+            value = {value.data(), static_cast<std::size_t>(endOfView(searched) - value.data())};
+        }
+        put(target, value, reading);
+    }
+}
+
+bool LineReader::readForm(Search& form, Lines& lines, Reading& reading)
+{
+    const auto& first = reading.line;
+    if (form.further == 0) {
+        // A pattern may also describe the prefix itself.
+        const bool fits = form.pattern.search(first.text);
+        reading.searched = fits ? first.text : first.whole;
+        return fits
+            || (first.whole.size() != first.text.size() && form.pattern.search(first.whole));
+    }
+    m_window = first.text.substr(0, limits::lineBytes);
+    auto ahead = lines;
+    auto number = first.number;
+    for (TextLine line; ahead.next(line) && line.number <= first.number + form.further;
+         number = line.number) {
+        m_window.append(line.number - number, '\n').append(line.text.substr(0, limits::lineBytes));
+    }
+    m_window.append(first.number + form.further - number, '\n');
+    if (!form.pattern.search(m_window)
+        || form.pattern.group(0U).data() > m_window.data() + first.text.size()) {
+        return false;
+    }
+    const auto length =
+        static_cast<std::size_t>(endOfView(form.pattern.group(0U)) - m_window.data());
+    reading.searched = std::string_view(m_window).substr(0, m_window.find('\n', length));
+    const auto last = first.number + std::ranges::count(reading.searched, '\n');
+    ahead = lines;
+    for (TextLine line; ahead.next(line) && line.number <= last; lines = ahead) {
+        ++reading.lines;
+        reading.cut = line.cut;
+    }
+    return true;
+}
+
+/// A line that fits no form may be indented or quoted. Its time then shows that it is a line of
+/// the log, and no part of a stack trace.
+LineReader::Search* LineReader::formOf(Lines& lines, Reading& reading)
+{
+    for (auto& form : m_forms) {
+        if (readForm(form, lines, reading)) {
+            return &form;
+        }
+    }
+    const auto inner = m_forms.empty() ? reading.line : unwrapped(reading.line, m_unwrapped);
+    for (auto& form : m_forms) {
+        if (inner.text.size() != reading.line.text.size() && form.further == 0
+            && form.pattern.search(inner.text) && !form.pattern.group("time").empty()) {
+            reading.line = inner;
+            reading.searched = inner.text;
+            return &form;
+        }
+    }
+    return nullptr;
+}
+
+bool LineReader::readJson(Reading& reading)
+{
+    reading.searched = reading.line.text;
+    m_fieldValues.assign(m_fields.size(), {});
+    return visitJsonObject(reading.searched,
+                           [this](std::string_view path, std::string_view written) {
+                               for (std::size_t i = 0; i < m_fields.size(); ++i) {
+                                   if (m_fields[i].value == path && written != "null"
+                                       && (written != "false" || !isFlag(m_fields[i].slot))) {
+                                       m_fieldValues[i] = plainJson(written, m_fieldRooms[i]);
+                                   }
+                               }
+                           });
+}
+
+std::string_view LineReader::nameOfRun()
+{
+    const auto& pattern = m_run.front().pattern;
+    for (const auto name : {pattern.group("name"), pattern.group("trace")}) {
+        if (name.data() != nullptr) {
+            return name;
+        }
+    }
+    return pattern.group(0U);
+}
+
+bool LineReader::read(Lines& lines, Reading& reading)
+{
+    if (!lines.next(reading.line)) {
+        return false;
+    }
+    reading.given = reading.guessed = 0;
+    reading.clue = Clue::None;
+    reading.others.clear();
+    reading.lines = 1;
+    reading.cut = reading.line.cut;
+    const auto text = reading.searched = reading.line.text;
+    const auto any = [&](std::vector<Search>& searches) {
+        return std::ranges::any_of(searches,
+                                   [&](Search& each) { return each.pattern.search(text); });
+    };
+    using Is = Reading::Is;
+    reading.is = any(m_run) ? Is::Begins
+        : any(m_end)        ? Is::Ends
+        : any(m_ignored)    ? Is::Ignored
+                            : Is::Event;
+    if (reading.is != Is::Event) {
+        reading.name = reading.is == Is::Begins ? nameOfRun() : "";
+        return true;
+    }
+    const auto* form = formOf(lines, reading);
+    if (form == nullptr && (m_fields.empty() || !readJson(reading))) {
+        reading.searched = text;
+        reading.is = Is::NotUnderstood;
+        for (auto& rule : m_rules) {
+            if (rule.isIndirect && rule.pattern.search(text)) {
+                putAll(rule, text, reading);
+            }
+        }
+        return true;
+    }
+    readRules(reading, form == nullptr);
+    if (form != nullptr) {
+        putAll(*form, reading.searched, reading);
+    } else {
+        putFields(reading);
+    }
+    if (reading.guessed != 0) {
+        forgetGuessesInStamp(reading);
+    }
+    return true;
+}
+
+void LineReader::readRules(Reading& reading, bool isJson)
+{
+    std::string_view compact;
+    for (auto& rule : m_rules) {
+        const bool isCompact = isJson && rule.ignoresSpacing;
+        if (isCompact && compact.empty()) {
+            compact = compactJson(reading.searched, m_compact);
+        }
+        if (rule.pattern.search(isCompact ? compact : reading.searched)) {
+            const auto before = reading.given;
+            putAll(rule, isCompact ? compact : reading.searched, reading);
+            reading.guessed |= rule.isGuess ? guessesAmong(reading.given & ~before, reading) : 0;
+            reading.clue = reading.clue == Clue::None ? rule.clue : reading.clue;
+        }
+    }
+}
+
+/// A key counts before a guessed pattern. The same key may hold a role in one line, and a node or
+/// another state in the next.
+void LineReader::putFields(Reading& reading) const
+{
+    auto settled = reading.given & ~reading.guessed;
+    for (std::size_t i = 0; i < m_fields.size(); ++i) {
+        const auto& field = m_fields[i];
+        const auto value = m_fieldValues[i];
+        const bool isPeer = field.slot == Slot::From || field.slot == Slot::To;
+        if ((isPeer && m_guessesRoles && raftRoleIn(value))
+            || (field.slot == Slot::Role && field.isGuess && !raftRoleIn(value))) {
+            continue;
+        }
+        const auto bit = 1U << static_cast<unsigned>(field.slot);
+        if (!value.empty() && field.slot != Slot::Other && (settled & bit) == 0) {
+            reading.given &= ~bit;
+            reading.guessed = field.isGuess ? reading.guessed | bit : reading.guessed & ~bit;
+            settled |= bit;
+        }
+        put(field, value, reading);
+    }
+}
+
+std::optional<std::string> LineReader::nextRun(Lines lines)
+{
+    for (TextLine line; !m_run.empty() && lines.next(line);) {
+        if (m_run.front().pattern.search(line.text)) {
+            return std::string(nameOfRun());
+        }
+    }
+    return std::nullopt;
+}
+
+std::pair<std::size_t, std::string_view> LineReader::givenUp() const
+{
+    std::size_t all = 0;
+    const Search* worst = nullptr;
+    for (const auto* searches : {&m_forms, &m_rules, &m_ignored, &m_run, &m_end}) {
+        for (const auto& each : *searches) {
+            all += each.pattern.givenUp();
+            worst = worst == nullptr || each.pattern.givenUp() > worst->pattern.givenUp() ? &each
+                                                                                          : worst;
+        }
+    }
+    return {all, worst != nullptr ? worst->source : ""};
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,127 @@
+#pragma once
+
+#include "engine/real/logs/input/lines.h"
+#include "engine/real/logs/input/pattern.h"
+#include "engine/real/logs/run/raft_facts.h"
+#include "engine/real/logs/text/mapping.h"
+#include "engine/real/logs/text/slots.h"
+
+#include <array>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lightcone::importing {
+
+std::string inLowerCase(std::string_view);
+
+/// "Leader", "LEADER", "StateLeader", "pre-candidate".
+std::optional<RaftRole> raftRoleIn(std::string_view written);
+
+/// What a mapping says of one line. The views are valid until the reader reads the next.
+struct Reading
+{
+    enum class Is : std::uint8_t { Event, Ignored, Begins, Ends, NotUnderstood };
+
+    Is is = Is::NotUnderstood;
+    TextLine line{};
+    std::string_view searched{}; ///< the line, with the further lines of its form
+    std::uint32_t lines = 1; ///< that are not empty
+    bool cut = false; ///< the input ends within it
+    std::string_view name{}; ///< of the run that it begins
+
+    std::array<std::string_view, slotCount> values{};
+    std::uint32_t given = 0; ///< a bit for each slot that has a value
+    std::uint32_t guessed = 0; ///< those of them that a guess has given
+    Clue clue = Clue::None;
+
+    std::vector<std::pair<std::string_view, std::string_view>> others{}; ///< name and value
+
+    [[nodiscard]] bool has(Slot slot) const
+    {
+        return (given >> static_cast<unsigned>(slot) & 1) != 0;
+    }
+    [[nodiscard]] bool isGuessed(Slot slot) const
+    {
+        return (guessed >> static_cast<unsigned>(slot) & 1) != 0;
+    }
+    [[nodiscard]] std::string_view operator[](Slot slot) const
+    {
+        return has(slot) ? values[static_cast<std::size_t>(slot)] : std::string_view();
+    }
+};
+
+/// A mapping with its patterns compiled. The mapping must outlive it.
+class LineReader
+{
+public:
+    /// How much read() finds out.
+    enum class Depth : std::uint8_t { Forms, Rules };
+
+    static Result<LineReader> of(const Mapping&, Depth = Depth::Rules);
+
+    /// Takes one line, or the several of a form. False at the end.
+    bool read(Lines&, Reading&);
+
+    /// The name of the next run that begins, without taking any line.
+    std::optional<std::string> nextRun(Lines);
+
+    /// Whether any line can get this meaning.
+    [[nodiscard]] bool knows(Slot slot) const
+    {
+        return (m_known >> static_cast<unsigned>(slot) & 1) != 0;
+    }
+
+    /// How many searches were given up, and the pattern with most of them.
+    [[nodiscard]] std::pair<std::size_t, std::string_view> givenUp() const;
+
+private:
+    struct Target
+    {
+        Slot slot = Slot::Other;
+        std::string_view meaning{};
+        unsigned group = 0; ///< 0: `value` is the value, or its path
+        std::string_view value{};
+        bool isGuess = false; ///< of a field
+    };
+
+    struct Search
+    {
+        std::string_view source;
+        Pattern pattern;
+        std::vector<Target> targets{};
+        std::size_t further = 0; ///< how many lines it may take after the first
+        Clue clue = Clue::None;
+        bool isGuess = false;
+        bool isIndirect = false; ///< it reads only what LeaderEvidence needs, also without a form
+        bool ignoresSpacing =
+            false; ///< it is searched in JSON without the blanks between its parts
+    };
+
+    Result<void> add(std::vector<Search>&, const std::string& source, Pattern::Ends);
+    Target targetOf(std::string_view meaning, unsigned group, std::string_view value);
+    std::string_view nameOfRun();
+    bool readForm(Search&, Lines&, Reading&);
+    Search* formOf(Lines&, Reading&);
+    bool readJson(Reading&);
+    void readRules(Reading&, bool isJson);
+    void putFields(Reading&) const;
+    static void put(const Target&, std::string_view value, Reading&);
+    static void putAll(const Search&, std::string_view searched, Reading&);
+
+    std::vector<Search> m_forms;
+    std::vector<Search> m_rules;
+    std::vector<Search> m_ignored;
+    std::vector<Search> m_run; ///< at most one
+    std::vector<Search> m_end;
+    std::vector<Target> m_fields;
+    std::vector<std::string_view> m_fieldValues;
+    std::vector<std::string> m_fieldRooms;
+    std::string m_window;
+    std::string m_unwrapped;
+    std::string m_compact;
+    bool m_guessesRoles = false; ///< by a field
+    std::uint32_t m_known = 0;
+};
+
+} // namespace lightcone::importing

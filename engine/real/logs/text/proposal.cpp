@@ -1,0 +1,339 @@
+#include "engine/real/logs/import.h"
+#include "engine/real/logs/input/lines.h"
+#include "engine/real/logs/input/pattern.h"
+#include "engine/real/logs/text/json_keys.h"
+#include "engine/real/logs/text/presets.h"
+#include "engine/real/logs/text/text_log.h"
+
+#include <algorithm>
+#include <array>
+#include <deque>
+#include <fmt/format.h>
+#include <set>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr std::size_t linesForProposal = 600;
+constexpr std::size_t mostColumns = 7;
+constexpr std::size_t mostWordsBeforeTime = 3;
+
+using LineTexts = std::vector<std::string_view>;
+
+/// The first lines of the inputs, in equal parts, without stack traces. They may point into
+/// `rooms`.
+LineTexts linesToJudge(std::span<const Input> inputs, std::deque<std::string>& rooms)
+{
+    LineTexts texts;
+    for (const auto& input : inputs) {
+        const auto end = texts.size() + std::max<std::size_t>(linesForProposal / inputs.size(), 1);
+        Lines lines(input.binary ? "" : pastBanner(input.head()));
+        for (TextLine line; texts.size() < end && lines.next(line);) {
+            const auto inner = unwrapped(line, rooms.emplace_back()).text;
+            if (auto rest = inner.substr(inner.starts_with('[') ? 1 : 0); takeStamp(rest)) {
+                texts.push_back(inner.substr(0, 2000));
+            } else if (!continuesLine(line.text)) {
+                texts.push_back(line.text.substr(0, 2000));
+            }
+        }
+    }
+    return texts;
+}
+
+/// Such a column takes few values too, but names no node.
+bool namesNoNode(const std::string& value)
+{
+    constexpr std::array<std::string_view, 10> parts{
+        ".go:",      "dispatcher-", "thread-",   "Thread-", "executor-",
+        "EventLoop", "andidate",    "CANDIDATE", "Term",    "term-"};
+    return std::ranges::any_of(parts, [&](auto part) { return value.find(part) != value.npos; });
+}
+
+/// Guesses the form of a line from the left, column by column.
+class FormGuesser
+{
+public:
+    FormGuesser(LineTexts lines, bool needsNode)
+        : m_lines(std::move(lines))
+        , m_needsNode(needsNode)
+    {
+    }
+
+    std::string form()
+    {
+        auto time = findTime();
+        for (std::size_t column = 0; column < mostColumns; ++column) {
+            // A column of two words brings the time nearer.
+            if (!time.second.empty() && column < time.first && !nodes.empty()
+                && linesThatFit(time.second).size() * 2 > m_lines.size()) {
+                time.first = column;
+            }
+            if (!time.second.empty() && column == time.first) {
+                m_lines = linesThatFit(time.second);
+                m_form += time.second;
+            } else if (const auto before = m_form.size(); addColumn()) {
+                // The number that seemed to be the time was a part of this column, as in "node 3".
+                if (m_form.find(" (?<node>", before) != std::string::npos
+                    && column + 1 == time.first) {
+                    time = {};
+                }
+            } else {
+                if (time.second.empty() || column > time.first) {
+                    break;
+                }
+                m_form += "\\S+\\s+";
+            }
+        }
+        return (m_lines.empty() ? "^" : m_form) + "(?<text>.*)";
+    }
+
+    std::vector<std::string> nodes;
+
+private:
+    /// A column may stand in brackets, have a key, and end with a colon or a bar.
+    static std::string column(std::string_view value)
+    {
+        return fmt::format(R"({}(?:\s*[|:,-]\s+|\s+))", value);
+    }
+
+    [[nodiscard]] LineTexts linesThatFit(const std::string& more) const
+    {
+        auto pattern = Pattern::compile(m_form + more, Pattern::Ends::Text).value();
+        LineTexts fitting;
+        std::ranges::copy_if(m_lines, std::back_inserter(fitting),
+                             [&](auto line) { return pattern.search(line); });
+        return fitting;
+    }
+
+    /// The ways in which a value is written as a column.
+    static std::array<std::string, 5> columnsOf(std::string_view value)
+    {
+        return {column(value), fmt::format(R"(\[ *{} *\]:?\s*)", value),
+                column(fmt::format(R"(\({}\))", value)), column(fmt::format("<{}>", value)),
+                column(fmt::format(R"(\w+="?{}"?)", value))};
+    }
+
+    /// After how many words the time stands, and its pattern; that is empty if there is none.
+    [[nodiscard]] std::pair<std::size_t, std::string> findTime() const
+    {
+        const std::string ofDay = R"(\d\d?:\d\d:\d\d(?:[.,]\d+)?)";
+        const std::array times{
+            R"(\d{4}[-/.]\d\d[-/.]\d\d[T _])" + ofDay + R"((?:Z| ?[-+]\d\d:?\d\d)?)",
+            R"(\d\d?[-/. ]\w{1,3}[-/. ]\d{4}[ :])" + ofDay + R"((?: [AP]M| [-+]\d{4})?)",
+            R"([A-Z][a-z]{2} +\d\d?,? (?:\d{4} )?)" + ofDay,
+            ofDay,
+            std::string(R"(\d+(?:\.\d+)?(?:ns|us|µs|ms|s)\b)"),
+            std::string(R"(\d+(?:\.\d+)?)"),
+        };
+        const auto glog = column(R"((?<topic>[IWEF])(?<time>(?:\d\d)?\d{4} )" + ofDay + ")");
+        if (linesThatFit(glog).size() * 2 > m_lines.size()) {
+            return {0, glog};
+        }
+        // The number in "Node 1" rises too, from one file to the next.
+        const std::string noName =
+            R"((?!(?i)(?<=node |server |peer |replica |leader |follower |candidate |term )\d{1,3}[:,]?\s))";
+        for (const auto& time : times) {
+            std::string words;
+            for (std::size_t before = 0; before <= mostWordsBeforeTime;
+                 ++before, words += "\\S+\\s+") {
+                for (const auto& each : columnsOf("(?<time>" + time + ")")) {
+                    if (linesThatFit((words + noName).append(each)).size() * 2 > m_lines.size()
+                        && mostlyRises(words + each)) {
+                        return {before, each};
+                    }
+                }
+            }
+        }
+        for (const auto& each : columnsOf("(?<time>" + times.front() + ")")) {
+            if (standsAmongBanners(each)) {
+                return {0, each};
+            }
+        }
+        return {};
+    }
+
+    /// A short log may have more lines of banners and settings than lines with this stamp.
+    [[nodiscard]] bool standsAmongBanners(const std::string& stamp) const
+    {
+        const auto stamped = linesThatFit(stamp).size();
+        return stamped >= 3 && stamped * 10 >= m_lines.size()
+            && linesThatFit("(?!" + stamp + R"().*(?i:leader|candidate|follower|\bterm\b|vote))")
+                   .empty();
+    }
+
+    /// Other numbers than times go up and down, or take few values.
+    [[nodiscard]] bool mostlyRises(const std::string& more) const
+    {
+        auto pattern = Pattern::compile(m_form + more, Pattern::Ends::Text).value();
+        std::optional<Stamp> before;
+        std::size_t rises = 0;
+        std::size_t falls = 0;
+        for (const auto line : m_lines) {
+            if (const auto stamp =
+                    pattern.search(line) ? readStamp(pattern.group("time")) : std::nullopt) {
+                rises += before && stamp->time > before->time ? 1 : 0;
+                falls += before && stamp->time < before->time ? 1 : 0;
+                before = stamp;
+            }
+        }
+        return before
+            && (before->since != Stamp::Since::Anything
+                || (rises > falls * 3 && rises * 20 > m_lines.size()));
+    }
+
+    /// The column with the values that it takes, if nearly all lines have it.
+    [[nodiscard]] std::pair<std::string, std::set<std::string>> find(std::string_view name,
+                                                                     std::string_view value) const
+    {
+        const auto group =
+            name.empty() ? fmt::format("(?:{})", value) : fmt::format("(?<{}>{})", name, value);
+        for (const auto& each : columnsOf(group)) {
+            auto pattern = Pattern::compile(m_form + each, Pattern::Ends::Text).value();
+            std::set<std::string> values;
+            std::size_t fitting = 0;
+            for (const auto line : m_lines) {
+                if (pattern.search(line)) {
+                    ++fitting;
+                    values.emplace(pattern.group(name));
+                }
+            }
+            if (fitting > 0 && fitting * 10 >= m_lines.size() * 7) {
+                // After the time, the other lines are understood without it.
+                const bool optional =
+                    fitting < m_lines.size() && m_form.find("(?<time>") != std::string::npos;
+                return {optional ? "(?:" + each + ")?" : each, std::move(values)};
+            }
+        }
+        return {};
+    }
+
+    /// The lines that lack the column of nodes may begin with such a name in another way:
+    /// "[S0 | term=1]".
+    [[nodiscard]] std::string withOtherForm(const std::string& usual) const
+    {
+        const auto prefix = prefixOfNodes(nodes);
+        const bool isOptional = usual.ends_with(")?");
+        const auto own = usual.substr(0, usual.size() - (isOptional ? 1 : 0));
+        const auto both =
+            fmt::format(R"((?:{}|(?=[\[({{<]? *(?<node>{}\d+)\b)))", own, Pattern::escape(prefix));
+        return !prefix.empty() && linesThatFit(both).size() > linesThatFit(own).size()
+            ? both + (isOptional ? "?" : "")
+            : usual;
+    }
+
+    bool addColumn()
+    {
+        const bool hasTopic = m_form.find("(?<topic>") != std::string::npos;
+        const auto topic =
+            find("topic", "[A-Z]{3,}\\d?|(?i:trace|debug|info|warn|warning|error|fatal)");
+        if (!hasTopic && !topic.first.empty() && topic.second.size() <= 40) {
+            m_form += topic.first;
+            return true;
+        }
+        // A number before a place in the source code is that of a thread.
+        if (const auto thread = find("", R"(\d+ +[\w./@-]+\.[a-z]{1,4}:\d+\]?)").first;
+            !thread.empty()) {
+            m_form += thread;
+            return true;
+        }
+        for (const auto* value :
+             {R"([A-Za-z][\w.-]*\d)", R"([\w.]*:\d+|\d+(?:\.\d+){3})", R"([0-9a-f]{8,})",
+              R"((?i:raft|node|server|peer|replica) (?<node>\d+))", R"(\d{1,3})"}) {
+            const bool hasGroup =
+                std::string_view(value).find("(?<node>") != std::string_view::npos;
+            auto node =
+                m_needsNode ? find(hasGroup ? "" : "node", value) : decltype(find("", ""))();
+            const bool isOther = std::ranges::any_of(node.second, namesNoNode);
+            const bool isOnlyNode = node.second.size() == 1 && node.second.begin()->size() <= 4
+                && node.second.begin()->starts_with('n');
+            if (!node.first.empty() && !isOther
+                && (hasGroup || isOnlyNode
+                    || (node.second.size() > 1 && node.second.size() <= 100))) {
+                nodes.assign(node.second.begin(), node.second.end());
+                m_form += withOtherForm(node.first);
+                m_needsNode = false;
+                return true;
+            }
+        }
+        // A place in the source code, or the number of a process.
+        const auto skipped = find("", R"([\w./-]+\.[a-z]{1,4}:\d+\]?|\d+)").first;
+        m_form += skipped;
+        return !skipped.empty();
+    }
+
+    LineTexts m_lines;
+    bool m_needsNode;
+    std::string m_form = "^";
+};
+
+std::optional<Mapping> proposeForJson(std::span<const Input> inputs, bool needsNode)
+{
+    JsonKeys keys;
+    std::size_t objects = 0;
+    std::size_t others = 0;
+    for (const auto& input : inputs) {
+        Lines lines(input.binary ? "" : pastBanner(input.text));
+        std::size_t left = std::max<std::size_t>(linesForProposal / inputs.size(), 1);
+        for (TextLine line; left-- > 0 && lines.next(line);) {
+            const bool isObject = keys.add(line.text);
+            objects += isObject ? 1 : 0;
+            others += isObject || continuesLine(line.text) ? 0 : 1;
+        }
+    }
+    if (objects == 0 || objects < others) {
+        return std::nullopt;
+    }
+    Mapping mapping;
+    mapping.fields = keys.all(needsNode);
+    if (mapping.fields.empty()) {
+        mapping.fields.push_back({"text", "msg"});
+    }
+    return mapping;
+}
+
+Mapping presetOrGuess(std::span<const Input> inputs)
+{
+    if (auto preset = presetFor(inputs)) {
+        return std::move(*preset);
+    }
+    auto nodes = originsOf(inputs);
+    const bool oneOrigin = nodes.empty();
+    if (auto mapping = proposeForJson(inputs, oneOrigin)) {
+        mapping->nodePrefix = prefixOfNodes(nodes);
+        return std::move(*mapping);
+    }
+    std::deque<std::string> rooms;
+    const auto lines = linesToJudge(inputs, rooms);
+    FormGuesser guesser(lines, true);
+    Mapping mapping;
+    mapping.lines = {guesser.form()};
+    const auto share = [&](const std::string& source) {
+        auto pattern = Pattern::compile(source).value();
+        return static_cast<double>(
+                   std::ranges::count_if(lines, [&](auto line) { return pattern.search(line); }))
+            / static_cast<double>(std::max<std::size_t>(lines.size(), 1));
+    };
+    if (oneOrigin && mapping.lines.front().find("(?<node>") == std::string::npos
+        && share(nodeInSentence().pattern) >= 0.3) {
+        mapping.rules = {nodeInSentence()};
+    }
+    mapping.nodePrefix = prefixOfNodes(guesser.nodes.empty() ? nodes : guesser.nodes);
+    mapping.oneClock = oneOrigin && mapping.lines.front().find("(?<time>") == std::string::npos;
+    Mapping tests;
+    addGoTests(tests);
+    if (share(tests.run) > 0) {
+        fitToGoTests(mapping, inputs.front());
+    }
+    return mapping;
+}
+
+} // namespace
+
+Mapping proposeMapping(std::span<const Input> inputs)
+{
+    auto mapping = presetOrGuess(inputs);
+    inferColumns(mapping, inputs);
+    return mapping;
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,533 @@
+#include "engine/real/logs/text/text_log.h"
+
+#include "engine/real/logs/import.h"
+#include "engine/real/logs/text/appended_runs.h"
+#include "engine/real/logs/text/line_events.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <fmt/format.h>
+#include <map>
+#include <numeric>
+#include <set>
+
+namespace lightcone::importing {
+namespace {
+
+constexpr std::size_t eventsOfSample = 300;
+constexpr std::size_t linesOfSample = 5'000;
+constexpr std::size_t mostSearchesGivenUp = 200;
+
+/// What the first lines of an input show.
+struct InputSample
+{
+    std::size_t events = 0;
+    std::optional<Stamp> first{};
+    std::set<std::string> nodes{};
+
+    /// By the source in the lines' prefix, which is empty without one.
+    std::map<std::string, std::set<std::string>, std::less<>> nodesBySource{};
+};
+
+InputSample sampleOf(const Input& input, const Mapping& mapping, LineReader& reader)
+{
+    InputSample glance;
+    Lines lines(input.text);
+    Reading reading;
+    std::string room;
+    for (std::size_t i = 0; i < linesOfSample && glance.events < eventsOfSample
+         && reader.givenUp().first <= mostSearchesGivenUp && reader.read(lines, reading);
+         ++i) {
+        if (reading.is != Reading::Is::Event) {
+            continue;
+        }
+        ++glance.events;
+        if (!glance.first) {
+            glance.first = reading.has(Slot::Time) ? readStamp(reading[Slot::Time], mapping.unit)
+                                                   : reading.line.stamp;
+        }
+        if (const auto node = laneName(mapping, writerOf(reading), room); !node.empty()) {
+            glance.nodes.emplace(node);
+            glance.nodesBySource[std::string(reading.line.source)].emplace(node);
+        }
+    }
+    return glance;
+}
+
+/// The tests of 6.824's sharded store run several groups, whose nodes have the same numbers.
+bool isTestOfShards(std::string_view name)
+{
+    constexpr std::array<std::string_view, 7> parts{
+        "shard",          "join then leave", "join, and leave", "configuration change",
+        ": unreliable 1", ": unreliable 2",  ": unreliable 3"};
+    return name.find("Test") != name.npos
+        && std::ranges::any_of(parts, [&](auto part) { return name.find(part) != name.npos; });
+}
+
+/// These tests of 6.824 kill nodes and start new ones, while the killed ones still write.
+bool isTestOfRestarts(std::string_view name)
+{
+    constexpr std::array<std::string_view, 5> parts{"persist", "Figure 8", "churn", "crash",
+                                                    "restart"};
+    return name.find("Test") != name.npos
+        && std::ranges::any_of(parts, [&](auto part) { return name.find(part) != name.npos; });
+}
+
+/// Reads all inputs by one mapping. The n-th runs of the files are one run, unless each file has
+/// a whole cluster.
+class TextLogReader
+{
+public:
+    TextLogReader(const Job& job, const Mapping& mapping, LineReader reader)
+        : m_job(job)
+        , m_mapping(mapping)
+        , m_reader(std::move(reader))
+        , m_fileNodes(nodesOfFiles(job.inputs))
+    {
+        for (const auto& input : job.inputs) {
+            m_samples.push_back(sampleOf(input, mapping, m_reader));
+        }
+    }
+
+    Result<std::vector<Run>> read()
+    {
+        m_apart = filesAreRuns();
+        for (const auto input : orderOfInputs()) {
+            if (m_job.inputs[input].inFolder && m_samples[input].events == 0) {
+                m_remarks.push_back(fmt::format("{} is left out: its first lines do not fit.",
+                                                m_job.inputs[input].name));
+            } else if (const auto done = readInput(input); !done) {
+                return done.error();
+            }
+        }
+        if (const auto count = m_reader.givenUp().first; count > 0) {
+            m_remarks.push_back(
+                fmt::format("Searches that took too many steps and count as no match: {}.", count));
+        }
+        return finish();
+    }
+
+private:
+    /// Files that have the same several nodes are what several runs of a test have written.
+    [[nodiscard]] bool filesAreRuns() const
+    {
+        std::set<std::string> all;
+        return !m_mapping.run.empty()
+            && std::ranges::any_of(m_samples, [&](const InputSample& glance) {
+                   const auto before = all.size();
+                   all.insert(glance.nodes.begin(), glance.nodes.end());
+                   return glance.nodes.size() > 1 && all.size() < before + glance.nodes.size();
+               });
+    }
+
+    /// A node's files are read by their first times: log.1 is older than log.
+    [[nodiscard]] std::vector<std::uint32_t> orderOfInputs() const
+    {
+        std::vector<std::uint32_t> order(m_samples.size());
+        std::iota(order.begin(), order.end(), 0);
+        if (!m_apart) {
+            std::ranges::stable_sort(order, {}, [&](std::uint32_t input) {
+                const auto& first = m_samples[input].first;
+                // Without stamps, the files of one clock are in the true order.
+                const bool isFree =
+                    first || (!m_mapping.oneClock && m_samples[input].nodes.size() < 2);
+                return std::pair(first.value_or(Stamp{}).time,
+                                 isFree ? writerFor(input, {}) : std::string_view());
+            });
+        }
+        return order;
+    }
+
+    /// The node of a line that names none. It is empty if the line belongs to the whole cluster.
+    [[nodiscard]] std::string_view writerFor(std::uint32_t input, std::string_view source) const
+    {
+        const auto& glance = m_samples[input];
+        if (glance.nodes.empty()) {
+            return source.empty() ? m_fileNodes[input] : source;
+        }
+        const auto known = glance.nodesBySource.find(source);
+        const bool isOwn = !source.empty() || (m_samples.size() > 1 && !m_apart);
+        return isOwn && known != glance.nodesBySource.end() && known->second.size() == 1
+            ? std::string_view(*known->second.begin())
+            : std::string_view();
+    }
+
+    /// Whether the lines of several nodes may share the file's lane, where they would seem to
+    /// contradict each other.
+    bool mixesNodes(std::uint32_t input)
+    {
+        const Lines head(m_job.inputs[input].head());
+        return m_reader.knows(Slot::Node) && m_reader.knows(Slot::Term) && m_mapping.judged
+            && m_samples[input].nodes.empty() && m_samples[input].events > 0
+            && originsOf(m_job.inputs.subspan(input, 1)).empty()
+            && (m_samples.size() == 1 || m_reader.nextRun(head));
+    }
+
+    /// The only lane of a guessed form has its file's name, which would be taken for a node's.
+    [[nodiscard]] bool hasNoNodes() const
+    {
+        return m_samples.size() == 1 && m_mapping.name.empty() && m_mapping.rules.empty()
+            && m_mapping.fields.empty() && !m_reader.knows(Slot::Node)
+            && !m_reader.knows(Slot::Role) && !m_reader.knows(Slot::Term)
+            && m_samples.front().nodes.empty() && originsOf(m_job.inputs).empty();
+    }
+
+    /// Where the reading of one input stands.
+    struct Position
+    {
+        std::uint32_t input = 0;
+        std::size_t run = 0;
+        bool named = false; ///< the run's own line has been read
+        bool begun = false; ///< the run has a line of this input
+        bool ended = false; ///< the next event belongs to the next run
+        bool between = false; ///< nodes of the run before may still be writing
+        bool moreRuns = true;
+        Mark last{}; ///< the event that a stack trace belongs to
+        std::string_view source{}; ///< of the line before
+        std::map<std::string_view, Mark> lastOfOthers{}; ///< the same for the other sources
+        std::string group{}; ///< of the line before
+    };
+
+    /// The first group of a run takes the run's place.
+    LineEvents& groupAt(const Position& at)
+    {
+        auto& run = m_runs[at.run];
+        if (at.group.empty()
+            || m_firstGroups.try_emplace(at.run, at.group).first->second == at.group) {
+            return run;
+        }
+        auto group = m_groups.find({at.run, at.group});
+        if (group == m_groups.end()) {
+            LineEvents events(m_mapping, m_reader, Builder(titleOf(m_mapping), m_job.inputs));
+            group = m_groups.emplace(std::pair(at.run, at.group), std::move(events)).first;
+        }
+        return group->second;
+    }
+
+    void chooseGroup(const Reading& reading, Position& at) const
+    {
+        const auto named = std::ranges::find(reading.others, m_mapping.groups,
+                                             [](const auto& each) { return each.first; });
+        const auto group = named != reading.others.end() ? named->second.substr(0, 100) : "";
+        if (group != at.group) {
+            at.group = group;
+            at.lastOfOthers.clear();
+        }
+    }
+
+    /// Makes a run of each group, after the run that it belongs to.
+    void separateGroups()
+    {
+        std::vector<LineEvents> all;
+        auto group = m_groups.begin();
+        for (std::size_t i = 0; i < m_runs.size(); ++i) {
+            auto& builder = m_runs[i].builder;
+            const auto name = builder.report().name;
+            builder.raftOptions().restartsNodes = isTestOfRestarts(name);
+            const auto add = [&](LineEvents& events, const std::string& number) {
+                events.builder.report().name =
+                    name + (name.empty() ? "" : ", ") + "group " + number;
+            };
+            if (const auto first = m_firstGroups.find(i); first != m_firstGroups.end()) {
+                add(m_runs[i], first->second);
+            } else if (m_mapping.groups.empty() && m_reader.knows(Slot::Term)
+                       && isTestOfShards(name)) {
+                builder.raftOptions() = {Rules::None, false};
+                builder.report().remarks.emplace_back(
+                    "This test runs several Raft groups: mark the group in the mapping to have "
+                    "them judged.");
+            }
+            all.push_back(std::move(m_runs[i]));
+            for (; group != m_groups.end() && group->first.first == i; ++group) {
+                add(group->second, group->first.second);
+                all.push_back(std::move(group->second));
+            }
+        }
+        m_runs = std::move(all);
+    }
+
+    /// At the beginning and after foreign text, lines belong to the next node that is named.
+    void lookAhead(Lines lines)
+    {
+        constexpr std::size_t mostLines = 500;
+        Reading reading;
+        for (std::size_t i = 0; i < mostLines && m_reader.read(lines, reading); ++i) {
+            if (reading.is == Reading::Is::Event && reading.has(Slot::Node)) {
+                m_nearby[reading.line.source] = reading[Slot::Node];
+                return;
+            }
+            if (reading.is == Reading::Is::NotUnderstood && !continuesLine(reading.line.text)) {
+                return;
+            }
+        }
+    }
+
+    std::string_view nearbyWriter(const Reading& reading, std::uint32_t input)
+    {
+        if (!m_mapping.nearbyNodes) {
+            return writerFor(input, reading.line.source);
+        }
+        auto& node = m_nearby[reading.line.source];
+        node = reading.has(Slot::Node) ? reading[Slot::Node] : node;
+        return node.empty() ? writerFor(input, reading.line.source) : node;
+    }
+
+    LineEvents& runAt(const Position& at)
+    {
+        while (m_runs.size() <= at.run) {
+            m_runs.emplace_back(m_mapping, m_reader, Builder(titleOf(m_mapping), m_job.inputs));
+            if (m_runs.size() > 1 && !m_mapping.end.empty()) {
+                m_runs.back().follow(m_runs[m_runs.size() - 2]);
+            }
+            m_runs.back().builder.report().name = m_apart ? m_job.inputs[at.input].fileName() : "";
+        }
+        return groupAt(at);
+    }
+
+    void beginRun(const Reading& reading, Position& at)
+    {
+        if (at.ended || at.named || (at.begun && m_mapping.end.empty())) {
+            ++at.run;
+        }
+        at = {.input = at.input, .run = at.run, .named = true};
+        auto& name = runAt(at).builder.report().name;
+        if (m_apart || name.empty()) {
+            name += (name.empty() ? "" : ": ") + std::string(reading.name.substr(0, 200));
+        }
+    }
+
+    void take(const Reading& reading, const Lines& lines, Position& at)
+    {
+        using Is = Reading::Is;
+        const Place place{at.input, reading.line.number};
+        const auto text = reading.line.text;
+        if (reading.line.source != at.source) {
+            at.lastOfOthers[at.source] = at.last;
+            at.source = reading.line.source;
+            at.last = at.lastOfOthers[at.source];
+        }
+        // A form that takes any line would make events of a stack trace.
+        const bool isBare = (reading.given & ~(1U << static_cast<unsigned>(Slot::Text))) == 0;
+        if (reading.is == Is::Begins) {
+            beginRun(reading, at);
+        } else if (reading.is == Is::Ends) {
+            chooseGroup(reading, at);
+            at.last = runAt(at).builder.note({.place = place, .text = text});
+            at.moreRuns =
+                at.moreRuns && (at.ended || m_mapping.run.empty() || m_reader.nextRun(lines));
+            at.ended = at.moreRuns;
+            at.between = !m_mapping.run.empty();
+        } else if (reading.is != Is::Ignored && isBare && at.last && continuesLine(text)) {
+            runAt(at).builder.extend(at.last, text);
+        } else if (reading.is != Is::Ignored) {
+            if (reading.is == Is::Event && at.ended) {
+                at = {.input = at.input,
+                      .run = at.run + 1,
+                      .between = at.between,
+                      .source = at.source};
+            }
+            chooseGroup(reading, at);
+            using Scope = LineEvents::Scope;
+            const bool isOutside = at.between || (!m_mapping.groups.empty() && at.group.empty());
+            const auto scope = isOutside ? Scope::None : m_mixes ? Scope::Others : Scope::Node;
+            at.last = reading.is == Is::Event
+                ? runAt(at).add(reading, at.input, nearbyWriter(reading, at.input), scope)
+                : Mark();
+            at.begun = at.begun || at.last;
+            if (!at.last) {
+                runAt(at).addEvidence(reading, {}, {}, scope);
+                runAt(at).builder.notUnderstood(place, reading.line.whole);
+                return;
+            }
+        }
+        runAt(at).builder.understood(reading.lines);
+    }
+
+    /// Nothing unless the only input has the lines of several nodes of one Raft.
+    [[nodiscard]] std::optional<AppendedRuns> appendedRuns() const
+    {
+        if (m_samples.size() > 1 || m_samples.front().nodes.size() < 2 || !m_mapping.judged
+            || !m_mapping.groups.empty()
+            || (!m_reader.knows(Slot::Term) && !m_reader.knows(Slot::SeenTerm))) {
+            return std::nullopt;
+        }
+        return AppendedRuns(m_mapping, LineReader::of(m_mapping).value());
+    }
+
+    void beginAppendedRun(AppendedRuns::Boundary boundary, const Reading& reading, Position& at)
+    {
+        if (boundary == AppendedRuns::Boundary::None) {
+            return;
+        }
+        at = {.input = at.input, .run = at.run + 1, .source = at.source};
+        auto& builder = runAt(at).builder;
+        builder.raftOptions().mayHaveOldNodes = boundary == AppendedRuns::Boundary::TermZero;
+        builder.report().name = fmt::format("from line {}", reading.line.number);
+        builder.report().remarks.emplace_back(
+            "A node campaigns with term 1 again, so this is read as a new run.");
+    }
+
+    Result<void> readInput(std::uint32_t input)
+    {
+        Position at{input, m_apart ? m_runs.size() : 0};
+        if (m_mixes = mixesNodes(input); m_mixes || hasNoNodes()) {
+            m_remarks.push_back(fmt::format(
+                "No node is found in the lines of {}, so they share one lane and are not judged.",
+                m_job.inputs[input].name));
+        }
+        Lines lines(m_job.inputs[input].text);
+        m_nearby.clear();
+        if (m_mapping.nearbyNodes) {
+            lookAhead(lines);
+        }
+        Reading reading;
+        auto before = lines;
+        auto appended = appendedRuns();
+        for (std::size_t count = 0; m_reader.read(lines, reading); ++count, before = lines) {
+            if (appended && reading.is == Reading::Is::Event && !at.named && !at.ended
+                && !at.between) {
+                beginAppendedRun(appended->before(reading, before), reading, at);
+            }
+            take(reading, lines, at);
+            const bool isUnread = reading.is == Reading::Is::NotUnderstood && !at.last;
+            if (std::exchange(runAt(at).hasCutLine, false)
+                || (isUnread && reading.cut && reading.line.text.starts_with('{'))) {
+                runAt(at).builder.report().remarks.push_back(cutRemark(m_job.inputs[input]));
+            }
+            if (isUnread && m_mapping.nearbyNodes) {
+                lookAhead(lines);
+            }
+            const auto& file = m_job.inputs[input].name;
+            if (m_runs.size() + m_groups.size() > limits::runs) {
+                return Error{"expected at most 1,000 runs", file, reading.line.number};
+            }
+            if (runAt(at).builder.failed()) {
+                return runAt(at).builder.finish().error();
+            }
+            if (count % 64 == 0 && m_reader.givenUp().first > mostSearchesGivenUp) {
+                return Error{fmt::format("expected a pattern that needs fewer steps, found {}",
+                                         m_reader.givenUp().second),
+                             file, reading.line.number};
+            }
+            if ((count % 1024 == 0 || reading.line.text.size() > 4096)
+                && !m_job.goesOn(input, lines.offset())) {
+                return cancelled();
+            }
+        }
+        return {};
+    }
+
+    Result<std::vector<Run>> finish()
+    {
+        separateGroups();
+        const bool onlyTester = std::ranges::any_of(m_runs, [&](LineEvents& run) {
+            const auto& report = run.builder.report();
+            return !m_mapping.end.empty() && report.lines > 2 * report.notUnderstood;
+        });
+        std::erase_if(m_runs, [](const LineEvents& run) { return !run.hasLines; });
+        if (m_runs.empty() && onlyTester) {
+            return Error{"expected lines that nodes have logged, found only those of the tester",
+                         m_job.inputs.front().name};
+        }
+        if (m_runs.empty()) {
+            return Error{fmt::format("no line is one of {}", titleOf(m_mapping)),
+                         m_job.inputs.front().name};
+        }
+        const auto whole = m_job.finishing();
+        std::vector<Run> runs;
+        for (auto& each : m_runs) {
+            auto part = whole;
+            part.report = [&](double share) {
+                whole.report((static_cast<double>(runs.size()) + share)
+                             / static_cast<double>(m_runs.size()));
+            };
+            auto builder = std::move(each).finish();
+            auto& remarks = builder.report().remarks;
+            remarks.insert(remarks.end(), m_remarks.begin(), m_remarks.end());
+            auto run = builder.finish(part);
+            if (!run) {
+                return run.error();
+            }
+            runs.push_back(std::move(*run));
+        }
+        return runs;
+    }
+
+    const Job& m_job;
+    const Mapping& m_mapping;
+    LineReader m_reader;
+    std::vector<std::string> m_fileNodes;
+    std::vector<InputSample> m_samples;
+    bool m_apart = false;
+    bool m_mixes = false; ///< of the input that is being read
+    std::vector<LineEvents> m_runs;
+    std::map<std::size_t, std::string> m_firstGroups; ///< by run
+    std::map<std::pair<std::size_t, std::string>, LineEvents> m_groups; ///< the others
+    std::map<std::string_view, std::string> m_nearby; ///< the newest node of each source
+    std::vector<std::string> m_remarks;
+};
+
+/// "raft" for raft.log.2.
+std::string stemOfLog(std::string_view file)
+{
+    const auto rotated = file.find(".log");
+    file = file.substr(0, rotated != file.npos && rotated > 0 ? rotated : file.size());
+    const auto dot = file.rfind('.');
+    const bool isExtension = rotated == file.npos && dot != file.npos && dot > 0
+        && dot + 1 < file.size() && file[dot + 1] > '9';
+    return std::string(file.substr(0, isExtension ? dot : file.size()));
+}
+
+} // namespace
+
+std::vector<std::string> nodesOfFiles(std::span<const Input> inputs)
+{
+    std::vector<std::string> nodes;
+    std::vector<std::string> folders;
+    std::map<std::string, std::set<std::string>> foldersOfStems;
+    std::map<std::string, std::set<std::string>> stemsOfFolders;
+    for (const auto& input : inputs) {
+        nodes.push_back(stemOfLog(input.fileName()));
+        folders.push_back(std::filesystem::path(input.name).parent_path().filename().string());
+        foldersOfStems[nodes.back()].insert(folders.back());
+        stemsOfFolders[folders.back()].insert(nodes.back());
+    }
+    for (std::size_t i = 0; i < nodes.size(); ++i) {
+        if (foldersOfStems[nodes[i]].size() > 1 && !folders[i].empty()) {
+            nodes[i] =
+                stemsOfFolders[folders[i]].size() > 1 ? folders[i] + "/" + nodes[i] : folders[i];
+        }
+    }
+    return nodes;
+}
+
+std::vector<std::string> originsOf(std::span<const Input> inputs)
+{
+    const auto files = nodesOfFiles(inputs);
+    std::set<std::string> origins;
+    for (std::size_t i = 0; i < inputs.size(); ++i) {
+        Lines lines(inputs[i].head());
+        std::set<std::string> sources;
+        for (TextLine line; lines.next(line);) {
+            sources.emplace(line.source);
+        }
+        sources.erase("");
+        origins.merge(sources.empty() ? std::set{files[i]} : sources);
+    }
+    return origins.size() > 1 ? std::vector(origins.begin(), origins.end())
+                              : std::vector<std::string>();
+}
+
+Fit recogniseTextLog(const Input& input)
+{
+    return presetFor({&input, 1}) ? Fit::Likely : Fit::Possible;
+}
+
+Result<std::vector<Run>> readTextLog(const Job& job)
+{
+    const auto mapping = job.mapping != nullptr ? *job.mapping : proposeMapping(job.inputs);
+    auto reader = LineReader::of(mapping);
+    return reader ? TextLogReader(job, mapping, std::move(*reader)).read() : reader.error();
+}
+
+} // namespace lightcone::importing

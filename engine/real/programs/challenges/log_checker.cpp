@@ -1,0 +1,240 @@
+#include "engine/real/programs/challenges/target_checker.h"
+#include "engine/real/programs/workloads/generators.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <optional>
+#include <set>
+#include <utility>
+
+namespace lightcone::programs {
+
+namespace json = boost::json;
+
+namespace {
+
+/// The whole numbers in the member "offsets".
+KafkaOffsets offsetsIn(const json::object& body)
+{
+    KafkaOffsets offsets;
+    if (const auto* given = body.if_contains("offsets"); given != nullptr && given->is_object()) {
+        for (const auto& each : given->get_object()) {
+            if (const auto* offset = each.value().if_int64()) {
+                offsets.emplace(each.key(), *offset);
+            }
+        }
+    }
+    return offsets;
+}
+
+/// A node may list the committed offset or the one after it, at which a client goes on.
+bool isBeyondCommit(std::int64_t listed, std::int64_t committed)
+{
+    return listed > committed && listed - 1 > committed;
+}
+
+/// The text leaves open whether commits can go back, whom they belong to, and when other nodes
+/// learn of them. So each node gets the highest offsets of some logs from one client, which then
+/// asks for them until they are listed.
+class LogChecker final : public TargetChecker
+{
+public:
+    using TargetChecker::TargetChecker;
+
+    void ended(const WorkloadOperation& operation, bool isProbe) override
+    {
+        const auto& type = operation.asked.at("type");
+        const bool answered = operation.ending == history::Ending::Ok;
+        if (isProbe) {
+            probeEnded(operation);
+        } else if (type == "commit_offsets") {
+            for (const auto& [key, offset] : offsetsIn(operation.asked)) {
+                raiseOffset(m_committed, key, offset);
+            }
+        } else if (answered && type == "send") {
+            m_receivers[{std::string(operation.asked.at("key").as_string()),
+                         identityOf(operation.asked.at("msg"))}] = operation.node;
+            m_sentTo.insert(operation.node);
+        } else if (answered && type == "poll") {
+            pollEnded(operation);
+        } else if (answered) {
+            listEnded(operation);
+        }
+    }
+
+    Probes nextProbes() override
+    {
+        Probes probes;
+        for (const auto node : nodes()) {
+            auto& probe =
+                m_probes.try_emplace(node, CommitProbe{offsetsToCommit(node)}).first->second;
+            if (probe.listed.size() == probe.offsets.size()) {
+                continue;
+            }
+            json::array keys;
+            for (const auto& each : probe.offsets) {
+                keys.emplace_back(each.first);
+            }
+            probes[node] = probe.committed
+                ? json::object{{"type", "list_committed_offsets"}, {"keys", std::move(keys)}}
+                : withOffsets("commit_offsets", probe.offsets);
+        }
+        return probes;
+    }
+
+    [[nodiscard]] TargetVerdicts verdicts() const override
+    {
+        return {{Target::Of::Commits, commitVerdict()},
+                {Target::Of::Replication, replicationVerdict()}};
+    }
+
+private:
+    struct CommitProbe
+    {
+        KafkaOffsets offsets;
+        bool committed = false;
+        std::set<std::string> listed{}; ///< the keys whose offset any list has shown
+        judge::Verdict failure{}; ///< of the newest attempt
+    };
+
+    void pollEnded(const WorkloadOperation& poll)
+    {
+        if (poll.last) {
+            m_lastPolls[poll.node] = poll.reply;
+        }
+        for (const auto& [key, offset, parts] : polledEntriesOf(poll.answer)) {
+            if (parts.size() != 2) {
+                continue; // the workload's judge reports it
+            }
+            raiseOffset(m_polled, key, offset);
+            raiseOffset(m_polledAt[poll.node], key, offset);
+            const auto receiver = m_receivers.find({key, identityOf(parts.back())});
+            if (receiver != m_receivers.end()) {
+                m_replicated.emplace(receiver->second, poll.node);
+            }
+        }
+    }
+
+    /// A commit follows its poll at once, so every polled offset may be a committed one.
+    void listEnded(const WorkloadOperation& list)
+    {
+        for (const auto& [key, listed] : offsetsIn(list.answer)) {
+            const auto polled = m_polled.find(key);
+            const auto committed = m_committed.find(key);
+            if (!m_beyond && polled != m_polled.end() && committed != m_committed.end()
+                && isBeyondCommit(listed, std::max(polled->second, committed->second))) {
+                m_beyond = judge::Verdict::broken(
+                    fmt::format("{} listed {} for key {}, but no client had committed more than {}",
+                                nameOf(list.node), listed, quoteLine(key),
+                                std::max(polled->second, committed->second)),
+                    list.reply);
+            }
+        }
+    }
+
+    /// The longest logs that the node has served to their end.
+    [[nodiscard]] KafkaOffsets offsetsToCommit(NodeId node) const
+    {
+        constexpr std::size_t mostKeys = 3;
+        std::set<std::pair<std::int64_t, std::string>> longest;
+        if (const auto served = m_polledAt.find(node); served != m_polledAt.end()) {
+            for (const auto& [key, offset] : served->second) {
+                const auto committed = m_committed.find(key);
+                if (offset == m_polled.at(key)
+                    && (committed == m_committed.end() || committed->second <= offset)) {
+                    longest.emplace(offset, key);
+                }
+            }
+        }
+        KafkaOffsets offsets;
+        for (auto each = longest.rbegin(); each != longest.rend() && offsets.size() < mostKeys;
+             ++each) {
+            offsets.emplace(each->second, each->first);
+        }
+        return offsets;
+    }
+
+    void probeEnded(const WorkloadOperation& operation)
+    {
+        auto& probe = m_probes.at(operation.node);
+        const auto fails = [&](std::string how) {
+            probe.failure = judge::Verdict::broken(std::move(how), operation.reply);
+        };
+        const auto name = nameOf(operation.node);
+        if (operation.ending != history::Ending::Ok) {
+            probe.committed = false; // another client may take over
+            fails(fmt::format("{} did not answer {} with success after all faults had ended", name,
+                              std::string_view(operation.asked.at("type").as_string())));
+            return;
+        }
+        if (!std::exchange(probe.committed, true)) {
+            return;
+        }
+        const auto listed = offsetsIn(operation.answer);
+        for (const auto& [key, offset] : probe.offsets) {
+            const auto found = listed.find(key);
+            if (found != listed.end() && found->second >= offset
+                && !isBeyondCommit(found->second, offset)) {
+                probe.listed.insert(key);
+            } else if (!probe.listed.contains(key)) {
+                fails(
+                    fmt::format("{} acknowledged the commit of {} for key {}, and then listed {}",
+                                name, offset, quoteLine(key),
+                                found == listed.end() ? "nothing" : std::to_string(found->second)));
+            }
+        }
+    }
+
+    [[nodiscard]] judge::Verdict commitVerdict() const
+    {
+        std::uint64_t examined = 0;
+        for (const auto& each : m_probes) {
+            const auto& probe = each.second;
+            if (probe.listed.size() < probe.offsets.size() && probe.failure.isBroken()) {
+                return probe.failure;
+            }
+            examined += probe.listed.size();
+        }
+        return m_beyond.value_or(judge::Verdict::holds(examined, "no message was polled"));
+    }
+
+    /// The last polls ask each node for all logs from their start.
+    [[nodiscard]] judge::Verdict replicationVerdict() const
+    {
+        std::uint64_t examined = 0;
+        for (const auto& [reader, reply] : m_lastPolls) {
+            for (const auto receiver : m_sentTo) {
+                if (receiver == reader) {
+                    continue;
+                }
+                if (!m_replicated.contains({receiver, reader})) {
+                    return judge::Verdict::broken(
+                        fmt::format("{} never returned a message that was sent to {}",
+                                    nameOf(reader), nameOf(receiver)),
+                        reply);
+                }
+                ++examined;
+            }
+        }
+        return judge::Verdict::holds(examined, "no node was polled for another's messages");
+    }
+
+    std::map<std::pair<std::string, std::string>, NodeId> m_receivers; ///< by key and message
+    std::set<NodeId> m_sentTo;
+    std::map<NodeId, EventId> m_lastPolls;
+    std::set<std::pair<NodeId, NodeId>> m_replicated; ///< sent to the first, polled at the second
+    KafkaOffsets m_polled; ///< the highest
+    std::map<NodeId, KafkaOffsets> m_polledAt;
+    KafkaOffsets m_committed; ///< the highest, also without an answer
+    std::map<NodeId, CommitProbe> m_probes;
+    std::optional<judge::Verdict> m_beyond;
+};
+
+} // namespace
+
+std::unique_ptr<TargetChecker> logChecker(const std::vector<NodeId>& nodes, const Names& names)
+{
+    return std::make_unique<LogChecker>(nodes, names);
+}
+
+} // namespace lightcone::programs

@@ -1,0 +1,244 @@
+#include "engine/describe/utf8.h"
+#include "engine/real/programs/challenges/target_checker.h"
+#include "engine/real/programs/maelstrom/message.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <optional>
+#include <set>
+#include <utility>
+
+namespace lightcone::programs {
+
+namespace json = boost::json;
+
+namespace {
+
+/// Whether the answer is the request with its reads filled in.
+bool hasTheSameSteps(const json::array& asked, const json::value* answered)
+{
+    const auto isSame = [](const json::value& request, const json::value& answer) {
+        const auto& wanted = request.as_array();
+        const auto* step = answer.if_array();
+        return step != nullptr && step->size() == 3 && (*step)[0] == wanted[0]
+            && (*step)[1] == wanted[1] && (wanted[0] == "r" || (*step)[2] == wanted[2]);
+    };
+    return answered != nullptr && answered->is_array()
+        && std::ranges::equal(asked, answered->get_array(), isSame);
+}
+
+/// The weak models allow any old read, and a write that a partition has stopped need not be sent
+/// again. So one read is enough to show that a node keeps writes, or gets another node's. Without
+/// one, the writer gets a new key, and the reader is asked for it until it has the value.
+class RegisterChecker final : public TargetChecker
+{
+public:
+    using TargetChecker::TargetChecker;
+
+    void ended(const WorkloadOperation& operation, bool isProbe) override
+    {
+        const auto& asked = operation.asked.at("txn").as_array();
+        const bool answered = operation.ending == history::Ending::Ok;
+        const Transaction transaction{operation.node, operation.request, operation.reply,
+                                      operation.ending != history::Ending::Unknown};
+        for (const auto& each : asked) {
+            const auto& step = each.as_array();
+            m_highestKey = isProbe ? m_highestKey : std::max(m_highestKey, step[1].as_int64());
+            if (step[0] != "r") {
+                m_writers[{identityOf(step[1]), identityOf(step[2])}] = transaction;
+                if (isProbe && answered) {
+                    m_probeWriters.insert(operation.node);
+                }
+            }
+        }
+        if (!answered) {
+            return;
+        }
+        const auto* steps = operation.answer.if_contains("txn");
+        if (!hasTheSameSteps(asked, steps)) {
+            fails(Target::Of::Steps, operation.reply,
+                  fmt::format("{} was asked {} and answered {}", nameOf(operation.node),
+                              shortText(operation.asked.at("txn")),
+                              shortText(steps != nullptr ? *steps : json::value())));
+            return;
+        }
+        ++m_examined[Target::Of::Steps];
+        collectReads(steps->get_array(), transaction);
+        for (const auto writer : nodes()) {
+            const auto readsKey = [&](const json::value& step) {
+                return step.at(0) == "r" && step.at(1) == probeKeyOf(writer);
+            };
+            if (isProbe && std::ranges::any_of(asked, readsKey)) {
+                m_probeReads[{writer, operation.node}] = operation.reply;
+            }
+        }
+    }
+
+    Probes nextProbes() override
+    {
+        for (const auto& read : std::exchange(m_reads, {})) {
+            judgeRead(read);
+        }
+        ++m_rounds;
+        Probes probes;
+        for (const auto node : nodes()) {
+            json::array steps;
+            bool isWanted = false;
+            for (const auto other : nodes()) {
+                isWanted = isWanted || !m_seen.contains({node, other});
+                if (!m_seen.contains({other, node}) && m_probeWriters.contains(other)) {
+                    steps.emplace_back(json::array{"r", probeKeyOf(other), nullptr});
+                }
+            }
+            if (isWanted && !m_probeWriters.contains(node)) {
+                steps.emplace_back(json::array{"w", probeKeyOf(node), m_rounds});
+            }
+            if (!steps.empty()) {
+                probes[node] = {{"type", "txn"}, {"txn", std::move(steps)}};
+            }
+        }
+        return probes;
+    }
+
+    [[nodiscard]] TargetVerdicts verdicts() const override
+    {
+        using Of = Target::Of;
+        auto verdicts = m_failures;
+        for (const auto& [target, lacking] :
+             {std::pair{Of::Steps, "no transaction was answered"},
+              {Of::WrittenValues, "no read was answered"},
+              {Of::OwnWrites, "no transaction read a key after writing it"}}) {
+            const auto examined = m_examined.find(target);
+            verdicts.emplace(target,
+                             judge::Verdict::holds(
+                                 examined != m_examined.end() ? examined->second : 0, lacking));
+        }
+        verdicts.emplace(Of::Storage, visibilityVerdict(Of::Storage));
+        verdicts.emplace(Of::Replication, visibilityVerdict(Of::Replication));
+        return verdicts;
+    }
+
+private:
+    struct Transaction
+    {
+        NodeId node{};
+        EventId request{};
+        EventId reply{};
+        bool isOver = false; ///< at the reply; after a time-out it may go on
+    };
+    struct Read
+    {
+        Transaction transaction;
+        std::string key;
+        std::string value;
+        std::optional<std::string> ownWrite; ///< the last one before it
+    };
+    using WriterAndReader = std::pair<NodeId, NodeId>;
+
+    /// Keys by hand can be the largest numbers, so these count around.
+    [[nodiscard]] std::int64_t probeKeyOf(NodeId node) const
+    {
+        return static_cast<std::int64_t>(static_cast<std::uint64_t>(m_highestKey) + node.value);
+    }
+
+    void fails(Target::Of target, EventId event, std::string how)
+    {
+        m_failures.emplace(target, judge::Verdict::broken(std::move(how), event));
+    }
+
+    /// A read may end before the write that it shows, so they are judged later.
+    void collectReads(const json::array& steps, const Transaction& transaction)
+    {
+        std::map<std::string, std::string> written;
+        for (const auto& step : steps) {
+            auto key = identityOf(step.at(1));
+            auto value = identityOf(step.at(2));
+            if (step.at(0) != "r") {
+                written[key] = std::move(value);
+                continue;
+            }
+            const auto own = written.find(key);
+            m_reads.push_back({transaction, std::move(key), std::move(value),
+                               own != written.end() ? std::optional(own->second) : std::nullopt});
+        }
+    }
+
+    void judgeRead(const Read& read)
+    {
+        const auto& reader = read.transaction;
+        const auto shown = describe::utf8Prefix(read.value, 60);
+        const auto found = m_writers.find({read.key, read.value});
+        const auto* writer = found != m_writers.end() ? &found->second : nullptr;
+        const bool isForeign = writer != nullptr && writer->request != reader.request;
+        if (isForeign) {
+            m_seen.emplace(writer->node, reader.node);
+        }
+        ++m_examined[Target::Of::WrittenValues];
+        if (writer == nullptr && read.value != "null") {
+            fails(Target::Of::WrittenValues, reader.reply,
+                  fmt::format("{} read {} from key {}, which no client has written: expected null "
+                              "for a key without a value",
+                              nameOf(reader.node), shown, read.key));
+        }
+        if (!read.ownWrite) {
+            return;
+        }
+        // Without isolation, another write can come between the two steps.
+        const bool mayInterleave = isForeign
+            && (writer->node != reader.node || !writer->isOver || writer->reply > reader.request);
+        ++m_examined[Target::Of::OwnWrites];
+        if (read.value != *read.ownWrite && !mayInterleave) {
+            fails(Target::Of::OwnWrites, reader.reply,
+                  fmt::format("{} wrote {} to key {}, and then read {} in the same transaction",
+                              nameOf(reader.node), *read.ownWrite, read.key, shown));
+        }
+    }
+
+    /// Storage: each node shows its own writes to later transactions. Replication: those of others.
+    [[nodiscard]] judge::Verdict visibilityVerdict(Target::Of target) const
+    {
+        const bool ofOthers = target == Target::Of::Replication;
+        std::uint64_t examined = 0;
+        bool isComplete = true;
+        for (const auto writer : nodes()) {
+            for (const auto reader : nodes()) {
+                if ((writer != reader) != ofOthers) {
+                    continue;
+                }
+                const auto probe = m_probeReads.find({writer, reader});
+                if (m_seen.contains({writer, reader})) {
+                    ++examined;
+                } else if (probe == m_probeReads.end()) {
+                    isComplete = false;
+                } else {
+                    return judge::Verdict::broken(
+                        fmt::format("{} never read what another transaction wrote at {}, not even "
+                                    "key {} after all faults had ended",
+                                    nameOf(reader), nameOf(writer), probeKeyOf(writer)),
+                        probe->second);
+                }
+            }
+        }
+        return judge::Verdict::holds(isComplete ? examined : 0,
+                                     "no write and later read of it were answered");
+    }
+
+    std::map<std::pair<std::string, std::string>, Transaction> m_writers; ///< by key and value
+    std::vector<Read> m_reads; ///< that are not judged yet
+    std::set<WriterAndReader> m_seen;
+    std::int64_t m_highestKey = 0;
+    std::int64_t m_rounds = 0;
+    std::set<NodeId> m_probeWriters; ///< that have acknowledged the write of their new key
+    std::map<WriterAndReader, EventId> m_probeReads; ///< the newest
+    std::map<Target::Of, std::uint64_t> m_examined;
+    TargetVerdicts m_failures; ///< the first of each target
+};
+
+} // namespace
+
+std::unique_ptr<TargetChecker> registerChecker(const std::vector<NodeId>& nodes, const Names& names)
+{
+    return std::make_unique<RegisterChecker>(nodes, names);
+}
+
+} // namespace lightcone::programs

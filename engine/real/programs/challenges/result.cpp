@@ -1,0 +1,154 @@
+#include "engine/real/programs/challenges/result.h"
+
+#include "engine/real/programs/challenges/targets.h"
+#include "engine/trace/event_text.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <fmt/format.h>
+
+// Recordings hold the result of a run as texts. Only this file writes and reads them.
+namespace lightcone::programs {
+
+namespace {
+
+/// How the note of a figure begins, and the target that shows the same.
+struct FigureNote
+{
+    std::string_view head;
+    Target::Of target = Target::Of::Rules;
+};
+
+constexpr FigureNote messagesNote{"messages per operation: ", Target::Of::Messages};
+constexpr FigureNote latencyNote{"stable latency: ", Target::Of::MedianLatency};
+constexpr FigureNote availabilityNote{"availability: ", Target::Of::Availability};
+
+constexpr std::string_view brokenRuleHead = "broken: ";
+
+std::string noteOfChallenge(const Challenge& challenge, bool otherSettings)
+{
+    return fmt::format("challenge {}{}", challenge.id,
+                       otherSettings ? ", with other settings" : "");
+}
+
+/// The notes that no node has written, at the instant of the verdict.
+std::vector<std::string> closingNotes(const trace::Trace& trace, EventId last)
+{
+    std::vector<std::string> notes;
+    for (auto id = last; id && trace[id].at == trace[last].at; --id.value) {
+        const auto& event = trace[id];
+        if (event.kind == trace::Kind::Note && !event.node && event.payload) {
+            notes.push_back(trace::textOf(event));
+        }
+    }
+    return notes;
+}
+
+} // namespace
+
+std::string messagesText(const Figures& figures)
+{
+    return fmt::format("{:.1f}", std::floor(figures.messagesPerOperation() * 10) / 10);
+}
+
+void recordChallenge(const Settings& settings, Journal& journal)
+{
+    const bool other =
+        std::ranges::any_of(settings.scenario.cluster.settings, [](const auto& each) {
+            return each.key != "command" && each.key != "folder" && each.key != "challenge"
+                && each.key != "seed";
+        });
+    if (settings.challenge != nullptr) {
+        journal.say(trace::Kind::Note, {}, {}, noteOfChallenge(*settings.challenge, other));
+    }
+}
+
+void recordFigures(const Figures& figures, Journal& journal)
+{
+    if (figures.operations == 0) {
+        return;
+    }
+    const auto note = [&](const FigureNote& figure, const std::string& value) {
+        journal.say(trace::Kind::Note, {}, {}, std::string(figure.head) + value);
+    };
+    note(messagesNote, messagesText(figures));
+    if (const auto& stable = figures.stable) {
+        note(latencyNote, fmt::format("median {} ms, longest {} ms", stable->median, stable->most));
+    }
+    note(availabilityNote, shareText(figures.availability()));
+}
+
+EventId recordOutcome(const TargetOutcome& outcome, std::uint16_t number, Journal& journal)
+{
+    using Is = TargetOutcome::Is;
+    const bool judged = outcome.is == Is::Met || outcome.is == Is::Missed;
+    return journal.say(judged ? trace::Kind::Expect : trace::Kind::Note, {}, outcome.event,
+                       outcome.target + ": "
+                           + (outcome.brokenRule.empty()
+                                  ? outcome.measured
+                                  : std::string(brokenRuleHead) + outcome.brokenRule),
+                       number, outcome.is == Is::Met ? 1 : 0);
+}
+
+std::vector<TargetOutcome> targetsIn(const Challenge& challenge, const trace::Trace& trace,
+                                     EventId last)
+{
+    using Is = TargetOutcome::Is;
+    std::vector<TargetOutcome> outcomes;
+    for (const auto& target : challenge.targets) {
+        outcomes.push_back({target.text});
+        outcomes.back().isFurther = target.isFurther();
+    }
+    // They are the last events of a run.
+    for (auto id = last; id && last.value - id.value < outcomes.size(); --id.value) {
+        const auto& event = trace[id];
+        const bool judged = event.kind == trace::Kind::Expect;
+        if ((!judged && event.kind != trace::Kind::Note) || event.node || !event.payload
+            || event.tag < 1 || event.tag > outcomes.size()) {
+            break;
+        }
+        auto& outcome = outcomes[event.tag - 1];
+        const auto text = trace::textOf(event);
+        if (!text.starts_with(outcome.target + ": ")) {
+            continue;
+        }
+        const auto unjudged = outcome.isFurther ? Is::NotJudged : Is::Measured;
+        outcome.is = !judged ? unjudged : event.detail == 1 ? Is::Met : Is::Missed;
+        outcome.measured = text.substr(outcome.target.size() + 2);
+        outcome.event = event.cause ? event.cause : id;
+        if (outcome.measured.starts_with(brokenRuleHead)) {
+            outcome.brokenRule = outcome.measured.substr(brokenRuleHead.size());
+        }
+    }
+    if (outcomes.front().is != Is::Open) {
+        std::erase_if(outcomes,
+                      [](const auto& each) { return each.isFurther && each.is == Is::Open; });
+    }
+    return outcomes;
+}
+
+RunResult resultIn(const trace::Trace& trace, EventId last)
+{
+    const auto notes = closingNotes(trace, last);
+    RunResult result;
+    for (const auto& challenge : challenges()) {
+        for (const bool other : {false, true}) {
+            if (std::ranges::count(notes, noteOfChallenge(challenge, other)) > 0) {
+                result = {&challenge, other};
+            }
+        }
+    }
+    for (const auto& figure : std::array{messagesNote, latencyNote, availabilityNote}) {
+        const auto note = std::ranges::find_if(
+            notes, [&](const std::string& each) { return each.starts_with(figure.head); });
+        const bool isTarget = result.challenge != nullptr
+            && std::ranges::count(result.challenge->targets, figure.target, &Target::of) > 0;
+        if (note != notes.end() && !isTarget) {
+            result.figures.push_back(*note);
+        }
+    }
+    return result;
+}
+
+} // namespace lightcone::programs

@@ -1,0 +1,102 @@
+#include "engine/real/programs/challenges/targets.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::programs {
+
+namespace {
+
+TargetOutcome outcomeOfFurtherTarget(const Target& target, const TargetVerdicts& verdicts)
+{
+    using Is = TargetOutcome::Is;
+    const auto found = verdicts.find(target.of);
+    const auto verdict = found != verdicts.end()
+        ? found->second
+        : Verdict::notJudged("the run has another workload");
+    if (verdict.standing() == judge::Standing::Holds) {
+        return {target.text, Is::Met, fmt::format("{} examined", verdict.examined())};
+    }
+    return {target.text, verdict.isBroken() ? Is::Missed : Is::NotJudged, verdict.text,
+            verdict.event};
+}
+
+TargetOutcome outcomeOfTarget(const Target& target, const Finished& run,
+                              const TargetVerdicts& further)
+{
+    using Is = TargetOutcome::Is;
+    using Of = Target::Of;
+    const auto judged = [&](bool met, std::string measured) {
+        return TargetOutcome{target.text, met ? Is::Met : Is::Missed, std::move(measured)};
+    };
+    const auto& figures = run.figures;
+    if (!run.problem.empty()) {
+        return judged(false, target.of == Of::Rules ? "the run ended early" : "not measured");
+    }
+    if (target.isFurther()) {
+        return outcomeOfFurtherTarget(target, further);
+    }
+    if (target.of == Of::Rules) {
+        const auto& breaches = run.verdict.breaches;
+        const auto broken = std::ranges::find_if(breaches, [](const Verdict& each) {
+            return each.rule != WorkloadJudge::availabilityRule;
+        });
+        if (broken == breaches.end()) {
+            return judged(run.verdict.undecided.empty(),
+                          run.verdict.undecided.empty() ? "none is broken" : "not judged");
+        }
+        auto outcome = judged(false, {});
+        outcome.brokenRule = broken->rule;
+        outcome.event = broken->event;
+        return outcome;
+    }
+    if (target.of == Of::Availability) {
+        return figures.operations == 0
+            ? judged(false, "not measured")
+            : judged(figures.succeeded == figures.operations, shareText(figures.availability()));
+    }
+    if (target.of == Of::Messages) {
+        auto outcome = judged(figures.messagesPerOperation() < static_cast<double>(target.below),
+                              messagesText(figures));
+        outcome.is = target.below == 0 ? Is::Measured : outcome.is;
+        return outcome;
+    }
+    if (!figures.stable) {
+        return judged(false, "not measured");
+    }
+    const auto latency =
+        target.of == Of::MedianLatency ? figures.stable->median : figures.stable->most;
+    return judged(latency < target.below, fmt::format("{} ms", latency));
+}
+
+} // namespace
+
+std::unique_ptr<TargetChecker> checkerOf(const Challenge& challenge, std::string_view workload,
+                                         const std::vector<NodeId>& nodes, const Names& names)
+{
+    const auto own = std::ranges::find(challenge.settings, "workload", &scenario::Setting::key);
+    if (own->value != workload || std::ranges::none_of(challenge.targets, &Target::isFurther)) {
+        return nullptr;
+    }
+    return workload == "broadcast" ? broadcastChecker(nodes, names)
+        : workload == "kafka"      ? logChecker(nodes, names)
+                                   : registerChecker(nodes, names);
+}
+
+void recordTargets(const Challenge& challenge, const TargetVerdicts& further, Finished& run,
+                   Journal& journal)
+{
+    using Is = TargetOutcome::Is;
+    std::uint16_t number = 0;
+    for (const auto& target : challenge.targets) {
+        const auto outcome = outcomeOfTarget(target, run, further);
+        const auto event = recordOutcome(outcome, ++number, journal);
+        if (outcome.is == Is::Missed && (target.below != 0 || target.isFurther())
+            && run.problem.empty()) {
+            run.lines.push_back({0, target.text, true, script::LineReport::Is::Failed, event,
+                                 Verdict::broken(target.text + ": " + outcome.measured, event)});
+        }
+    }
+}
+
+} // namespace lightcone::programs

@@ -1,0 +1,14 @@
+#pragma once
+
+#include "engine/real/programs/workloads/workload.h"
+#include "engine/trace/trace.h"
+
+#include <vector>
+
+namespace lightcone::programs {
+
+/// Adds to the breaches of a set or a counter where their value stopped or which writes collided,
+/// and lets them lead to that event.
+void explainBreaches(const trace::Trace&, std::vector<Verdict>&);
+
+} // namespace lightcone::programs

@@ -1,0 +1,474 @@
+#include "engine/real/programs/follow/spread.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <tuple>
+
+namespace lightcone::programs {
+
+namespace {
+
+std::string_view whyDropped(const trace::Event& drop)
+{
+    switch (static_cast<trace::DropReason>(drop.detail)) {
+    case trace::DropReason::Cut:
+        return "the link was cut";
+    case trace::DropReason::Down:
+        return "the receiver was down";
+    case trace::DropReason::Rule:
+        return "a message rule dropped it";
+    case trace::DropReason::Hand:
+        return "the message was dropped by hand";
+    default:
+        return "the network lost the message";
+    }
+}
+
+/// Gives each node its place in the tree of one value.
+class Spread
+{
+public:
+    Spread(const trace::Trace& trace, const Holdings& holdings, const Carriers& carriers,
+           std::int64_t value)
+        : m_trace(&trace)
+        , m_holdings(&holdings)
+        , m_carriers(&carriers)
+        , m_value(value)
+        , m_added(holdings.added.at(value))
+        , m_origin(trace[m_added.request].peer)
+    {
+        std::map<std::uint32_t, bool> sure;
+        for (const auto& hit : carriers.hits.at(value)) {
+            const auto& field = carriers.fields[hit.field];
+            sure[hit.hop] = sure[hit.hop] || field.holdsValues;
+            if (field.holdsValues) {
+                m_paths.insert(field.path);
+            }
+        }
+        const bool anySure = std::ranges::any_of(carriers.hits.at(value), [&](const auto& hit) {
+            return carriers.fields[hit.field].holdsValues;
+        });
+        for (const auto& [hop, isSure] : sure) {
+            const auto& each = carriers.hops[hop];
+            if (isSure || !anySure || has(each.to) == true) {
+                m_to[each.to].push_back({each, isSure});
+            }
+        }
+    }
+
+    Explained tell()
+    {
+        placeOrigin();
+        while (placeNextReceiver() || placeUnexplainedHolder()) { }
+        for (auto& [node, place] : m_places) {
+            judgeReceiver(node, place);
+        }
+        placeTheRest();
+        Explained told{{m_value}};
+        StoryStep root;
+        root.label = "client";
+        root.text = fmt::format("A client sends {} to {}.", m_value, name(m_origin));
+        root.event = m_added.request;
+        told.story.steps.push_back(std::move(root));
+        const Place* cause = nullptr;
+        list({}, 0, told.story, cause);
+        told.clause = cause != nullptr ? cause->clause : "";
+        told.story.headline = headline(told.clause);
+        told.story.evidence = evidence();
+        return told;
+    }
+
+private:
+    using Is = StoryStep::Is;
+    using Way = StoryStep::Way;
+
+    /// The lower, the better it explains a loss.
+    enum class LossCause : std::uint8_t { Forgot, Ignored, Dropped, Late, Untold, None };
+
+    struct Carrier
+    {
+        Carriers::Hop hop;
+        bool sure = false;
+    };
+    struct Place
+    {
+        NodeId from{};
+        EventId got{}; ///< none: it has not, or no message shows when
+        bool received = false;
+        StoryStep step{};
+        LossCause blame = LossCause::None;
+        std::string clause{};
+    };
+
+    [[nodiscard]] std::string name(NodeId node) const { return m_trace->about().nameOf(node); }
+    [[nodiscard]] std::optional<bool> has(NodeId node) const
+    {
+        return m_holdings->has(node, m_value);
+    }
+    [[nodiscard]] bool received(NodeId node) const
+    {
+        const auto place = m_places.find(node);
+        return place != m_places.end() && place->second.received;
+    }
+    [[nodiscard]] std::string since(EventId event) const
+    {
+        const Duration time = (*m_trace)[event].at - (*m_trace)[m_added.request].at;
+        Duration unit(1); // of the third digit
+        while (time / unit >= 1000) {
+            unit *= 10;
+        }
+        return toText(time - time % unit);
+    }
+
+    Place& put(NodeId node, NodeId from, EventId event, std::string text)
+    {
+        auto& place = m_places[node];
+        place.from = from;
+        place.step.node = node;
+        place.step.label = name(node);
+        place.step.event = event;
+        place.step.text = std::move(text);
+        return place;
+    }
+
+    static void blame(Place& place, LossCause blame, Is is, std::string clause)
+    {
+        place.blame = blame;
+        place.step.is = is;
+        place.step.stop = true;
+        place.clause = std::move(clause);
+    }
+
+    void placeOrigin()
+    {
+        const bool arrived = static_cast<bool>(m_added.arrival);
+        auto& place = put(m_origin, {}, arrived ? m_added.arrival : m_added.request,
+                          arrived ? fmt::format("{} gets it from the client.", name(m_origin))
+                                  : fmt::format("The request has not reached {}.", name(m_origin)));
+        place.got = m_added.arrival;
+        place.received = arrived;
+        place.step.way = arrived ? Way::Came : Way::Never;
+        place.step.message = arrived ? (*m_trace)[m_added.arrival].cause : EventId{};
+    }
+
+    /// The node that a message with the value reaches next. A number in a doubtful field counts
+    /// only for a node that has the value, and that no other message explains.
+    bool placeNextReceiver()
+    {
+        const Carrier* next = nullptr;
+        for (const auto& [node, carriers] : m_to) {
+            if (m_places.contains(node)) {
+                continue;
+            }
+            for (const auto& each : carriers) {
+                const bool counts = each.hop.arrived && received(each.hop.from)
+                    && (each.sure || has(node).value_or(true));
+                if (counts
+                    && (next == nullptr
+                        || std::pair(!each.sure, each.hop.end)
+                            < std::pair(!next->sure, next->hop.end))) {
+                    next = &each;
+                }
+            }
+        }
+        if (next == nullptr) {
+            return false;
+        }
+        const auto& hop = next->hop;
+        auto& place = put(hop.to, hop.from, hop.end,
+                          fmt::format("{} gets it from {}, in a {} message.", name(hop.to),
+                                      name(hop.from), (*m_trace)[hop.end].payload->name()));
+        place.got = hop.end;
+        place.received = true;
+        place.step.message = hop.send;
+        place.step.guess = !next->sure;
+        place.step.aside = "+" + since(hop.end);
+        return true;
+    }
+
+    /// Of the nodes that pass the test, the one that has sent most to this node; none if none has.
+    template <class Test>
+    [[nodiscard]] NodeId usualSender(NodeId node, const Test& test) const
+    {
+        NodeId best;
+        std::uint64_t most = 0;
+        for (auto each = m_carriers->talk.lower_bound({node, {}});
+             each != m_carriers->talk.end() && each->first.first == node; ++each) {
+            if (each->second > most && test(each->first.second)) {
+                best = each->first.second;
+                most = each->second;
+            }
+        }
+        return best;
+    }
+
+    /// A node that has the value although no message shows it: the program may send ranges or bits.
+    bool placeUnexplainedHolder()
+    {
+        NodeId chosen;
+        NodeId from;
+        for (const auto node : m_holdings->programs) {
+            if (!from && !m_places.contains(node) && has(node) == true) {
+                chosen = node;
+                from = usualSender(node, [this](NodeId each) { return received(each); });
+            }
+        }
+        if (!chosen) {
+            return false;
+        }
+        from = from ? from : m_origin;
+        auto& place =
+            put(chosen, from, m_holdings->reads.at(chosen).answer,
+                fmt::format("{} has it from {}; no message shows it.", name(chosen), name(from)));
+        place.received = true;
+        place.step.guess = true;
+        return true;
+    }
+
+    /// Says why a node that has received the value does not return it.
+    void judgeReceiver(NodeId node, Place& place) const
+    {
+        place.step.is = has(node) == true ? Is::Good : Is::Plain;
+        if (!place.got || has(node) != false) {
+            return;
+        }
+        const auto& read = m_holdings->reads.at(node);
+        auto newest = place.got;
+        if (const auto carriers = m_to.find(node); carriers != m_to.end()) {
+            for (const auto& [hop, sure] : carriers->second) {
+                const bool counts = hop.arrived && sure && hop.end < read.answer;
+                newest = counts ? std::max(newest, hop.end) : newest;
+            }
+        }
+        EventId crash;
+        if (const auto all = m_carriers->crashes.find(node); all != m_carriers->crashes.end()) {
+            const auto after = std::ranges::upper_bound(all->second, newest);
+            crash = after != all->second.end() && *after < read.answer ? *after : EventId{};
+        }
+        const auto who = name(node);
+        if (place.got > read.request) {
+            place.step.text = fmt::format("{} gets it only after its last read.", who);
+            blame(place, LossCause::Late, Is::Late, fmt::format("it reached {} too late", who));
+        } else if (crash) {
+            place.step.text = fmt::format("{} gets it, and loses it in a crash.", who);
+            place.step.event = crash;
+            blame(place, LossCause::Forgot, Is::Bad, fmt::format("{} lost it in a crash", who));
+        } else {
+            place.step.text = fmt::format("{} gets it, but its last read lacks it.", who);
+            blame(place, LossCause::Ignored, Is::Bad,
+                  fmt::format("it reached {}, which did not keep it", who));
+        }
+    }
+
+    /// A node to which the value was sent, but which it has not reached.
+    void placeUnreached(NodeId node, const std::vector<Carrier>& carriers)
+    {
+        const Carrier* newest = nullptr;
+        std::size_t dropped = 0;
+        for (const auto& each : carriers) {
+            if (!each.hop.arrived && received(each.hop.from)) {
+                newest = &each;
+                dropped += each.hop.end ? 1 : 0;
+            }
+        }
+        if (newest == nullptr) {
+            return;
+        }
+        const auto& hop = newest->hop;
+        const auto from = name(hop.from);
+        const auto to = name(node);
+        auto& place = put(node, hop.from, hop.end ? hop.end : hop.send, {});
+        place.step.message = hop.send;
+        place.step.guess = !newest->sure;
+        if (!hop.end) {
+            place.step.text = fmt::format("It is still on its way from {} to {}.", from, to);
+            place.step.way = Way::Never;
+            blame(place, LossCause::Late, Is::Late,
+                  fmt::format("it was still on its way to {}", to));
+            return;
+        }
+        const auto why = whyDropped((*m_trace)[hop.end]);
+        place.step.text = dropped == 1
+            ? fmt::format("{} sent it to {}, but {}. Nobody sent it there again.", from, to, why)
+            : fmt::format(
+                "{} sent it to {}, but {}. It was sent there {} times, and lost each time.", from,
+                to, why, dropped);
+        place.step.way = Way::Lost;
+        blame(place, LossCause::Dropped, Is::Bad,
+              fmt::format("it stopped between {} and {}", from, to));
+    }
+
+    /// A neighbour in the topology that has its place; if possible, one that has received the
+    /// value.
+    [[nodiscard]] NodeId placedNeighbour(NodeId node) const
+    {
+        NodeId best;
+        if (const auto all = m_holdings->neighbours.find(node);
+            all != m_holdings->neighbours.end()) {
+            for (const auto each : all->second) {
+                best = m_places.contains(each) && !received(best) ? each : best;
+            }
+        }
+        return best;
+    }
+
+    /// Hangs a node to which nobody has sent the value below the one from which it hears most, or
+    /// else below a neighbour.
+    void placeUntold(NodeId node, NodeId from)
+    {
+        const bool hears = m_carriers->talk.contains({node, from});
+        const auto read = m_holdings->reads.find(node);
+        const auto event = has(node) == false ? read->second.answer : m_added.request;
+        const auto who = name(node);
+        auto& place = put(node, from ? from : m_origin, event, {});
+        place.step.way = Way::Never;
+        place.step.is = has(node) == false ? Is::Bad : Is::Plain;
+        if (from && !received(from)) {
+            place.step.text = hears
+                ? fmt::format("{} lacks it too. It hears from {}, which lacks it.", who, name(from))
+                : fmt::format("{} lacks it too, like its neighbour {}.", who, name(from));
+            return;
+        }
+        place.step.text = hears
+            ? fmt::format("No message to {} shows it, although {} has it and sends to this node.",
+                          who, name(from))
+            : fmt::format("No message to {} shows it. No node that has it sends to this node.",
+                          who);
+        blame(place, LossCause::Untold, place.step.is,
+              fmt::format("no message to {} shows it", who));
+    }
+
+    void placeTheRest()
+    {
+        for (const auto& [node, carriers] : m_to) {
+            if (!m_places.contains(node)) {
+                placeUnreached(node, carriers);
+            }
+        }
+        for (;;) {
+            std::vector<std::pair<NodeId, NodeId>> layer;
+            NodeId alone;
+            for (const auto node : m_holdings->programs) {
+                if (m_places.contains(node)) {
+                    continue;
+                }
+                alone = alone ? alone : node;
+                const auto holder = usualSender(node, [&](NodeId each) { return received(each); });
+                const auto from = holder
+                    ? holder
+                    : usualSender(node, [&](NodeId each) { return m_places.contains(each); });
+                if (from) {
+                    layer.emplace_back(node, from);
+                }
+            }
+            if (!alone) {
+                return;
+            }
+            for (const auto node : layer.empty() ? m_holdings->programs : std::vector<NodeId>()) {
+                if (const auto from = m_places.contains(node) ? NodeId() : placedNeighbour(node)) {
+                    layer.emplace_back(node, from);
+                }
+            }
+            for (const auto& [node, from] : layer) {
+                placeUntold(node, from);
+            }
+            if (layer.empty()) {
+                placeUntold(alone, {});
+            }
+        }
+    }
+
+    /// Adds the steps below a node, and finds the cause among them.
+    void list(NodeId from, std::size_t parent, Story& story, const Place*& cause) const
+    {
+        for (const auto& [node, place] : m_places) {
+            if (place.from != from) {
+                continue;
+            }
+            const auto rank = [](const Place& each) {
+                return std::tuple(each.step.guess, each.blame, each.step.event);
+            };
+            // A service that the value did not reach explains a loss as well as a node does.
+            const bool matters = place.blame != LossCause::None
+                && (has(node) == false
+                    || (std::ranges::count(m_holdings->programs, node) == 0 && isLost()));
+            if (matters && (cause == nullptr || rank(place) < rank(*cause))) {
+                cause = &place;
+                story.cause = story.steps.size();
+            }
+            story.steps.push_back(place.step);
+            story.steps.back().parent = parent;
+            story.steps.back().depth = story.steps[parent].depth + 1;
+            list(node, story.steps.size() - 1, story, cause);
+        }
+    }
+
+    [[nodiscard]] bool isLost() const
+    {
+        return std::ranges::any_of(m_holdings->programs,
+                                   [this](NodeId node) { return has(node) == false; });
+    }
+
+    [[nodiscard]] std::string headline(const std::string& clause) const
+    {
+        const auto& programs = m_holdings->programs;
+        if (!clause.empty()) {
+            const auto missing =
+                std::ranges::count_if(programs, [this](NodeId node) { return has(node) == false; });
+            return fmt::format("{} is missing on {} of {} nodes", m_value, missing,
+                               programs.size());
+        }
+        EventId newest = m_added.request;
+        std::size_t reached = 0;
+        bool timed = true;
+        for (const auto node : programs) {
+            reached += received(node) ? 1 : 0;
+            newest = std::max(newest, m_places.at(node).got);
+            timed = timed && m_places.at(node).got && !m_places.at(node).step.guess;
+        }
+        return reached < programs.size()
+            ? fmt::format("{} has reached {} of {} nodes", m_value, reached, programs.size())
+            : timed ? fmt::format("{} has reached all nodes within {}", m_value, since(newest))
+                    : fmt::format("{} has reached all nodes", m_value);
+    }
+
+    [[nodiscard]] std::string evidence() const
+    {
+        if (m_paths.empty()) {
+            return m_to.empty() ? ""
+                                : "The number appears only in fields that also hold other numbers.";
+        }
+        std::string paths;
+        for (const auto& path : m_paths) {
+            paths += (paths.empty() ? "" : ", ") + path;
+        }
+        return fmt::format("A message counts as carrying the value if it has the number in {}.",
+                           paths);
+    }
+
+    const trace::Trace* m_trace;
+    const Holdings* m_holdings;
+    const Carriers* m_carriers;
+    std::int64_t m_value;
+    Holdings::Added m_added;
+    NodeId m_origin;
+    std::map<NodeId, std::vector<Carrier>> m_to; ///< in the order of sending
+    std::set<std::string> m_paths;
+    std::map<NodeId, Place> m_places;
+};
+
+} // namespace
+
+Explained spreadOf(const trace::Trace& trace, const Holdings& holdings, const Carriers& carriers,
+                   std::int64_t value)
+{
+    auto told = Spread(trace, holdings, carriers, value).tell();
+    auto& story = told.story;
+    if (story.cause) {
+        told.clause = (story.steps[*story.cause].guess ? "a guess: " : "") + told.clause;
+        story.headline += "; " + told.clause;
+    }
+    return told;
+}
+
+} // namespace lightcone::programs

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "engine/real/programs/follow/carriers.h"
+#include "engine/real/programs/follow/story.h"
+
+namespace lightcone::programs {
+
+/// A story, and its cause as the end of a verdict's sentence: "it stopped between n1 and n2".
+struct Explained
+{
+    Story story;
+    std::string clause{}; ///< empty if nothing went wrong
+};
+
+/// Who first got the value from whom, and where it stopped. The carriers must know the value.
+Explained spreadOf(const trace::Trace&, const Holdings&, const Carriers&, std::int64_t value);
+
+/// What went wrong between the nodes of a counter and their key-value service.
+struct CounterFindings
+{
+    std::vector<Explained> collisions; ///< writes that replaced an addition, the plainest first
+    std::map<NodeId, Explained> staleReads; ///< behind a node's last answer to a read
+};
+
+CounterFindings counterFindingsOf(const trace::Trace&, EventId last);
+
+} // namespace lightcone::programs

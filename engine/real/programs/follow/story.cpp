@@ -1,0 +1,146 @@
+#include "engine/real/programs/follow/story.h"
+
+#include "engine/real/programs/follow/explain.h"
+#include "engine/real/programs/follow/spread.h"
+#include "engine/trace/event_text.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::programs {
+
+namespace {
+
+constexpr std::size_t mostValuesExplained = 100;
+
+bool isCounterWorkload(std::string_view workload)
+{
+    return workload == "g-counter" || workload == "pn-counter";
+}
+
+Result<Story> followCounter(const trace::Trace& trace, EventId last,
+                            std::optional<std::int64_t> number)
+{
+    auto findings = counterFindingsOf(trace, last);
+    auto all = std::move(findings.collisions);
+    for (auto& each : findings.staleReads) {
+        all.push_back(std::move(each.second));
+    }
+    if (all.empty()) {
+        return fail("no two writes to a key-value service have collided, and no last read of one "
+                    "was stale");
+    }
+    const auto wanted = number.value_or(1);
+    if (wanted < 1 || wanted > std::ssize(all)) {
+        return fail(fmt::format("expected the number of a finding from 1 to {}, found {}",
+                                all.size(), wanted));
+    }
+    auto story = std::move(all[static_cast<std::size_t>(wanted - 1)].story);
+    story.subject = wanted;
+    story.ofCounter = true;
+    for (std::int64_t i = 1; i <= std::ssize(all); ++i) {
+        story.lost.push_back(i);
+    }
+    return story;
+}
+
+void addCause(Verdict& breach, const Explained& told)
+{
+    if (told.story.cause) {
+        breach.event = told.story.steps[*told.story.cause].event;
+        breach.text += "; " + told.clause;
+    }
+}
+
+void explainCounter(const trace::Trace& trace, std::vector<Verdict>& breaches)
+{
+    const auto findings = counterFindingsOf(trace, EventId(trace.size()));
+    for (auto& breach : breaches) {
+        if (breach.rule != WorkloadJudge::lostAdditionRule || !breach.event) {
+            continue;
+        }
+        if (!findings.collisions.empty()) {
+            addCause(breach, findings.collisions.front());
+        } else if (const auto stale = findings.staleReads.find(trace[breach.event].peer);
+                   stale != findings.staleReads.end()) {
+            addCause(breach, stale->second);
+        }
+    }
+}
+
+} // namespace
+
+Result<Story> follow(const trace::Trace& trace, EventId last, std::optional<std::int64_t> subject)
+{
+    const auto& workload = trace.about().card.id;
+    if (!canFollow(workload)) {
+        return fail(fmt::format("expected a run of programs with the workload broadcast, g-set, "
+                                "g-counter or pn-counter, found {}",
+                                workload));
+    }
+    if (isCounterWorkload(workload)) {
+        return followCounter(trace, last, subject);
+    }
+    const Holdings holdings(trace, last);
+    if (holdings.order.empty()) {
+        return fail("no client has sent a value");
+    }
+    auto lost = holdings.lost();
+    const auto value = subject.value_or(lost.empty() ? holdings.order.front() : lost.front());
+    if (!holdings.added.contains(value)) {
+        return fail(fmt::format("no client has sent {}: expected a value such as {}", value,
+                                holdings.order.front()));
+    }
+    auto story = spreadOf(trace, holdings, Carriers(trace, last, holdings, {value}), value).story;
+    story.lost = std::move(lost);
+    return story;
+}
+
+std::optional<std::int64_t> valueAt(const trace::Trace& trace, EventId id)
+{
+    if (!id || !trace[id].payload || isCounterWorkload(trace.about().card.id)) {
+        return std::nullopt;
+    }
+    if (trace[id].kind == trace::Kind::Violation) {
+        return judge::lostValueIn(trace::textOf(trace[id]));
+    }
+    const auto body = trace[id].payload->describe();
+    for (const auto* field : {"message", "element", "value"}) {
+        if (const auto value = wholeNumberIn(body, field)) {
+            return value;
+        }
+    }
+    return std::nullopt;
+}
+
+void explainBreaches(const trace::Trace& trace, std::vector<Verdict>& breaches)
+{
+    const auto& workload = trace.about().card.id;
+    if (breaches.empty() || !canFollow(workload)) {
+        return;
+    }
+    if (isCounterWorkload(workload)) {
+        explainCounter(trace, breaches);
+        return;
+    }
+    const EventId last(trace.size());
+    const Holdings holdings(trace, last);
+    std::vector<std::int64_t> wanted;
+    const auto lostIn = [&](const Verdict& breach) {
+        return breach.nodes.empty() ? std::nullopt : valueAt(trace, breach.event);
+    };
+    for (const auto& breach : breaches) {
+        const auto value = lostIn(breach);
+        if (value && holdings.added.contains(*value) && wanted.size() < mostValuesExplained) {
+            wanted.push_back(*value);
+        }
+    }
+    const Carriers carriers(trace, last, holdings, wanted);
+    for (auto& breach : breaches) {
+        if (const auto value = lostIn(breach); value && carriers.hits.contains(*value)) {
+            addCause(breach, spreadOf(trace, holdings, carriers, *value));
+        }
+    }
+}
+
+} // namespace lightcone::programs

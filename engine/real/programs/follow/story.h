@@ -1,0 +1,86 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/render/drawing/drawing.h"
+#include "engine/trace/trace.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::programs {
+
+/// A box of a story's tree, with the line that leads to it.
+struct StoryStep
+{
+    enum class Is : std::uint8_t {
+        Plain, ///< a client, a service, or a node that has not been read
+        Good,
+        Late,
+        Bad,
+    };
+    enum class Way : std::uint8_t {
+        Came,
+        Lost, ///< a message was dropped
+        Never, ///< no message came
+    };
+
+    std::size_t parent = 0; ///< its place among the steps
+    std::size_t depth = 0;
+    std::string label{};
+    std::string aside{}; ///< "+50 ms"
+    std::string text{};
+    EventId event{}; ///< where to look
+    EventId message{}; ///< the Send of the message that it speaks of
+    NodeId node{};
+    Is is = Is::Plain;
+    Way way = Way::Came;
+    bool guess = false;
+    bool stop = false; ///< something went wrong here, and not only before it
+};
+
+/// What became of one value, as a tree.
+struct Story
+{
+    std::int64_t subject = 0; ///< the value; for a counter, the number of the finding from 1
+    bool ofCounter = false;
+    std::string headline{};
+    std::vector<StoryStep> steps{}; ///< the root first, and each step before those below it
+    std::optional<std::size_t> cause{}; ///< the step that explains best what went wrong
+    std::string evidence{}; ///< how the story was read from the messages
+    std::vector<std::int64_t> lost{}; ///< all subjects of the run that went wrong
+};
+
+/// Whether runs of this workload have values that can be followed.
+constexpr bool canFollow(std::string_view workload)
+{
+    return workload == "broadcast" || workload == "g-set" || workload == "g-counter"
+        || workload == "pn-counter";
+}
+
+/// Follows a value through the events up to `last`. Without a subject, it takes the first that went
+/// wrong, or else the first.
+Result<Story> follow(const trace::Trace&, EventId last, std::optional<std::int64_t> subject = {});
+
+/// The value of a set that an event is about: a request, a message, or the breach of a rule.
+std::optional<std::int64_t> valueAt(const trace::Trace&, EventId);
+
+struct StoryLook
+{
+    double width = 0;
+    double height = 0;
+    std::optional<std::size_t> chosen{};
+    std::function<std::string(const std::string&)> translate = [](const std::string& text) {
+        return text;
+    };
+};
+
+/// The tree, with a legend. It is larger than the look asks for if the boxes need that. The count
+/// of an item's subject is the place of its step.
+picture::Drawing drawStory(const Story&, const StoryLook&, const picture::TextMeasure&);
+
+} // namespace lightcone::programs

@@ -1,0 +1,284 @@
+#include "engine/real/programs/follow/story.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lightcone::programs {
+
+namespace {
+
+/// Lays a story out from left to right, or from top to bottom if its boxes get more room so.
+class StoryPainter
+{
+public:
+    StoryPainter(const Story& story, const StoryLook& look, const picture::TextMeasure& measure)
+        : m_story(&story)
+        , m_look(&look)
+        , m_measure(&measure)
+        , m_across(story.steps.size())
+    {
+        placeAcross();
+        for (const auto& step : story.steps) {
+            m_levels = std::max(m_levels, static_cast<double>(step.depth + 1));
+            m_labelWidth = std::max(m_labelWidth, widthOf(step, 1));
+        }
+        const auto scaleOf = [&](bool downwards) {
+            const auto [columns, rows] = gridOf(downwards);
+            return std::min((look.width - 2 * margin) / columns / leastCell(downwards).x,
+                            (look.height - legendHeight - margin) / rows / leastCell(downwards).y);
+        };
+        m_downwards = scaleOf(false) < largest && scaleOf(true) > scaleOf(false);
+        m_scale = std::clamp(scaleOf(m_downwards), smallest, largest);
+        const auto [columns, rows] = gridOf(m_downwards);
+        const auto least = leastCell(m_downwards);
+        m_drawing.width =
+            std::max(look.width, std::floor(columns * least.x * m_scale + 2 * margin));
+        m_drawing.height =
+            std::max(look.height, std::floor(rows * least.y * m_scale + legendHeight + margin));
+        const Point room{m_drawing.width - 2 * margin, m_drawing.height - legendHeight - margin};
+        m_cell = {std::min(room.x / columns, least.x * m_scale + 110),
+                  std::min(room.y / rows, least.y * m_scale + 44)};
+        m_corner = {margin + (room.x - columns * m_cell.x) / 2,
+                    margin + (room.y - rows * m_cell.y) / 2};
+    }
+
+    picture::Drawing draw()
+    {
+        for (std::size_t i = 1; i < m_story->steps.size(); ++i) {
+            drawWay(i);
+        }
+        for (std::size_t i = 0; i < m_story->steps.size(); ++i) {
+            drawBox(i);
+        }
+        drawLegend();
+        return std::move(m_drawing);
+    }
+
+private:
+    using Ink = picture::Ink;
+    using Point = picture::Point;
+    using Is = StoryStep::Is;
+    using Way = StoryStep::Way;
+
+    static constexpr double margin = 8;
+    static constexpr double legendHeight = 28;
+    static constexpr double type = 11;
+    static constexpr double boxHeight = 18;
+    static constexpr double smallest = 0.85;
+    static constexpr double largest = 1.5;
+
+    /// Leaves stand side by side, and every other step in the middle of those below it.
+    void placeAcross()
+    {
+        const auto& steps = m_story->steps;
+        std::vector<std::pair<double, double>> spans(steps.size(), {1e9, -1});
+        for (std::size_t i = 0; i < steps.size(); ++i) {
+            if (i + 1 == steps.size() || steps[i + 1].parent != i) {
+                spans[i] = {m_leaves, m_leaves};
+                ++m_leaves;
+            }
+        }
+        for (auto i = steps.size(); i-- > 0;) {
+            m_across[i] = (spans[i].first + spans[i].second) / 2;
+            auto& above = spans[steps[i].parent];
+            above = {std::min(above.first, m_across[i]), std::max(above.second, m_across[i])};
+        }
+    }
+
+    [[nodiscard]] std::pair<double, double> gridOf(bool downwards) const
+    {
+        return downwards ? std::pair(m_leaves, m_levels) : std::pair(m_levels, m_leaves);
+    }
+
+    [[nodiscard]] Point leastCell(bool downwards) const
+    {
+        // The root stands alone in its row, so downwards only the others must fit side by side.
+        const double others = m_story->steps.size() > 1 ? widestBelowRoot() : m_labelWidth;
+        return downwards ? Point{others + 3, boxHeight + 20}
+                         : Point{m_labelWidth + 24, boxHeight + 4};
+    }
+
+    [[nodiscard]] double widestBelowRoot() const
+    {
+        double widest = 0;
+        for (std::size_t i = 1; i < m_story->steps.size(); ++i) {
+            widest = std::max(widest, widthOf(m_story->steps[i], 1));
+        }
+        return widest;
+    }
+
+    [[nodiscard]] double widthOf(const StoryStep& step, double scale) const
+    {
+        return scale
+            * (m_measure->width(m_look->translate(step.label), picture::Typeface::UiBold, type)
+               + 12);
+    }
+
+    [[nodiscard]] picture::Rect boxOf(std::size_t place) const
+    {
+        const auto& step = m_story->steps[place];
+        const auto depth = static_cast<double>(step.depth);
+        const Point at =
+            m_downwards ? Point{m_across[place], depth} : Point{depth, m_across[place]};
+        const auto width = widthOf(step, m_scale);
+        const auto height = boxHeight * m_scale;
+        return {m_corner.x + (at.x + 0.5) * m_cell.x - width / 2,
+                m_corner.y + (at.y + 0.5) * m_cell.y - height / 2, width, height};
+    }
+
+    [[nodiscard]] picture::Subject subjectOf(std::size_t place) const
+    {
+        const auto& step = m_story->steps[place];
+        return {picture::Subject::Kind::Event, step.event, step.node, {}, place};
+    }
+
+    static Ink inkOf(Is is)
+    {
+        return is == Is::Good ? Ink::Good
+            : is == Is::Bad   ? Ink::Bad
+            : is == Is::Late  ? Ink::Cursor
+                              : Ink::Muted;
+    }
+
+    static picture::Stroke strokeOf(Way way, bool guess)
+    {
+        using picture::Dash;
+        const auto dash = guess ? Dash::Dashed : Dash::Solid;
+        return way == Way::Never ? picture::Stroke{Ink::Muted, 1.2, Dash::Dotted}
+            : way == Way::Lost   ? picture::Stroke{Ink::Bad, 1.6, dash}
+                                 : picture::Stroke{Ink::Calm, 1.6, dash};
+    }
+
+    /// A line with right angles; what happened on it stands on its last part.
+    void drawWay(std::size_t place)
+    {
+        const auto& step = m_story->steps[place];
+        const auto above = boxOf(step.parent);
+        const auto box = boxOf(place);
+        const Point from = m_downwards ? Point{above.centre().x, above.y + above.height}
+                                       : Point{above.x + above.width, above.centre().y};
+        const Point to = m_downwards ? Point{box.centre().x, box.y} : Point{box.x, box.centre().y};
+        const Point fork = m_downwards ? Point{from.x, from.y + (to.y - from.y) * 0.25}
+                                       : Point{from.x + (to.x - from.x) * 0.25, from.y};
+        const Point turn = m_downwards ? Point{to.x, fork.y} : Point{fork.x, to.y};
+        const auto stroke = strokeOf(step.way, step.guess);
+        // Steps with one parent share this part, so it shows only whether anything was sent.
+        m_drawing.add(picture::PathItem{
+            {from, fork, turn}, step.way == Way::Never ? stroke : strokeOf(Way::Came, step.guess)});
+        m_drawing.add(picture::LineItem{turn, to, stroke, step.way == Way::Came}, subjectOf(place));
+        const Point middle{(turn.x + to.x) / 2, (turn.y + to.y) / 2};
+        if (step.way == Way::Lost) {
+            m_drawing.add(picture::MarkItem{picture::Mark::Death, middle, 12 * m_scale, Ink::Bad},
+                          subjectOf(place));
+        }
+        if (step.guess) {
+            m_drawing.add(picture::TextItem{{middle.x + 4, middle.y + (m_downwards ? 4 : -4)},
+                                            "?",
+                                            Ink::Cursor,
+                                            type,
+                                            picture::Typeface::UiBold});
+        }
+    }
+
+    void drawBox(std::size_t place)
+    {
+        const auto& step = m_story->steps[place];
+        const auto box = boxOf(place);
+        const auto ink = inkOf(step.is);
+        const bool behind = step.way == Way::Never && !step.stop;
+        if (m_look->chosen == place) {
+            m_drawing.add(picture::RectItem{box.grown(3), 8, {}, false, {Ink::Cursor, 2}, true});
+        }
+        m_drawing.add(picture::RectItem{box,
+                                        5,
+                                        {ink, behind ? 0.05 : 0.2},
+                                        true,
+                                        {ink, 1.3, picture::Dash::Solid, behind ? 0.5 : 1},
+                                        true},
+                      subjectOf(place));
+        const auto size = type * m_scale;
+        m_drawing.add(picture::TextItem{{box.centre().x, box.centre().y + size * 0.36},
+                                        m_look->translate(step.label),
+                                        behind ? Ink::Muted : Ink::Text,
+                                        size,
+                                        picture::Typeface::UiBold,
+                                        picture::Align::Centre},
+                      subjectOf(place));
+        const auto asideWidth = m_measure->width(step.aside, picture::Typeface::Ui, type);
+        if (!m_downwards && m_cell.y >= box.height + 18 && m_cell.x >= asideWidth + 8) {
+            m_drawing.add(picture::TextItem{{box.centre().x, box.y + box.height + 14},
+                                            step.aside,
+                                            Ink::Muted,
+                                            type,
+                                            picture::Typeface::Ui,
+                                            picture::Align::Centre});
+        }
+    }
+
+    /// Explains only what the picture has.
+    void drawLegend()
+    {
+        Point at{margin, m_drawing.height - legendHeight / 2};
+        const auto entry = [&](const auto& test, const std::string& text, const auto& sample) {
+            if (std::ranges::none_of(m_story->steps, test)) {
+                return;
+            }
+            sample();
+            const auto words = m_look->translate(text);
+            m_drawing.add(picture::TextItem{{at.x + 26, at.y + 4}, words, Ink::Muted, type});
+            at.x += 42 + m_measure->width(words, picture::Typeface::Ui, type);
+        };
+        const auto box = [&](Is is, const std::string& text) {
+            entry([is](const StoryStep& step) { return step.is == is; }, text,
+                  [&] {
+                      m_drawing.add(picture::RectItem{{at.x + 4, at.y - 5, 16, 10},
+                                                      3,
+                                                      {inkOf(is), 0.2},
+                                                      true,
+                                                      {inkOf(is)},
+                                                      true});
+                  });
+        };
+        const auto line = [&](Way way, bool guess, const std::string& text) {
+            entry([=](const StoryStep& step) { return guess ? step.guess : step.way == way; }, text,
+                  [&] {
+                      m_drawing.add(picture::LineItem{at, {at.x + 20, at.y}, strokeOf(way, guess)});
+                      if (way == Way::Lost) {
+                          m_drawing.add(picture::MarkItem{picture::Mark::Death, {at.x + 10, at.y}});
+                      }
+                  });
+        };
+        if (!m_story->ofCounter) {
+            box(Is::Good, "has it");
+            box(Is::Late, "too late");
+            box(Is::Bad, "lacks it");
+        }
+        line(Way::Lost, false, "message lost");
+        line(Way::Never, false, "nothing came");
+        line(Way::Came, true, "a guess");
+    }
+
+    const Story* m_story;
+    const StoryLook* m_look;
+    const picture::TextMeasure* m_measure;
+    std::vector<double> m_across; ///< by step, in leaves
+    double m_leaves = 0;
+    double m_levels = 1;
+    double m_labelWidth = 0;
+    bool m_downwards = false;
+    double m_scale = 1;
+    Point m_cell{};
+    Point m_corner{};
+    picture::Drawing m_drawing;
+};
+
+} // namespace
+
+picture::Drawing drawStory(const Story& story, const StoryLook& look,
+                           const picture::TextMeasure& measure)
+{
+    return story.steps.empty() ? picture::Drawing{look.width, look.height, {}}
+                               : StoryPainter(story, look, measure).draw();
+}
+
+} // namespace lightcone::programs

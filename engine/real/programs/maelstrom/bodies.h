@@ -1,0 +1,51 @@
+#pragma once
+
+#include "engine/describe/shape.h"
+#include "engine/node/payload.h"
+#include "engine/real/programs/vocabulary.h"
+#include "engine/trace/event.h"
+
+#include <boost/json/object.hpp>
+
+#include <array>
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace lightcone::programs {
+
+/// Describes the bodies of messages as payloads, and remembers which types there were.
+class Bodies
+{
+public:
+    struct Body
+    {
+        node::PayloadPtr payload;
+        std::uint16_t tag = 0; ///< the place of its type among those of the channel
+    };
+
+    Body add(const boost::json::object& body, trace::Channel);
+
+    /// All types of a channel so far, as the alternatives of one.
+    [[nodiscard]] describe::ShapePtr typesOf(trace::Channel) const;
+
+    /// Grows whenever typesOf() changes.
+    [[nodiscard]] std::uint64_t version() const { return m_version; }
+
+private:
+    struct Type
+    {
+        std::string name;
+        describe::ShapePtr shape; ///< fits all bodies of this type so far
+        std::set<describe::ShapePtr> forms;
+    };
+
+    Type& typeOf(const boost::json::object& body, trace::Channel, std::uint16_t& place);
+
+    Shapes m_shapes;
+    std::uint64_t m_version = 0;
+    std::array<std::vector<Type>, 3> m_types; ///< by channel
+};
+
+} // namespace lightcone::programs

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "engine/real/programs/challenges/challenges.h"
+#include "engine/real/programs/challenges/program_watch.h"
+#include "engine/real/programs/challenges/result.h"
+#include "engine/real/programs/follow/story.h"
+#include "engine/real/programs/search/search.h"
+#include "engine/real/programs/source/programs.h"
+
+namespace lightcone::programs {
+
+/// The functions for hosted programs, for a program that loads them with modules::load().
+struct Module
+{
+    static constexpr const char* name = "programs";
+
+    decltype(&session::workloadCards) workloadCards;
+    decltype(&session::planPrograms) planPrograms;
+    decltype(&session::startPrograms) startPrograms;
+    decltype(&programs::challenges) challenges;
+    decltype(&programs::targetsIn) targetsIn;
+    decltype(&programs::resultIn) resultIn;
+    decltype(&programs::valueAt) valueAt;
+    decltype(&programs::stampOf) stampOf;
+    decltype(&programs::follow) follow;
+    decltype(&programs::drawStory) drawStory;
+    decltype(&programs::searchSeeds) searchSeeds;
+    decltype(&programs::shrinkFailure) shrinkFailure;
+    decltype(&programs::repeatRun) repeatRun;
+    decltype(&session::openKeptRun) openKeptRun;
+};
+
+} // namespace lightcone::programs

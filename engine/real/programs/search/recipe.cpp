@@ -1,0 +1,323 @@
+#include "engine/real/programs/search/recipe.h"
+
+#include "engine/describe/json.h"
+#include "engine/real/programs/follow/story.h"
+#include "engine/real/programs/world/cluster.h"
+#include "engine/trace/event_text.h"
+
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace lightcone::programs {
+
+using trace::Kind;
+
+namespace {
+
+/// When all nodes had answered init and topology for the first time.
+Instant readyAt(const trace::Trace& trace)
+{
+    Instant ready{};
+    for (EventId id(1); id.value <= trace.size(); ++id.value) {
+        const auto& event = trace[id];
+        if (event.kind == Kind::Request || event.kind == Kind::Act) {
+            break;
+        }
+        ready = event.kind == Kind::Deliver && event.node == setupClient ? event.at : ready;
+    }
+    return ready;
+}
+
+/// Appends the numbers and texts of a value in their order. Lists may have become JSON texts.
+void appendScalars(const boost::json::value& value, std::string& words)
+{
+    if (const auto* list = value.if_array()) {
+        for (const auto& each : *list) {
+            appendScalars(each, words);
+        }
+    } else if (const auto* members = value.if_object()) {
+        for (const auto& each : *members) {
+            words += " " + std::string(each.key());
+            appendScalars(each.value(), words);
+        }
+    } else if (const auto* text = value.if_string()) {
+        const std::string_view plain(text->data(), text->size());
+        boost::system::error_code error;
+        const auto parsed = boost::json::parse(plain, error);
+        if (!error && (!parsed.is_number() || plain.find(' ') == std::string_view::npos)) {
+            appendScalars(parsed, words);
+        } else {
+            words += plain.find(' ') == std::string_view::npos ? fmt::format(" {}", plain)
+                                                               : fmt::format(" \"{}\"", plain);
+        }
+    } else if (!value.is_null()) {
+        words += " " + boost::json::serialize(value);
+    }
+}
+
+std::string wordsOfBody(std::string_view type, const boost::json::value& body)
+{
+    std::string words(type);
+    if (const auto* members = body.if_object()) {
+        for (const auto& each : *members) {
+            if (each.key() != "type" && each.key() != "msg_id") {
+                appendScalars(each.value(), words);
+            }
+        }
+    }
+    return words;
+}
+
+/// A request as a scenario writes it; nothing if those words would be another request.
+std::optional<std::string> wordsOfRequest(const Workload& workload, const trace::Event& request)
+{
+    if (!request.payload) {
+        return std::nullopt;
+    }
+    const auto type = request.payload->name();
+    auto words = wordsOfBody(type, describe::toJson(request.payload->describe()));
+    const auto again = readRequest(workload, words, 0);
+    return again && wordsOfBody(type, *again) == words ? std::optional(std::move(words))
+                                                       : std::nullopt;
+}
+
+bool isFault(const std::optional<scenario::Act>& act)
+{
+    return act && !std::holds_alternative<scenario::Request>(*act)
+        && !std::holds_alternative<scenario::Load>(*act)
+        && !std::holds_alternative<scenario::MessageAction>(*act);
+}
+
+void addNetworkSettings(const sim::LinkModel& network, std::vector<scenario::Setting>& settings)
+{
+    if (network.latency != sim::LatencyModel{}) {
+        settings.push_back({"latency", toText(network.latency)});
+    }
+    for (const auto& [key, chance] : {std::pair{"loss", network.loss},
+                                      {"duplicate", network.duplicate},
+                                      {"reorder", network.reorder}}) {
+        if (chance > 0) {
+            settings.push_back({key, fmt::format("{}", chance)});
+        }
+    }
+    if (network.reorder > 0) {
+        settings.push_back({"reorderBy", toScenarioText(network.reorderBy)});
+    }
+}
+
+scenario::Cluster clusterLineOf(const Settings& settings, const Recipe& recipe)
+{
+    const Settings usual;
+    const auto& terms = settings.terms;
+    scenario::Cluster cluster{"program"};
+    const auto add = [&](bool needed, const char* key, const auto& value) {
+        if (needed) {
+            cluster.settings.push_back({key, fmt::format("{}", value)});
+        }
+    };
+    add(true, "command", commandOf(settings.program));
+    add(true, "folder", settings.program.folder.string());
+    add(true, "workload", settings.workload->name);
+    add(true, "nodes", recipe.nodes);
+    add(terms.names.first == 0, "firstNode", "n0");
+    add(true, "seed", settings.seed);
+    add(true, "rate", recipe.rate);
+    add(true, "time", toScenarioText(recipe.end));
+    add(settings.workload->readsAtEnd, "settle", toScenarioText(recipe.settle));
+    add(true, "timeout", toScenarioText(settings.load.timeout));
+    add(settings.load.asMaelstrom, "asMaelstrom", "true");
+    add(settings.patience != usual.patience, "startTimeout", toScenarioText(settings.patience));
+    addNetworkSettings(recipe.network, cluster.settings);
+    add(settings.topology != usual.topology, "topology", settings.topology);
+    add(settings.load.availability.has_value(), "availability",
+        settings.load.availability.value_or(0));
+    add(terms.consistencyModels != usual.terms.consistencyModels, "consistencyModels",
+        fmt::to_string(fmt::join(terms.consistencyModels, ",")));
+    add(recipe.repeats > 1, "repeats", recipe.repeats);
+    add(recipe.atOnce > 0, "atOnce", recipe.atOnce);
+    if (recipe.rate > 0) {
+        add(true, "concurrency",
+            std::max(settings.load.clientsOf(settings.nodes) * recipe.nodes / settings.nodes, 1U));
+        add(terms.keyCount != usual.terms.keyCount, "keyCount", terms.keyCount);
+        add(terms.maxTxnLength != usual.terms.maxTxnLength, "maxTxnLength", terms.maxTxnLength);
+        add(terms.maxWritesPerKey != usual.terms.maxWritesPerKey, "maxWritesPerKey",
+            terms.maxWritesPerKey);
+    }
+    return cluster;
+}
+
+Duration inWholeMilliseconds(Duration time)
+{
+    return std::chrono::floor<std::chrono::milliseconds>(std::max(time, Duration::zero()));
+}
+
+/// Adds where a breach began: the request of a lost value, or the first of two writes.
+void locateFailure(Symptom& failure, const Settings& settings, const trace::Trace& trace,
+                   EventId cause)
+{
+    auto began = cause;
+    const auto story = failure.rule == WorkloadJudge::lostValueRule
+            || failure.rule == WorkloadJudge::lostAdditionRule
+        ? follow(trace, EventId(trace.size()))
+        : fail({});
+    if (story && story->cause) {
+        began = story->steps.front().event;
+        cause = story->steps[*story->cause].event;
+        if (!story->ofCounter) {
+            failure.request = wordsOfRequest(*settings.workload, trace[began]);
+        }
+    }
+    failure.at = trace[began].at - readyAt(trace);
+    const auto& event = trace[cause];
+    for (const auto node : {event.node, event.peer, trace[began].node, trace[began].peer}) {
+        if (node && node.value <= settings.nodes) {
+            failure.nodes.push_back(node);
+        }
+    }
+    const auto reason = static_cast<trace::DropReason>(event.detail);
+    if (event.kind == Kind::Drop && event.payload
+        && (reason == trace::DropReason::Loss || reason == trace::DropReason::Hand)) {
+        failure.loss = fmt::format("rule drop {} to {}", event.payload->name(),
+                                   trace.about().nameOf(event.peer));
+    }
+}
+
+} // namespace
+
+std::string quotedWord(const std::string& word)
+{
+    if (!word.empty() && word.find_first_of(" \t'\"$`;&|<>()*?") == std::string::npos) {
+        return word;
+    }
+    std::string quoted;
+    for (const char c : word) {
+        quoted += c == '\'' ? std::string(R"('"'"')") : std::string(1, c);
+    }
+    return "'" + quoted + "'";
+}
+
+std::string commandOf(const process::Program& program)
+{
+    auto words = program.arguments;
+    const auto name = program.file.filename().string();
+    const auto inPath = process::findProgram({name}, program.folder);
+    const auto relative = program.file.lexically_normal().lexically_relative(program.folder);
+    words.insert(words.begin(),
+                 inPath && inPath->file == program.file               ? name
+                     : !relative.empty() && *relative.begin() != ".." ? "./" + relative.string()
+                                                                      : program.file.string());
+    std::ranges::transform(words, words.begin(), &quotedWord);
+    return fmt::format("{}", fmt::join(words, " "));
+}
+
+bool Symptom::isLike(const Symptom& other) const
+{
+    const auto kindOf = [](const std::string& whole) {
+        constexpr std::size_t telling = 30;
+        auto kind = whole.substr(0, whole.find_first_of(":;\n"));
+        std::erase_if(kind, [](char c) { return c >= '0' && c <= '9'; });
+        return kind.substr(0, telling);
+    };
+    return rule == other.rule
+        && ((rule != WorkloadJudge::answerRule && rule != programRule)
+            || kindOf(text) == kindOf(other.text));
+}
+
+std::optional<Symptom> failureIn(const Settings& settings, const trace::Trace& trace,
+                                 const Symptom* like)
+{
+    const auto& rules = trace.about().card.invariants;
+    for (EventId id(1); id.value <= trace.size(); ++id.value) {
+        const auto& event = trace[id];
+        if (event.kind != Kind::Violation || event.tag >= rules.size()) {
+            continue;
+        }
+        Symptom failure{rules[event.tag].name, trace::textOf(event)};
+        if (like == nullptr || failure.isLike(*like)) {
+            locateFailure(failure, settings, trace, event.cause ? event.cause : id);
+            return failure;
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<scenario::Act> Recipe::Line::fault() const
+{
+    return to ? std::nullopt : acts::parseAct(words);
+}
+
+bool Recipe::Line::mends() const
+{
+    const auto act = fault();
+    const auto verb = act ? acts::verbOf(*act) : acts::Verb::Other;
+    return verb == acts::Verb::Restart || verb == acts::Verb::Resume || verb == acts::Verb::Heal;
+}
+
+RunSize Recipe::size() const
+{
+    RunSize size{nodes,
+                 static_cast<std::size_t>(rate * std::chrono::duration<double>(end).count())};
+    for (const auto& line : lines) {
+        size.requests += line.to ? 1 : 0;
+        size.faults += line.to || line.mends() ? 0 : 1;
+    }
+    size.faults += (network.loss > 0 ? 1 : 0) + (network.duplicate > 0 ? 1 : 0)
+        + (network.reorder > 0 ? 1 : 0);
+    return size;
+}
+
+Recipe recipeOf(const Settings& settings, const trace::Trace& trace, bool spelled)
+{
+    Recipe recipe{settings.nodes, {}, settings.time, settings.settle, settings.network};
+    recipe.rate = spelled ? 0 : settings.load.rate;
+    const auto ready = readyAt(trace);
+    for (EventId id(1); id.value <= trace.size(); ++id.value) {
+        const auto& event = trace[id];
+        const auto at = inWholeMilliseconds(event.at - ready);
+        if (event.kind == Kind::Act) {
+            Recipe::Line line{at, trace::textOf(event)};
+            recipe.end = line.words == toText(scenario::Statement(scenario::Stop{}))
+                ? at
+                : std::max(recipe.end, at);
+            if (isFault(line.fault())) {
+                recipe.lines.push_back(std::move(line));
+            }
+        }
+        if (event.kind != Kind::Request) {
+            continue;
+        }
+        // The clients make the last reads, and the later requests of an operation, by themselves.
+        const bool byHand = event.cause && trace[event.cause].kind == Kind::Act;
+        const bool last = settings.workload->readsAtEnd && at >= recipe.end + settings.settle;
+        if (byHand || (spelled && !event.cause && !last)) {
+            auto words = wordsOfRequest(*settings.workload, event);
+            if (words) {
+                recipe.lines.push_back({at, std::move(*words), event.peer});
+            } else {
+                ++recipe.leftOut;
+            }
+        }
+    }
+    if (!recipe.lines.empty()) {
+        recipe.end = std::max(recipe.end, recipe.lines.back().at);
+    }
+    return recipe;
+}
+
+std::string scenarioOf(const Settings& settings, const Recipe& recipe)
+{
+    auto text = toText(clusterLineOf(settings, recipe)) + "\n";
+    for (const auto& line : recipe.lines) {
+        const auto at = toScenarioText(inWholeMilliseconds(line.at));
+        text += line.to ? fmt::format("at {} request {} to {}\n", at, line.words,
+                                      settings.terms.names.of(line.to))
+                        : fmt::format("at {} {}\n", at, line.words);
+    }
+    return text;
+}
+
+} // namespace lightcone::programs

@@ -1,0 +1,83 @@
+#pragma once
+
+#include "engine/real/programs/search/search.h"
+#include "engine/real/programs/settings.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lightcone::programs {
+
+/// What a smaller run must show again: a rule that is broken, and what is part of that.
+struct Symptom
+{
+    std::string rule{};
+    std::string text{};
+    Duration at{}; ///< of its cause, since the nodes were ready
+    std::optional<std::string> request{}; ///< the words of the request whose value was lost
+    std::vector<NodeId> nodes{}; ///< that are part of it
+    std::optional<std::string> loss{}; ///< a rule that drops the message that was lost by chance
+
+    /// The rules about answers and programs cover many things, so their texts must agree too.
+    [[nodiscard]] bool isLike(const Symptom&) const;
+};
+
+/// The first breach of a run, or the first that is like another.
+std::optional<Symptom> failureIn(const Settings&, const trace::Trace&,
+                                 const Symptom* like = nullptr);
+
+/// A run that can be changed and written as a scenario: each request and fault with its time.
+struct Recipe
+{
+    struct Line
+    {
+        Duration at{};
+        std::string words{};
+        NodeId to{}; ///< of a request; none for a fault
+
+        /// Nothing for a request.
+        [[nodiscard]] std::optional<scenario::Act> fault() const;
+
+        /// Whether it ends a fault.
+        [[nodiscard]] bool mends() const;
+    };
+
+    std::uint32_t nodes = 0;
+    std::vector<Line> lines{};
+    Duration end{}; ///< of the requests and faults
+    Duration settle{};
+    sim::LinkModel network{};
+    double rate = 0; ///< of requests that the workload makes itself
+    std::size_t leftOut = 0; ///< requests of the first run that have no words
+    std::uint32_t repeats = 1;
+    std::uint32_t atOnce = 0;
+
+    [[nodiscard]] RunSize size() const;
+};
+
+/// What was done in a run. With `spelled`, each request is a line, and those for which scenarios
+/// have no words are left out.
+Recipe recipeOf(const Settings&, const trace::Trace&, bool spelled);
+
+/// The command that starts the program in its folder, as short as it can be.
+std::string commandOf(const process::Program&);
+
+/// One word of a command, in quotes if it has blanks or quotes.
+std::string quotedWord(const std::string&);
+
+/// The cluster line and the lines of a recipe, with the program and the workload of the settings.
+std::string scenarioOf(const Settings&, const Recipe&);
+
+/// The recipe whose last faults stay until its last request has had time to spread. A run mends
+/// them at its end anyway, and programs that are a little slower this time must still meet them.
+Recipe withOpenEnd(Recipe);
+
+// Smaller recipes, the boldest first.
+std::vector<Recipe> aroundFailure(const Recipe&, const Symptom&);
+std::vector<Recipe> withFewerNodes(const Recipe&, const Symptom&, const Names&);
+std::vector<Recipe> withFewerLines(const Recipe&);
+std::vector<Recipe> withCalmerNetwork(const Recipe&, const Symptom&);
+std::vector<Recipe> withLessTime(const Recipe&);
+
+} // namespace lightcone::programs

@@ -1,0 +1,335 @@
+#include "engine/real/programs/search/search.h"
+
+#include "engine/core/processors.h"
+#include "engine/real/programs/host.h"
+#include "engine/real/programs/search/recipe.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <future>
+#include <set>
+#include <utility>
+
+namespace lightcone::programs {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+/// Runs wait most of the time, so many fit on a processor.
+std::size_t runsAtOnce(unsigned wanted, std::uint32_t nodes)
+{
+    constexpr unsigned programsPerProcessor = 16;
+    constexpr unsigned most = 8;
+    return wanted > 0 ? wanted
+                      : std::clamp(processorCount() * programsPerProcessor / nodes, 1U, most);
+}
+
+/// Calls work(0) … work(count - 1), each on a thread of its own.
+template <class Work>
+auto sideBySide(std::size_t count, const Work& work)
+{
+    std::vector<std::future<decltype(work(0))>> pending;
+    pending.reserve(count);
+    for (std::size_t i = 0; i < count; ++i) {
+        pending.push_back(std::async(std::launch::async, work, i));
+    }
+    std::vector<decltype(work(0))> results;
+    results.reserve(count);
+    for (auto& each : pending) {
+        results.push_back(each.get());
+    }
+    return results;
+}
+
+class ProgramShrinker
+{
+public:
+    ProgramShrinker(const Settings& settings, const SearchOptions& options,
+                    const Progress& progress, Symptom failure)
+        : m_settings(&settings)
+        , m_options(options)
+        , m_progress(&progress)
+        , m_first(failure)
+        , m_failure(std::move(failure))
+    {
+    }
+
+    Shrunk shrink(const Recipe& generated, const Recipe& spelled)
+    {
+        Shrunk result{m_first.rule};
+        result.before = spelled.size();
+        result.before.requests += spelled.leftOut;
+        // A short wait saves most of the time, but a program that is only slow fails with it too.
+        const auto fullWait = m_settings->settle;
+        const auto shortWait = m_settings->workload->readsAtEnd
+            ? std::min(fullWait,
+                       std::chrono::ceil<std::chrono::milliseconds>(
+                           1s + 4 * m_settings->network.latency.typical)
+                           + 0ns)
+            : fullWait;
+        for (const auto wait : std::set{shortWait, fullWait}) {
+            reduce(generated, spelled, wait);
+            if (std::exchange(m_best.settle, fullWait)
+                != fullWait) { // so that the mended program passes
+                m_failing.reset();
+            }
+            m_progress->describe("seeing how often it fails: " + m_best.size().text());
+            const auto counted = repeat(m_best, m_options.repeats);
+            result.repeats = counted.runs;
+            result.failed = counted.failed;
+            result.failing = counted.worst ? counted.worst : m_failing;
+            if (result.failed > 0 || m_progress->cancelled()) {
+                break;
+            }
+        }
+        result.smallest = !m_interrupted;
+        result.text = m_failure.text;
+        result.after = m_best.size();
+        result.runs = m_runs;
+        m_best.repeats = m_options.repeats;
+        m_best.atOnce = m_options.threads;
+        result.scenario =
+            fmt::format("# Broken: {}\n# Shrunk from {}. {}\n{}", result.rule, result.before.text(),
+                        result.howOften(), scenarioOf(*m_settings, m_best));
+        return result;
+    }
+
+private:
+    using Clock = std::chrono::steady_clock;
+
+    struct FailedRun
+    {
+        Symptom symptom;
+        std::shared_ptr<const KeptRun> run;
+    };
+
+    void reduce(Recipe generated, Recipe spelled, Duration settle)
+    {
+        m_deadline = Clock::now() + m_options.shrinkTime;
+        m_failure = m_first;
+        m_interrupted = false;
+        generated.settle = settle;
+        m_best = generated;
+        spelled.settle = settle;
+        const auto tries = withCalmerNetwork(spelled, m_failure);
+        auto parts =
+            aroundFailure(m_failure.loss && !tries.empty() ? tries.back() : spelled, m_failure);
+        if (m_failure.loss) {
+            std::ranges::move(aroundFailure(spelled, m_failure), std::back_inserter(parts));
+        }
+        if (!adoptOneOf(parts)) {
+            adoptOneOf({spelled});
+        }
+        const std::array<std::function<std::vector<Recipe>()>, 4> ways{
+            [&] { return withFewerNodes(m_best, m_failure, m_settings->terms.names); },
+            [&] { return withLessTime(m_best); }, [&] { return withFewerLines(m_best); },
+            [&] { return withCalmerNetwork(m_best, m_failure); }};
+        for (bool smaller = true; smaller;) {
+            smaller = false;
+            for (const auto& way : ways) {
+                while (adoptOneOf(way())) {
+                    smaller = true;
+                }
+            }
+        }
+    }
+
+    /// Nothing if the run does not fail in the same way, or is not the one that was written.
+    [[nodiscard]] std::optional<FailedRun> attempt(const std::string& text) const
+    {
+        auto parsed = scenario::parseScenario(text);
+        const auto settings = parsed ? settingsOf(std::move(*parsed)) : parsed.error();
+        if (!settings) {
+            return std::nullopt;
+        }
+        auto kept = runAndKeep(std::make_shared<const Settings>(*settings), m_progress->cancelled);
+        const auto& finished = kept->result;
+        const bool whole = std::ranges::count(finished.lines, script::LineReport::Is::Failed,
+                                              &script::LineReport::is)
+            == 0;
+        auto symptom = whole ? failureIn(*settings, *finished.trace, &m_first) : std::nullopt;
+        return symptom ? std::optional(FailedRun{std::move(*symptom), std::move(kept)})
+                       : std::nullopt;
+    }
+
+    /// Only a run that fails in the same way counts as failed here.
+    Repeated repeat(const Recipe& recipe, std::uint32_t times)
+    {
+        const auto text = scenarioOf(*m_settings, recipe);
+        Repeated counted;
+        while (counted.runs < times && !m_progress->cancelled()) {
+            const auto count = std::min<std::size_t>(times - counted.runs,
+                                                     runsAtOnce(m_options.threads, recipe.nodes));
+            const auto ends = sideBySide(count, [&](std::size_t) { return attempt(text); });
+            if (m_progress->cancelled()) {
+                break;
+            }
+            for (const auto& end : ends) {
+                ++counted.runs;
+                ++m_runs;
+                if (end && counted.failed++ == 0) {
+                    counted.worst = end->run;
+                }
+            }
+        }
+        return counted;
+    }
+
+    /// Takes the first recipe that fails twice, so that one lucky run leads nowhere.
+    bool adoptOneOf(const std::vector<Recipe>& recipes)
+    {
+        for (auto next = recipes.begin(); next != recipes.end();) {
+            if (m_progress->cancelled() || Clock::now() > m_deadline) {
+                m_interrupted = true;
+                return false;
+            }
+            std::vector<std::pair<const Recipe*, std::string>> batch;
+            // A long run would keep all the short ones beside it waiting.
+            for (;
+                 next != recipes.end() && batch.size() < runsAtOnce(m_options.threads, next->nodes)
+                 && (batch.empty() || next->end <= 2 * batch.front().first->end + 2s);
+                 ++next) {
+                auto text = scenarioOf(*m_settings, *next);
+                if (m_tried.insert(std::hash<std::string>()(text)).second) {
+                    batch.emplace_back(&*next, std::move(text));
+                }
+            }
+            m_progress->describe("shrinking: " + m_best.size().text());
+            const auto ends =
+                sideBySide(batch.size(), [&](std::size_t i) { return attempt(batch[i].second); });
+            m_runs += static_cast<std::uint32_t>(ends.size());
+            for (std::size_t i = 0; i < ends.size(); ++i) {
+                if (const auto& end = ends[i]; end && failsAgain(*batch[i].first)) {
+                    m_best = *batch[i].first;
+                    m_failure = end->symptom;
+                    m_failing = end->run;
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    bool failsAgain(const Recipe& recipe)
+    {
+        constexpr std::uint32_t chances = 3;
+        const auto atOnce = static_cast<std::uint32_t>(
+            std::min<std::size_t>(chances, runsAtOnce(m_options.threads, recipe.nodes)));
+        for (std::uint32_t made = 0; made < chances; made += atOnce) {
+            if (repeat(recipe, atOnce).failed > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    const Settings* m_settings;
+    SearchOptions m_options;
+    const Progress* m_progress;
+    Symptom m_first;
+    Symptom m_failure; ///< of m_best
+    std::shared_ptr<const KeptRun> m_failing; ///< a run of m_best
+    Recipe m_best;
+    std::set<std::size_t> m_tried;
+    Clock::time_point m_deadline;
+    std::uint32_t m_runs = 0;
+    bool m_interrupted = false;
+};
+
+} // namespace
+
+Repeated repeatRun(const std::shared_ptr<const Settings>& settings, const Progress& progress)
+{
+    Repeated repeated;
+    while (repeated.runs < settings->repeats && repeated.failed == 0) {
+        progress.report(static_cast<double>(repeated.runs) / settings->repeats);
+        const auto count = std::min<std::size_t>(settings->repeats - repeated.runs,
+                                                 runsAtOnce(settings->atOnce, settings->nodes));
+        const auto runs = sideBySide(
+            count, [&](std::size_t) { return runAndKeep(settings, progress.cancelled); });
+        for (const auto& each : runs) {
+            const auto& result = each->result;
+            if (!result.problem.empty() && progress.cancelled()) {
+                repeated.worst = each;
+                return repeated;
+            }
+            const bool passes = result.good() && result.verdict.undecided.empty();
+            if (!repeated.worst || (!passes && repeated.failed == 0)) {
+                repeated.worst = each;
+            }
+            ++repeated.runs;
+            repeated.passed += passes ? 1 : 0;
+            repeated.failed += result.good() ? 0 : 1;
+        }
+    }
+    return repeated;
+}
+
+bool hasBrokenRule(const trace::Trace& trace)
+{
+    // The verdict is recorded at the last instant.
+    const EventId last(trace.size());
+    for (auto id = last; id && trace[id].at == trace[last].at; --id.value) {
+        if (trace[id].kind == trace::Kind::Violation) {
+            return true;
+        }
+    }
+    return false;
+}
+
+Result<Shrunk> shrinkFailure(const Settings& settings, const trace::Trace& trace,
+                             const SearchOptions& options, const Progress& progress)
+{
+    auto failure = failureIn(settings, trace);
+    if (!failure) {
+        return fail("the run has broken no check: expected a run that fails");
+    }
+    return ProgramShrinker(settings, options, progress, std::move(*failure))
+        .shrink(recipeOf(settings, trace, false), withOpenEnd(recipeOf(settings, trace, true)));
+}
+
+Result<SeedsTried> searchSeeds(const Settings& settings, const SearchOptions& options,
+                               const Progress& progress)
+{
+    const auto deadline = std::chrono::steady_clock::now() + options.seedTime;
+    const auto withSeed = [&](std::uint64_t seed) {
+        auto seeded = settings;
+        seeded.seed = options.keepsSeed ? settings.seed : seed;
+        return seeded;
+    };
+    SeedsTried seeds;
+    trace::TracePtr failing;
+    while (!failing && seeds.tried < options.seeds && !progress.cancelled()
+           && (seeds.tried == 0 || std::chrono::steady_clock::now() < deadline)) {
+        const auto first = settings.seed + seeds.tried;
+        const auto count = std::min<std::size_t>(options.seeds - seeds.tried,
+                                                 runsAtOnce(options.threads, settings.nodes));
+        progress.report(static_cast<double>(seeds.tried) / options.seeds);
+        progress.describe(options.keepsSeed
+                              ? "running it as it is written"
+                              : fmt::format("trying the seeds {} to {}", first, first + count - 1));
+        const auto runs = sideBySide(
+            count, [&](std::size_t i) { return run(withSeed(first + i), progress.cancelled); });
+        for (std::size_t i = 0; i < count && !progress.cancelled(); ++i) {
+            if (!runs[i].began) {
+                return fail(runs[i].problem);
+            }
+            ++seeds.tried;
+            if (hasBrokenRule(*runs[i].trace) && seeds.failed++ == 0) {
+                seeds.seed = withSeed(first + i).seed;
+                failing = runs[i].trace;
+            }
+        }
+    }
+    if (failing) {
+        auto shrunk = shrinkFailure(withSeed(seeds.seed), *failing, options, progress);
+        if (!shrunk) {
+            return shrunk.error();
+        }
+        seeds.found = std::move(*shrunk);
+    }
+    return seeds;
+}
+
+} // namespace lightcone::programs

@@ -1,0 +1,279 @@
+#include "engine/core/ascii.h"
+#include "engine/real/programs/search/recipe.h"
+
+#include <algorithm>
+#include <set>
+
+namespace lightcone::programs {
+
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr std::size_t mostSpelledLines = 5000;
+constexpr std::size_t mostShares = 64;
+
+/// Long enough for a request and a few messages, also while other runs start their programs.
+Duration breathOf(const Recipe& recipe)
+{
+    return 800ms + 4 * std::chrono::ceil<std::chrono::milliseconds>(recipe.network.latency.typical);
+}
+
+/// Whether `heal` alone undoes it.
+bool changesCuts(const scenario::Act& act)
+{
+    using enum acts::Verb;
+    const auto verb = acts::verbOf(act);
+    return verb == Cut || verb == Heal || verb == Partition || verb == Isolate;
+}
+
+/// Removes the faults that later ones have ended.
+void dropMendedFaults(std::vector<Recipe::Line>& faults)
+{
+    std::vector<Recipe::Line> left;
+    for (auto& line : faults) {
+        const auto act = line.fault().value();
+        const auto* onNode = std::get_if<scenario::NodeAction>(&act);
+        if (act == scenario::Act(acts::LinkAction{acts::Verb::Heal})) {
+            std::erase_if(left, [](const auto& each) { return changesCuts(each.fault().value()); });
+        } else if (onNode != nullptr && line.mends()) {
+            using enum acts::Verb;
+            const scenario::Act ended =
+                scenario::NodeAction{onNode->verb == Restart ? Crash : Pause, onNode->node};
+            std::erase_if(left, [&](const auto& each) { return each.fault() == ended; });
+        } else {
+            left.push_back(std::move(line));
+        }
+    }
+    faults = std::move(left);
+}
+
+/// The part of a recipe between two times. The faults that last into it begin with it.
+template <class Wanted>
+Recipe excerptOf(const Recipe& whole, Duration from, Duration until, const Wanted& wanted)
+{
+    auto part = whole;
+    from = std::chrono::floor<std::chrono::milliseconds>(std::clamp(from, 0ns, whole.end));
+    part.end =
+        std::chrono::ceil<std::chrono::milliseconds>(std::clamp(until, from, whole.end) - from);
+    part.lines.clear();
+    for (const auto& line : whole.lines) {
+        if (!line.to && line.at < from) {
+            part.lines.push_back({{}, line.words});
+        }
+    }
+    dropMendedFaults(part.lines);
+    for (const auto& line : whole.lines) {
+        if (line.at >= from && line.at - from <= part.end && (!line.to || wanted(line))) {
+            part.lines.push_back({line.at - from, line.words, line.to});
+        }
+    }
+    return part;
+}
+
+/// The fault with the new names; nothing if it needs a node that is gone.
+std::optional<std::string> faultAmong(const Recipe::Line& fault, std::uint32_t nodes,
+                                      const std::map<NodeId, NodeId>& kept, const Names& names)
+{
+    const auto& words = fault.words;
+    const bool isPartition = std::holds_alternative<scenario::Partition>(fault.fault().value());
+    const auto isWord = ascii::isAlnum;
+    std::string renamed;
+    for (auto at = words.begin(); at != words.end();) {
+        const auto end = isWord(*at) ? std::find_if_not(at, words.end(), isWord) : at + 1;
+        const std::string word(at, end);
+        const auto node = names.find(word, nodes);
+        if (node && !kept.contains(*node) && !isPartition) {
+            return std::nullopt;
+        }
+        renamed += !node ? word : kept.contains(*node) ? names.of(kept.at(*node)) : "";
+        at = end;
+    }
+    for (const auto& [from, to] : {std::pair{"  ", " "}, {"{ ", "{"}, {" }", "}"}, {" {}", ""}}) {
+        for (auto at = renamed.find(from); isPartition && at != std::string::npos;
+             at = renamed.find(from)) {
+            renamed.replace(at, std::string_view(from).size(), to);
+        }
+    }
+    return renamed != "partition" ? std::optional(renamed) : std::nullopt;
+}
+
+/// The requests of the other nodes go to the first that is kept.
+Recipe amongNodes(const Recipe& whole, const std::vector<NodeId>& nodes, const Names& names)
+{
+    std::map<NodeId, NodeId> kept;
+    for (const auto node : std::set(nodes.begin(), nodes.end())) {
+        kept.emplace(node, NodeId(static_cast<std::uint32_t>(kept.size() + 1)));
+    }
+    auto part = whole;
+    part.nodes = static_cast<std::uint32_t>(kept.size());
+    part.lines.clear();
+    for (const auto& line : whole.lines) {
+        if (line.to) {
+            part.lines.push_back(
+                {line.at, line.words, kept.at(kept.contains(line.to) ? line.to : nodes.front())});
+        } else if (auto fault = faultAmong(line, whole.nodes, kept, names)) {
+            part.lines.push_back({line.at, std::move(*fault)});
+        }
+    }
+    return part;
+}
+
+/// Adds the recipe without the lines whose place passes the test, if there are any.
+template <class Goes>
+void addWithout(std::vector<Recipe>& recipes, const Recipe& whole, const Goes& goes)
+{
+    auto part = whole;
+    part.lines.clear();
+    for (std::size_t i = 0; i < whole.lines.size(); ++i) {
+        if (!goes(i)) {
+            part.lines.push_back(whole.lines[i]);
+        }
+    }
+    if (part.lines.size() < whole.lines.size()) {
+        recipes.push_back(std::move(part));
+    }
+}
+
+} // namespace
+
+Recipe withOpenEnd(Recipe recipe)
+{
+    auto& lines = recipe.lines;
+    while (!lines.empty() && lines.back().mends() && lines.back().at >= recipe.end) {
+        lines.pop_back();
+    }
+    if (!lines.empty()) {
+        recipe.end = std::max(recipe.end, lines.back().at + breathOf(recipe));
+    }
+    return recipe;
+}
+
+std::vector<Recipe> aroundFailure(const Recipe& whole, const Symptom& failure)
+{
+    const auto breath = breathOf(whole);
+    const auto at = std::min(failure.at, whole.end);
+    std::vector<Recipe> recipes;
+    if (failure.request) {
+        const auto isIt = [&](const Recipe::Line& line) { return line.words == failure.request; };
+        recipes.push_back(excerptOf(whole, at, at + breath, isIt));
+        recipes.push_back(excerptOf(whole, at, at + 10 * breath, isIt));
+    }
+    const auto any = [](const Recipe::Line&) { return true; };
+    for (const auto around : {breath / 80, breath / 4, breath}) {
+        recipes.push_back(excerptOf(whole, at - around, at + std::max(around, breath / 16), any));
+    }
+    recipes.push_back(excerptOf(whole, {}, at + breath, any));
+    std::erase_if(recipes, [](const Recipe& each) { return each.lines.size() > mostSpelledLines; });
+    return recipes;
+}
+
+std::vector<Recipe> withFewerNodes(const Recipe& whole, const Symptom& failure, const Names& names)
+{
+    std::vector<NodeId> order;
+    const auto add = [&](NodeId node) {
+        if (node && node.value <= whole.nodes && std::ranges::count(order, node) == 0) {
+            order.push_back(node);
+        }
+    };
+    std::ranges::for_each(failure.nodes, add);
+    for (const auto& line : whole.lines) {
+        add(line.to);
+    }
+    for (std::uint32_t i = 1; i <= whole.nodes; ++i) {
+        add(NodeId(i));
+    }
+    std::vector<Recipe> recipes;
+    for (const auto count : std::set{1U, 2U, 3U, 4U, whole.nodes / 2, whole.nodes * 3 / 4}) {
+        if (count >= 1 && count < whole.nodes) {
+            recipes.push_back(amongNodes(whole, {order.begin(), order.begin() + count}, names));
+        }
+    }
+    constexpr std::size_t mostSingles = 8;
+    for (std::size_t i = 1; order.size() > 1 && i <= std::min(order.size(), mostSingles); ++i) {
+        auto others = order;
+        others.erase(others.end() - static_cast<std::ptrdiff_t>(i));
+        recipes.push_back(amongNodes(whole, others, names));
+    }
+    return recipes;
+}
+
+std::vector<Recipe> withFewerLines(const Recipe& whole)
+{
+    const auto& lines = whole.lines;
+    std::vector<Recipe> recipes;
+    addWithout(recipes, whole, [&](std::size_t i) { return !lines[i].to; });
+    addWithout(recipes, whole, [&](std::size_t i) { return lines[i].words == "read"; });
+    if (whole.rate >= 2) {
+        recipes.push_back(whole);
+        recipes.back().rate /= 2;
+    }
+    std::vector<std::size_t> ranks; // among the requests, or among the faults
+    std::array<std::size_t, 2> counts{};
+    for (const auto& line : lines) {
+        ranks.push_back(counts[line.to ? 0 : 1]++);
+    }
+    for (std::size_t parts = 2; parts <= mostShares; parts *= 2) {
+        for (const bool requests : {true, false}) {
+            const auto count = counts[requests ? 0 : 1];
+            for (std::size_t part = 0; part < parts && parts < 2 * count; ++part) {
+                addWithout(recipes, whole, [&](std::size_t i) {
+                    return static_cast<bool>(lines[i].to) == requests
+                        && ranks[i] * parts / count == part;
+                });
+            }
+        }
+    }
+    return recipes;
+}
+
+std::vector<Recipe> withCalmerNetwork(const Recipe& whole, const Symptom& failure)
+{
+    std::vector<Recipe> recipes;
+    for (const auto chance :
+         {&sim::LinkModel::loss, &sim::LinkModel::duplicate, &sim::LinkModel::reorder}) {
+        if (whole.network.*chance > 0) {
+            recipes.push_back(whole);
+            recipes.back().network.*chance = 0;
+        }
+    }
+    // What chance has done once, a rule does every time.
+    if (failure.loss && std::ranges::count(whole.lines, *failure.loss, &Recipe::Line::words) == 0) {
+        auto& certain = recipes.emplace_back(whole);
+        certain.network.loss = 0;
+        certain.lines.insert(certain.lines.begin(), {{}, *failure.loss});
+    }
+    return recipes;
+}
+
+std::vector<Recipe> withLessTime(const Recipe& whole)
+{
+    const auto breath = breathOf(whole);
+    std::vector<Recipe> recipes;
+    if (whole.rate > 0) {
+        for (const int share : {8, 4, 2}) {
+            if (whole.end / share >= breath / 4) {
+                recipes.push_back(
+                    excerptOf(whole, {}, whole.end / share, [](const auto&) { return true; }));
+            }
+        }
+        return recipes;
+    }
+    for (const auto longestGap : {breath, 4 * breath, 16 * breath}) {
+        auto brisk = whole;
+        Duration before{};
+        Duration cut = whole.lines.empty() ? 0ns : whole.lines.front().at;
+        for (auto& line : brisk.lines) {
+            cut += &line == brisk.lines.data() ? 0ns : std::max(line.at - before - longestGap, 0ns);
+            before = line.at;
+            line.at -= cut;
+        }
+        brisk.end = std::min(whole.end, before + longestGap) - cut;
+        if (brisk.end < whole.end) {
+            recipes.push_back(std::move(brisk));
+        }
+    }
+    return recipes;
+}
+
+} // namespace lightcone::programs

@@ -1,0 +1,333 @@
+#include "engine/real/programs/settings.h"
+
+#include "engine/analysis/checkers/transactions/anomaly.h"
+#include "engine/real/programs/run.h"
+#include "engine/real/programs/world/orders.h"
+#include "engine/scenario/parser/suggestion.h"
+#include "engine/trace/origins.h"
+#include "engine/trace/parsed_number.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <functional>
+#include <limits>
+#include <map>
+#include <sstream>
+
+namespace lightcone::programs {
+
+namespace {
+
+using SettingReader = std::function<Result<void>(const std::string&)>;
+
+template <class Value, class Parse>
+SettingReader readerOf(Value& into, Parse parse)
+{
+    return [&into, parse](const std::string& text) -> Result<void> {
+        const auto value = parse(text);
+        if (!value) {
+            return value.error();
+        }
+        into = *value;
+        return {};
+    };
+}
+
+template <class Number>
+SettingReader numberReader(Number& into, std::uint64_t least, std::uint64_t most)
+{
+    return readerOf(into, [least, most](const std::string& text) -> Result<Number> {
+        const auto number = trace::parsedNumber<Number>(text);
+        if (!number || *number < least || *number > most) {
+            return fail(
+                fmt::format("expected a number from {} to {}, found '{}'", least, most, text));
+        }
+        return *number;
+    });
+}
+
+Result<Duration> readTime(const std::string& text)
+{
+    auto time = parseDuration(text);
+    if (time && (*time < Duration::zero() || *time > longestTime)) {
+        return fail("expected a time of at most a day, found '" + text + "'");
+    }
+    return time;
+}
+
+Result<const Workload*> readWorkload(const std::string& name)
+{
+    std::vector<std::string> names;
+    for (const auto& each : workloads()) {
+        if (each.name == name) {
+            return &each;
+        }
+        names.emplace_back(each.name);
+    }
+    return fail("'" + name + "' is not a workload: " + scenario::suggestion(name, names));
+}
+
+Result<std::uint32_t> readFirstNode(const std::string& text)
+{
+    if (text != "n0" && text != "n1") {
+        return fail("expected n0 or n1, found '" + text + "'");
+    }
+    return text == "n0" ? 0U : 1U;
+}
+
+/// "partition,kill"; "none" takes back those before it.
+Result<std::set<NemesisFault>> readNemesis(const std::string& text)
+{
+    const std::map<std::string, NemesisFault> known{{"partition", NemesisFault::Partition},
+                                                    {"kill", NemesisFault::Kill},
+                                                    {"pause", NemesisFault::Pause}};
+    std::set<NemesisFault> faults;
+    std::istringstream names(text + ",");
+    for (std::string name; std::getline(names >> std::ws, name, ',');) {
+        name.erase(name.find_last_not_of(' ') + 1);
+        if (const auto fault = known.find(name); fault != known.end()) {
+            faults.insert(fault->second);
+        } else if (name == "none") {
+            faults.clear();
+        } else {
+            return fail("expected partition, kill, pause or none, with commas between them, found '"
+                        + name + "'");
+        }
+    }
+    return faults;
+}
+
+Result<bool> readTruth(const std::string& text)
+{
+    if (text != "true" && text != "false") {
+        return fail("expected true or false, found '" + text + "'");
+    }
+    return text == "true";
+}
+
+Result<Duration> readInterval(const std::string& text)
+{
+    const auto time = readTime(text);
+    return time && *time < std::chrono::milliseconds(1)
+        ? fail("expected at least 1ms, found '" + text + "'")
+        : time;
+}
+
+Result<double> readAvailability(const std::string& text)
+{
+    const auto share = text == "total" ? Result<double>(1.0) : sim::parseChance(text);
+    return share ? share : fail("expected total or a share from 0 to 1, found '" + text + "'");
+}
+
+Result<std::vector<std::string>> readConsistencyModels(const std::string& text)
+{
+    const auto strongest = judge::isolationOf(text);
+    if (!strongest) {
+        return strongest.error();
+    }
+    return std::vector{std::string(nameOf(*strongest))};
+}
+
+/// "10", or "2n" for two clients for each node.
+Result<void> readConcurrency(Settings& settings, const std::string& text)
+{
+    constexpr std::uint32_t most = 2000;
+    const bool each = text.ends_with('n');
+    std::uint32_t count = 0;
+    const auto read = numberReader(count, 1, most)(text.substr(0, text.size() - (each ? 1 : 0)));
+    count *= each ? settings.nodes : 1;
+    if (!read || count > most) {
+        return fail(fmt::format("expected from 1 to {} clients, such as 10, or 2n for two on each "
+                                "node, found '{}'",
+                                most, text));
+    }
+    settings.load.concurrency = count;
+    return {};
+}
+
+std::map<std::string, SettingReader> readersOf(Settings& settings,
+                                               std::vector<std::string>& command)
+{
+    const auto folder = [&settings](const std::string& text) -> Result<void> {
+        std::error_code error;
+        auto& path = settings.program.folder;
+        path = std::filesystem::canonical(path / text, error);
+        return std::filesystem::is_directory(path, error)
+            ? Result<void>()
+            : fail("there is no folder '" + text + "'");
+    };
+    const auto topology = [&settings](const std::string& text) -> Result<void> {
+        settings.topology = text;
+        return neighboursOf(text, 1).empty()
+            ? fail("expected grid, line, total, tree2, tree3 or tree4, found '" + text + "'")
+            : Result<void>();
+    };
+    return {
+        {"command", readerOf(command, process::splitCommand)},
+        {"folder", folder},
+        {"challenge", readerOf(settings.challenge, findChallenge)},
+        {"workload", readerOf(settings.workload, readWorkload)},
+        {"nodes", numberReader(settings.nodes, 1, 100)},
+        {"clients", numberReader(settings.load.clients, 1, 20)},
+        {"seed", numberReader(settings.seed, 0, std::numeric_limits<std::uint64_t>::max())},
+        {"repeats", numberReader(settings.repeats, 1, 1000)},
+        {"atOnce", numberReader(settings.atOnce, 1, 64)},
+        {"rate", readerOf(settings.load.rate, readRate)},
+        {"time", readerOf(settings.time, readTime)},
+        {"timeout", readerOf(settings.load.timeout, readTime)},
+        {"settle", readerOf(settings.settle, readTime)},
+        {"startTimeout", readerOf(settings.patience, readTime)},
+        {"latency", readerOf(settings.network.latency, sim::parseLatency)},
+        {"loss", readerOf(settings.network.loss, sim::parseChance)},
+        {"duplicate", readerOf(settings.network.duplicate, sim::parseChance)},
+        {"reorder", readerOf(settings.network.reorder, sim::parseChance)},
+        {"reorderBy", readerOf(settings.network.reorderBy, readTime)},
+        {"topology", topology},
+        {"firstNode", readerOf(settings.terms.names.first, readFirstNode)},
+        {"concurrency", std::bind_front(&readConcurrency, std::ref(settings))},
+        {"availability", readerOf(settings.load.availability, readAvailability)},
+        {"asMaelstrom", readerOf(settings.load.asMaelstrom, readTruth)},
+        {"nemesis", readerOf(settings.nemesis, readNemesis)},
+        {"nemesisInterval", readerOf(settings.nemesisInterval, readInterval)},
+        {"consistencyModels", readerOf(settings.terms.consistencyModels, readConsistencyModels)},
+        {"keyCount", numberReader(settings.terms.keyCount, 1, 1000)},
+        {"maxTxnLength", numberReader(settings.terms.maxTxnLength, 1, 1000)},
+        {"maxWritesPerKey", numberReader(settings.terms.maxWritesPerKey, 1, 1'000'000)},
+    };
+}
+
+/// Adds the settings of the line's challenge, unless the line has its own.
+std::vector<scenario::Setting> withChallenge(std::vector<scenario::Setting> given)
+{
+    const auto named = std::ranges::find(given, "challenge", &scenario::Setting::key);
+    if (const auto challenge = named != given.end() ? findChallenge(named->value) : fail({})) {
+        const auto place = named->valuePlace;
+        for (const auto& each : (*challenge)->settings) {
+            if (std::ranges::count(given, each.key, &scenario::Setting::key) == 0) {
+                given.push_back({each.key, each.value, place, place});
+            }
+        }
+    }
+    return given;
+}
+
+Result<void> readClusterLine(Settings& settings)
+{
+    const auto& cluster = settings.scenario.cluster;
+    std::vector<std::string> command;
+    const auto readers = readersOf(settings, command);
+    auto inOrder = withChallenge(cluster.settings);
+    std::stable_partition(inOrder.begin(), inOrder.end(),
+                          [](const scenario::Setting& each) { return each.key == "nodes"; });
+    for (const auto& setting : inOrder) {
+        const auto reader = readers.find(setting.key);
+        if (reader == readers.end()) {
+            std::vector<std::string> names;
+            names.reserve(readers.size());
+            for (const auto& each : readers) {
+                names.push_back(each.first);
+            }
+            return failAt(setting.place,
+                          "'" + setting.key + "' is not a setting of a program: "
+                              + scenario::suggestion(setting.key, names));
+        }
+        if (const auto read = reader->second(setting.value); !read) {
+            return failAt(setting.valuePlace, setting.key + ": " + read.error().message);
+        }
+    }
+    if (command.empty() || settings.workload == nullptr) {
+        return failAt(cluster.place,
+                      "expected a command and a workload, such as: cluster program "
+                      "command=\"python3 node.py\" workload=echo");
+    }
+    if (settings.load.clients == 0) {
+        settings.load.clients = settings.workload->clients;
+    }
+    auto program = process::findProgram(command, settings.program.folder);
+    if (!program) {
+        return failAt(cluster.place, program.error().message);
+    }
+    settings.program = std::move(*program);
+    return {};
+}
+
+} // namespace
+
+Result<void> applySetting(Settings& settings, const std::string& key, const std::string& value)
+{
+    std::vector<std::string> command;
+    const auto readers = readersOf(settings, command);
+    const auto reader = readers.find(key);
+    return reader != readers.end() ? reader->second(value)
+                                   : fail("'" + key + "' is not a setting of a program");
+}
+
+Result<double> readRate(std::string_view text)
+{
+    const auto rate =
+        trace::parsedNumber<double>(text.substr(0, text.size() - (text.ends_with("/s") ? 2 : 0)));
+    if (!rate || !(*rate == 0 || (*rate >= 0.01 && *rate <= 1e6))) {
+        return fail(fmt::format("expected a rate such as 100/s, found '{}'", text));
+    }
+    return *rate;
+}
+
+Result<Settings> settingsOf(scenario::Scenario scenario,
+                            const std::vector<scenario::Setting>& overrides)
+{
+    Settings settings;
+    settings.load = {0, 50, std::chrono::seconds(1)};
+    std::error_code ignored;
+    settings.program.folder = scenario.file.empty()
+        ? std::filesystem::current_path(ignored)
+        : std::filesystem::absolute(scenario.file, ignored).parent_path();
+    for (const auto& each : overrides) {
+        std::erase_if(scenario.cluster.settings,
+                      [&](const scenario::Setting& old) { return old.key == each.key; });
+        scenario.cluster.settings.push_back({each.key, each.value, {0, 0}, {0, 0}});
+    }
+    settings.scenario = std::move(scenario);
+    auto read = readClusterLine(settings);
+    if (read) {
+        read = checkLines(settings);
+    }
+    if (!read) {
+        auto error = read.error();
+        error.file = error.line != 0 ? settings.scenario.file : "";
+        return error;
+    }
+    return settings;
+}
+
+trace::About aboutOf(const Settings& settings)
+{
+    trace::About about;
+    about.origin = trace::programsOrigin;
+    about.seed = settings.seed;
+    auto& card = about.card;
+    card.id = settings.workload->name;
+    card.title = settings.program.text();
+    card.family = "Your own nodes";
+    card.summary = fmt::format("Maelstrom's workload {}: {}.", settings.workload->name,
+                               settings.workload->text);
+    card.invariants = settings.workload->judge(settings.terms)->rules();
+    card.invariants.push_back(WorkloadJudge::formCard());
+    card.invariants.push_back(
+        {std::string(WorkloadJudge::answerRule),
+         "Of each type of request at least one succeeds, and all nodes answer in the end.",
+         {}});
+    if (settings.load.availability) {
+        card.invariants.push_back({std::string(WorkloadJudge::availabilityRule),
+                                   "At least the wanted share of all operations ends well.",
+                                   {}});
+    }
+    card.invariants.push_back(
+        {std::string(programRule),
+         "Every program answers init, writes only messages to stdout, and does not end by itself.",
+         {}});
+    card.requests = requestsOf(*settings.workload);
+    return about;
+}
+
+} // namespace lightcone::programs

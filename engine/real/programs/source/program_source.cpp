@@ -1,0 +1,274 @@
+#include "engine/real/programs/source/program_source.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::session {
+namespace {
+
+/// How long the programs of a paused run may answer a step or an act.
+constexpr std::chrono::milliseconds timeToAnswer{100};
+
+} // namespace
+
+void ProgramSource::Programs::renew()
+{
+    host =
+        std::make_unique<programs::Host>(*settings, watchdog, std::make_shared<programs::Tape>());
+}
+
+ProgramSource::ProgramSource(std::shared_ptr<const programs::Settings> settings)
+    : ProgramSource(std::make_shared<Programs>(), {})
+{
+    m_programs->settings = std::move(settings);
+    m_programs->renew();
+    Playback stopped;
+    remember(stopped);
+}
+
+ProgramSource::ProgramSource(std::shared_ptr<Programs> programs, Past past)
+    : Source(programAbilities)
+    , m_programs(std::move(programs))
+    , m_past(std::move(past))
+{
+}
+
+/// Whether the processes stand at the end of this branch.
+bool ProgramSource::hasPrograms() const
+{
+    return m_programs->host && host().tape() == m_past.tape && m_past.tape->size() == m_past.inputs;
+}
+
+bool ProgramSource::isBusy(const Playback& playback) const
+{
+    return !m_past.result
+        && (playback.running() || !m_acts.empty()
+            || (hasPrograms() && (m_programs->byHand || Clock::now() < m_listensUntil)));
+}
+
+void ProgramSource::start(Playback& playback)
+{
+    m_programs->byHand = m_programs->byHand && playback.goal().kind != Goal::Kind::Play;
+    if (m_past.result) {
+        playback.stop(Status::Kind::Paused);
+    }
+}
+
+Duration ProgramSource::advance(Playback& playback)
+{
+    if (m_past.inputs == 0) {
+        (void)host().give({programs::Input::Kind::Start});
+        m_listensUntil = Clock::now() + timeToAnswer;
+        remember(playback);
+    } else if (isBusy(playback) && hasPrograms()) {
+        turn(playback);
+    } else if (isBusy(playback)) {
+        revive(playback);
+    }
+    if (isBusy(playback)) {
+        return {};
+    }
+    if (m_programs->host) {
+        host().setMode(programs::Host::Mode::Frozen);
+    }
+    return untilWoken;
+}
+
+void ProgramSource::halt(const Playback&, Halt why)
+{
+    if (why != Halt::OtherBranch) {
+        m_programs->byHand = why == Halt::ByHand;
+    }
+    if (why != Halt::ByHand) {
+        giveUp();
+    }
+}
+
+/// Ends a repetition with the acts that wait for it.
+void ProgramSource::giveUp()
+{
+    if (!m_acts.empty()) {
+        news().problem =
+            "'" + m_acts.front() + "' was not done, because the repetition was stopped";
+    }
+    m_acts.clear();
+    m_listensUntil = {};
+    if (m_programs->repetition) {
+        close();
+    }
+}
+
+void ProgramSource::close()
+{
+    m_programs->repetition.reset();
+    m_programs->host.reset();
+}
+
+void ProgramSource::turn(Playback& playback)
+{
+    using Mode = programs::Host::Mode;
+    auto& world = host().world();
+    host().setMode(playback.running() ? Mode::Playing : Mode::Listening);
+    const programs::Host::Enough enough = [&](programs::Input::Kind kind) {
+        return reached(playback, kind);
+    };
+    for (const auto end = Clock::now() + sliceTime; Clock::now() < end;) {
+        if (host().turn(sliceTime, enough)) {
+            break;
+        }
+        if (world.over()
+            || (playback.running() && host().now() >= playback.until().value_or(Instant::max()))) {
+            playback.stop(Status::Kind::Paused);
+            break;
+        }
+    }
+    // A state belongs to the step before it. If that step is being looked at, views must look
+    // again.
+    const auto changes = world.cluster().states().changes();
+    if (std::exchange(m_programs->stateChanges, changes) != changes && world.last() == m_past.last
+        && !playback.running()) {
+        world.renewTrace();
+    }
+    remember(playback);
+}
+
+/// Shows an input to the playback, and returns whether that has stopped it.
+bool ProgramSource::reached(Playback& playback, programs::Input::Kind kind)
+{
+    if (!playback.running()) {
+        return false;
+    }
+    if (playback.goal().query) {
+        const auto states = host().world().states();
+        const EventId last(states->trace()->size());
+        const auto state = playback.asksStates() ? states->at(last) : trace::ClusterState{};
+        const query::RecordedCluster nodes(state);
+        playback.judge(states->trace(), last, &nodes);
+    } else if (kind == programs::Input::Kind::Arrival) {
+        playback.countStep();
+        if (!playback.running()) {
+            m_listensUntil = Clock::now() + timeToAnswer;
+        }
+    }
+    return !playback.running();
+}
+
+/// Starts new programs for this branch, and brings them a slice closer to its end.
+void ProgramSource::revive(Playback& playback)
+{
+    auto& repetition = m_programs->repetition;
+    if (!repetition) {
+        m_programs->renew();
+        repetition.emplace(host(), m_past.tape, m_past.inputs, m_programs->settings->patience);
+        news().problem = "";
+    }
+    const auto done = repetition->advance(sliceTime);
+    invalidate();
+    if (!done) {
+        giveUp();
+        playback.stop(Status::Kind::Paused);
+        news().problem = "the run cannot be repeated: " + done.error().message;
+    } else if (*done) {
+        news().problem = repetition->differences();
+        m_past.differed = !repetition->differences().empty();
+        const auto notes = m_past.states->trace()->annotations().upTo(m_past.last);
+        host().world().states()->trace()->annotations().put(notes);
+        repetition.reset();
+        remember(playback);
+        doActs(playback);
+    }
+}
+
+void ProgramSource::act(const UserAct& act, Playback& playback)
+{
+    m_acts.push_back(act.name);
+    doActs(playback);
+}
+
+void ProgramSource::doActs(Playback& playback)
+{
+    if (m_past.result && !m_acts.empty()) {
+        m_acts.clear();
+        if (news().problem.value_or("").empty()) {
+            news().problem = "the run is over: step back to go on from an earlier event";
+        }
+    }
+    if (!hasPrograms()) {
+        return;
+    }
+    for (auto& line : std::exchange(m_acts, {})) {
+        host().setMode(programs::Host::Mode::Listening);
+        if (const auto done = host().give({programs::Input::Kind::Act, {}, std::move(line)})) {
+            m_past.acts.push_back(host().tape()->size() - 1);
+            news().acted = true;
+            m_listensUntil = Clock::now() + timeToAnswer;
+        } else {
+            news().problem = done.error().message;
+        }
+        remember(playback);
+    }
+}
+
+/// Makes what the host has done the past of this branch.
+void ProgramSource::remember(Playback& playback)
+{
+    auto& world = host().world();
+    m_past.states = world.states();
+    m_past.tape = host().tape();
+    m_past.inputs = m_past.tape->size();
+    m_past.last = world.last();
+    // While the run waits for the person, the picture stands still.
+    m_past.now = playback.running() || !m_past.last
+        ? host().now()
+        : std::max(m_past.now, (*m_past.states->trace())[m_past.last].at);
+    m_past.performed = world.acts();
+    m_past.lines = world.script().lines();
+    m_past.remarks = world.script().remarks();
+    if (world.over() && !m_past.result) {
+        m_past.result = std::make_shared<const programs::Finished>(world.result());
+        const auto& breaches = m_past.result->verdict.breaches;
+        news().problem = breaches.empty() ? m_past.result->problem : breaches.front().text;
+        playback.stop(Status::Kind::Paused);
+    }
+    invalidate();
+}
+
+SourcePtr ProgramSource::shortened(std::size_t inputs) const
+{
+    auto past = m_past;
+    const auto& input = (*past.tape)[inputs - 1];
+    const auto& trace = *m_past.states->trace();
+    past.inputs = inputs;
+    past.last = input.last;
+    past.now = input.at;
+    past.states = std::make_shared<const trace::LoggedStates>(trace.fork(past.last, trace.about()),
+                                                              m_past.states->log());
+    std::erase_if(past.performed, [&](const programs::PerformedAct& performed) {
+        return performed.event > past.last;
+    });
+    std::erase_if(past.acts, [&](std::size_t place) { return place >= inputs; });
+
+    if (inputs < m_past.inputs) {
+        past.result.reset();
+    }
+    return std::make_unique<ProgramSource>(m_programs, std::move(past));
+}
+
+/// The fork begins after the input that made the event.
+Result<Source::Fork> ProgramSource::fork(EventId event, const std::string& /*name*/,
+                                         const std::string& /*parent*/) const
+{
+    const auto begin = m_past.tape->begin();
+    const auto last = begin + static_cast<std::ptrdiff_t>(m_past.inputs - 1);
+    const auto made = event >= m_past.last
+        ? last
+        : std::ranges::lower_bound(begin, last, event, {}, &programs::Input::last);
+    return Fork{shortened(static_cast<std::size_t>(made - begin) + 1), made->last};
+}
+
+SourcePtr ProgramSource::beforeLastAct() const
+{
+    return shortened(m_past.acts.back());
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,170 @@
+#include "engine/real/programs/source/program_source.h"
+#include "engine/real/support/hosting/saving.h"
+#include "engine/session/line_results.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::session {
+namespace {
+
+/// The workload is judged at the end. Until then, only the programs' lines are.
+std::vector<judge::Check> checksOfPrograms(const trace::Trace& trace, EventId last, bool over)
+{
+    if (over) {
+        return judge::checksOf(trace);
+    }
+    std::vector<judge::Check> checks;
+    for (const auto& card : trace.about().card.invariants) {
+        const auto verdict =
+            judge::Verdict::holds(card.name == programs::programRule ? last.value : 0,
+                                  "it is judged at the end of the run");
+        checks.push_back({card, verdict, {}, verdict.isVacuous()});
+    }
+    return checks;
+}
+
+struct ProgramView final : SourceView
+{
+    std::shared_ptr<const programs::Settings> settings;
+    std::shared_ptr<const trace::LoggedStates> ownStates;
+    std::vector<programs::PerformedAct> acts;
+    bool hasActs = false;
+    bool over = false;
+    std::vector<trace::Life> lives; ///< empty while the branch has no processes
+
+    [[nodiscard]] Result<programs::Order> orderOf(std::string_view line) const
+    {
+        const auto statement = hosting::readOrder(line);
+        return statement ? programs::orderOf(*statement, *settings, trace->about())
+                         : statement.error();
+    }
+
+    [[nodiscard]] Result<std::string> read(std::string_view line) const override
+    {
+        if (const auto order = orderOf(line); !order) {
+            return order.error();
+        }
+        return {boost::system::in_place_value, toText(*hosting::readOrder(line))};
+    }
+
+    [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
+    {
+        const auto order = orderOf(line);
+        if (!order) {
+            return order.error().message;
+        }
+        const auto* action = std::get_if<sim::Action>(&*order);
+        if (action == nullptr) {
+            return std::nullopt;
+        }
+        bool known = true; // not if a query selects the node
+        const auto nameOf = [this](NodeId node) { return settings->terms.names.of(node); };
+        const auto why = hosting::whyNotInLife(*action, nameOf, [&](NodeId node) {
+            known = node && node.value <= lives.size();
+            return known ? lives[node.value - 1] : trace::Life::Up;
+        });
+        return known ? why : std::nullopt;
+    }
+
+    /// The scenario causes the same faults at the same times. What the programs do is up to them.
+    [[nodiscard]] Result<std::string> scenario() const override
+    {
+        auto scenario = settings->scenario;
+        std::erase_if(scenario.cluster.settings,
+                      [](const scenario::Setting& each) { return each.key == "folder"; });
+        scenario.cluster.settings.push_back({"folder", settings->program.folder.string()});
+        if (!hasActs && !scenario.text.empty()) {
+            return Result<std::string>(boost::system::in_place_value, textOf(scenario, true));
+        }
+        auto text =
+            fmt::format("# {}\n{}\n", scenario.title.empty() ? "My own nodes" : scenario.title,
+                        toText(scenario.cluster));
+        for (const auto& performed : acts) {
+            const auto* act = std::get_if<scenario::Act>(&performed.statement);
+            if (act != nullptr && std::holds_alternative<scenario::MessageAction>(*act)) {
+                return fail("a scenario cannot repeat '" + toText(*act)
+                            + "', because the messages of programs have other numbers in each run: "
+                              "save the recorded run instead");
+            }
+            text += fmt::format(
+                "at {} {}\n",
+                toScenarioText(std::chrono::floor<std::chrono::milliseconds>(performed.at)),
+                toText(performed.statement));
+        }
+        text += scenario.lines.empty() ? "" : "\n# The lines of the scenario that was opened:\n";
+        for (const auto& line : scenario.lines) {
+            text += "# " + toText(line) + "\n";
+        }
+        return Result<std::string>(boost::system::in_place_value, std::move(text));
+    }
+
+    [[nodiscard]] Result<void> save(const std::string& path,
+                                    const Progress& progress) const override
+    {
+        return hosting::save(
+            *ownStates, last, path,
+            over ? std::vector<judge::Check>() : checksOfPrograms(*trace, last, false), progress);
+    }
+};
+
+} // namespace
+
+SourceViewPtr ProgramSource::view(const Playback*)
+{
+    auto view = std::make_shared<ProgramView>();
+    view->trace = m_past.states->trace();
+    view->states = view->ownStates = m_past.states;
+    view->last = m_past.last;
+    view->now = m_past.now;
+    view->settings = m_programs->settings;
+    view->acts = m_past.performed;
+    view->over = m_past.result != nullptr;
+    view->hasActs = !m_past.acts.empty();
+    if (hasPrograms()) {
+        const auto& cluster = host().world().cluster();
+        for (const auto node : cluster.nodes()) {
+            view->lives.push_back(cluster.lifeOf(node));
+        }
+    }
+    return view;
+}
+
+/// snapshot: with what the playback says.
+Status ProgramSource::status(const Snapshot& snapshot) const
+{
+    using Kind = Status::Kind;
+    using Phase = programs::World::Phase;
+    if (const auto& result = m_past.result) {
+        return {result->good()                ? Kind::JudgedGood
+                    : m_past.differed         ? Kind::JudgedBadAfterRepeating
+                    : result->problem.empty() ? Kind::JudgedBad
+                                              : Kind::EndedEarly};
+    }
+    if (const auto& repetition = m_programs->repetition) {
+        return {Kind::Repeating, {}, static_cast<std::uint64_t>(repetition->percent())};
+    }
+    if (snapshot.status.kind == Kind::Stopped) {
+        return snapshot.status;
+    }
+    if (!snapshot.running) {
+        return {m_programs->byHand ? Kind::ByHand : Kind::Paused};
+    }
+    const auto phase = hasPrograms() ? host().world().phase() : Phase::Starting;
+    return {phase == Phase::Starting     ? Kind::WaitingForInit
+                : phase == Phase::Asking ? Kind::Running
+                                         : Kind::WaitingForAgreement};
+}
+
+void ProgramSource::describe(Snapshot& snapshot) const
+{
+    snapshot.status = status(snapshot);
+    snapshot.running = snapshot.running || m_programs->repetition;
+    snapshot.finished = m_past.result != nullptr;
+    snapshot.pace.kind = m_programs->byHand ? Pace::Kind::ByHand : Pace::Kind::Scaled;
+    snapshot.checks = checksOfPrograms(*m_past.states->trace(), m_past.last, snapshot.finished);
+    describeLines(m_past.lines, m_past.remarks, m_past.last, snapshot);
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,48 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/scenario/parser/scenario.h"
+#include "engine/session/session.h"
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lightcone::programs {
+struct KeptRun;
+struct Settings;
+} // namespace lightcone::programs
+
+namespace lightcone::session {
+
+/// A run of a person's own program that has been checked, but not started.
+struct ProgramPlan
+{
+    std::string file; ///< the program, as it was found
+    std::vector<std::string> arguments;
+    std::string folder;
+    std::uint32_t nodes = 0;
+    std::shared_ptr<const programs::Settings> settings;
+    std::uint32_t repeats = 1; ///< so many runs must pass
+};
+
+struct WorkloadCard
+{
+    std::string name;
+    std::string text;
+};
+
+std::vector<WorkloadCard> workloadCards();
+
+/// Starts nothing.
+Result<ProgramPlan> planPrograms(scenario::Scenario);
+
+/// Starts the programs. Call it only for a plan that the person has seen or typed.
+std::unique_ptr<Session> startPrograms(const ProgramPlan&);
+
+/// Shows a run of the plan that is over. It starts the programs only to go on from an earlier
+/// event.
+std::unique_ptr<Session> openKeptRun(const ProgramPlan&, const programs::KeptRun&);
+
+} // namespace lightcone::session

@@ -1,0 +1,455 @@
+#include "engine/real/programs/workloads/clients.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <fmt/format.h>
+
+namespace lightcone::programs {
+
+namespace json = boost::json;
+using history::Ending;
+using trace::Event;
+using trace::Kind;
+
+namespace {
+
+/// Maelstrom's errors after which a request has certainly not happened and never will.
+bool isDefinite(std::int64_t code)
+{
+    constexpr std::array codes{1, 10, 11, 12, 14, 20, 21, 22, 30};
+    return std::ranges::find(codes, code) != codes.end();
+}
+
+std::string typeOf(const json::object& body)
+{
+    const auto* text = memberOf(body, "type").if_string();
+    return text != nullptr ? std::string(text->data(), text->size()) : std::string();
+}
+
+/// Operations that our own loop has begun too late are made up for, but no longer stalls.
+constexpr Duration mostBacklog = std::chrono::milliseconds(50);
+constexpr Duration longestLastReads = std::chrono::seconds(10);
+
+double secondsOf(Duration time)
+{
+    return std::chrono::duration<double>(time).count();
+}
+
+} // namespace
+
+Duration maelstromTimeoutOf(const Workload& workload, Duration latency)
+{
+    return workload.name == "lin-kv"
+        ? std::clamp<Duration>(10 * latency, std::chrono::seconds(1), longestTime)
+        : maelstromTimeout;
+}
+
+Clients::Clients(const Workload& workload, const WorkloadSettings& terms, const ClientLoad& load,
+                 const Dice& dice, Cluster& cluster, Journal& journal)
+    : m_workload(&workload)
+    , m_load(load)
+    , m_cluster(&cluster)
+    , m_journal(&journal)
+    , m_judge(workload.judge(terms))
+    , m_generator(workload.generator(terms))
+    , m_requestDice(dice.fork(1))
+    , m_turnDice(dice.fork(2))
+{
+    const auto& nodes = cluster.nodes();
+    m_load.rate = 0;
+    m_planned = load.clientsOf(static_cast<std::uint32_t>(nodes.size()));
+    for (std::size_t i = 0; i < m_planned; ++i) {
+        add(nodes[i % nodes.size()]);
+    }
+    logClients();
+}
+
+Clients::Client& Clients::add(NodeId node)
+{
+    m_clients.push_back({{}, node, static_cast<std::uint32_t>(m_clients.size())});
+    renew(m_clients.back());
+    return m_clients.back();
+}
+
+void Clients::logClients()
+{
+    std::vector<NodeId> ids;
+    ids.reserve(m_clients.size());
+    for (const auto& client : m_clients) {
+        ids.push_back(client.id);
+    }
+    m_cluster->log()->clients(m_journal->last(), std::move(ids));
+}
+
+bool Clients::hasRoom(NodeId node) const
+{
+    return m_newest < trace::mostPlannedClients
+        || std::ranges::any_of(m_clients,
+                               [node](const Client& each) { return each.isFreeFor(node); });
+}
+
+Clients::Client& Clients::freeFor(NodeId node)
+{
+    const auto free = std::ranges::find_if(
+        m_clients, [node](const Client& each) { return each.isFreeFor(node); });
+    if (free != m_clients.end()) {
+        return *free;
+    }
+    auto& added = add(node);
+    logClients();
+    return added;
+}
+
+void Clients::submit(NodeId node, json::object body, EventId act)
+{
+    start(freeFor(node), std::move(body), false, act);
+}
+
+void Clients::probe(NodeId node, json::object body, EventId cause)
+{
+    auto& client = freeFor(node);
+    client.probes = true;
+    ask(client, std::move(body), false, cause);
+}
+
+/// A client whose request has an unknown end is replaced by a new one, because the old request may
+/// still be answered.
+void Clients::renew(Client& client)
+{
+    client.process = ++m_processes;
+    if (m_newest < trace::mostPlannedClients) {
+        client.id = clientId(++m_newest);
+    }
+}
+
+void Clients::begin(double rate)
+{
+    const auto now = m_journal->played();
+    if (m_load.rate > 0) {
+        m_askingTime += now - m_since;
+        m_wanted += m_load.rate * secondsOf(now - m_since);
+    }
+    m_load.rate = rate;
+    m_since = now;
+    m_next = rate > 0 ? now : Instant::max();
+}
+
+Instant Clients::due() const
+{
+    auto due = Instant::max();
+    for (const auto& client : m_clients) {
+        if (client.open) {
+            due = std::min(due, client.deadline);
+        } else if (client.place < m_planned) {
+            due = std::min(due, m_next);
+        }
+    }
+    return due;
+}
+
+std::size_t Clients::open() const
+{
+    return static_cast<std::size_t>(std::ranges::count_if(
+        m_clients, [](const Client& client) { return client.open.has_value(); }));
+}
+
+void Clients::serve()
+{
+    const auto now = m_journal->played();
+    for (auto& client : m_clients) {
+        if (client.open && client.deadline <= now) {
+            timeOut(client);
+        }
+    }
+    if (m_next > now) {
+        return;
+    }
+    std::vector<Client*> free;
+    for (std::size_t i = 0; i < m_planned; ++i) {
+        if (!m_clients[i].open) {
+            free.push_back(&m_clients[i]);
+        }
+    }
+    // The n-th operation and the gap after it are the same in every run with this seed.
+    while (m_next <= now && !free.empty()) {
+        std::swap(free[m_turnDice.next() % free.size()], free.back());
+        auto& client = *free.back();
+        free.pop_back();
+        const Duration gap(static_cast<std::int64_t>(2e9 * m_turnDice.unit() / m_load.rate));
+        m_next = std::max(m_next, now - mostBacklog) + gap;
+        ++m_generated;
+        start(client, m_generator->next({client.place, client.process, client.node}, m_requestDice),
+              false);
+    }
+}
+
+/// Whether a fault can explain that the open request fails. Maelstrom takes no partition for that.
+bool Clients::faultExcuses(const Client& client) const
+{
+    return (!client.calm || client.calm != m_cluster->calm())
+        && (!m_load.asMaelstrom || m_cluster->hasStoppedNodes());
+}
+
+void Clients::timeOut(Client& client)
+{
+    client.open->excused = faultExcuses(client) || m_load.timeout < maelstromTimeout;
+    if (client.calm && client.calm == m_cluster->calm()) {
+        m_answerCounts.try_emplace(client.node, AnswerCounts{false, client.open->request});
+    }
+    if (!m_stray) {
+        m_stray = client.stray;
+    }
+    end(client, Ending::Unknown, node::Answer::Unknown, {});
+}
+
+void Clients::readAll()
+{
+    m_lastReadsEnd = m_journal->played() + longestLastReads;
+    for (const auto node : m_cluster->nodes()) {
+        readOn(freeFor(node));
+    }
+}
+
+void Clients::readOn(Client& client)
+{
+    if (m_journal->played() >= m_lastReadsEnd) {
+        return;
+    }
+    if (auto body =
+            m_generator->last({client.place, client.process, client.node}, client.lastReads)) {
+        if (client.lastReads++ == 0) {
+            m_silent.insert(client.node);
+        }
+        start(client, std::move(*body), true);
+    }
+}
+
+void Clients::start(Client& client, json::object body, bool last, EventId cause)
+{
+    ++m_operations;
+    ask(client, std::move(body), last, cause);
+}
+
+void Clients::ask(Client& client, json::object body, bool last, EventId cause)
+{
+    const auto type = typeOf(body);
+    const RequestId id{client.id, static_cast<std::uint32_t>(++client.sent)};
+    body["msg_id"] = client.sent;
+    const auto described = m_cluster->bodies().add(body, trace::Channel::Request);
+    Event event{cause, {}, client.id, client.node, Kind::Request};
+    event.tag = described.tag;
+    event.request = id;
+    event.payload = described.payload;
+    WorkloadOperation operation;
+    operation.process = client.process;
+    operation.node = client.node;
+    operation.asked = body;
+    operation.last = last;
+    operation.client = client.place;
+    operation.request = m_journal->add(std::move(event));
+    operation.at = m_journal->now();
+    if (!client.probes) {
+        ++m_counts.asked;
+        m_asked.try_emplace(type, operation.request);
+        m_judge->begun(operation);
+    }
+    client.deadline = m_journal->played() + m_load.timeout;
+    client.calm = m_cluster->calm();
+    client.stray.reset();
+    const auto request = operation.request;
+    client.open = std::move(operation);
+    m_cluster->ask(client.id, client.node, std::move(body), id, request);
+}
+
+void Clients::end(Client& client, Ending ending, node::Answer answer, EventId heard)
+{
+    auto operation = std::move(*client.open);
+    client.open.reset();
+    Event event{operation.request, {}, client.id, client.node, Kind::Reply};
+    event.detail = static_cast<std::uint8_t>(answer);
+    event.request = {client.id, static_cast<std::uint32_t>(client.sent)};
+    if (heard) {
+        const auto& delivered = (*m_journal->trace())[heard];
+        event.tag = delivered.tag;
+        event.payload = delivered.payload;
+    }
+    operation.reply = m_journal->add(std::move(event));
+    operation.until = m_journal->now();
+    // A read without an answer has no effect, so it counts as failed.
+    const auto type = typeOf(operation.asked);
+    operation.ending = ending == Ending::Unknown && type == "read" ? Ending::Failed : ending;
+    const bool isProbe = std::exchange(client.probes, false);
+    if (m_observer) {
+        m_observer(operation, isProbe);
+    }
+    if (!isProbe) {
+        count(operation, ending);
+        m_judge->ended(operation);
+    }
+    if (operation.ending == Ending::Unknown) {
+        const auto before = client.id;
+        renew(client);
+        if (client.id != before) {
+            logClients();
+        }
+    }
+    if (!isProbe) {
+        goOn(client, operation);
+    }
+}
+
+void Clients::count(const WorkloadOperation& operation, Ending ending)
+{
+    m_counts.answered += ending == Ending::Ok ? 1 : 0;
+    m_counts.refused += ending == Ending::Failed ? 1 : 0;
+    m_counts.unknown += ending == Ending::Unknown ? 1 : 0;
+    if (ending == Ending::Ok) {
+        ++m_answered[typeOf(operation.asked)];
+        if (operation.last) {
+            m_silent.erase(operation.node);
+        }
+    }
+}
+
+/// Sends the next request of the operation, or counts its end.
+void Clients::goOn(Client& client, const WorkloadOperation& ended)
+{
+    if (auto body = m_generator->after(ended)) {
+        ask(client, std::move(*body), ended.last, ended.reply);
+        return;
+    }
+    if (ended.ending == Ending::Ok) {
+        ++m_succeeded;
+    } else if (!m_firstFailure) {
+        m_firstFailure = ended.reply;
+    }
+    if (ended.last) {
+        readOn(client);
+    }
+}
+
+void Clients::hear(NodeId id, const Message& message, EventId event)
+{
+    const auto found = std::ranges::find(m_clients, id, &Client::id);
+    if (found == m_clients.end() || !found->open) {
+        return; // an answer that came too late, or once more
+    }
+    const auto expected = typeOf(found->open->asked) + "_ok";
+    if (const auto question = message.number("in_reply_to"); question != found->sent) {
+        const bool late = question && *question >= 1 && *question < found->sent;
+        if (!late && (message.type() == expected || message.type() == "error")) {
+            found->stray = {whyNoAnswer(message, found->sent), event};
+        }
+        return;
+    }
+    m_answerCounts[found->node].answers = true;
+    found->open->excused = faultExcuses(*found);
+    if (message.type() == "error") {
+        const bool definite = isDefinite(message.number("code").value_or(0));
+        end(*found, definite ? Ending::Failed : Ending::Unknown,
+            definite ? node::Answer::Refused : node::Answer::Unknown, event);
+        return;
+    }
+    if (message.type() != expected) {
+        m_breaches.push_back(Verdict::broken(fmt::format("{} answered {}; expected the type {}",
+                                                         m_cluster->nameOf(found->node),
+                                                         quoteLine(message.line), expected),
+                                             event)
+                                 .on(WorkloadJudge::formRule));
+        end(*found, Ending::Unknown, node::Answer::Unknown, event);
+        return;
+    }
+    m_cluster->schemas().checkAnswer(message, m_workload->topology ? "messages" : "value", event);
+    found->open->answer = message.body;
+    end(*found, Ending::Ok, node::Answer::Done, event);
+}
+
+Figures Clients::figures() const
+{
+    Figures figures;
+    figures.operations = m_operations;
+    figures.succeeded = m_succeeded;
+    if (m_askingTime > Duration::zero()) {
+        figures.wantedRate = m_wanted / secondsOf(m_askingTime);
+        figures.reachedRate = static_cast<double>(m_generated) / secondsOf(m_askingTime);
+    }
+    return figures;
+}
+
+void Clients::judgeAnswers(WorkloadResult& verdict) const
+{
+    const auto before = std::ssize(verdict.breaches);
+    const auto fails = [&](EventId event, std::string text) {
+        verdict.breaches.push_back(
+            Verdict::broken(std::move(text), event).on(WorkloadJudge::answerRule));
+    };
+    for (const auto& [type, first] : m_asked) {
+        if (!m_answered.contains(type)) {
+            fails(first, fmt::format("no {} was answered well", type));
+        }
+    }
+    for (const auto& [node, answers] : m_answerCounts) {
+        if (!answers.answers) {
+            fails(answers.firstIgnored,
+                  fmt::format("{} has never answered a request within {}", m_cluster->nameOf(node),
+                              toText(m_load.timeout)));
+        }
+    }
+    for (const auto node : m_silent) {
+        fails({}, fmt::format("{} has not answered the last read", m_cluster->nameOf(node)));
+    }
+    if (m_asked.empty() && !m_load.mayRest) {
+        fails({}, "nothing was asked");
+    }
+    // The cause comes before all that follows from it.
+    if (m_stray && std::ssize(verdict.breaches) > before) {
+        verdict.breaches.insert(
+            verdict.breaches.begin(),
+            Verdict::broken(m_stray->text, m_stray->event).on(WorkloadJudge::answerRule));
+    } else if (m_stray) {
+        verdict.remarks.push_back(*m_stray);
+    }
+}
+
+void Clients::judgeFigures(WorkloadResult& verdict) const
+{
+    const auto reached = figures();
+    if (const auto wanted = m_load.availability; wanted && reached.availability() < *wanted) {
+        verdict.breaches.push_back(
+            Verdict::broken(
+                fmt::format(
+                    "{} of {} operations did not succeed: the availability is {}, expected {}",
+                    m_operations - m_succeeded, m_operations, shareText(reached.availability()),
+                    shareText(*wanted)),
+                m_firstFailure)
+                .on(WorkloadJudge::availabilityRule));
+    }
+    // Random gaps alone miss the number by less than its square root.
+    const auto missing = m_wanted - static_cast<double>(m_generated);
+    if (missing > m_wanted / 10 && missing > 2 * std::sqrt(m_wanted)) {
+        verdict.remarks.push_back(
+            {fmt::format("the rate was {:.1f}/s instead of {:g}/s, because each client waits for "
+                         "its answer: more clients would ask more",
+                         reached.reachedRate, reached.wantedRate)});
+    }
+}
+
+WorkloadResult Clients::verdict() const
+{
+    auto verdict = m_judge->verdict();
+    verdict.breaches.insert(verdict.breaches.end(), m_breaches.begin(), m_breaches.end());
+    judgeAnswers(verdict);
+    judgeFigures(verdict);
+    for (const auto& refusal : m_cluster->schemas().refusals()) {
+        if (m_load.asMaelstrom) {
+            verdict.breaches.push_back(
+                Verdict::broken(refusal.text, refusal.event).on(WorkloadJudge::formRule));
+        } else {
+            verdict.remarks.push_back(refusal);
+        }
+    }
+    return verdict;
+}
+
+} // namespace lightcone::programs

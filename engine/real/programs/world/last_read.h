@@ -1,0 +1,13 @@
+#pragma once
+
+#include "engine/real/programs/maelstrom/message.h"
+
+#include <optional>
+
+namespace lightcone::programs {
+
+/// What a node's card shows after this answer to a client: {"lastRead": "0-4, 7", "count": 6}.
+/// Nothing if it answers no read.
+std::optional<boost::json::object> lastReadOf(const Message&);
+
+} // namespace lightcone::programs

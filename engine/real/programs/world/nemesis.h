@@ -1,0 +1,66 @@
+#pragma once
+
+#include "engine/core/dice.h"
+#include "engine/real/programs/vocabulary.h"
+#include "engine/real/programs/world/cluster.h"
+#include "engine/real/programs/world/periodic_faults.h"
+#include "engine/real/support/hosting/partitions.h"
+
+#include <functional>
+#include <optional>
+#include <set>
+#include <vector>
+
+namespace lightcone::programs {
+
+enum class NemesisFault : std::uint8_t { Partition, Kill, Pause };
+
+/// Records the fault as an act, and causes it.
+using CauseFault = std::function<void(const sim::Action&)>;
+
+struct Settings;
+
+/// Begins and ends the faults that no line asks for, in turn. The periodic faults share a schedule:
+/// the cluster is healthy for one interval, faulty for the next, and so on. Each fault of --nemesis
+/// has its own, with anything up to two intervals. Its partitions are Maelstrom's; its kills and
+/// pauses choose their nodes as Jepsen does.
+class Nemesis
+{
+public:
+    /// The settings must outlive it. dice: those of the run.
+    Nemesis(const Settings&, const Dice& dice, const Cluster&, const Journal&, CauseFault);
+
+    /// A partition of --nemesis begins at once. A kill or a pause can hit all nodes, so clients get
+    /// some of their time before it.
+    void begin();
+
+    [[nodiscard]] Instant due() const;
+    void serve();
+
+    /// Ends all schedules, and mends only the periodic faults.
+    void end();
+
+private:
+    struct Schedule
+    {
+        std::optional<NemesisFault> fault; ///< nothing: the periodic faults
+        Dice dice;
+        Instant due = Instant::max();
+        bool active = false;
+        std::vector<sim::Action> mends{};
+    };
+
+    void strike(Schedule&);
+    void strike(Schedule&, const PeriodicFault&);
+    void stopNode(Schedule&, NodeId, bool kills);
+    void mend(Schedule&);
+
+    const Settings* m_settings;
+    const Cluster* m_cluster;
+    const Journal* m_journal;
+    CauseFault m_cause;
+    std::vector<Schedule> m_schedules;
+    Instant m_askingEnd{};
+};
+
+} // namespace lightcone::programs

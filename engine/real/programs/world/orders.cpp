@@ -1,0 +1,198 @@
+#include "engine/real/programs/world/orders.h"
+
+#include "engine/faults/actions/verbs.h"
+#include "engine/scenario/parser/binding.h"
+#include "engine/scenario/parser/suggestion.h"
+
+namespace lightcone::programs {
+
+namespace {
+
+using scenario::Expect;
+
+/// A plan with the names of all nodes and services, also of those that have not been used.
+scenario::Plan namesFor(const Settings& settings, const trace::About& about)
+{
+    scenario::Plan plan;
+    plan.about = about;
+    auto& members = plan.about.members;
+    members.clear();
+    for (std::uint32_t i = 0; i < settings.nodes + Services::names.size(); ++i) {
+        members.push_back({NodeId(i + 1),
+                           i < settings.nodes ? settings.terms.names.of(NodeId(i + 1))
+                                              : std::string(Services::names[i - settings.nodes]),
+                           {}});
+    }
+    return plan;
+}
+
+Result<Order> requestOrder(const scenario::Request& request, const Settings& settings,
+                           const scenario::BindingContext& context, std::int64_t fresh)
+{
+    if (request.from) {
+        return fail("each node has its own clients: expected a request without 'from'");
+    }
+    auto body = readRequest(*settings.workload, request.words.text, fresh);
+    if (!body) {
+        return failAt(request.words.place(), body.error().message);
+    }
+    const auto to = request.to ? scenario::nodeOf(*request.to, context) : Result<NodeId>(NodeId{});
+    if (!to) {
+        return to.error();
+    }
+    if (to->value > settings.nodes) {
+        return fail("only a program takes requests: expected a node such as n1");
+    }
+    return Order(SendRequest{std::move(*body), *to});
+}
+
+Result<Order> loadOrder(const scenario::Load& load)
+{
+    if (load.stop) {
+        return Order(SetRate{});
+    }
+    if (load.settings.size() != 1 || load.settings.front().key != "rate") {
+        return fail(
+            "the workload decides what programs are asked: expected load rate=100/s or load stop");
+    }
+    const auto rate = readRate(load.settings.front().value);
+    if (!rate) {
+        return rate.error();
+    }
+    return Order(SetRate{*rate});
+}
+
+/// Why programs cannot have this fault at any time; nullptr if they can.
+template <class Fault>
+const char* whyNever(const Fault& fault, const Settings& settings)
+{
+    Duration time{};
+    if constexpr (sim::plainVerb<Fault> != acts::Verb::Other) {
+        if (const auto* why = acts::cardOf(sim::plainVerb<Fault>).notInPrograms) {
+            return why;
+        }
+    }
+    if constexpr (requires { fault.node; }
+                  && !std::is_same_v<Fault, sim::Isolate> && !std::is_same_v<Fault, sim::Rejoin>) {
+        if (fault.node.value > settings.nodes) {
+            return "a service never fails: expected a node such as n1";
+        }
+    } else if constexpr (requires { fault.from; }) {
+        if (fault.from && fault.from == fault.to) {
+            return "a link has two ends: expected two different nodes";
+        }
+    }
+    if constexpr (requires { fault.by; }) {
+        time = fault.by;
+    } else if constexpr (requires { fault.rule.delay; }) {
+        time = fault.rule.delay;
+    } else if constexpr (requires { fault.change; }) {
+        if (fault.change.bandwidth) {
+            return "only a simulated link has a bandwidth: expected latency or loss";
+        }
+        time = fault.change.reorderBy.value_or(time);
+    }
+    return time < Duration::zero() || time > longestTime ? "expected a time of at most a day"
+                                                         : nullptr;
+}
+
+Result<void> checkLine(const scenario::Line& line, const Settings& settings,
+                       const trace::About& about)
+{
+    const auto* act = std::get_if<scenario::Act>(&line.statement);
+    if ((line.when && line.when->kind == scenario::When::Kind::Event)
+        || (act != nullptr && std::holds_alternative<scenario::MessageAction>(*act))) {
+        return fail(
+            "the events of programs have other numbers in each run: expected a time or a rule");
+    }
+    if (std::holds_alternative<scenario::Ask>(line.statement)) {
+        return fail("programs do not wait for an answer: expected say instead of ask");
+    }
+    if (const auto* expect = std::get_if<Expect>(&line.statement); expect != nullptr
+        && (expect->when == Expect::When::Linearizable || expect->when == Expect::When::NoWriteLost
+            || expect->when == Expect::When::NoWriteErased)) {
+        return fail("the workload judges the history of programs: expected no line for it");
+    }
+    // A query may name a field that no program has shown yet.
+    if (act != nullptr && toText(*act).find('(') == std::string::npos) {
+        if (const auto order = orderOf(line.statement, settings, about); !order) {
+            return order.error();
+        }
+    }
+    if (const auto* expect = std::get_if<Expect>(&line.statement);
+        expect != nullptr && expect->when == Expect::When::Broken && !expect->query.text.empty()) {
+        std::vector<std::string> names;
+        for (const auto& rule : about.card.invariants) {
+            if (rule.name != programRule) {
+                names.push_back(rule.name);
+            }
+        }
+        const auto& name = expect->query.text;
+        const bool remarked = name == WorkloadJudge::twiceRule
+            && (about.card.id == "broadcast" || about.card.id == "g-set");
+        if (!remarked && std::ranges::find(names, name) == names.end()) {
+            return fail("'" + name + "' is not a check of " + about.card.id + ": "
+                        + scenario::suggestion(name, names));
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+Result<void> checkLines(const Settings& settings)
+{
+    auto about = aboutOf(settings);
+    for (std::uint32_t i = 0; i <= settings.load.clientsOf(settings.nodes); ++i) {
+        about.clients.push_back("c" + std::to_string(i + 1));
+    }
+    for (const auto& line : settings.scenario.lines) {
+        if (const auto good = checkLine(line, settings, about); !good) {
+            return good.error().line != 0 ? good.error() : failAt(line.place, good.error().message);
+        }
+    }
+    return {};
+}
+
+Result<Order> orderOf(const scenario::Statement& statement, const Settings& settings,
+                      const trace::About& about, const query::Cluster* nodes, std::int64_t fresh)
+{
+    if (std::holds_alternative<scenario::Stop>(statement)) {
+        return Order(JudgeNow{});
+    }
+    const auto* act = std::get_if<scenario::Act>(&statement);
+    if (act == nullptr) {
+        return fail("only actions on the cluster can be done by hand, not '" + toText(statement)
+                    + "'");
+    }
+    if (std::holds_alternative<acts::SetCpu>(*act)) {
+        return fail("only a simulation can slow a processor");
+    }
+    if (std::holds_alternative<acts::Reseed>(*act)) {
+        return fail("only a simulation can be reseeded");
+    }
+    if (std::holds_alternative<scenario::Fire>(*act)
+        || std::holds_alternative<scenario::SetClock>(*act)
+        || std::holds_alternative<scenario::SetDisk>(*act)) {
+        return fail("a program has its own timers, clock and disk, which cannot be changed");
+    }
+    if (const auto* load = std::get_if<scenario::Load>(act)) {
+        return loadOrder(*load);
+    }
+    const auto plan = namesFor(settings, about);
+    const scenario::BindingContext context{&plan, nodes};
+    if (const auto* request = std::get_if<scenario::Request>(act)) {
+        return requestOrder(*request, settings, context, fresh);
+    }
+    auto action = scenario::actionOf(*act, context);
+    if (!action) {
+        return action.error();
+    }
+    if (const auto* why =
+            std::visit([&](const auto& fault) { return whyNever(fault, settings); }, *action)) {
+        return fail(why);
+    }
+    return Order(std::move(*action));
+}
+
+} // namespace lightcone::programs

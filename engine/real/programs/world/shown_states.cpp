@@ -1,0 +1,57 @@
+#include "engine/real/programs/world/shown_states.h"
+
+#include "engine/analysis/checkers/workloads/exact_json.h"
+
+#include <utility>
+
+namespace lightcone::programs {
+
+ShownStates::ShownStates()
+    : m_log(std::make_shared<trace::StateLog>(
+        [shapes = m_shapes](BytesView text, const describe::ShapePtr& shape) {
+            boost::system::error_code ignored; // it was read before
+            return shapes->value(judge::parseExactly(text, ignored), shape);
+        }))
+{
+}
+
+bool ShownStates::state(EventId step, NodeId node, std::string_view text)
+{
+    boost::system::error_code error;
+    const auto state = judge::parseExactly(text, error);
+    if (error || !state.is_object()) {
+        return false;
+    }
+    if (!std::exchange(m_shown, true) && m_shape) {
+        m_shape = nullptr;
+        m_unread = false;
+        m_log->forgetStates();
+    }
+    keep(step, node, state.get_object(), text);
+    return true;
+}
+
+void ShownStates::lastRead(EventId step, NodeId node, const boost::json::object& read)
+{
+    if (!m_shown) {
+        keep(step, node, read, judge::jsonText(read));
+    }
+}
+
+void ShownStates::keep(EventId step, NodeId node, const boost::json::object& state,
+                       std::string_view text)
+{
+    if (!m_unread) {
+        const auto shape = m_shapes->record("State", state);
+        const auto joined = m_shape ? m_shapes->join(m_shape, shape) : shape;
+        const auto unread = m_shapes->unread("State");
+        m_unread = shape == unread || joined->kind != describe::ShapeKind::Record;
+        m_shape = m_unread ? unread : joined;
+    }
+    if (m_log->stateAt(step, node).first != text) {
+        m_log->state(step, node, Bytes(text));
+        ++m_changes;
+    }
+}
+
+} // namespace lightcone::programs

@@ -1,0 +1,469 @@
+#include "engine/real/programs/world/world.h"
+
+#include "engine/analysis/checkers/workloads/histories.h"
+#include "engine/real/programs/challenges/targets.h"
+#include "engine/real/programs/follow/explain.h"
+#include "engine/sim/lines.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/duration_text.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::programs {
+
+namespace json = boost::json;
+using trace::Kind;
+using namespace std::chrono_literals;
+
+namespace {
+
+constexpr std::size_t mostViolations = 100; ///< the trace records at most this many of each rule
+
+} // namespace
+
+World::World(const Settings& settings, const process::Watchdog& watchdog)
+    : m_settings(settings)
+    , m_dice(settings.seed)
+    , m_journal(aboutOf(settings))
+    , m_cluster(settings.program, settings.nodes, settings.terms.names, settings.network,
+                m_dice.fork(1), settings.load.asMaelstrom, watchdog, m_journal,
+                [this](NodeId client, NodeId from, const Message& message, EventId event) {
+                    hear(client, from, message, event);
+                })
+    , m_clients(*settings.workload, settings.terms, settings.load, m_dice.fork(2), m_cluster,
+                m_journal)
+    , m_nemesis(settings, m_dice, m_cluster, m_journal,
+                [this](const sim::Action& fault) { causeOwn(fault); })
+    , m_script(*this)
+    , m_namedClients(m_clients.newest())
+{
+    // Queries can ask for errors even if none comes.
+    m_cluster.bodies().add({{"type", "error"}, {"code", 0}}, trace::Channel::Reply);
+    if (auto checker = settings.challenge != nullptr
+            ? checkerOf(*settings.challenge, settings.workload->name, m_cluster.nodes(),
+                        settings.terms.names)
+            : nullptr) {
+        m_prober.emplace(std::move(checker), std::max(settings.settle, maelstromTimeout), m_clients,
+                         m_cluster, m_journal);
+    }
+}
+
+const std::shared_ptr<const trace::LoggedStates>& World::states()
+{
+    if (m_states && m_describedVersion == m_cluster.version()) {
+        return m_states;
+    }
+    auto about = aboutOf(m_settings);
+    about.card.message = m_cluster.bodies().typesOf(trace::Channel::Message);
+    about.card.request = m_cluster.bodies().typesOf(trace::Channel::Request);
+    about.card.reply = m_cluster.bodies().typesOf(trace::Channel::Reply);
+    about.card.state = m_cluster.states().shape();
+    about.members = m_cluster.members();
+    for (std::uint32_t client = 1; client <= m_namedClients; ++client) {
+        about.clients.push_back(m_cluster.nameOf(clientId(client)));
+    }
+    m_journal.describe(std::move(about));
+    m_describedVersion = m_cluster.version();
+    m_states = std::make_shared<const trace::LoggedStates>(m_journal.trace(), m_cluster.log());
+    return m_states;
+}
+
+Result<void> World::take(const Input& input)
+{
+    if (over()) {
+        return fail("the run is over: step back to go on from an earlier event");
+    }
+    m_journal.setTime(input.at, input.played);
+    switch (input.kind) {
+    case Input::Kind::Start:
+        m_cluster.start();
+        for (const auto node : m_cluster.nodes()) {
+            greet(node);
+        }
+        break;
+    case Input::Kind::Arrival:
+        m_cluster.deliverNext();
+        break;
+    case Input::Kind::Alarm:
+        checkGreetings();
+        m_nemesis.serve();
+        m_clients.serve();
+        break;
+    case Input::Kind::Line:
+        m_cluster.hear(input.node, input.text);
+        break;
+    case Input::Kind::Note:
+        m_cluster.note(input.node, input.text);
+        break;
+    case Input::Kind::Exit:
+        m_cluster.ended(input.node, input.text);
+        break;
+    case Input::Kind::Act: {
+        const auto statement = hosting::readOrder(input.text);
+        if (const auto done = statement ? perform(*statement) : statement.error(); !done) {
+            return done.error();
+        }
+        break;
+    }
+    case Input::Kind::Remark:
+        m_journal.say(Kind::Note, input.node, input.about, input.text);
+        break;
+    case Input::Kind::Failure:
+        m_cluster.fail(input.text, input.node ? m_cluster.stepOf(input.node) : EventId{});
+        break;
+    }
+    if (m_clients.newest() > m_namedClients) {
+        m_namedClients = std::min(2 * m_clients.newest(),
+                                  trace::mostPlannedClients); // seldom, because readers start over
+        renewTrace();
+    }
+    if (!m_cluster.problem()) {
+        advance();
+    }
+    if (m_cluster.problem() && !over()) {
+        finish();
+    }
+    return {};
+}
+
+Instant World::due() const
+{
+    auto due = std::min({m_clients.due(), m_nemesis.due(), m_script.due(),
+                         m_prober ? m_prober->due() : Instant::max()});
+    for (const auto& each : m_greetings) {
+        due = std::min(due, each.second.deadline);
+    }
+    const bool ends = (m_phase == Phase::Resting && m_journal.played() < m_phaseEnd)
+        || (m_phase == Phase::Asking && m_script.done());
+    return ends ? std::min(due, m_phaseEnd) : due;
+}
+
+/// Sends a node its identity, and then the list of its neighbours.
+void World::greet(NodeId node)
+{
+    json::array names;
+    for (const auto each : m_cluster.nodes()) {
+        names.emplace_back(m_cluster.nameOf(each));
+    }
+    send(node,
+         {{"type", "init"}, {"node_id", m_cluster.nameOf(node)}, {"node_ids", std::move(names)}});
+}
+
+void World::tellNeighbours(NodeId node)
+{
+    json::object topology;
+    const auto all = neighboursOf(m_settings.topology, m_settings.nodes);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        json::array names;
+        for (const auto neighbour : all[i]) {
+            names.emplace_back(m_cluster.nameOf(m_cluster.nodes()[neighbour]));
+        }
+        topology[m_cluster.nameOf(m_cluster.nodes()[i])] = std::move(names);
+    }
+    send(node, {{"type", "topology"}, {"topology", std::move(topology)}});
+}
+
+void World::send(NodeId node, json::object body)
+{
+    body["msg_id"] = ++m_sent;
+    const std::string type(body["type"].as_string());
+    const auto patience =
+        m_settings.load.asMaelstrom && type == "topology" ? maelstromTimeout : m_settings.patience;
+    m_greetings[node] = {m_sent, type, patience, m_journal.played() + patience};
+    m_cluster.ask(setupClient, node, std::move(body), {}, {});
+}
+
+void World::hear(NodeId client, NodeId from, const Message& message, EventId event)
+{
+    if (client != setupClient) {
+        m_clients.hear(client, message, event);
+        return;
+    }
+    const auto greeting = m_greetings.find(from);
+    if (greeting == m_greetings.end()) {
+        return;
+    }
+    const auto expected = greeting->second.type + "_ok";
+    if (const auto question = message.number("in_reply_to"); question != greeting->second.id) {
+        if (message.type() == expected && question.value_or(0) == 0) {
+            m_cluster.fail(whyNoAnswer(message, greeting->second.id), event);
+        }
+        return;
+    }
+    m_greetings.erase(greeting);
+    if (message.type() != expected) {
+        m_cluster.fail(
+            fmt::format("{} refused to start: {}", m_cluster.nameOf(from), quoteLine(message.line)),
+            event);
+    } else if (expected == "init_ok" && m_settings.workload->topology) {
+        if (m_introduced) {
+            tellNeighbours(from);
+        } else if (m_greetings.empty()) {
+            m_introduced = true;
+            for (const auto node : m_cluster.nodes()) {
+                tellNeighbours(node);
+            }
+        }
+    } else {
+        if (expected == "topology_ok") {
+            m_cluster.schemas().checkAnswer(message, {}, event);
+        }
+        m_cluster.admit(from);
+    }
+}
+
+void World::checkGreetings()
+{
+    for (auto& [node, greeting] : m_greetings) {
+        if (greeting.deadline > m_journal.played()) {
+            continue;
+        }
+        if (m_cluster.lifeOf(node) != trace::Life::Up) {
+            greeting.deadline = m_journal.played() + greeting.patience;
+            continue;
+        }
+        m_cluster.fail(fmt::format("{} did not answer {} within {}: expected a line with "
+                                   "in_reply_to, and a flush of stdout",
+                                   m_cluster.nameOf(node), greeting.type,
+                                   toText(greeting.patience)),
+                       m_cluster.stepOf(node));
+    }
+}
+
+NodeId World::receiverOf(const SendRequest& request) const
+{
+    const auto& nodes = m_cluster.nodes();
+    const auto up = std::ranges::find(nodes, trace::Life::Up,
+                                      [this](NodeId id) { return m_cluster.lifeOf(id); });
+    return request.to ? request.to : up != nodes.end() ? *up : nodes.front();
+}
+
+std::optional<std::string> World::whyNot(const Order& order) const
+{
+    if (const auto* action = std::get_if<sim::Action>(&order)) {
+        return m_cluster.whyNot(*action);
+    }
+    if (m_phase != Phase::Asking) {
+        return m_phase == Phase::Starting ? "not all nodes have answered init yet"
+                                          : "the run is being judged";
+    }
+    const auto* request = std::get_if<SendRequest>(&order);
+    if (request != nullptr && !m_clients.hasRoom(receiverOf(*request))) {
+        return "all clients are busy";
+    }
+    return std::nullopt;
+}
+
+Result<void> World::perform(const scenario::Statement& statement)
+{
+    const auto known = states();
+    const auto state = known->at(last());
+    const query::RecordedCluster nodes(state);
+    const auto order = orderOf(statement, m_settings, known->trace()->about(), &nodes, m_fresh);
+    if (!order) {
+        return order.error();
+    }
+    if (const auto why = whyNot(*order)) {
+        return fail(*why);
+    }
+    const auto act = m_journal.say(Kind::Act, {}, {}, toText(statement));
+    m_acts.push_back(
+        {act, m_result.began ? m_journal.played() - m_begin : Duration::zero(), statement});
+    if (const auto* action = std::get_if<sim::Action>(&*order)) {
+        cause(*action, act);
+    } else if (const auto* request = std::get_if<SendRequest>(&*order)) {
+        ++m_fresh;
+        m_clients.submit(receiverOf(*request), request->body, act);
+    } else if (const auto* load = std::get_if<SetRate>(&*order)) {
+        m_clients.begin(load->rate);
+    } else {
+        stopAsking();
+    }
+    return {};
+}
+
+void World::cause(const sim::Action& action, EventId act)
+{
+    m_cluster.apply(action, act);
+    if (const auto* restart = std::get_if<sim::Restart>(&action)) {
+        greet(restart->node);
+    }
+    // A node that was paused while it started has had no time to answer.
+    if (const auto* resume = std::get_if<sim::Resume>(&action);
+        resume != nullptr && m_greetings.contains(resume->node)) {
+        auto& greeting = m_greetings.at(resume->node);
+        greeting.deadline = m_journal.played() + greeting.patience;
+    }
+}
+
+/// Causes or mends a fault that no line has asked for, and records that as an act.
+void World::causeOwn(const sim::Action& action)
+{
+    const describe::NodeNames names{[this](NodeId id) { return m_cluster.nameOf(id); }, {}};
+    cause(action,
+          m_journal.say(Kind::Act, {}, {}, sim::toLine(action, names, {}), 0, trace::actOfNemesis));
+}
+
+/// Ends the requests and all faults, so that the nodes can agree.
+void World::stopAsking()
+{
+    m_phase = Phase::Draining;
+    m_script.skip();
+    m_clients.stop();
+    m_nemesis.end();
+    const auto mend = [this](bool needed, const sim::Action& action) {
+        if (needed) {
+            causeOwn(action);
+        }
+    };
+    const auto& network = m_cluster.network();
+    mend(network.hasCuts(), sim::HealAll{});
+    mend(network.isChanged(), sim::ResetNetwork{});
+    const auto rules = network.rules();
+    mend(!rules.empty(), sim::ClearRules{});
+    m_script.script().rulesRemoved(rules, network);
+    for (const auto node : m_cluster.nodes()) {
+        mend(m_cluster.lifeOf(node) == trace::Life::Paused, sim::Resume{node});
+        mend(m_cluster.lifeOf(node) == trace::Life::Crashed, sim::Restart{node});
+    }
+}
+
+/// Enters each phase whose time has come.
+void World::advance()
+{
+    const auto now = m_journal.played();
+    if (m_phase == Phase::Starting && m_greetings.empty()) {
+        m_phase = Phase::Asking;
+        m_result.began = true;
+        m_begin = now;
+        m_phaseEnd = now + m_settings.time;
+        m_clients.begin(m_settings.load.rate);
+        m_nemesis.begin();
+        m_script.begin();
+    }
+    m_script.serve();
+    if (m_phase == Phase::Asking && now >= m_phaseEnd && m_script.done()) {
+        stopAsking();
+    }
+    if (m_phase == Phase::Draining && !m_clients.busy() && m_greetings.empty()) {
+        m_phase = m_settings.workload->readsAtEnd ? Phase::Resting : Phase::Probing;
+        m_phaseEnd = now + m_settings.settle;
+    }
+    if (m_phase == Phase::Resting && now >= m_phaseEnd
+        && (!m_prober || !m_prober->checker().isolatesNodes() || m_prober->advance())) {
+        m_phase = Phase::Reading;
+        m_clients.readAll();
+    }
+    if (m_phase == Phase::Reading && !m_clients.busy()) {
+        m_phase = Phase::Probing;
+    }
+    if (m_phase == Phase::Probing && (!m_prober || m_prober->advance())) {
+        finish();
+    }
+}
+
+void World::record(const Verdict& verdict)
+{
+    const auto& rules = m_journal.trace()->about().card.invariants;
+    const auto rule = std::ranges::find(rules, verdict.rule, &node::InvariantCard::name);
+    m_journal.record(verdict, static_cast<std::size_t>(rule - rules.begin()));
+}
+
+/// Asked after the run was judged. A line may also expect what is only a remark.
+bool World::Lines::isBroken(const scenario::PlannedLine& line)
+{
+    const auto& name = std::get<scenario::Expect>(line.line.statement).query.text;
+    const auto& found = m_world.m_result.verdict;
+    return name.empty() ? !found.breaches.empty()
+                        : std::ranges::count(found.breaches, name, &Verdict::rule)
+                + std::ranges::count(found.remarks, name, &Remark::rule)
+            > 0;
+}
+
+void World::measure()
+{
+    auto& figures = m_result.figures;
+    figures = m_clients.figures();
+    figures.lateness = m_cluster.lateness();
+    trace::forEach(*m_journal.trace(), EventId(1), last(), [&](EventId, const trace::Event& event) {
+        const bool between = !isClient(event.node) && !isClient(event.peer);
+        figures.allMessages += event.kind == Kind::Send ? 1 : 0;
+        figures.serverMessages += event.kind == Kind::Send && between ? 1 : 0;
+        m_result.lost += event.kind == Kind::Drop && between ? 1 : 0;
+    });
+    m_result.messages = figures.serverMessages;
+}
+
+void World::judge()
+{
+    auto& verdict = m_result.verdict;
+    verdict = m_clients.verdict();
+    m_result.figures.stable = verdict.stable;
+    if (const auto late = m_result.figures.lateness; late > 10ms) {
+        verdict.remarks.push_back(
+            {fmt::format("messages arrived {} late on average, because the "
+                         "machine was busy: the latencies are too high",
+                         trace::durationText(late, trace::Precision::Milliseconds))});
+    }
+    for (const auto& remark : verdict.remarks) {
+        m_journal.say(Kind::Note, {}, remark.event, remark.text);
+    }
+    recordFigures(m_result.figures, m_journal);
+    explainBreaches(*states()->trace(), verdict.breaches);
+    const judge::JudgedHistory judged{
+        .workload = {}, .rules = m_clients.rules(), .verdict = verdict};
+    for (const auto& each : judged.verdicts()) {
+        if (each.standing() == judge::Standing::NotJudged) {
+            record(each);
+        }
+    }
+    std::map<std::string, std::size_t> recorded;
+    for (const auto& breach : verdict.breaches) {
+        if (++recorded[breach.rule] <= mostViolations) {
+            record(breach);
+        }
+    }
+    m_script.finish();
+    m_result.unexpected = !std::ranges::all_of(verdict.breaches, [this](const Verdict& each) {
+        return m_script.script().expectsBroken(each.rule);
+    });
+}
+
+/// Ends the programs, judges the run, and records the verdict.
+void World::finish()
+{
+    m_phase = Phase::Over;
+    m_cluster.close();
+    m_result.problem = m_cluster.problem().value_or("");
+    m_result.counts = m_clients.counts();
+    measure();
+    recordChallenge(m_settings, m_journal);
+    if (m_result.problem.empty()) {
+        judge();
+    } else {
+        if (m_cluster.problemAt()) {
+            record(Verdict::broken(m_result.problem, m_cluster.problemAt()).on(programRule));
+        }
+        const auto& rules = m_journal.trace()->about().card.invariants;
+        for (std::size_t i = 0; i < rules.size(); ++i) {
+            if (rules[i].name != programRule) {
+                m_journal.record(Verdict::notJudged("the run ended before it could be judged"), i);
+            }
+        }
+    }
+    m_result.lines = m_script.lines();
+    m_result.remarks = m_script.remarks();
+    if (m_settings.challenge != nullptr) {
+        recordTargets(*m_settings.challenge,
+                      m_prober ? m_prober->checker().verdicts() : TargetVerdicts(), m_result,
+                      m_journal);
+    }
+    m_namedClients = m_clients.newest();
+    renewTrace();
+    m_result.states = states();
+    m_result.trace = m_journal.trace();
+}
+
+} // namespace lightcone::programs

@@ -1,0 +1,64 @@
+#pragma once
+
+#include "engine/analysis/checkers/verdict.h"
+#include "engine/core/ids.h"
+#include "engine/core/time.h"
+#include "engine/trace/lanes.h"
+#include "engine/trace/trace.h"
+
+#include <cstdint>
+#include <memory>
+#include <string>
+
+namespace lightcone::hosting {
+
+/// Records the events of a run with their numbers and times.
+class Journal
+{
+public:
+    explicit Journal(trace::About);
+
+    /// The time of the input that is being handled, since the run began.
+    [[nodiscard]] Instant now() const { return m_now; }
+
+    /// The same without the time in which the run waited for a person. Time-outs and schedules use
+    /// it.
+    [[nodiscard]] Instant played() const { return m_played; }
+
+    void setTime(Instant now, Instant played)
+    {
+        m_now = now;
+        m_played = played;
+    }
+
+    /// Continues in a new trace with the same events and this description.
+    void describe(trace::About);
+
+    /// Records the event now.
+    EventId add(trace::Event);
+
+    /// Colours the node's lane by this role and epoch from the newest event on.
+    void stepped(NodeId node, const describe::Value& role, const describe::Value& epoch)
+    {
+        m_lanes.stepped(last(), node, role, epoch);
+    }
+
+    /// Records a verdict that does not hold. rule: its place on the card.
+    EventId record(const judge::Verdict&, std::size_t rule);
+
+    /// An event whose payload is a text.
+    EventId say(trace::Kind, NodeId, EventId cause, std::string text, std::uint16_t tag = 0,
+                std::uint8_t detail = 0);
+
+    [[nodiscard]] EventId last() const { return EventId(m_trace->size()); }
+    [[nodiscard]] std::uint64_t size() const { return m_trace->size(); }
+    [[nodiscard]] const std::shared_ptr<trace::Trace>& trace() const { return m_trace; }
+
+private:
+    Instant m_now{};
+    Instant m_played{};
+    std::shared_ptr<trace::Trace> m_trace;
+    trace::LaneRecorder m_lanes;
+};
+
+} // namespace lightcone::hosting

@@ -1,0 +1,61 @@
+#include "engine/real/support/hosting/real_time_script.h"
+
+namespace lightcone::hosting {
+
+RealTimeScript::RealTimeScript(std::vector<scenario::PlannedLine> lines, Journal& journal)
+    : m_lines(std::move(lines))
+    , m_script(m_lines, {.longestWait = std::chrono::minutes(1), .realTime = true})
+    , m_journal(&journal)
+{
+}
+
+void RealTimeScript::serve()
+{
+    m_nodes.reset(); // a state can change without an event
+    if (m_begin && !m_finished) {
+        m_script.serve(*this);
+    }
+}
+
+Instant RealTimeScript::due() const
+{
+    const auto due = m_begin && !m_finished ? m_script.due(now()) : Instant::max();
+    return due == Instant::max()
+        ? due
+        : *m_begin + std::min(due.time_since_epoch(), Instant::max() - *m_begin);
+}
+
+void RealTimeScript::skip()
+{
+    m_script.leave(last());
+    m_script.setStopped(true);
+}
+
+void RealTimeScript::finish()
+{
+    m_nodes.reset();
+    m_script.finish(*this);
+    m_finished = true;
+}
+
+std::vector<script::Remark> RealTimeScript::remarks() const
+{
+    return m_script.remarks(m_finished, network(), last());
+}
+
+const query::Cluster& RealTimeScript::nodes()
+{
+    if (!m_nodes || m_state.event != last()) {
+        m_state = states().at(last());
+        m_nodes.emplace(m_state);
+    }
+    return *m_nodes;
+}
+
+EventId RealTimeScript::record(trace::Kind kind, std::string text, std::uint8_t detail,
+                               EventId cause)
+{
+    return m_journal->say(kind, {}, cause, std::move(text), 0, detail);
+}
+
+} // namespace lightcone::hosting

@@ -1,0 +1,26 @@
+#include "engine/real/support/hosting/saving.h"
+
+#include "engine/trace/formats/lightcone_file.h"
+
+namespace lightcone::hosting {
+
+Result<void> save(const trace::LoggedStates& states, EventId last, const std::string& path,
+                  const std::vector<judge::Check>& checks, const Progress& progress)
+{
+    const auto trace = states.trace()->fork(last, states.trace()->about());
+    const auto end = last ? (*trace)[last].at : Instant{};
+    for (std::size_t i = 0; i < checks.size(); ++i) {
+        if (!checks[i].recorded && checks[i].verdict.standing() != judge::Standing::Holds) {
+            auto event =
+                judge::recordOf(judge::Verdict::notJudged("the run was saved before it was judged"),
+                                static_cast<std::uint16_t>(i));
+            event.at = end;
+            trace->record(EventId(trace->size() + 1), std::move(event));
+        }
+    }
+    const trace::LoggedStates saved(trace, states.log());
+    return trace::formats::saveLightcone(path, *trace, EventId(trace->size()),
+                                         {&saved, {}, progress});
+}
+
+} // namespace lightcone::hosting

@@ -1,0 +1,77 @@
+#include "engine/real/support/hosting/stderr_tail.h"
+
+#include "engine/describe/utf8.h"
+
+#include <algorithm>
+#include <array>
+
+namespace lightcone::hosting {
+
+namespace {
+
+constexpr std::size_t longestLastWord = 200;
+constexpr std::size_t mostLastLines = 5;
+constexpr std::size_t mostReasonLines = 5; ///< Go names the place in its fourth or fifth
+constexpr Duration reasonLasts = std::chrono::seconds(2);
+
+/// How Go, Rust, the JVM, .NET and C++ begin to report a crash.
+bool beginsCrash(std::string_view line)
+{
+    constexpr std::array beginnings{"panic: ", "fatal error: ", "Exception in thread ",
+                                    "Unhandled exception", "terminate called "};
+    return std::ranges::any_of(beginnings, [&](const char* each) { return line.starts_with(each); })
+        || (line.starts_with("thread '") && line.find(" panicked at ") != std::string_view::npos);
+}
+
+/// "TypeError: …" of JavaScript and Python, "node.rb:3:in …: … (KeyError)" of Ruby.
+bool namesException(std::string_view line)
+{
+    const auto word = line.substr(0, line.find_first_of(": "));
+    return (word.size() < line.size() && (word.ends_with("Error") || word.ends_with("Exception")))
+        || line.ends_with("Error)");
+}
+
+} // namespace
+
+void StderrTail::add(std::string_view line, Instant now)
+{
+    if (line.empty()) {
+        return;
+    }
+    auto kept = describe::asUtf8(describe::utf8Prefix(line, longestLastWord));
+    kept += line.size() > longestLastWord ? "…" : "";
+    const bool certain = beginsCrash(line);
+    // One crash leads to others, and the first is the reason.
+    const bool taken = m_certain && now - m_reasonAt <= reasonLasts;
+    if (!taken && (certain || namesException(line))) {
+        m_reason = {kept};
+        m_reasonPlace = m_count;
+        m_reasonAt = now;
+        m_certain = certain;
+    } else if (!m_reason.empty() && m_reason.size() < mostReasonLines) {
+        m_reason.push_back(kept);
+    }
+    ++m_count;
+    m_last.push_back(std::move(kept));
+    if (m_last.size() > mostLastLines) {
+        m_last.pop_front();
+    }
+}
+
+std::vector<std::string> StderrTail::lines(Instant now) const
+{
+    std::vector<std::string> lines;
+    const auto firstOfLast = m_count - m_last.size();
+    if (!m_reason.empty() && (m_certain || now - m_reasonAt <= reasonLasts)) {
+        for (std::size_t i = 0; i < m_reason.size() && m_reasonPlace + i < firstOfLast; ++i) {
+            lines.push_back(m_reason[i]);
+        }
+        if (m_reasonPlace + m_reason.size() < firstOfLast) {
+            lines.emplace_back("…");
+        }
+    }
+    lines.insert(lines.end(), m_last.begin(), m_last.end());
+    return lines;
+}
+
+} // namespace lightcone::hosting

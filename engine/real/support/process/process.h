@@ -1,0 +1,143 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/core/time.h"
+#include "engine/real/support/process/lines.h"
+#include "engine/real/support/process/program.h"
+
+#include <cstddef>
+#include <ctime>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace lightcone::process {
+
+/// An open file descriptor.
+class Descriptor
+{
+public:
+    Descriptor() = default;
+    explicit Descriptor(int number)
+        : m_number(number)
+    {
+    }
+    Descriptor(Descriptor&& other) noexcept
+        : m_number(std::exchange(other.m_number, -1))
+    {
+    }
+    Descriptor& operator=(Descriptor&& other) noexcept
+    {
+        std::swap(m_number, other.m_number);
+        return *this;
+    }
+    Descriptor(const Descriptor&) = delete;
+    Descriptor& operator=(const Descriptor&) = delete;
+    ~Descriptor() { close(); }
+
+    [[nodiscard]] int number() const { return m_number; }
+    [[nodiscard]] bool isOpen() const { return m_number >= 0; }
+    void close();
+
+private:
+    int m_number = -1;
+};
+
+/// A small process that kills all programs, and what they have started, when this process ends in
+/// any way, even by SIGKILL. Create it before the first program.
+class Watchdog
+{
+public:
+    /// folder: is removed afterwards, with all that it holds; empty: none.
+    explicit Watchdog(const std::string& folder);
+    Watchdog()
+        : Watchdog(std::string())
+    {
+    }
+    Watchdog(const Watchdog&) = delete;
+    Watchdog& operator=(const Watchdog&) = delete;
+    ~Watchdog();
+
+    void watch(int group) const { tell(group); }
+    void forget(int group) const { tell(-group); }
+
+private:
+    void tell(int group) const;
+
+    Descriptor m_orders;
+    int m_id = -1;
+};
+
+/// A running program. What it writes is read in lines. It ends with this object.
+class Process
+{
+public:
+    /// The calling thread must live as long as the program, because the system kills the program
+    /// when that thread ends. A program that starts no others needs no watchdog.
+    static Result<std::unique_ptr<Process>> start(const Program&, const Watchdog* = nullptr);
+
+    Process(const Process&) = delete;
+    Process& operator=(const Process&) = delete;
+    ~Process();
+
+    [[nodiscard]] int id() const { return m_id; }
+
+    /// Writes to the program's stdin. Bytes that do not fit in the pipe are buffered.
+    void send(std::string_view text);
+
+    /// The bytes that the program has not read yet, without those in the pipe.
+    [[nodiscard]] std::size_t unread() const { return m_unsent.size(); }
+
+    std::optional<std::string> nextLine(); ///< of its stdout
+    std::optional<std::string> nextNote(); ///< of its stderr; long lines come in parts
+
+    /// All of its stdout that has arrived, also a part of a line.
+    std::string takeOutput() { return m_lines.takeRest(); }
+
+    /// After nextLine() has returned nothing: its line is longer than allowed.
+    [[nodiscard]] bool writesTooLong() const { return m_lines.tooLong(); }
+
+    void pause() const; ///< SIGSTOP
+    void resume() const; ///< SIGCONT
+    void terminate() const; ///< SIGTERM
+
+    struct Ending
+    {
+        int status = 0;
+        int signal = 0; ///< 0 if it ended by itself
+    };
+
+    /// How the program exited. Available only when all its output can be read.
+    [[nodiscard]] const std::optional<Ending>& ended() const { return m_ending; }
+
+    /// Waits until a program writes output or exits, at most for the given time.
+    static void wait(std::span<Process* const>, Duration most);
+
+    static constexpr std::size_t longestLine = std::size_t{16} << 20;
+    static constexpr std::size_t longestNote = std::size_t{1} << 20; ///< a state is one line
+
+private:
+    Process(int id, const Watchdog*, Descriptor input, Descriptor output, Descriptor errors);
+    void flush();
+    void reap();
+    void forget() const;
+    void forgetPaused() const;
+
+    int m_id;
+    const Watchdog* m_watchdog;
+    std::time_t m_started = std::time(nullptr) - 1;
+    mutable std::vector<int> m_paused; ///< the sessions of its family that the watchdog knows too
+    Descriptor m_input;
+    Descriptor m_output;
+    Descriptor m_errors;
+    std::string m_unsent;
+    Lines m_lines{longestLine};
+    Lines m_notes{longestNote};
+    std::optional<Ending> m_ending;
+};
+
+} // namespace lightcone::process

@@ -1,0 +1,17 @@
+#pragma once
+
+#include "engine/real/support/process/program.h"
+
+#include <filesystem>
+#include <optional>
+#include <string>
+
+namespace lightcone::process {
+
+/// What is wrong with the first line of a file that the system refuses to start.
+std::optional<std::string> flawOfScript(const std::filesystem::path&);
+
+/// What is wrong with a script that env or a shell has given up on, with that exit status.
+std::optional<std::string> flawOfEndedScript(const Program&, int status);
+
+} // namespace lightcone::process

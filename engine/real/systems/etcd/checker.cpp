@@ -1,0 +1,197 @@
+#include "engine/analysis/checkers/raft/judge.h"
+#include "engine/real/systems/etcd/parts.h"
+#include "engine/real/systems/etcd/wire_message.h"
+
+#include <algorithm>
+#include <map>
+
+namespace lightcone::systems::etcd {
+namespace {
+
+using judge::raft::Action;
+using judge::raft::Fact;
+
+/// Streams that have ended are not announced, so only a member's newest ones are kept.
+constexpr std::size_t mostStreams = 256;
+
+/// What a message says of its sender, apart from what earlier ones said.
+struct SenderFacts
+{
+    Fact& fact;
+    NodeId receiver;
+
+    void leads(Term term) const
+    {
+        fact.term = term;
+        fact.role = judge::raft::Role::Leader;
+    }
+
+    /// It asks for the next term, and has not begun it.
+    void operator()(const RequestPreVote& request) const
+    {
+        fact.term = request.term == 0 ? std::nullopt : std::optional(request.term - 1);
+    }
+    /// A yes repeats the term that was asked for.
+    void operator()(const PreVote& vote) const
+    {
+        fact.term = vote.granted ? std::nullopt : std::optional(vote.term);
+    }
+    void operator()(const RequestVote& request) const
+    {
+        fact.term = fact.ballot = request.term;
+        fact.role = judge::raft::Role::Candidate;
+        fact.vote = fact.node;
+        fact.action = Action::Ask;
+        fact.peer = receiver;
+        fact.log = {request.lastLogTerm, request.lastLogIndex};
+    }
+    void operator()(const Vote& vote) const
+    {
+        fact.term = fact.ballot = vote.term;
+        fact.action = vote.granted ? Action::Grant : Action::Refuse;
+        fact.peer = receiver;
+    }
+    void operator()(const AppendEntries& append) const
+    {
+        leads(append.term);
+        fact.commit = append.leaderCommit;
+    }
+    /// Its commit index is capped for the follower, so it is not the leader's.
+    void operator()(const Heartbeat& beat) const { leads(beat.term); }
+    void operator()(const InstallSnapshot& snapshot) const { leads(snapshot.term); }
+    void operator()(const TimeoutNow& order) const { leads(order.term); }
+    void operator()(const ReadIndexReply& reply) const { leads(reply.term); }
+    void operator()(const Appended& answer) const { fact.term = answer.term; }
+    void operator()(const HeartbeatReply& answer) const { fact.term = answer.term; }
+    void operator()(const Propose&) const { }
+    void operator()(const ReadIndex&) const { }
+    void operator()(const OtherMessage&) const { }
+};
+
+/// A member writes to several streams at once, and we may read them in any order. So a message is
+/// only compared with the one before it on its own stream, and with the member's earlier lives.
+class RaftChecker final : public Checker
+{
+public:
+    explicit RaftChecker(const Layout& layout)
+        : m_judge({}, [&layout](NodeId id) { return layout.of(id).member.name; })
+    {
+    }
+
+    void see(EventId id, const trace::Event& event) override
+    {
+        const auto* wire = wireMessageIn(event.payload.get());
+        if (event.kind == trace::Kind::Restart) {
+            auto& member = m_members[event.node];
+            member.lastLife = member.highest;
+        } else if (wire != nullptr && event.kind == trace::Kind::Send) {
+            judge(id, event, *wire);
+        } else if (wire != nullptr && event.kind == trace::Kind::Deliver) {
+            doubtLog(m_members[event.node], wire->message());
+        }
+    }
+
+    [[nodiscard]] std::vector<judge::Verdict> verdicts() const override
+    {
+        const auto all = m_judge.verdicts();
+        return {all.begin(), all.end()};
+    }
+
+private:
+    /// The log of a member reaches at least so far, since a moment in `term`.
+    struct KnownLog
+    {
+        Term term = 0;
+        judge::raft::LogEnd end{};
+    };
+
+    struct Sender
+    {
+        std::map<std::uint64_t, Fact> streams{}; ///< the newest term and commit index of each
+        Fact highest{}; ///< its highest term
+        Fact lastLife{}; ///< the same before its newest restart
+        KnownLog log{};
+        Term changedIn = 0; ///< the highest term of a leader that may have changed its log
+    };
+
+    void judge(EventId id, const trace::Event& event, const WireMessage& wire)
+    {
+        Fact fact{.node = event.node, .place = id.value, .sent = true};
+        std::visit(SenderFacts{fact, event.peer}, wire.message());
+        if (!fact.term) {
+            return;
+        }
+        auto& member = m_members[event.node];
+        addLogs(fact, member, wire.message());
+        m_judge.add({.node = event.node, .action = Action::Overlap});
+        const Fact stated{.node = fact.node, .place = fact.place, .term = fact.term, .sent = true};
+        if (wire.stream() != 0) {
+            auto& before = member.streams.try_emplace(wire.stream(), member.lastLife).first->second;
+            if (before.node) {
+                m_judge.add(before);
+            }
+            const auto commit = fact.commit ? fact.commit : before.commit;
+            before = stated;
+            before.commit = commit;
+            if (member.streams.size() > mostStreams) {
+                member.streams.erase(member.streams.begin());
+            }
+        }
+        m_judge.add(fact);
+        if (fact.term > member.highest.term) {
+            member.highest = stated;
+        }
+    }
+
+    /// Keeps what the message shows of logs, and adds to a vote what is known of both.
+    void addLogs(Fact& fact, Sender& member, const Message& message)
+    {
+        const auto term = *fact.term;
+        if (const auto* append = std::get_if<AppendEntries>(&message)) {
+            const auto own = std::ranges::find(append->entries, term, &Entry::term);
+            if (own != append->entries.end()) {
+                const auto before = static_cast<Index>(own - append->entries.begin());
+                m_firstOfTerm.try_emplace(term, append->prevLogIndex + before + 1);
+            }
+        } else if (const auto* answer = std::get_if<Appended>(&message)) {
+            const auto first = m_firstOfTerm.find(term);
+            if (answer->success && first != m_firstOfTerm.end() && answer->index >= first->second
+                && term >= member.log.term) {
+                member.log = {term, {term, answer->index}};
+            }
+        } else if (fact.action == Action::Ask) {
+            m_candidates.try_emplace({fact.node, term}, fact.log);
+        } else if (fact.action == Action::Grant) {
+            const auto candidate = m_candidates.find({fact.peer, term});
+            if (candidate != m_candidates.end() && member.log.term < term
+                && member.changedIn <= member.log.term) {
+                fact.log = member.log.end;
+                fact.peerLog = candidate->second;
+            }
+        }
+    }
+
+    /// A later leader may replace entries by older ones.
+    static void doubtLog(Sender& member, const Message& message)
+    {
+        if (const auto* append = std::get_if<AppendEntries>(&message)) {
+            member.changedIn = std::max(member.changedIn, append->term);
+        } else if (const auto* snapshot = std::get_if<InstallSnapshot>(&message)) {
+            member.changedIn = std::max(member.changedIn, snapshot->term);
+        }
+    }
+
+    judge::raft::Judge m_judge;
+    std::map<NodeId, Sender> m_members;
+    std::map<Term, Index> m_firstOfTerm; ///< from here on, its leader's entries have this term
+    std::map<std::pair<NodeId, Term>, judge::raft::LogEnd> m_candidates;
+};
+
+} // namespace
+
+std::unique_ptr<Checker> makeChecker(const Layout& layout)
+{
+    return std::make_unique<RaftChecker>(layout);
+}
+
+} // namespace lightcone::systems::etcd

@@ -1,0 +1,412 @@
+#include "engine/real/systems/etcd/parts.h"
+#include "engine/real/systems/etcd/state.h"
+#include "engine/real/systems/etcd/wire_message.h"
+
+#include <algorithm>
+#include <deque>
+
+namespace lightcone::systems::etcd {
+namespace {
+
+/// A longer log or a higher commit index is recorded at once this often in a row, and then once in
+/// each `growthTime`. The next poll records the rest.
+constexpr int growthsInARow = 100;
+constexpr Duration growthTime = std::chrono::milliseconds(50);
+
+constexpr std::string_view unseenChore = "unseen";
+
+bool isUnseen(const Entry& entry)
+{
+    const auto* chore = std::get_if<Chore>(&entry.command);
+    return chore != nullptr && chore->what == unseenChore;
+}
+
+/// The end of a member's log, as far as messages have shown it.
+class SeenLog
+{
+public:
+    [[nodiscard]] Index first() const { return m_first; }
+    [[nodiscard]] Index last() const { return m_first + m_entries.size() - 1; }
+    [[nodiscard]] const Entry& at(Index index) const { return m_entries[index - m_first]; }
+
+    [[nodiscard]] bool has(Index index, Term term) const
+    {
+        return index >= m_first && index <= last() && at(index).term == term;
+    }
+
+    /// As a follower does it. Returns whether that has changed the log.
+    bool put(Index index, const Entry& entry)
+    {
+        if (index < m_first || (has(index, entry.term) && !isUnseen(at(index)))) {
+            return false;
+        }
+        if (has(index, entry.term)) {
+            m_entries[index - m_first] = entry;
+            return true;
+        }
+        endAt(index - 1);
+        m_entries.push_back(entry);
+        if (m_entries.size() > mostKept) {
+            m_entries.pop_front();
+            ++m_first;
+        }
+        return true;
+    }
+
+    /// A leader may have entries that it has not sent to anybody.
+    void reach(Index index, Term term)
+    {
+        while (last() < index && index - last() < mostKept) {
+            put(last() + 1, {term, Chore{std::string(unseenChore)}});
+        }
+    }
+
+    /// A gap makes the entries before it unknown too.
+    void endAt(Index index)
+    {
+        if (index > last() || index < m_first) {
+            m_entries.clear();
+            m_first = index + 1;
+        } else {
+            m_entries.resize(index + 1 - m_first);
+        }
+    }
+
+private:
+    static constexpr std::size_t mostKept = 1U << 15U;
+
+    std::deque<Entry> m_entries;
+    Index m_first = 1;
+};
+
+/// Counting on from it could overflow.
+bool hasAbsurdIndex(const Message& message)
+{
+    const auto* append = std::get_if<AppendEntries>(&message);
+    const auto* request = std::get_if<RequestVote>(&message);
+    const auto* question = std::get_if<RequestPreVote>(&message);
+    return (append != nullptr         ? append->prevLogIndex
+                : request != nullptr  ? request->lastLogIndex
+                : question != nullptr ? question->lastLogIndex
+                                      : 0)
+        > Index{1} << 62U;
+}
+
+/// Believes what a member sends, and a poll unless a message is newer. What a member receives says
+/// nothing about it, except for votes.
+class WireObserver final : public Observer
+{
+public:
+    explicit WireObserver(const Layout& layout)
+        : m_members(layout.sites.size())
+    {
+        // Each founder writes these itself, so no message has them.
+        for (auto& member : m_members) {
+            for (Index index = 1; index <= m_members.size(); ++index) {
+                member.log.put(index, {1, Chore{"add member"}});
+            }
+            member.state.term = 1;
+            member.state.commitIndex = m_members.size();
+        }
+    }
+
+    NodeId see(const trace::Event& event) override
+    {
+        const auto* wire = wireMessageIn(event.payload.get());
+        if (!isMember(event.node) || (wire != nullptr && hasAbsurdIndex(wire->message()))) {
+            return {};
+        }
+        auto& member = of(event.node);
+        m_change = Change::None;
+        m_now = event.at;
+        if (event.kind == trace::Kind::Start || event.kind == trace::Kind::Restart) {
+            become(member, Role::Follower, member.state.term, {});
+            m_change = Change::Role;
+        } else if (wire != nullptr && isMember(event.peer) && event.kind == trace::Kind::Send) {
+            std::visit([&](const auto& it) { sent(event.node, event.peer, it); }, wire->message());
+        } else if (wire != nullptr && event.kind == trace::Kind::Deliver) {
+            received(member, event.peer, wire->message());
+        }
+        return m_change == Change::Role || (m_change == Change::Growth && mayRecordGrowth())
+            ? event.node
+            : NodeId();
+    }
+
+    void polled(NodeId id, const describe::Value& value, Instant asked) override
+    {
+        auto& member = of(id);
+        auto& state = member.state;
+        auto said = describe::fromValue<State>(value).value();
+        const bool isNewer =
+            said.term > state.term || (said.term == state.term && asked > member.changedAt);
+        if (!isNewer) {
+            said.role = state.role;
+            said.term = state.term;
+            said.votedFor = state.votedFor;
+            said.leader = state.leader;
+        }
+        if (said.role == state.role && said.term == state.term) {
+            said.votes = state.votes;
+        } else if (said.role == Role::Candidate || said.role == Role::PreCandidate) {
+            said.votes = {id};
+        }
+        member.led = said.role == Role::Leader ? said.term : member.led;
+        mergeProgress(said, state);
+        said.commitIndex = std::max(said.commitIndex, state.commitIndex);
+        state = std::move(said);
+        if (isMember(state.leader) && state.leader != id
+            && of(state.leader).state.term == state.term) {
+            copyLog(member, of(state.leader), state.commitIndex);
+        }
+        if (m_members.size() == 1) { // it sends no message that would show an entry or its term
+            member.log.reach(state.commitIndex, 0);
+        }
+        settle(member);
+    }
+
+    [[nodiscard]] describe::Value stateOf(NodeId id) const override
+    {
+        const auto& member = m_members[id.value - 1];
+        auto state = member.state;
+        const auto& log = member.log;
+        const auto shown = std::min<Index>(log.last() + 1 - log.first(), mostShownEntries);
+        state.logStart = log.last() + 1 - shown;
+        for (Index i = 0; i < shown; ++i) {
+            state.log.push_back(log.at(state.logStart + i));
+        }
+        state.quorum = static_cast<std::uint32_t>(m_members.size() / 2 + 1);
+        return describe::toValue(state);
+    }
+
+private:
+    enum class Change : std::uint8_t { None, Growth, Role };
+
+    struct Seen
+    {
+        State state{};
+        SeenLog log{};
+        Index settled = 0; ///< up to here, no message can change its log
+        Term led = 0; ///< its newest term as a leader
+        Instant changedAt{}; ///< when a message last changed its role, term or leader
+        Term matchedIn = 0; ///< in this term, its log is its leader's up to `matched`
+        Index matched = 0;
+        Index toldCommit = 0; ///< by the newest AppendEntries that it has received
+    };
+
+    [[nodiscard]] bool isMember(NodeId id) const { return id && id.value <= m_members.size(); }
+    Seen& of(NodeId id) { return m_members[id.value - 1]; }
+
+    bool mayRecordGrowth()
+    {
+        m_growthsFrom = std::max(m_growthsFrom, m_now - growthsInARow * growthTime);
+        const bool may = m_growthsFrom + growthTime <= m_now;
+        m_growthsFrom += may ? growthTime : Duration();
+        return may;
+    }
+
+    void grew(bool did) { m_change = std::max(m_change, did ? Change::Growth : Change::None); }
+
+    void raiseCommit(Seen& member, Index commit)
+    {
+        grew(commit > member.state.commitIndex);
+        member.state.commitIndex = std::max(member.state.commitIndex, commit);
+    }
+
+    void become(Seen& member, Role role, Term term, NodeId leader)
+    {
+        auto& state = member.state;
+        if (term < state.term
+            || (term == state.term && role == state.role && leader == state.leader)) {
+            return;
+        }
+        state.votedFor = term == state.term ? state.votedFor : NodeId();
+        state.role = role;
+        state.term = term;
+        state.leader = leader;
+        state.votes = {};
+        state.nextIndex.clear();
+        state.matchIndex.clear();
+        member.changedAt = m_now;
+        m_change = Change::Role;
+    }
+
+    /// Returns whether the message is of its present term. A leader that has stepped down does not
+    /// lead that term again, so its late messages change no role.
+    bool leads(NodeId id, Term term)
+    {
+        auto& member = of(id);
+        if (term > member.led) {
+            member.led = term;
+            become(member, Role::Leader, term, id);
+        }
+        return term == member.state.term;
+    }
+
+    template <class Ask>
+    void campaigns(NodeId id, Role role, Term term, const Ask& request)
+    {
+        auto& member = of(id);
+        if (term < member.state.term || (role == Role::Candidate && member.led == term)) {
+            return;
+        }
+        become(member, role, term, {});
+        member.state.votes.insert(id);
+        member.state.votedFor = role == Role::Candidate ? id : member.state.votedFor;
+        learnLog(member, request.lastLogIndex, request.lastLogTerm);
+        member.log.endAt(request.lastLogIndex);
+    }
+
+    void sent(NodeId id, NodeId, const RequestPreVote& request)
+    {
+        campaigns(id, Role::PreCandidate, request.term - 1, request);
+    }
+    void sent(NodeId id, NodeId, const RequestVote& request)
+    {
+        campaigns(id, Role::Candidate, request.term, request);
+    }
+    void sent(NodeId id, NodeId candidate, const Vote& vote)
+    {
+        auto& member = of(id);
+        if (vote.term > member.state.term) {
+            become(member, Role::Follower, vote.term, {});
+        }
+        if (vote.granted && vote.term == member.state.term) {
+            member.state.votedFor = candidate;
+            m_change = Change::Role;
+        }
+    }
+    void sent(NodeId id, NodeId follower, const AppendEntries& append)
+    {
+        auto& member = of(id);
+        if (!leads(id, append.term)) {
+            return;
+        }
+        auto index = append.prevLogIndex;
+        learnLog(member, index, append.prevLogTerm);
+        for (const auto& entry : append.entries) {
+            grew(member.log.put(++index, entry));
+        }
+        if (member.state.role == Role::Leader) {
+            member.state.nextIndex[follower] = index + 1;
+        }
+        raiseCommit(member, append.leaderCommit);
+    }
+    void sent(NodeId id, NodeId, const Heartbeat& beat) { leads(id, beat.term); }
+    void sent(NodeId id, NodeId leader, const HeartbeatReply& answer)
+    {
+        become(of(id), Role::Follower, answer.term, leader);
+    }
+    void sent(NodeId id, NodeId leader, const Appended& answer)
+    {
+        auto& member = of(id);
+        if (of(leader).led != answer.term || answer.term < member.state.term) {
+            return;
+        }
+        become(member, Role::Follower, answer.term, leader);
+        if (answer.success && of(leader).state.term == answer.term) {
+            copyLog(member, of(leader), answer.index);
+            raiseCommit(member, std::min(answer.index, member.toldCommit));
+        }
+    }
+    template <class Other>
+    void sent(NodeId, NodeId, const Other&)
+    {
+    }
+
+    void received(Seen& member, NodeId sender, const Message& message)
+    {
+        auto& state = member.state;
+        const auto* vote = std::get_if<Vote>(&message);
+        const auto* preVote = std::get_if<PreVote>(&message);
+        const auto* answer = std::get_if<Appended>(&message);
+        if ((vote != nullptr && vote->granted && state.role == Role::Candidate
+             && vote->term == state.term)
+            || (preVote != nullptr && preVote->granted && state.role == Role::PreCandidate
+                && preVote->term == state.term + 1)) {
+            state.votes.insert(sender);
+            m_change = Change::Role;
+        } else if (answer != nullptr && answer->success && state.role == Role::Leader
+                   && answer->term == state.term) {
+            grew(answer->index > state.matchIndex[sender]);
+            state.matchIndex[sender] = std::max(state.matchIndex[sender], answer->index);
+        } else if (const auto* append = std::get_if<AppendEntries>(&message)) {
+            member.toldCommit = append->leaderCommit;
+        }
+    }
+
+    /// The member has that entry. Logs that share an entry are equal up to it.
+    void learnLog(Seen& member, Index index, Term term)
+    {
+        if (index < member.log.first() || member.log.has(index, term)) {
+            return;
+        }
+        const auto same = std::ranges::find_if(
+            m_members, [&](const Seen& other) { return other.log.has(index, term); });
+        if (same == m_members.end()) {
+            member.log.endAt(std::min(member.log.last(), index - 1));
+            member.log.reach(index, term);
+        } else {
+            copyEntries(member, same->log, member.settled, index);
+        }
+    }
+
+    /// Those after one index, and up to another.
+    void copyEntries(Seen& member, const SeenLog& from, Index after, Index end)
+    {
+        for (auto index = std::max(after, from.first() - 1); index < std::min(end, from.last());) {
+            ++index;
+            grew(member.log.put(index, from.at(index)));
+        }
+    }
+
+    /// The member's log is the leader's up to that index.
+    void copyLog(Seen& member, const Seen& leader, Index end)
+    {
+        if (member.matchedIn != leader.state.term) {
+            member.matchedIn = leader.state.term;
+            member.matched = member.settled;
+        }
+        copyEntries(member, leader.log, member.matched, end);
+        member.matched = std::max(member.matched, std::min(end, leader.log.last()));
+    }
+
+    static void mergeProgress(State& said, const State& known)
+    {
+        if (said.role != Role::Leader) {
+            said.nextIndex.clear();
+            said.matchIndex.clear();
+            return;
+        }
+        for (const auto& [node, index] : known.matchIndex) {
+            if (known.term == said.term && index > said.matchIndex[node]) {
+                said.matchIndex[node] = index;
+                said.nextIndex[node] = std::max(said.nextIndex[node], index + 1);
+            }
+        }
+    }
+
+    /// An entry that it has applied is final, once a message has shown it.
+    static void settle(Seen& member)
+    {
+        const auto& log = member.log;
+        member.settled = std::max(member.settled, log.first() - 1);
+        while (member.settled < std::min(member.state.lastApplied, log.last())
+               && !isUnseen(log.at(member.settled + 1))) {
+            ++member.settled;
+        }
+    }
+
+    std::vector<Seen> m_members;
+    Change m_change = Change::None; ///< by the event that is being seen
+    Instant m_now{};
+    Instant m_growthsFrom = Instant() - growthsInARow * growthTime;
+};
+
+} // namespace
+
+std::unique_ptr<Observer> makeObserver(const Layout& layout)
+{
+    return std::make_unique<WireObserver>(layout);
+}
+
+} // namespace lightcone::systems::etcd

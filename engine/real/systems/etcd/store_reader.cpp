@@ -1,0 +1,51 @@
+#include "engine/real/systems/etcd/store_reader.h"
+
+#include "engine/real/systems/etcd/gateway.h"
+#include "engine/real/systems/etcd/parts.h"
+#include "engine/real/systems/etcd/raftpb.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace lightcone::systems::etcd {
+
+/// For the oldest keys, etcd reads and sorts all. So once there are enough, they are asked for by
+/// name, until one of them is gone.
+std::string StoreReader::question() const
+{
+    const auto rangeOf = [](const std::string& fields) {
+        return R"({"request_range":{"serializable":true,)" + fields + "}}";
+    };
+    std::vector<std::string> ranges;
+    if (m_keys.size() < mostShownKeys) {
+        ranges.push_back(
+            rangeOf(fmt::format(R"("key":"AA==","range_end":"AA==","sort_order":"ASCEND",)"
+                                R"("sort_target":"CREATE","limit":{})",
+                                mostShownKeys)));
+    } else {
+        for (const auto& key : m_keys) {
+            ranges.push_back(rangeOf(fmt::format(R"("key":"{}")", toBase64(key))));
+        }
+    }
+    return fmt::format(R"({{"success":[{}]}})", fmt::join(ranges, ","));
+}
+
+void StoreReader::take(const boost::json::value& answer)
+{
+    const auto& ranges = jsonList(jsonAt(answer, "responses"));
+    m_revision = jsonNumber(jsonAt(jsonAt(answer, "header"), "revision"));
+    m_store = ranges.empty() ? std::nullopt : std::optional(Store());
+    m_keys.clear();
+    for (const auto& range : ranges) {
+        for (const auto& pair : jsonList(jsonAt(jsonAt(range, "response_range"), "kvs"))) {
+            const auto key = fromBase64(jsonWords(jsonAt(pair, "key")));
+            const auto value = fromBase64(jsonWords(jsonAt(pair, "value")));
+            if (key && value && m_keys.size() < mostShownKeys) {
+                m_keys.push_back(*key);
+                (*m_store)[shownText(*key)] = shownText(*value);
+            }
+        }
+    }
+}
+
+} // namespace lightcone::systems::etcd

@@ -1,0 +1,70 @@
+#include "engine/real/systems/haproxy/parts.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::systems::haproxy {
+
+namespace {
+
+/// Counts the executions of each write. Those of other clients have no name, and are not judged.
+class ExecutionChecker final : public Checker
+{
+public:
+    explicit ExecutionChecker(const Layout& layout)
+        : m_layout(&layout)
+    {
+    }
+
+    void see(EventId id, const trace::Event& event) override
+    {
+        const auto* write = node::payloadIf<Write>(event.payload.get());
+        if (write == nullptr || event.kind != trace::Kind::Write || m_breach) {
+            return;
+        }
+        const auto& done = std::get<Incremented>(*write);
+        if (!done.request) {
+            return;
+        }
+        const auto [first, isNew] =
+            m_executions.try_emplace(done.request, Execution{id, event.node, event.at});
+        if (isNew) {
+            return;
+        }
+        const auto& earlier = first->second;
+        m_breach = judge::Verdict::broken(
+            fmt::format("c{} asked once to increment {}; {} executed it at {}, and {} again at {}",
+                        done.request.client.value - firstClient, done.key,
+                        m_layout->of(earlier.node).member.name, toText(earlier.at),
+                        m_layout->of(event.node).member.name, toText(event.at)),
+            id);
+        m_breach->earlier = earlier.event;
+        m_breach->nodes = {earlier.node, event.node};
+    }
+
+    [[nodiscard]] std::vector<judge::Verdict> verdicts() const override
+    {
+        return {m_breach ? *m_breach
+                         : judge::Verdict::holds(m_executions.size(), "no write was executed")};
+    }
+
+private:
+    struct Execution
+    {
+        EventId event;
+        NodeId node;
+        Instant at;
+    };
+
+    const Layout* m_layout;
+    std::map<RequestId, Execution> m_executions;
+    std::optional<judge::Verdict> m_breach;
+};
+
+} // namespace
+
+std::unique_ptr<Checker> checkerOf(const Layout& layout)
+{
+    return std::make_unique<ExecutionChecker>(layout);
+}
+
+} // namespace lightcone::systems::haproxy

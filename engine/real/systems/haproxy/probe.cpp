@@ -1,0 +1,162 @@
+#include "engine/real/systems/haproxy/parts.h"
+#include "engine/real/systems/haproxy/statistics.h"
+#include "engine/real/systems/haproxy/stats_socket.h"
+#include "engine/real/systems/http/http_client.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <openssl/evp.h>
+#include <utility>
+
+namespace lightcone::systems::haproxy {
+
+namespace {
+
+/// Empty without a user.
+std::string basicAuthorization(const Contact& contact)
+{
+    if (contact.user.empty()) {
+        return {};
+    }
+    const auto plain = contact.user + ":" + contact.password;
+    const std::vector<unsigned char> bytes(plain.begin(), plain.end());
+    std::vector<unsigned char> letters((bytes.size() + 2) / 3 * 4 + 1);
+    const auto size = EVP_EncodeBlock(letters.data(), bytes.data(), static_cast<int>(bytes.size()));
+    return "Basic " + std::string(letters.begin(), letters.begin() + size);
+}
+
+/// Sends `show stat` to a stats socket, or a GET to a stats page, and nothing else.
+class StatisticsProbe final : public Probe
+{
+public:
+    StatisticsProbe(Loop& loop, const Contact& contact, Resolve resolve)
+        : m_loop(loop)
+        , m_page(loop, contact, "a stats page, or tcp:// before a stats socket")
+        , m_socket(loop, contact)
+        , m_resolve(std::move(resolve))
+    {
+    }
+
+    void poll(Duration patience, std::function<void(Result<Reading>)> done) override
+    {
+        if (contact().address.isPath() || contact().scheme == "tcp") {
+            m_socket.send("show stat", patience,
+                          [this, done](const StatsSocket::Answer& answer) { done(read(answer)); });
+            return;
+        }
+        const auto& page = contact().resource;
+        m_page.send({.target = "/" + page + (page.find(";csv") == std::string::npos ? ";csv" : ""),
+                     .authorization = basicAuthorization(contact())},
+                    patience,
+                    [this, done](const HttpClient::Answer& answer) { done(read(answer)); });
+    }
+
+private:
+    [[nodiscard]] const Contact& contact() const { return m_page.contact(); }
+
+    [[nodiscard]] Error wrong(const std::string& what) const
+    {
+        return fail(contact().address.text() + " " + what);
+    }
+
+    /// Statistics that are cut off would look like servers that have left.
+    Result<Reading> read(const StatsSocket::Answer& answer)
+    {
+        const bool isCutOff =
+            answer.text.empty() || (answer.text.starts_with('#') && !answer.text.ends_with("\n\n"));
+        return isCutOff ? answer.end : readingOf(answer.text);
+    }
+
+    Result<Reading> read(const HttpClient::Answer& answer)
+    {
+        switch (answer.status) {
+        case 0:
+            return answer.failure;
+        case 200:
+            return readingOf(answer.body);
+        case 401:
+            return wrong(contact().user.empty() ? "needs a user and a password"
+                                                : "does not accept the user and the password");
+        default:
+            return wrong(fmt::format("answers {}: expected the address of a stats page, with the "
+                                     "path of its 'stats uri'",
+                                     answer.status));
+        }
+    }
+
+    Result<Reading> readingOf(std::string_view csv)
+    {
+        auto statistics = readStatistics(csv, contact().group);
+        if (!statistics) {
+            return wrong(statistics.error().message);
+        }
+        auto& state = statistics->balancer;
+        auto& servers = statistics->servers;
+        // If not all get a lane, these need it most.
+        std::stable_partition(servers.begin(), servers.end(), [](const Server& each) {
+            return each.figures.standing == Standing::Down;
+        });
+        m_shares.fillIn(servers);
+        Reading reading{.state = {},
+                        .ready = !servers.empty(),
+                        .self = {contact().address.text() + "/" + contact().resource, "",
+                                 std::string(balancerRole), contact().address}};
+        for (const auto& server : servers) {
+            if (const auto id = m_resolve(server.identity())) {
+                state.backends[id] = server.figures;
+                if (server.figures.standing == Standing::Drained) {
+                    state.drained.push_back(id);
+                }
+            }
+            if (!contact().isOurs) {
+                const bool isUnique = std::ranges::count(servers, server.name, &Server::name) == 1;
+                reading.others.push_back(memberOf(server, isUnique));
+            }
+        }
+        reading.symptoms = std::move(statistics->symptoms);
+        std::ranges::move(m_failures.find(statistics->responses, m_loop.now()),
+                          std::back_inserter(reading.symptoms));
+        // A server gets its lane after the first poll that names it.
+        if (const auto count = statistics->serverCount;
+            std::exchange(m_serverCount, count) == count) {
+            m_laneless = count - state.backends.size();
+        }
+        if (m_laneless > 0) {
+            reading.symptoms.push_back(
+                {"laneless", "", "",
+                 fmt::format("{} of {} servers have no lane, and only their alarms are told",
+                             m_laneless, m_serverCount),
+                 trace::Symptom::Level::Unwatched});
+        }
+        reading.state = describe::toValue(state);
+        return reading;
+    }
+
+    static KnownMember memberOf(const Server& server, bool hasUniqueName)
+    {
+        const auto address = readAddress(server.address);
+        return {.identity = server.identity(),
+                .name = hasUniqueName ? server.name : server.identity(),
+                .role = std::string(backendRole),
+                .address = address ? *address : Address(),
+                .state = describe::toValue(serverState(server.identity(), {&server.figures, 1}))};
+    }
+
+    Loop& m_loop;
+    HttpClient m_page;
+    StatsSocket m_socket;
+    Resolve m_resolve;
+    RecentShares m_shares;
+    RecentFailures m_failures;
+    std::size_t m_serverCount = 0;
+    std::size_t m_laneless = 0;
+};
+
+} // namespace
+
+std::unique_ptr<Probe> probeOf(Loop& loop, const Contact& contact, Resolve resolve)
+{
+    return std::make_unique<StatisticsProbe>(loop, contact, std::move(resolve));
+}
+
+} // namespace lightcone::systems::haproxy

@@ -1,0 +1,64 @@
+#pragma once
+
+#include "engine/real/systems/connection.h"
+
+#include <functional>
+#include <memory>
+#include <string>
+
+namespace lightcone::systems {
+
+/// HTTP/1.1 to one server, one request at a time. It keeps its connection, and opens a new one
+/// after a failure. Only http_client.cpp includes Boost.Beast.
+class HttpClient
+{
+public:
+    struct Request
+    {
+        std::string target; ///< "/debug/vars"
+        std::string body{}; ///< JSON, for a POST; empty: a GET
+        std::string authorization{};
+        std::string method{}; ///< empty: as the body says
+        std::string headers{}; ///< more of them, each with its line end
+    };
+
+    struct Answer
+    {
+        unsigned status = 0; ///< 0: none came
+        std::string body{};
+        Error failure{}; ///< why none came
+        bool wasSent = true; ///< the server may have got the request
+        std::string head{}; ///< the headers, for headerIn()
+    };
+
+    using Done = std::function<void(const Answer&)>;
+
+    static constexpr std::size_t longestBody = std::size_t{8} << 20U;
+
+    /// expected: what should be at the address, for the error if that does not speak HTTP.
+    HttpClient(Loop&, Contact, std::string expected = "a web server");
+    HttpClient(const HttpClient&) = delete;
+    HttpClient& operator=(const HttpClient&) = delete;
+    ~HttpClient();
+
+    /// Calls `done` once, in a later turn of the loop and within `patience`, unless this object is
+    /// gone. `done` may send the next request, or destroy this object.
+    void send(const Request&, Duration patience, Done);
+
+    [[nodiscard]] const Contact& contact() const { return m_contact; }
+
+private:
+    struct Exchange;
+
+    void receive(BytesView);
+    void end(const Error&);
+    void finish(const Answer&, bool keepsConnection);
+
+    Loop* m_loop;
+    Contact m_contact;
+    std::string m_expected;
+    std::unique_ptr<Connection> m_connection;
+    std::unique_ptr<Exchange> m_exchange; ///< nullptr between two requests
+};
+
+} // namespace lightcone::systems

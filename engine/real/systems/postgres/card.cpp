@@ -1,0 +1,263 @@
+#include "engine/real/systems/postgres/card.h"
+
+namespace lightcone::systems::postgres {
+
+namespace {
+
+using node::Voice;
+
+std::vector<node::ParameterCard> settingsOfPostgres()
+{
+    using namespace std::chrono_literals;
+    return {
+        {.name = "standbys",
+         .text = "The number of standbys. The primary is one more. Shards have none.",
+         .range = {0, 8}},
+        {.name = "synchronous",
+         .text = "How many standbys must confirm a commit; 0 for asynchronous replication "
+                 "(synchronous_standby_names).",
+         .range = {0, "standbys"}},
+        {.name = "synchronousCommit", .text = "What a commit waits for (synchronous_commit)."},
+        {.name = "rejoin",
+         .text = "Whether a server that has missed a promotion restarts as a fresh copy of the new "
+                 "primary. Otherwise an old primary returns as a primary."},
+        {.name = "linkTimeout",
+         .text = "The time without a byte after which a primary or a standby closes their "
+                 "connection (wal_sender_timeout, wal_receiver_timeout).",
+         .range = {1s, 24h}},
+        {.name = "lockTimeout",
+         .text = "How long a statement waits for a lock (lock_timeout).",
+         .range = {1ms, 24h}},
+        {.name = "fsync",
+         .text = "Whether commits are forced to the disk. A crash of a process loses nothing "
+                 "without it (fsync)."},
+        {.name = "shards",
+         .text = "From 2 on: the number of servers that share the accounts, behind a coordinator "
+                 "of two-phase commit.",
+         .range = {1, 8}},
+        {.name = "balance",
+         .text = "The money with which an account begins.",
+         .range = {0, 1'000'000'000}},
+        {.name = "voteTimeout",
+         .text = "How long the coordinator waits for the answer of a shard.",
+         .range = {10ms, 24h}},
+        {.name = "retry",
+         .text = "The time after which the coordinator repeats a commit, or looks for prepared "
+                 "transactions again.",
+         .range = {10ms, 24h}},
+    };
+}
+
+std::vector<node::WordsCard> wordsOfPostgres()
+{
+    return {
+        {"Login", "", "log in", Voice::Routine},
+        {"Query", "command=SELECT", "query"},
+        {"Query", "", "{command}", Voice::Routine},
+        {"Ready", "", "ready", Voice::Routine},
+        {"Refused", "", "error {code}", Voice::Refusal},
+        {"AskSnapshot", "", "send a base backup"},
+        {"Snapshot", "", "base backup"},
+        {"AskStream", "", "send WAL, timeline {epoch}"},
+        {"Ship", "entries", "WAL {entries}"},
+        {"Ship", "commits", "WAL, {bytes} bytes"},
+        {"Ship", "", "WAL, {bytes} bytes", Voice::Routine},
+        {"Keepalive", "", "heartbeat", Voice::Routine},
+        {"Ack", "news", "ok, up to {flushed}", Voice::Consent},
+        {"Ack", "", "ok, up to {flushed}", Voice::Routine},
+        {"Work", "changes.size=1", "change by {changes.last}"},
+        {"Work", "", "change {changes.size} accounts"},
+        {"Worked", "", "work done"},
+        {"WorkFailed", "", "{reason}", Voice::Refusal},
+        {"Prepare", "", "can you commit?"},
+        {"VoteYes", "", "yes", Voice::Consent},
+        {"VoteNo", "", "{reason}", Voice::Refusal},
+        {"Commit", "", "commit", Voice::Consent},
+        {"Abort", "", "abort"},
+        {"Confirm", "!outcome", "already ended"},
+        {"Confirm", "", "confirmed"},
+        {"AskPrepared", "", "what is prepared?", Voice::Routine},
+        {"Prepared", "", "{transactions.size} prepared", Voice::Routine},
+        {"Transfer", "", "move {amount} from {from} to {to}"},
+        {"Promote", "", "be primary"},
+        {"Follow", "", "follow {primary}"},
+        {"Cancel", "", "cancel the wait"},
+        {"Heuristic", "outcome=committed", "commit by hand"},
+        {"Heuristic", "", "abort by hand"},
+        {"Result", "outcome=found", "value {value}", Voice::Consent},
+        {"Committed", "", "committed", Voice::Consent},
+        {"Aborted", "", "aborted: {reason}"},
+        {"Unconfirmed", "", "done, with a warning"},
+    };
+}
+
+node::BoardCard transactionBoardOfPostgres()
+{
+    return {"transaction",
+            "shards!=1",
+            {{"number", "transaction"},
+             {"coordinators", "member=coordinator"},
+             {"coordinated", "transactions"},
+             {"hasAsked", "phase=collecting|committing"},
+             {"isCommitted", "phase=committing"},
+             {"isAborted", "phase=aborting"},
+             {"parts", "parts"},
+             {"hasAgreed", "agreed"},
+             {"hasConfirmed", "confirmed"},
+             {"branches", "branches"},
+             {"hasVotedYes", "prepared"},
+             {"since", "since"},
+             {"outcomes", "outcomes"},
+             {"committed", "committed"},
+             {"locks", "locks"},
+             {"key", "key"},
+             {"waits", "waits"},
+             {"ask", "Prepare"},
+             {"yes", "VoteYes"},
+             {"no", "VoteNo"},
+             {"commit", "Commit|CommitRecord"},
+             {"commit", "Confirm outcome=committed"},
+             {"abort", "Abort"},
+             {"givesUp", "WorkFailed"}}};
+}
+
+std::vector<node::EpisodeCard> episodesOfPostgres()
+{
+    return {
+        {"inDoubt",
+         "",
+         {{"state", "doubtTime"},
+          {"tone", "bad"},
+          {"title", "{node} held locks in doubt for more than a second"}}},
+        {"commitWaits",
+         "",
+         {{"state", "waiting"}, {"title", "A commit at {node} waited for a standby"}}},
+        {"unconfirmed",
+         "",
+         {{"reply", "Unconfirmed"},
+          {"is", "failure"},
+          {"title", "A write returned with a warning, so its outcome is unknown"},
+          {"many", "{count} writes returned with a warning, so their outcomes are unknown"}}},
+        {"promote", "", {{"message", "Promote"}, {"title", "A client asked to promote {node}"}}},
+        {"alarm",
+         "",
+         {{"state", "alarms"}, {"tone", "bad"}, {"title", "{node} reported: {alarms.last}"}}},
+        {"lockTimeout",
+         "",
+         {{"message", "WorkFailed"},
+          {"title", "Transaction {transaction} failed at a shard"},
+          {"many", "{count} transactions failed at a shard"},
+          {"reason", "{reason}"}}},
+    };
+}
+
+node::Pictures picturesOfPostgres()
+{
+    node::Pictures pictures;
+    pictures.messages = wordsOfPostgres();
+    pictures.roles = {{"", "member=coordinator", "coordinator"},
+                      {"", "member=participant", "shard"},
+                      {"backup", "", "standby"}};
+    pictures.fields = {{"epoch", "!epoch", ""}, {"epoch", "", "timeline"}};
+    pictures.facts = {
+        {"", "alarms", "{alarms}", Voice::Refusal},
+        {"", "role=primary and strays", "is replaced", Voice::Refusal},
+        {"", "strays", "has diverged", Voice::Refusal},
+        {"", "waiting=1", "a commit waits", Voice::Refusal},
+        {"", "waiting", "{waiting} commits wait", Voice::Refusal},
+        {"", "inDoubt=1", "in doubt", Voice::Refusal},
+        {"", "inDoubt", "{inDoubt} in doubt", Voice::Refusal},
+        {"", "link=down and primary", "misses {primary}", Voice::Refusal},
+        {"", "link=down", "does not stream", Voice::Refusal},
+        {"", "role=backup and primary", "follows {primary}"},
+        {"", "role=subscriber and sources", "follows {sources.last}"},
+        // The streams of a watched server may also lead to subscribers.
+        {"", "role=primary and !members and standbys.size=1", "sends a stream"},
+        {"", "role=primary and !members and standbys", "sends {standbys.size} streams"},
+        {"", "role=primary and standbys.size=1", "has a standby"},
+        {"", "role=primary and standbys", "has {standbys.size} standbys"},
+        {"", "role=primary", "has no standby"},
+        {"", "role=participant", "holds {money}"},
+        {"", "transactions.last.phase=collecting", "asks for votes"},
+        {"", "transactions.last.phase=committing", "decided to commit", Voice::Consent},
+        {"", "transactions.last.phase=aborting", "decided to abort", Voice::Refusal},
+    };
+    pictures.lines = {{"", "sources.{node}"}, {"member=coordinator", "member=participant"}};
+    pictures.boards = {{"replicas",
+                        "shards=1",
+                        {{"flow", "star"}, {"lagBytes", "lagBytes"}, {"strays", "strays"}}},
+                       transactionBoardOfPostgres()};
+    pictures.offers = {
+        {"Promote", "role=backup", "promote"},
+        {"Attach a standby", "role=primary", "follow {node}", "link=down"},
+        {"Cancel waiting commits", "waiting", "cancel"},
+        {"Commit by hand", "inDoubt", "heuristic 0 committed"},
+        {"Abort by hand", "inDoubt", "heuristic 0 aborted"},
+    };
+    pictures.episodes = episodesOfPostgres();
+    pictures.failures = {{"Aborted", "", "aborted"}};
+    return pictures;
+}
+
+} // namespace
+
+node::Card postgresCard()
+{
+    node::Card card;
+    card.id = "postgres";
+    card.title = "PostgreSQL";
+    card.family = "Storage";
+    card.summary = "A real PostgreSQL primary with standbys, or shards with two-phase commit.";
+    card.sources = {"PostgreSQL 15, streaming replication and PREPARE TRANSACTION"};
+    card.roles = {
+        {"primary", "Orders the writes and ships them."},
+        {"backup", "A standby: replays the primary's WAL, and can be promoted."},
+        {"coordinator", "Lightcone's own: asks the shards for their votes, and logs the decision."},
+        {"participant", "A shard: a server that has some of the accounts."},
+        {"subscriber", "A watched server that gets changes by logical replication."},
+    };
+    card.parameters = settingsOfPostgres();
+    card.invariants = {
+        {"no acknowledged write is lost",
+         "A write that a client was told is done is in the data of each later primary. PostgreSQL "
+         "promises this only with synchronous commit, if the standby with the most WAL is "
+         "promoted.",
+         "Gray et al. 1996", true},
+        {"atomicity",
+         "A transfer is committed at all its shards or at none, and as its client was told.",
+         "Bernstein et al. 1987, §7.3", true},
+        {"money is conserved",
+         "While nothing is in doubt, the accounts have together what they began with.", "Gray 1978",
+         true},
+    };
+    card.pictures = picturesOfPostgres();
+    return card;
+}
+
+void adaptCardToWatching(node::Card& card)
+{
+    auto& rows = card.pictures.boards.front().fields;
+    rows.clear();
+    for (const auto* field : {"role", "epoch", "primary", "alarms", "offset", "lagBytes",
+                              "standbyLag", "waiting", "slotBytes", "inDoubt", "doubtTime"}) {
+        rows.push_back({"row", field});
+    }
+    // The locks of a watched server are not read.
+    card.pictures.episodes.front().fields.back().path =
+        "{node} had a prepared transaction for more than a second";
+    std::erase_if(card.pictures.episodes, [](const auto& row) { return row.name == "alarm"; });
+    auto& words = card.pictures.fields;
+    words.insert(words.end(),
+                 {{"offset", "", "WAL position"},
+                  {"standbyLag", "", "lag of standbys"},
+                  {"waiting", "", "waiting commits"},
+                  {"slotBytes", "", "WAL kept for slots"},
+                  {"inDoubt", "", "prepared transactions"},
+                  {"doubtTime", "", "oldest prepared"}});
+    for (const auto* field :
+         {"members", "forks", "branches", "locks", "outcomes", "money", "transactions"}) {
+        words.push_back({field, "", ""});
+    }
+}
+
+} // namespace lightcone::systems::postgres

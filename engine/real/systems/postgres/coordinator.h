@@ -1,0 +1,13 @@
+#pragma once
+
+#include "engine/real/systems/service.h"
+
+#include <memory>
+
+namespace lightcone::systems::postgres {
+
+/// Two-phase commit with presumed abort (Mohan, Lindsay, Obermarck 1986). It recovers from the log
+/// in its folder.
+Result<std::unique_ptr<Service>> startCoordinator(ServiceHost&);
+
+} // namespace lightcone::systems::postgres

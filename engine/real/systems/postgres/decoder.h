@@ -1,0 +1,15 @@
+#pragma once
+
+#include "engine/real/systems/decoder.h"
+
+#include <memory>
+
+namespace lightcone::systems::postgres {
+
+/// For a connection of protocol version 3. All bytes pass at once and unchanged.
+std::unique_ptr<Decoder> wireDecoder();
+
+/// See System::mayCause().
+bool follows(const node::Payload& received, const node::Payload& sent, bool back);
+
+} // namespace lightcone::systems::postgres

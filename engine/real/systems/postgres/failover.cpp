@@ -1,0 +1,128 @@
+#include "engine/real/systems/postgres/failover.h"
+
+#include "engine/real/systems/postgres/state.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::systems::postgres {
+
+namespace {
+
+using Lines = std::vector<std::string>;
+
+class FailoverProcedure final : public Procedure
+{
+public:
+    explicit FailoverProcedure(const Layout& layout)
+        : m_layout(layout)
+    {
+    }
+
+    std::optional<Lines> next(std::span<const Member> members) override
+    {
+        constexpr int mostRounds = 600;
+        m_states.clear();
+        for (const auto& member : members) {
+            m_states.push_back(member.state.exists()
+                                   ? std::optional(describe::fromValue<State>(member.state).value())
+                                   : std::nullopt);
+        }
+        const bool isLate = ++m_rounds > mostRounds;
+        switch (m_stage) {
+        case Stage::Finding:
+            return isLate ? std::nullopt : std::optional(crashPrimary());
+        case Stage::Choosing:
+            return isLate ? restartOld() : promoteBest();
+        case Stage::Promoting:
+            return isLate || (m_states[m_new] && m_states[m_new]->role == Role::Primary)
+                ? restartOld()
+                : Lines();
+        case Stage::Rejoining:
+            break;
+        }
+        const auto& old = m_states[m_old];
+        return isLate || (old && old->link != Link::Down) ? std::nullopt : std::optional(Lines());
+    }
+
+private:
+    enum class Stage : std::uint8_t { Finding, Choosing, Promoting, Rejoining };
+
+    [[nodiscard]] const std::string& nameAt(std::size_t place) const
+    {
+        return m_layout.sites[place].member.name;
+    }
+
+    Lines enter(Stage stage, Lines lines)
+    {
+        m_stage = stage;
+        m_rounds = 0;
+        return lines;
+    }
+
+    /// Positions can be compared only within a timeline, and only if all standbys tell theirs.
+    Lines crashPrimary()
+    {
+        std::size_t primaries = 0;
+        for (std::size_t i = 0; i < m_states.size(); ++i) {
+            if (!m_states[i] || m_states[i]->epoch != m_states.front()->epoch) {
+                return {};
+            }
+            if (m_states[i]->role == Role::Primary) {
+                ++primaries;
+                m_old = i;
+            }
+        }
+        return primaries == 1 ? enter(Stage::Choosing, {"crash " + nameAt(m_old)}) : Lines();
+    }
+
+    /// Waits until no more WAL can arrive, and all is replayed. The others follow first, because a
+    /// client whose commit waits for them could not ask them to.
+    Lines promoteBest()
+    {
+        constexpr int calmRounds = 4;
+        std::vector<std::pair<std::uint64_t, std::uint64_t>> positions(m_states.size());
+        for (std::size_t i = 0; i < m_states.size(); ++i) {
+            if (i != m_old && (!m_states[i] || m_states[i]->link != Link::Down)) {
+                m_positions.clear();
+                return {};
+            }
+            positions[i] =
+                i != m_old ? std::pair(m_states[i]->received, m_states[i]->offset) : positions[i];
+        }
+        m_calm = std::exchange(m_positions, positions) == positions ? m_calm + 1 : 0;
+        if (m_calm < calmRounds) {
+            return {};
+        }
+        m_new = static_cast<std::size_t>(std::ranges::max_element(positions) - positions.begin());
+        Lines lines;
+        for (std::size_t i = 0; i < m_states.size(); ++i) {
+            if (i != m_old && i != m_new) {
+                lines.push_back(fmt::format("request follow {} to {}", nameAt(m_new), nameAt(i)));
+            }
+        }
+        lines.push_back("request promote to " + nameAt(m_new));
+        return enter(Stage::Promoting, std::move(lines));
+    }
+
+    Lines restartOld() { return enter(Stage::Rejoining, {"restart " + nameAt(m_old)}); }
+
+    const Layout& m_layout;
+    Stage m_stage = Stage::Finding;
+    int m_rounds = 0; ///< of polls in this stage
+    std::vector<std::optional<State>> m_states;
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> m_positions; ///< received and replayed
+    int m_calm = 0; ///< the rounds in which they have not moved
+    std::size_t m_old = 0;
+    std::size_t m_new = 0;
+};
+
+} // namespace
+
+std::unique_ptr<Procedure> failoverProcedure(const Layout& layout)
+{
+    return std::make_unique<FailoverProcedure>(layout);
+}
+
+} // namespace lightcone::systems::postgres

@@ -1,0 +1,143 @@
+#include "engine/real/systems/postgres/libpq.h"
+
+#include "engine/describe/utf8.h"
+
+#include <cstdlib>
+#include <memory>
+#include <utility>
+
+namespace lightcone::systems::postgres {
+
+namespace {
+
+/// Frees the list afterwards.
+template <class Visit>
+void visitOptions(Libpq::Option* list, Visit visit)
+{
+    for (const auto* each = list; each != nullptr && each->keyword != nullptr; ++each) {
+        visit(*each);
+    }
+    pq().freeOptions.call(list);
+}
+
+Keywords takeValues(Libpq::Option* list)
+{
+    Keywords words;
+    visitOptions(list, [&](const Libpq::Option& option) {
+        if (option.value != nullptr) {
+            words[option.keyword] = option.value;
+        }
+    });
+    return words;
+}
+
+/// libpq applies its defaults to a string only when it begins a session. It checks the values
+/// before it dials, so a wrong one ends the session between these two steps.
+std::unique_ptr<void, void (*)(void*)> undialledSession(Keywords words)
+{
+    words["target_session_attrs"] = "never dialled";
+    return {startSession(words), pq().finish.call};
+}
+
+} // namespace
+
+bool hasLibpq()
+{
+    return Libpq::handle() != nullptr;
+}
+
+const Libpq& pq()
+{
+    static const Libpq library;
+    return library;
+}
+
+std::string firstLineOf(const char* text)
+{
+    constexpr std::size_t longest = 300;
+    const std::string_view all = text != nullptr ? text : "";
+    return describe::asUtf8(describe::utf8Prefix(all.substr(0, all.find('\n')), longest));
+}
+
+std::string valueOf(const Keywords& words, const std::string& keyword)
+{
+    const auto found = words.find(keyword);
+    return found != words.end() ? found->second : std::string();
+}
+
+bool isSecret(const std::string& keyword)
+{
+    bool is = keyword.starts_with("scram_"); // keys that log in, which libpq does not mark
+    visitOptions(pq().parse.call("", nullptr), [&](const Libpq::Option& option) {
+        is = is || (keyword == option.keyword && *option.display == '*');
+    });
+    return is;
+}
+
+std::optional<Keywords> parseKeywords(const std::string& text)
+{
+    const bool isWhole = text.find('\0') == std::string::npos;
+    auto* list = isWhole ? pq().parse.call(text.c_str(), nullptr) : nullptr;
+    return list != nullptr ? std::optional(takeValues(list)) : std::nullopt;
+}
+
+/// No more than is needed, because a later libpq may refuse the empty value of a new keyword.
+Keywords builtInKeywords()
+{
+    // These have no default in the list, and must not be empty. Our servers always want a login.
+    const Keywords unlisted{{"require_auth", "!none"},
+                            {"sslcertmode", "allow"},
+                            {"min_protocol_version", "3.0"},
+                            {"max_protocol_version", "3.0"}};
+    const auto isSet = [](const char* variable) { return std::getenv(variable) != nullptr; };
+    Keywords words;
+    visitOptions(pq().parse.call("", nullptr), [&](const Libpq::Option& option) {
+        const std::string keyword = option.keyword;
+        // No value says "no service".
+        if (option.variable != nullptr && !keyword.starts_with("service")
+            && (isSet(option.variable) || isSet("PGSERVICE"))) {
+            words[keyword] =
+                option.builtIn != nullptr ? option.builtIn : valueOf(unlisted, keyword);
+        }
+    });
+    return words;
+}
+
+Result<Keywords> withDefaults(const Keywords& given)
+{
+    const auto session = undialledSession(given);
+    auto words = takeValues(pq().options.call(session.get()));
+    if (words.erase("target_session_attrs") == 0) { // the service cannot be read
+        return fail(firstLineOf(pq().errorMessage.call(session.get())));
+    }
+    // Lists of different lengths end a session before the user's name becomes the database's.
+    auto unequal = given;
+    unequal["host"] = ",,";
+    unequal["hostaddr"] = ",";
+    if (!takeValues(pq().options.call(undialledSession(unequal).get())).contains("dbname")) {
+        words.erase("dbname");
+    }
+    return words;
+}
+
+std::string defaultHost(Keywords words)
+{
+    words["host"] = words["hostaddr"] = "";
+    return firstLineOf(pq().host.call(undialledSession(std::move(words)).get()));
+}
+
+/// As one text, because libpq skips the empty values of an array.
+void* startSession(const Keywords& words)
+{
+    std::string text;
+    for (const auto& [keyword, value] : words) {
+        text += keyword + "='";
+        for (const char c : value) {
+            text.append(c == '\'' || c == '\\' ? 1 : 0, '\\').push_back(c);
+        }
+        text += "' ";
+    }
+    return pq().connect.call(text.c_str());
+}
+
+} // namespace lightcone::systems::postgres

@@ -1,0 +1,60 @@
+#pragma once
+
+#include "engine/describe/utf8.h"
+#include "engine/real/systems/postgres/sql_connection.h"
+#include "engine/real/systems/postgres/statements.h"
+
+#include <algorithm>
+#include <set>
+
+/// All that a foreign server is asked. pg_monitor may read it, from version 12 on.
+namespace lightcone::systems::postgres {
+
+/// The functions and views of the status that a role may not use.
+using Denied = std::set<std::string, std::less<>>;
+
+/// Its results are the status, the standbys, the slots, the subscriptions and the prepared
+/// transactions. What is denied gives NULL, or no rows.
+std::string statusSql(const Denied&, bool listsAllPrepared);
+
+std::string deniedSql();
+Denied deniedIn(const Rows&);
+
+/// Whether the status has the rows of that view.
+bool mayRead(const Denied&, std::string_view view);
+
+/// A row of a server that may be hostile: a cell that is missing is empty.
+class Cells
+{
+public:
+    explicit Cells(const Row& row)
+        : m_row(row)
+    {
+    }
+
+    [[nodiscard]] std::string_view raw(std::size_t i) const
+    {
+        return i < m_row.size() ? std::string_view(m_row[i]) : "";
+    }
+    [[nodiscard]] std::string text(std::size_t i) const
+    {
+        return describe::asUtf8(describe::utf8Prefix(raw(i), 200));
+    }
+    [[nodiscard]] bool is(std::size_t i) const { return raw(i) == "t"; }
+    [[nodiscard]] std::uint64_t position(std::size_t i) const { return positionIn(raw(i)); }
+    [[nodiscard]] std::uint32_t count(std::size_t i) const
+    {
+        return static_cast<std::uint32_t>(
+            std::clamp<std::int64_t>(integerIn(raw(i)), 0, INT32_MAX));
+    }
+    [[nodiscard]] Duration millis(std::size_t i) const
+    {
+        constexpr std::int64_t longest = std::int64_t{1} << 42;
+        return std::chrono::milliseconds(std::clamp<std::int64_t>(integerIn(raw(i)), 0, longest));
+    }
+
+private:
+    const Row& m_row;
+};
+
+} // namespace lightcone::systems::postgres

@@ -1,0 +1,192 @@
+#include "engine/real/systems/postgres/addresses.h"
+#include "engine/real/systems/postgres/card.h"
+#include "engine/real/systems/postgres/checker.h"
+#include "engine/real/systems/postgres/client.h"
+#include "engine/real/systems/postgres/coordinator.h"
+#include "engine/real/systems/postgres/decoder.h"
+#include "engine/real/systems/postgres/failover.h"
+#include "engine/real/systems/postgres/keywords.h"
+#include "engine/real/systems/postgres/launch.h"
+#include "engine/real/systems/postgres/messages.h"
+#include "engine/real/systems/postgres/postgres.h"
+#include "engine/real/systems/postgres/probe.h"
+
+namespace lightcone::systems::postgres {
+
+namespace {
+
+bool hasRole(const describe::Value& state, std::string_view role)
+{
+    return state.exists() && state.find("role")->name() == role;
+}
+
+Types typesOfPostgres()
+{
+    auto types = typesOf<Parameters, State, Message, Request, Reply>();
+    types.write = &describe::layoutOf<Record>();
+    return types;
+}
+
+Traits traitsOfPostgres()
+{
+    const ClientConventions conventions{
+        .scheme = "postgresql",
+        .authority = "PGSSLROOTCERT",
+        .certificate = "PGSSLCERT",
+        .key = "PGSSLKEY",
+        .user = "PGUSER",
+        .password = "PGPASSWORD",
+        .hasResource = true,
+        .read = readConnections,
+        .addressesIn = connectionInVariables,
+        .complete = resolveConnections,
+    };
+    return {.programs =
+                {{"postgres", "postgresql", {}, {"/usr/lib/postgresql/*/bin", "/usr/pgsql-*/bin"}},
+                 {.program = "initdb", .package = "postgresql", .besideFirst = true},
+                 {.program = "pg_basebackup", .package = "postgresql", .besideFirst = true}},
+            .onePort = true,
+            .usualPort = usualServerPort,
+            .conventions = conventions,
+            .refusesRoot = true};
+}
+
+class Postgres final : public System
+{
+public:
+    Postgres()
+        : System(postgresCard(), typesOfPostgres(), traitsOfPostgres())
+    {
+    }
+
+    [[nodiscard]] std::vector<std::string> missingLibraries() const override
+    {
+        return hasLibpq() ? std::vector<std::string>() : std::vector<std::string>{"libpq5"};
+    }
+
+    [[nodiscard]] Result<std::vector<node::Member>>
+    members(const describe::Value& parameters) const override
+    {
+        return membersOf(describe::fromValue<Parameters>(parameters).value());
+    }
+
+    [[nodiscard]] Launch launch(const Layout& layout, NodeId id) const override
+    {
+        return launchOf(layout, id);
+    }
+
+    [[nodiscard]] std::optional<Launch>
+    relaunch(const Layout& layout, NodeId id,
+             std::span<const describe::Value> newest) const override
+    {
+        std::optional<Launch> launch;
+        std::uint64_t highest = 1;
+        for (std::uint32_t i = 0; i < newest.size() && parametersOf(layout).rejoin; ++i) {
+            const auto timeline = hasRole(newest[i], "primary")
+                ? describe::fromValue<State>(newest[i]).value().epoch
+                : 0;
+            if (timeline > highest) {
+                highest = timeline;
+                launch = rejoiningLaunchOf(layout, id, NodeId(i + 1), timeline);
+            }
+        }
+        return launch;
+    }
+
+    [[nodiscard]] Result<std::unique_ptr<Service>> service(ServiceHost& host) const override
+    {
+        return startCoordinator(host);
+    }
+
+    [[nodiscard]] std::vector<std::string>
+    procedures(const describe::Value& parameters) const override
+    {
+        const auto set = describe::fromValue<Parameters>(parameters).value();
+        return set.shards == 1 && set.standbys > 0 && set.rejoin
+            ? std::vector<std::string>{"failover"}
+            : std::vector<std::string>();
+    }
+
+    [[nodiscard]] std::unique_ptr<Procedure> procedure(const Layout& layout,
+                                                       std::string_view) const override
+    {
+        return failoverProcedure(layout);
+    }
+
+    void adaptToWatching(node::Card& card) const override { adaptCardToWatching(card); }
+
+    [[nodiscard]] std::unique_ptr<Decoder> decoder(const Layout&, NodeId, NodeId) const override
+    {
+        return wireDecoder();
+    }
+
+    [[nodiscard]] std::unique_ptr<Client> client(Loop& loop, const Contact& contact) const override
+    {
+        return dataClient(loop, contact);
+    }
+
+    [[nodiscard]] std::unique_ptr<Client> clientAt(Loop& loop, const Layout& layout,
+                                                   NodeId id) const override
+    {
+        return memberClient(loop, layout, id);
+    }
+
+    [[nodiscard]] std::unique_ptr<Probe> probe(Loop& loop, const Contact& contact,
+                                               Resolve resolve) const override
+    {
+        return serverProbe(loop, contact, std::move(resolve), Probed::Foreign);
+    }
+
+    [[nodiscard]] std::unique_ptr<Probe> probeAt(Loop& loop, const Layout& layout, NodeId id,
+                                                 Resolve resolve) const override
+    {
+        return serverProbe(loop, contactAt(layout, layout.of(id).clientPort, superuser),
+                           std::move(resolve),
+                           parametersOf(layout).shards > 1 ? Probed::Shard : Probed::Replica);
+    }
+
+    [[nodiscard]] std::unique_ptr<Checker> checker(const Layout& layout) const override
+    {
+        return tableChecker(layout);
+    }
+
+    [[nodiscard]] describe::Value among(const describe::Value& state, NodeId,
+                                        std::span<const describe::Value> newest) const override
+    {
+        if (!hasRole(state, "primary") && !hasRole(state, "backup")
+            && !hasRole(state, "subscriber")) {
+            return state;
+        }
+        auto own = describe::fromValue<State>(state).value();
+        complete(own, newest);
+        return describe::toValue(own);
+    }
+
+    [[nodiscard]] std::string unwatched(NodeId id,
+                                        std::span<const describe::Value> newest) const override
+    {
+        return unwatchedStreams(id, newest);
+    }
+
+    [[nodiscard]] bool serves(const describe::Value& state) const override
+    {
+        return hasRole(state, "coordinator")
+            || (hasRole(state, "primary") && !state.find("strays")->asBool());
+    }
+
+    [[nodiscard]] bool mayCause(const node::Payload& received, const node::Payload& sent,
+                                bool back) const override
+    {
+        return follows(received, sent, back);
+    }
+};
+
+} // namespace
+
+const System& postgresSystem()
+{
+    static const Postgres system;
+    return system;
+}
+
+} // namespace lightcone::systems::postgres

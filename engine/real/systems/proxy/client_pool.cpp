@@ -1,0 +1,237 @@
+#include "engine/real/systems/proxy/client_pool.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::systems {
+
+using node::Answer;
+using trace::Kind;
+using trace::Life;
+
+ClientPool::ClientPool(Loop& loop, const System& system, const Layout& layout,
+                       const sim::Settings& settings, Recorder& recorder, MakeClient makeClient)
+    : m_system(&system)
+    , m_layout(&layout)
+    , m_settings(&settings)
+    , m_recorder(&recorder)
+    , m_makeClient(std::move(makeClient))
+    , m_arrivals(loop)
+{
+    for (std::uint32_t i = 0; i < settings.clients; ++i) {
+        auto& caller = m_clients.emplace_back(loop, clientId(i + 1));
+        caller.member = layout.sites[i % layout.sites.size()].member.id;
+    }
+}
+
+void ClientPool::request(const sim::Request& request, EventId act)
+{
+    auto& caller = m_clients[request.client.value - clientId(1).value];
+    caller.queue.push_back({request.body, act, request.to});
+    goOn(caller);
+}
+
+void ClientPool::load(const sim::Load& load, EventId act)
+{
+    const auto now = m_recorder->now();
+    m_load = load;
+    m_loadAct = act;
+    m_loadEnd = load.lasts > Duration::zero()
+        ? now + std::min<Duration>(load.lasts, std::chrono::hours(24 * 365))
+        : Instant::max();
+    const auto count = static_cast<std::int64_t>(load.clients.size());
+    std::int64_t place = 0;
+    for (auto& caller : m_clients) {
+        caller.loaded = std::ranges::count(load.clients, caller.id) > 0;
+        caller.next = now + (caller.loaded ? load.interval / count * place++ : Duration::zero());
+        goOn(caller);
+    }
+    m_arrivals.cancel();
+    if (load.loop != node::Loop::Closed) {
+        m_arrival = now;
+        arrive();
+    }
+}
+
+void ClientPool::stopLoad()
+{
+    m_loadEnd = {};
+    m_line.clear();
+}
+
+bool ClientPool::loads() const
+{
+    return m_recorder->now() < m_loadEnd;
+}
+
+ClientPool::QueuedRequest ClientPool::nextOfLoad()
+{
+    return {m_load.workload->body(m_number++), m_loadAct};
+}
+
+/// The next operation of an open loop is due.
+void ClientPool::arrive()
+{
+    if (!loads()) {
+        return;
+    }
+    auto wish = nextOfLoad();
+    const auto free = std::ranges::find_if(
+        m_clients, [](const PooledClient& each) { return each.loaded && !each.request; });
+    if (free != m_clients.end()) {
+        begin(*free, wish);
+    } else {
+        wish.cause = m_recorder->say(
+            Kind::Note, m_load.clients.front(), m_loadAct,
+            m_load.clients.size() == 1
+                ? fmt::format("{} waits in line: the client is busy", wish.body->name())
+                : fmt::format("{} waits in line: all {} clients are busy", wish.body->name(),
+                              m_load.clients.size()),
+            wish.body->tag(), trace::waitsInLine);
+        m_line.push_back(std::move(wish));
+    }
+    m_arrival += m_load.loop == node::Loop::Even
+        ? m_load.interval
+        : faults::LatencyModel::exponential(m_load.interval).draw(m_load.dice);
+    m_arrivals.set(m_arrival - m_recorder->now(), [this] { arrive(); });
+}
+
+void ClientPool::goOn(PooledClient& caller)
+{
+    if (caller.request) {
+        return;
+    }
+    auto& waiting = caller.queue.empty() && caller.loaded ? m_line : caller.queue;
+    const auto now = m_recorder->now();
+    if (!waiting.empty()) {
+        const auto wish = std::move(waiting.front());
+        waiting.pop_front();
+        begin(caller, wish);
+    } else if (!caller.loaded || !loads() || m_load.loop != node::Loop::Closed) {
+        caller.alarm.cancel();
+    } else if (now < caller.next) {
+        caller.alarm.set(caller.next - now, [this, &caller] { goOn(caller); });
+    } else {
+        caller.next = std::max(caller.next + m_load.interval, now);
+        begin(caller, nextOfLoad());
+    }
+}
+
+/// Prefers the member that the cluster names; then one that answers its polls and says that it
+/// serves; then one that has said so.
+NodeId ClientPool::choose(PooledClient& caller)
+{
+    const auto& sites = m_layout->sites;
+    if (!std::ranges::all_of(sites, [](const Site& each) { return each.member.takesRequests; })) {
+        if (const auto named = m_system->entryPoint(m_recorder->freshStates())) {
+            return caller.member = named;
+        }
+    }
+    const auto first = caller.member.value - (std::exchange(caller.moves, false) ? 0 : 1);
+    int best = -1;
+    for (std::size_t i = 0; i < sites.size() && best < 2; ++i) {
+        const auto& member = sites[(first + i) % sites.size()].member;
+        const auto& state = m_recorder->stateOf(member.id);
+        const bool serves = state.exists() && m_system->serves(state);
+        const int rank = !serves ? 0 : m_recorder->isFresh(member.id) ? 2 : 1;
+        if (member.takesRequests && rank > best) {
+            best = rank;
+            caller.member = member.id;
+        }
+    }
+    return caller.member;
+}
+
+/// The request is recorded before it leaves, and its end after the answer, so the history's times
+/// enclose the operation.
+void ClientPool::begin(PooledClient& caller, const QueuedRequest& wish)
+{
+    const auto to = wish.to ? wish.to : choose(caller);
+    ++m_counts.asked;
+    trace::Event event{.cause = wish.cause,
+                       .node = caller.id,
+                       .peer = to,
+                       .kind = Kind::Request,
+                       .request = {caller.id, ++caller.sequence},
+                       .payload = wish.body};
+    event.cause = caller.request = m_recorder->add(event);
+    event.kind = Kind::Send;
+    event.detail = static_cast<std::uint8_t>(trace::Channel::Request);
+    caller.delivered = {};
+    m_unread.push_back(m_recorder->add(std::move(event)));
+    review();
+    auto& client = caller.clients[to];
+    if (!client) {
+        client = m_makeClient(to);
+    }
+    client->identify({caller.id, caller.sequence});
+    client->ask(*wish.body, m_settings->clientPatience,
+                [this, &caller](Answer answer, node::PayloadPtr reply) {
+                    end(caller, answer, std::move(reply));
+                });
+}
+
+void ClientPool::review()
+{
+    for (auto sent = m_unread.begin(); sent != m_unread.end();) {
+        const auto& event = (*m_recorder->trace())[*sent];
+        const auto life = m_recorder->lifeOf(event.peer);
+        if (life == Life::Paused) {
+            ++sent;
+            continue;
+        }
+        auto& caller = m_clients[event.node.value - clientId(1).value];
+        if (life != Life::Up) {
+            m_recorder->drop(*sent, trace::DropReason::Down);
+        } else if (const auto step = m_recorder->deliver(*sent); caller.request == event.cause) {
+            caller.delivered = step;
+        }
+        sent = m_unread.erase(sent);
+    }
+}
+
+void ClientPool::end(PooledClient& caller, Answer answer, node::PayloadPtr reply)
+{
+    auto event = (*m_recorder->trace())[caller.request];
+    event.tag = 0;
+    event.payload = std::move(reply);
+    if (answer != Answer::Unknown && caller.delivered && event.payload
+        && m_recorder->lifeOf(event.peer) == Life::Up) {
+        auto sent = event;
+        sent.cause = caller.delivered;
+        sent.kind = Kind::Send;
+        sent.detail = static_cast<std::uint8_t>(trace::Channel::Reply);
+        std::swap(sent.node, sent.peer);
+        if (const auto known = m_recorder->knownCauseOf(sent)) {
+            sent.cause = known;
+        }
+        m_recorder->deliver(m_recorder->add(std::move(sent)));
+    }
+    event.cause = std::exchange(caller.request, {});
+    event.kind = Kind::Reply;
+    event.detail = static_cast<std::uint8_t>(answer);
+    const auto& client = *caller.clients.at(event.peer);
+    const auto id = m_recorder->add(std::move(event));
+    if (auto* checker = m_recorder->checker()) {
+        checker->answered(id, client.receipt());
+    }
+    ++(answer == Answer::Done          ? m_counts.answered
+           : answer == Answer::Unknown ? m_counts.unknown
+                                       : m_counts.refused);
+    caller.moves = answer != Answer::Done;
+    const auto rest = caller.moves ? m_settings->clientBackOff : Duration::zero();
+    caller.next = std::max(caller.next, m_recorder->now() + rest + m_load.think.draw(m_load.dice));
+    goOn(caller);
+}
+
+std::size_t ClientPool::open() const
+{
+    auto count = m_line.size();
+    for (const auto& each : m_clients) {
+        count += each.queue.size() + (each.request ? 1 : 0);
+    }
+    return count;
+}
+
+} // namespace lightcone::systems

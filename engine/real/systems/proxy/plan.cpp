@@ -1,0 +1,294 @@
+#include "engine/real/systems/proxy/plan.h"
+
+#include "engine/real/support/process/program.h"
+#include "engine/scenario/parser/binding.h"
+#include "engine/scenario/parser/real_systems.h"
+
+#include <algorithm>
+#include <cstring>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <glob.h>
+#include <sstream>
+#include <utility>
+
+namespace lightcone::systems {
+
+namespace {
+
+using RandomKind = RandomFaults::Kind;
+
+/// Why a system cannot have an action at any time; empty if it can.
+struct Impossibility
+{
+    const System& system;
+
+    [[nodiscard]] std::string ofLoss() const
+    {
+        return system.traits().cuts == Cuts::Lose ? ""
+                                                  : system.card().title
+                + " sends a stream in which no message can be missing: expected cut or a delay";
+    }
+
+    static std::string ofEnds(NodeId from, NodeId to)
+    {
+        if (isClient(from) || isClient(to)) {
+            return "clients reach a real system without a proxy: expected a node such as n1";
+        }
+        return from && from == to ? "a link has two ends: expected two different nodes" : "";
+    }
+
+    [[nodiscard]] std::string ofChange(const faults::LinkChange& change) const
+    {
+        if (change.duplicate || change.reorder || change.reorderBy || change.bandwidth) {
+            return "a real link is a TCP connection: expected latency or loss";
+        }
+        return change.loss ? ofLoss() : "";
+    }
+
+    std::string operator()(const sim::ChangeNetwork& fault) const { return ofChange(fault.change); }
+
+    std::string operator()(const sim::ChangeLink& fault) const
+    {
+        auto why = ofEnds(fault.from, fault.to);
+        return why.empty() ? ofChange(fault.change) : why;
+    }
+
+    std::string operator()(const sim::Partition& fault) const
+    {
+        for (const auto& group : fault.groups) {
+            if (const auto client = std::ranges::find_if(group, isClient); client != group.end()) {
+                return ofEnds(*client, {});
+            }
+        }
+        return {};
+    }
+
+    std::string operator()(const sim::AddRule& fault) const
+    {
+        const auto& rule = fault.rule;
+        if (rule.action == faults::RuleAction::Duplicate) {
+            return "a real link is a TCP connection: expected drop, delay or hold";
+        }
+        if (!rule.message.empty() && !system.card().message->fieldIndex(rule.message)) {
+            return "clients reach a real system without a proxy: expected a message between nodes";
+        }
+        auto why = ofEnds(rule.from.value_or(NodeId{}), rule.to.value_or(NodeId{}));
+        return why.empty() && rule.action == faults::RuleAction::Drop ? ofLoss() : why;
+    }
+
+    std::string operator()(const sim::StartNode&) const
+    {
+        return "all members start with the run: expected restart";
+    }
+
+    template <class Other>
+    std::string operator()(const Other& fault) const
+    {
+        if constexpr (requires { fault.from; }) {
+            return ofEnds(fault.from, fault.to);
+        } else {
+            return {};
+        }
+    }
+};
+
+Result<void> readRandomKinds(std::string text, Plan& plan)
+{
+    std::vector<std::string> known{"crash", "pause", "partition", "cut", "delay", "loss"};
+    const auto count = known.size() - (plan.system->traits().cuts == Cuts::Lose ? 0 : 1);
+    const auto own = plan.system->procedures(plan.bound->setup->parameters);
+    known.resize(count);
+    known.insert(known.end(), own.begin(), own.end());
+    std::ranges::replace(text, ',', ' ');
+    plan.faults.kinds.clear();
+    plan.faults.procedures.clear();
+    std::istringstream words(text);
+    for (std::string word; words >> word && word != "none";) {
+        if (word != "all" && std::ranges::count(known, word) == 0) {
+            return fail(fmt::format("expected all, none or some of {}, found '{}'",
+                                    fmt::join(known, ", "), word.substr(0, 40)));
+        }
+        for (std::size_t i = 0; i < known.size(); ++i) {
+            if (word != "all" && word != known[i]) {
+                continue;
+            }
+            if (i < count) {
+                plan.faults.kinds.push_back(static_cast<RandomKind>(i));
+            } else {
+                plan.faults.procedures.push_back(known[i]);
+            }
+        }
+    }
+    return {};
+}
+
+Result<void> readOwnSetting(Plan& plan, const scenario::Setting& setting)
+{
+    if (setting.key == "faults") {
+        return readRandomKinds(setting.value, plan);
+    }
+    if (setting.key == "interval" || setting.key == "faultsFor") {
+        const auto time = faults::readTime(setting.value);
+        if (!time || *time < std::chrono::milliseconds(100)) {
+            return time ? fail("expected at least 100ms") : time.error();
+        }
+        (setting.key == "interval" ? plan.faults.interval : plan.faults.lasts) = *time;
+    } else if (setting.key == "loss") {
+        if (auto why = Impossibility{*plan.system}.ofLoss(); !why.empty()) {
+            return fail(std::move(why));
+        }
+    }
+    return {};
+}
+
+Result<void> checkRealLines(Plan& plan)
+{
+    const auto& scenario = plan.bound->scenario;
+    for (const auto& setting : scenario.cluster.settings) {
+        if (const auto done = readOwnSetting(plan, setting); !done) {
+            return failAt(setting.valuePlace, setting.key + ": " + done.error().message);
+        }
+    }
+    for (const auto& line : scenario.lines) {
+        if (line.when && line.when->kind == scenario::When::Kind::Event) {
+            return failAt(line.place,
+                          "the events of a real system have other numbers in each run: expected a "
+                          "time, or until");
+        }
+        if (const auto* act = std::get_if<scenario::Act>(&line.statement)) {
+            if (const auto action = actionOf(*act, plan); !action) {
+                return failAt(line.place, action.error().message);
+            }
+        }
+    }
+    return {};
+}
+
+/// The folders that a pattern of Need::folders stands for, the highest version first.
+std::vector<std::filesystem::path> foldersLike(const std::string& pattern)
+{
+    glob_t found{};
+    std::vector<std::filesystem::path> folders;
+    if (::glob(pattern.c_str(), GLOB_NOSORT, nullptr, &found) == 0) {
+        folders.assign(found.gl_pathv, found.gl_pathv + found.gl_pathc);
+    }
+    ::globfree(&found);
+    std::ranges::sort(folders, [](const auto& one, const auto& other) {
+        return ::strverscmp(one.c_str(), other.c_str()) > 0;
+    });
+    return folders;
+}
+
+std::optional<std::filesystem::path> fileFor(const Need& need, const System& system)
+{
+    std::vector<std::string> names;
+    if (need.besideFirst) {
+        const auto first = fileFor(system.traits().programs.front(), system);
+        std::error_code ignored;
+        if (first) {
+            names = {std::filesystem::canonical(*first, ignored).replace_filename(need.program)};
+        }
+    } else {
+        names = {need.program};
+        names.insert(names.end(), need.substitutes.begin(), need.substitutes.end());
+    }
+    for (const auto& pattern : need.folders) {
+        for (const auto& folder : foldersLike(pattern)) {
+            names.push_back(folder / need.program);
+        }
+    }
+    for (const auto& name : names) {
+        if (const auto program = process::findProgram({name}, "/")) {
+            return program->file;
+        }
+    }
+    return std::nullopt;
+}
+
+Error missingProgramError(const Need& need, const System& system)
+{
+    auto where = need.besideFirst ? "beside '" + system.traits().programs.front().program + "'"
+                                  : std::string("in PATH");
+    if (!need.folders.empty()) {
+        where += fmt::format(" or in {}", fmt::join(need.folders, ", "));
+    }
+    if (!need.substitutes.empty()) {
+        where += fmt::format(", nor is '{}'", fmt::join(need.substitutes, "' or '"));
+    }
+    return fail(
+        fmt::format("'{}' is not {}: install the package {}", need.program, where, need.package));
+}
+
+} // namespace
+
+std::vector<std::string> missingPackages(const System& system)
+{
+    std::vector<std::string> packages;
+    for (const auto& need : system.traits().programs) {
+        if (!fileFor(need, system) && std::ranges::count(packages, need.package) == 0) {
+            packages.push_back(need.package);
+        }
+    }
+    return packages.empty() ? system.missingLibraries() : packages;
+}
+
+Result<PlanPtr> planOf(scenario::Scenario scenario, const std::vector<scenario::Setting>& overrides,
+                       const System* system)
+{
+    auto plan = std::make_shared<Plan>();
+    plan->system = system != nullptr ? system : named(scenario.cluster.protocol);
+    if (plan->system == nullptr) {
+        return fail("'" + scenario.cluster.protocol + "' is not a real system of this build");
+    }
+    auto bound = prepareReal(std::move(scenario), overrides, *plan->system,
+                             {"seed", "clients", "latency", "loss", "clientPatience",
+                              "clientBackOff", "faults", "interval", "faultsFor"});
+    if (!bound) {
+        return bound.error();
+    }
+    plan->bound = std::move(*bound);
+    if (auto done = checkRealLines(*plan); !done) {
+        auto error = done.error();
+        error.file = error.line != 0 ? plan->bound->scenario.file : "";
+        return error;
+    }
+    for (const auto& need : plan->system->traits().programs) {
+        const auto file = fileFor(need, *plan->system);
+        if (!file) {
+            return missingProgramError(need, *plan->system);
+        }
+        plan->files[need.program] = *file;
+    }
+    if (const auto missing = plan->system->missingLibraries(); !missing.empty()) {
+        return fail("a library cannot be loaded: install the package " + missing.front());
+    }
+    return PlanPtr(std::move(plan));
+}
+
+Result<sim::Action> actionOf(const scenario::Act& act, const Plan& plan,
+                             const query::Cluster* nodes)
+{
+    if (std::holds_alternative<acts::SetCpu>(act)) {
+        return fail("only a simulation can slow a processor");
+    }
+    if (std::holds_alternative<acts::Reseed>(act)) {
+        return fail("only a simulation can be reseeded");
+    }
+    if (std::holds_alternative<scenario::Fire>(act)
+        || std::holds_alternative<scenario::SetClock>(act)
+        || std::holds_alternative<scenario::SetDisk>(act)) {
+        return fail("a program has its own timers, clock and disk, which cannot be changed");
+    }
+    if (std::holds_alternative<scenario::MessageAction>(act)) {
+        return fail("the messages of a real system do not wait to be picked: expected a rule");
+    }
+    auto action = scenario::actionOf(act, {plan.bound.get(), nodes});
+    auto why = action ? std::visit(Impossibility{*plan.system}, *action) : std::string();
+    if (!why.empty()) {
+        return fail(std::move(why));
+    }
+    return action;
+}
+
+} // namespace lightcone::systems

@@ -1,0 +1,346 @@
+#include "engine/real/systems/proxy/processes.h"
+
+#include "engine/real/systems/proxy/socket_owner.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdlib>
+#include <ctime>
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <fstream>
+#include <netinet/in.h>
+#include <pwd.h>
+#include <random>
+#include <sys/file.h>
+#include <sys/fsuid.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <system_error>
+#include <unistd.h>
+#include <utility>
+
+namespace lightcone::systems {
+
+namespace {
+
+constexpr std::string_view clusterFolderPrefix = "lightcone-system-";
+
+std::string wordsOfErrno()
+{
+    return std::generic_category().message(errno);
+}
+
+/// Not open if the folder is in use.
+process::Descriptor lockClusterFolder(const std::filesystem::path& folder)
+{
+    process::Descriptor lock(
+        ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
+    if (lock.isOpen() && ::flock(lock.number(), LOCK_EX | LOCK_NB) != 0) {
+        lock.close();
+    }
+    return lock;
+}
+
+/// A folder stays behind if its watchdog was killed too, or the machine has stopped.
+void removeAbandonedFolders(const std::filesystem::path& parent)
+{
+    constexpr std::time_t youngest = 60; // a new folder is not locked yet
+    std::error_code error;
+    for (std::filesystem::directory_iterator each(parent, error), end; !error && each != end;
+         each.increment(error)) {
+        const auto name = each->path().filename().string();
+        if (!name.starts_with(clusterFolderPrefix)
+            || name.size() != clusterFolderPrefix.size() + 6) {
+            continue;
+        }
+        const auto lock = lockClusterFolder(each->path());
+        struct stat status
+        {
+        };
+        if (lock.isOpen() && ::fstat(lock.number(), &status) == 0 && status.st_uid == ::geteuid()
+            && std::time(nullptr) - status.st_mtime > youngest) {
+            std::error_code ignored;
+            std::filesystem::remove_all(each->path(), ignored);
+        }
+    }
+}
+
+std::string randomSecret()
+{
+    std::random_device device;
+    return fmt::format("{:08x}{:08x}{:08x}{:08x}", device(), device(), device(), device());
+}
+
+/// While it lives, this thread opens files as another user. In a container, root may not look at
+/// the descriptors of another user's processes, but that user may.
+class FileUser
+{
+public:
+    explicit FileUser(const std::optional<process::User>& user)
+        : m_changed(user.has_value())
+    {
+        if (user) {
+            ::setfsgid(user->group);
+            ::setfsuid(user->id);
+        }
+    }
+    FileUser(const FileUser&) = delete;
+    FileUser& operator=(const FileUser&) = delete;
+    ~FileUser()
+    {
+        if (m_changed) {
+            ::setfsuid(::geteuid());
+            ::setfsgid(::getegid());
+        }
+    }
+
+private:
+    bool m_changed;
+};
+
+} // namespace
+
+Processes::Processes(const Plan& plan, std::string folder)
+    : m_plan(&plan)
+    , m_folder(std::move(folder))
+    , m_watchdog(m_folder)
+    , m_lock(lockClusterFolder(m_folder))
+{
+}
+
+Processes::~Processes()
+{
+    m_members.clear();
+    std::error_code ignored;
+    std::filesystem::remove_all(m_folder, ignored);
+}
+
+Result<std::unique_ptr<Processes>> Processes::prepare(const Plan& plan,
+                                                      const std::vector<std::uint16_t>& proxyPorts)
+{
+    std::error_code error;
+    auto parent = std::filesystem::temp_directory_path(error);
+    parent = error ? parent : std::filesystem::absolute(parent, error);
+    if (error) {
+        return fail("there is no folder for temporary files: " + error.message());
+    }
+    removeAbandonedFolders(parent);
+    auto folder = (parent / clusterFolderPrefix).string() + "XXXXXX";
+    if (::mkdtemp(folder.data()) == nullptr) {
+        return fail(
+            fmt::format("no folder can be made in '{}': {}", parent.string(), wordsOfErrno()));
+    }
+    std::unique_ptr<Processes> made(new Processes(plan, std::move(folder)));
+    const auto& setup = *plan.bound->setup;
+    made->m_layout.parameters = setup.parameters;
+    made->m_layout.secret = randomSecret();
+    if (const auto done = made->chooseUser(); !done) {
+        return done.error();
+    }
+    for (const auto& member : setup.members) {
+        if (const auto done = made->addSite(member, proxyPorts[member.id.value - 1]); !done) {
+            return done.error();
+        }
+    }
+    for (const auto& site : made->m_layout.sites) {
+        made->m_members.push_back({plan.system->launch(made->m_layout, site.member.id)});
+        for (const auto& [name, content] : made->m_members.back().launch.files) {
+            if (!(std::ofstream(site.folder / name) << content << std::flush)) {
+                return fail("'" + (site.folder / name).string() + "' cannot be written");
+            }
+            if (const auto done = made->handOver(site.folder / name); !done) {
+                return done.error();
+            }
+        }
+    }
+    // Only now, so that we write nothing into a folder that another user can change.
+    for (const auto& site : made->m_layout.sites) {
+        const auto done =
+            made->isService(site.member.id) ? Result<void>() : made->handOver(site.folder);
+        if (!done) {
+            return done.error();
+        }
+    }
+    return {std::move(made)};
+}
+
+/// `nobody` and not the system's own user, who has rights over the machine's own cluster.
+Result<void> Processes::chooseUser()
+{
+    if (!m_plan->system->traits().refusesRoot || ::geteuid() != 0) {
+        return {};
+    }
+    passwd entry{};
+    passwd* found = nullptr;
+    std::array<char, 4096> room{};
+    if (::getpwnam_r("nobody", &entry, room.data(), room.size(), &found) != 0 || found == nullptr) {
+        return fail(m_plan->system->card().title
+                    + " does not run as root, and there is no user 'nobody'");
+    }
+    m_user = {entry.pw_uid, entry.pw_gid};
+    ::chmod(m_folder.c_str(), S_IRWXU | S_IXGRP | S_IXOTH);
+    const FileUser other(m_user);
+    if (!process::Descriptor(::open((m_folder + "/.").c_str(), O_PATH | O_CLOEXEC)).isOpen()) {
+        return fail("the user 'nobody' cannot reach '" + m_folder
+                    + "': expected a TMPDIR that all users may enter");
+    }
+    return {};
+}
+
+Result<void> Processes::handOver(const std::filesystem::path& path) const
+{
+    if (m_user && ::chown(path.c_str(), m_user->id, m_user->group) != 0) {
+        return fail("'" + path.string() + "' cannot be given to 'nobody': " + wordsOfErrno());
+    }
+    return {};
+}
+
+Result<void> Processes::addSite(const node::Member& member, std::uint16_t proxyPort)
+{
+    const auto peerPort = reservePort();
+    const auto clientPort = m_plan->system->traits().onePort ? peerPort : reservePort();
+    if (!peerPort || !clientPort) {
+        return peerPort ? clientPort.error() : peerPort.error();
+    }
+    const auto folder = std::filesystem::path(m_folder) / member.name;
+    if (::mkdir(folder.c_str(), S_IRWXU) != 0) {
+        return fail("'" + folder.string() + "' cannot be made: " + wordsOfErrno());
+    }
+    m_layout.sites.push_back({member, *peerPort, *clientPort, proxyPort, folder});
+    for (std::uint32_t i = 0; i < m_plan->system->traits().sparePorts; ++i) {
+        const auto port = reservePort();
+        if (!port) {
+            return port.error();
+        }
+        m_layout.sites.back().sparePorts.push_back(*port);
+    }
+    return {};
+}
+
+/// A socket that is bound but does not listen keeps the system from handing its port out, also
+/// while the member is down. A server that sets SO_REUSEADDR too can listen on it.
+Result<std::uint16_t> Processes::reservePort()
+{
+    process::Descriptor socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    auto* plain = reinterpret_cast<sockaddr*>(&address);
+    socklen_t size = sizeof address;
+    const int yes = 1;
+    if (!socket.isOpen() || ::bind(socket.number(), plain, size) != 0
+        || ::setsockopt(socket.number(), SOL_SOCKET, SO_REUSEADDR, &yes, sizeof yes) != 0
+        || ::getsockname(socket.number(), plain, &size) != 0) {
+        return fail("no port on 127.0.0.1 is free: " + wordsOfErrno());
+    }
+    m_ports.push_back(std::move(socket));
+    return ntohs(address.sin_port);
+}
+
+NodeId Processes::resolve(std::string_view identity) const
+{
+    for (std::uint32_t i = 0; i < m_members.size(); ++i) {
+        if (std::ranges::count(m_members[i].launch.identities, identity) > 0) {
+            return NodeId(i + 1);
+        }
+    }
+    return {};
+}
+
+/// The program gets none of our environment: ETCD_LISTEN_METRICS_URLS and the like would open
+/// other addresses.
+Result<void> Processes::start(NodeId id)
+{
+    auto& member = m_members[id.value - 1];
+    const auto& words = member.launch.words;
+    const auto file = m_plan->files.at(words.front()).string();
+    if (file.find('=') != std::string::npos) {
+        return fail("'" + file + "' cannot be started: expected a path without '='");
+    }
+    process::Program program{"/usr/bin/env", {"-i"}, m_layout.of(id).folder, m_user};
+    std::string path = "PATH=";
+    const auto& before = member.launch.before;
+    for (const auto& [name, each] : before.empty() ? decltype(Plan::files)() : m_plan->files) {
+        path += each.parent_path().string() + ":";
+    }
+    program.arguments.push_back(path + "/usr/local/bin:/usr/bin:/bin");
+    if (!before.empty()) {
+        program.arguments.insert(program.arguments.end(),
+                                 {"/bin/sh", "-ec", before + "\nexec \"$0\" \"$@\""});
+    }
+    program.arguments.push_back(file);
+    program.arguments.insert(program.arguments.end(), words.begin() + 1, words.end());
+    auto started = process::Process::start(program, &m_watchdog);
+    if (!started) {
+        return started.error();
+    }
+    member.process = std::move(*started);
+    member.stderrTail = {};
+    return {};
+}
+
+std::optional<NodeId> Processes::diallerOf(std::uint16_t from, std::uint16_t to) const
+{
+    const auto inode = inodeOfSocket(from, to);
+    if (!inode) {
+        return std::nullopt;
+    }
+    std::vector<int> leaders;
+    for (const auto& member : m_members) {
+        if (member.process) {
+            leaders.push_back(member.process->id());
+        }
+    }
+    const FileUser other(m_user);
+    const auto owner = ownerOfSocket(*inode, leaders);
+    for (std::uint32_t i = 0; i < m_members.size(); ++i) {
+        if (m_members[i].process && m_members[i].process->id() == owner) {
+            return NodeId(i + 1);
+        }
+    }
+    // A member that has closed it meanwhile must not pass as a stranger.
+    return inodeOfSocket(from, to) ? std::optional(NodeId{}) : std::nullopt;
+}
+
+void Processes::readOutput(NodeId id, Instant now, session::ProgramOutput& output)
+{
+    auto& member = m_members[id.value - 1];
+    auto* process = member.process.get();
+    if (process == nullptr) {
+        return;
+    }
+    process::Process::wait({&process, 1}, {});
+    for (const auto next : {&process::Process::nextLine, &process::Process::nextNote}) {
+        while (const auto line = (process->*next)()) {
+            member.stderrTail.add(*line, now);
+            output.add(id, now, *line);
+        }
+    }
+}
+
+std::vector<Processes::Exit> Processes::tend(Instant now, session::ProgramOutput& output)
+{
+    std::vector<Exit> exits;
+    for (std::uint32_t i = 0; i < m_members.size(); ++i) {
+        auto& member = m_members[i];
+        if (!member.process) {
+            continue;
+        }
+        readOutput(NodeId(i + 1), now, output);
+        if (const auto& ending = member.process->ended()) {
+            const auto lines = member.stderrTail.lines(now);
+            exits.push_back(
+                {NodeId(i + 1),
+                 fmt::format("{} {}{}{}", ending->signal != 0 ? "by signal" : "with exit status",
+                             ending->signal != 0 ? ending->signal : ending->status,
+                             lines.empty() ? "" : ":\n    ", fmt::join(lines, "\n    "))});
+            member.process.reset();
+        }
+    }
+    return exits;
+}
+
+} // namespace lightcone::systems

@@ -1,0 +1,104 @@
+#include "engine/real/systems/proxy/random_faults.h"
+
+#include "engine/real/support/hosting/partitions.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::systems {
+
+FaultDrawer::FaultDrawer(Loop& loop, RandomFaults plan, std::vector<NodeId> nodes, const Dice& dice,
+                         std::function<bool(const sim::Action&)> cause,
+                         std::function<void(const std::string&)> beginProcedure)
+    : m_loop(&loop)
+    , m_plan(std::move(plan))
+    , m_nodes(std::move(nodes))
+    , m_dice(dice)
+    , m_cause(std::move(cause))
+    , m_beginProcedure(std::move(beginProcedure))
+    , m_alarm(loop)
+{
+}
+
+void FaultDrawer::begin()
+{
+    m_end = m_loop->now() + m_plan.lasts;
+    if (!m_plan.kinds.empty() || !m_plan.procedures.empty()) {
+        wait();
+    }
+}
+
+void FaultDrawer::end()
+{
+    m_alarm.cancel();
+    mend();
+}
+
+void FaultDrawer::wait()
+{
+    const auto time = m_dice.between(m_plan.interval / 2, m_plan.interval * 3 / 2);
+    if (const auto left = m_end - m_loop->now(); time >= left) {
+        m_alarm.set(left, [this] { mend(); });
+        return;
+    }
+    m_alarm.set(time, [this] {
+        const auto& kinds = m_plan.kinds;
+        if (m_struck) {
+            mend();
+        } else if (const auto drawn = m_dice.below(kinds.size() + m_plan.procedures.size());
+                   drawn < kinds.size()) {
+            strike(kinds[drawn]);
+        } else {
+            m_beginProcedure(m_plan.procedures[drawn - kinds.size()]);
+            return;
+        }
+        wait();
+    });
+}
+
+void FaultDrawer::cause(const sim::Action& fault, sim::Action remedy)
+{
+    const auto same = [&](const sim::Action& each) { return each.index() == remedy.index(); };
+    if (m_cause(fault) && std::ranges::none_of(m_remedies, same)) {
+        m_remedies.push_back(std::move(remedy));
+    }
+}
+
+void FaultDrawer::strike(RandomFaults::Kind kind)
+{
+    using Kind = RandomFaults::Kind;
+    using std::chrono::milliseconds;
+    m_struck = true;
+    const auto place = m_dice.below(m_nodes.size());
+    const auto node = m_nodes[place];
+    if (kind == Kind::Crash) {
+        cause(sim::Crash{node}, sim::Restart{node});
+    } else if (kind == Kind::Pause) {
+        cause(sim::Pause{node}, sim::Resume{node});
+    } else if (kind == Kind::Partition) {
+        for (const auto& fault : hosting::drawPartition(m_nodes, m_dice)) {
+            cause(fault, sim::HealAll{});
+        }
+    } else if (kind == Kind::Cut && m_nodes.size() > 1) {
+        const auto other = m_nodes[(place + 1 + m_dice.below(m_nodes.size() - 1)) % m_nodes.size()];
+        const auto ways = m_dice.chance(0.5) ? trace::Direction::Both : trace::Direction::OneWay;
+        cause(sim::Cut{node, other, ways}, sim::Heal{node, other, ways});
+    } else if (kind == Kind::Delay) {
+        const milliseconds most(static_cast<std::int64_t>(50 + m_dice.below(451)));
+        cause(sim::ChangeNetwork{{.latency = faults::LatencyModel::uniform(milliseconds(1), most)}},
+              sim::ResetNetwork{});
+    } else if (kind == Kind::Loss) {
+        cause(sim::ChangeNetwork{{.loss = static_cast<double>(1 + m_dice.below(5)) / 10}},
+              sim::ResetNetwork{});
+    }
+}
+
+void FaultDrawer::mend()
+{
+    m_struck = false;
+    for (const auto& remedy : std::exchange(m_remedies, {})) {
+        m_cause(remedy);
+    }
+}
+
+} // namespace lightcone::systems

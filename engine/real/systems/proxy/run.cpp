@@ -1,0 +1,554 @@
+#include "engine/real/systems/proxy/run.h"
+
+#include "engine/analysis/checkers/checks.h"
+#include "engine/real/support/hosting/acts.h"
+#include "engine/session/saving/saved_branches.h"
+#include "engine/sim/lines.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::systems {
+
+using judge::Standing;
+using trace::Kind;
+using trace::Life;
+
+namespace {
+
+constexpr Duration longestClusterStart = std::chrono::seconds(60);
+constexpr Duration longestPoll = std::chrono::seconds(1);
+
+} // namespace
+
+/// What each action does to the cluster.
+struct Run::Effects
+{
+    Run& run;
+    EventId act;
+
+    void operator()(const sim::Request& request) const { run.m_clients->request(request, act); }
+    void operator()(const sim::Load& load) const { run.m_clients->load(load, act); }
+    void operator()(const sim::StopLoad&) const { run.m_clients->stopLoad(); }
+    void operator()(const sim::Close& close) const { run.m_proxies->reset(close.from, close.to); }
+    void operator()(const sim::Restart& restart) const { run.boot(restart.node, act); }
+
+    void operator()(const sim::Crash& crash) const
+    {
+        if (auto* service = run.serviceOf(crash.node)) {
+            service->crash();
+        } else {
+            run.m_processes->readOutput(crash.node, run.m_loop.now(), *run.m_report.output);
+            run.m_processes->kill(crash.node);
+        }
+        run.lose(crash.node, act, trace::CrashReason::Hand);
+    }
+
+    void operator()(const sim::Pause& pause) const
+    {
+        if (run.serviceOf(pause.node) == nullptr) {
+            run.m_processes->pause(pause.node);
+        }
+        run.m_recorder.add({act, {}, pause.node, {}, Kind::Pause});
+    }
+
+    void operator()(const sim::Resume& resume) const
+    {
+        run.m_recorder.add({act, {}, resume.node, {}, Kind::Resume});
+        if (run.serviceOf(resume.node) == nullptr) {
+            run.m_processes->resume(resume.node);
+        }
+        run.m_clients->review();
+        run.m_proxies->review();
+    }
+
+    template <std::convertible_to<faults::NetworkFault> Fault>
+    void operator()(const Fault& fault) const
+    {
+        const auto changes = run.m_network.apply(fault);
+        run.logNetwork();
+        auto& journal = run.m_recorder.journal(); // One instant makes them one mark in a picture.
+        for (const auto& change : changes) {
+            journal.add(change.event(act, {}));
+        }
+        for (const auto& change : changes) {
+            if (change.releases != 0) {
+                run.m_proxies->review(change.releases);
+            }
+        }
+        run.m_proxies->review();
+    }
+
+    template <class Other>
+    void operator()(const Other&) const
+    {
+        check(false, "an action that a real system can have");
+    }
+};
+
+bool Report::good() const
+{
+    return began && problem.empty() && !unexpected
+        && std::ranges::count(lines, script::LineReport::Is::Failed, &script::LineReport::is) == 0;
+}
+
+Run::Run(PlanPtr plan)
+    : m_plan(std::move(plan))
+    , m_recorder(*m_plan->system, about(), [this] { return m_loop.now(); })
+    , m_network(m_plan->bound->setup->ids(), m_plan->bound->settings.link(), Dice(about().seed))
+    , m_pollers(about().members.size())
+    , m_faults(
+          m_loop, m_plan->faults, m_plan->bound->setup->ids(), Dice(about().seed).fork(0xFA17),
+          [this](const sim::Action& fault) { return cause(fault, {}).has_value(); },
+          [this](const std::string& name) {
+              m_procedure = m_plan->system->procedure(m_processes->layout(), name);
+          })
+    , m_script(*this)
+    , m_tick(m_loop)
+    , m_report{std::make_shared<trace::LoggedStates>(m_recorder.trace(), m_recorder.log())}
+    , m_queried(std::make_shared<trace::LoggedStates>(m_recorder.trace(), m_recorder.log()))
+    , m_recorded(about().card.invariants.size(), Standing::NotJudged)
+{
+    m_report.members.resize(m_pollers.size());
+    m_report.verdicts.resize(m_recorded.size());
+    std::vector<NodeId> clients;
+    for (std::uint32_t i = 1; i <= about().clients.size(); ++i) {
+        clients.push_back(clientId(i));
+    }
+    m_recorder.log()->clients({}, std::move(clients));
+}
+
+Run::~Run() = default;
+
+Result<void> Run::prepare()
+{
+    const auto ports =
+        m_proxies.emplace(m_loop, *m_plan->system, m_network, m_recorder).listen(m_pollers.size());
+    auto processes = ports ? Processes::prepare(*m_plan, *ports) : ports.error();
+    if (!processes) {
+        return processes.error();
+    }
+    m_processes = std::move(*processes);
+    const auto& layout = m_processes->layout();
+    m_recorder.attend(layout);
+    m_proxies->serve(layout,
+                     [this](auto from, auto to) { return m_processes->diallerOf(from, to); });
+    const auto& system = *m_plan->system;
+    const ServiceRunner::Dependencies around{m_loop,     system,           layout,  *m_proxies,
+                                             m_recorder, *m_report.output, m_shared};
+    for (const auto& member : about().members) {
+        if (m_processes->isService(member.id)) {
+            m_services.try_emplace(member.id, around, member.id);
+        }
+    }
+    m_clients.emplace(
+        m_loop, system, layout, m_plan->bound->settings, m_recorder, [this](NodeId id) {
+            auto* service = serviceOf(id);
+            return service != nullptr ? service->client()
+                                      : m_plan->system->clientAt(m_loop, m_processes->layout(), id);
+        });
+    return {};
+}
+
+ServiceRunner* Run::serviceOf(NodeId id)
+{
+    const auto found = m_services.find(id);
+    return found != m_services.end() ? &found->second : nullptr;
+}
+
+void Run::start()
+{
+    if (const auto done = prepare(); !done) {
+        stop(done.error().message);
+        return;
+    }
+    for (const auto& member : about().members) {
+        boot(member.id, {});
+    }
+    tick();
+}
+
+void Run::boot(NodeId id, EventId cause)
+{
+    const auto& layout = m_processes->layout();
+    auto* service = serviceOf(id);
+    if (auto launch =
+            cause ? m_plan->system->relaunch(layout, id, m_recorder.freshStates()) : std::nullopt) {
+        m_processes->relaunch(id, std::move(*launch));
+    }
+    m_recorder.add({cause, {}, id, {}, cause ? Kind::Restart : Kind::Start});
+    m_proxies->review();
+    if (const auto done = service != nullptr ? service->start() : m_processes->start(id); !done) {
+        m_report.problem = done.error().message;
+        lose(id, {}, trace::CrashReason::Stopped);
+        return;
+    }
+    auto& member = m_report.members[id.value - 1];
+    if (service != nullptr) {
+        member.ready = true;
+        return;
+    }
+    member.address = {"127.0.0.1", layout.of(id).clientPort};
+    m_pollers[id.value - 1] = {m_plan->system->probeAt(
+        m_loop, layout, id, [this](auto name) { return m_processes->resolve(name); })};
+}
+
+/// The member's process is gone.
+void Run::lose(NodeId id, EventId cause, trace::CrashReason reason)
+{
+    m_recorder.add({cause, {}, id, {}, Kind::Crash, static_cast<std::uint8_t>(reason)});
+    m_pollers[id.value - 1] = {};
+    m_clients->review();
+    m_proxies->review();
+}
+
+void Run::turn(Duration most)
+{
+    if (isOver()) {
+        return;
+    }
+    auto due = m_report.began && !scriptIsOver() ? m_script.due() : Instant::max();
+    for (const auto& [id, service] : m_services) {
+        due = std::min(due, service.due());
+    }
+    m_loop.turn(std::min(most, due - m_loop.now()));
+    serveScript();
+    stepServices();
+    if (m_stops || (!m_report.began && !m_report.problem.empty())) {
+        stop();
+    }
+}
+
+/// The lines see the events of each step before the next one runs.
+void Run::stepServices()
+{
+    constexpr int mostSteps = 64;
+    for (auto& [id, service] : m_services) {
+        for (int i = 0; i < mostSteps && !m_stops && service.step(); ++i) {
+            serveScript();
+        }
+    }
+}
+
+void Run::serveScript()
+{
+    if (!m_report.began || scriptIsOver() || isOver()
+        || (m_served == m_recorder.last() && m_script.due() > m_loop.now())) {
+        return;
+    }
+    m_served = m_recorder.journal().last();
+    m_script.serve();
+    if (m_script.done()) {
+        endScript();
+    }
+}
+
+void Run::endScript()
+{
+    judge();
+    m_recorder.journal();
+    m_script.finish();
+    m_report.scriptEnd = m_recorder.last();
+    m_checker.reset();
+}
+
+void Run::tick()
+{
+    m_tick.set(betweenPolls, [this] { tick(); });
+    for (const auto& exit : m_processes->tend(m_loop.now(), *m_report.output)) {
+        const auto text = about().nameOf(exit.node) + " has ended " + exit.how;
+        m_report.problem = m_report.problem.empty() ? text : m_report.problem;
+        lose(exit.node, m_recorder.say(Kind::Note, exit.node, {}, text),
+             trace::CrashReason::Stopped);
+    }
+    m_recorder.tick();
+    for (const auto& member : about().members) {
+        poll(member.id);
+    }
+    stepProcedure();
+    if (++m_ticks % 3 == 0) {
+        judge();
+    }
+    if (session::fillsTheMemory(std::exchange(m_ticked, m_recorder.last()), m_recorder.last())) {
+        m_report.problem = fmt::format("a run of {} events fills the memory", m_ticked.value);
+        m_stops = true;
+    }
+    m_served = {}; // the judge of the history makes no event
+    awaitReadiness();
+}
+
+void Run::stepProcedure()
+{
+    if (!m_procedure) {
+        return;
+    }
+    std::vector<Procedure::Member> members;
+    for (auto& state : m_recorder.freshStates()) {
+        const NodeId id(static_cast<std::uint32_t>(members.size() + 1));
+        members.push_back({m_recorder.lifeOf(id) == Life::Up, std::move(state)});
+    }
+    const auto lines = m_procedure->next(members);
+    if (!lines) {
+        m_procedure.reset();
+        m_faults.goOn();
+        return;
+    }
+    for (const auto& line : *lines) {
+        (void)perform(hosting::readOrder(line).value()); // a person may have been faster
+    }
+}
+
+void Run::poll(NodeId id)
+{
+    if (auto* service = serviceOf(id)) {
+        service->changed();
+    }
+    auto& poller = m_pollers[id.value - 1];
+    if (!poller.probe || std::exchange(poller.waits, true)) {
+        return;
+    }
+    m_recorder.asks(id);
+    poller.probe->poll(
+        longestPoll,
+        [this, id, asked = m_loop.now(), before = m_recorder.last()](Result<Reading> reading) {
+            m_pollers[id.value - 1].waits = false;
+            m_pollers[id.value - 1].asked = asked;
+            auto& member = m_report.members[id.value - 1];
+            member.silence = reading ? "" : reading.error().message;
+            if (reading) {
+                member.ready = member.ready || reading->ready;
+                if (auto* checker = m_recorder.checker()) {
+                    checker->polled(id, *reading, before, m_recorder.last());
+                }
+                m_recorder.polled(id, std::move(reading->state), asked, reading->changes);
+            }
+        });
+}
+
+void Run::awaitReadiness()
+{
+    if (m_report.began || !m_report.problem.empty()) {
+        return;
+    }
+    const auto& members = m_report.members;
+    const auto late = std::ranges::find(members, false, &Report::Member::ready);
+    if (late == members.end()) {
+        m_report.began = true;
+        m_recorder.say(Kind::Note, {}, {}, "the cluster is ready");
+        m_begin = m_recorder.journal().now();
+        m_script.begin();
+        m_faults.begin();
+    } else if (m_loop.now() > Instant(longestClusterStart)) {
+        m_report.problem =
+            fmt::format("{} is not ready after {}: {}",
+                        about().members[static_cast<std::size_t>(late - members.begin())].name,
+                        toText(longestClusterStart),
+                        late->silence.empty() ? "it has not found its cluster" : late->silence);
+    }
+}
+
+void Run::judge()
+{
+    const auto before = std::exchange(m_report.verdicts, m_recorder.verdicts());
+    for (std::size_t i = 0; i < m_recorded.size(); ++i) {
+        const auto& verdict = m_report.verdicts[i];
+        const bool breaksAgain = verdict.isBroken() && verdict.event != before[i].event;
+        if (verdict.standing() <= std::max(m_recorded[i], Standing::Holds) && !breaksAgain) {
+            continue;
+        }
+        m_recorded[i] = verdict.standing();
+        if (verdict.isBroken()) {
+            m_recorder.journal().record(verdict, i);
+            m_report.unexpected = m_report.unexpected
+                || !m_script.script().expectsBroken(about().card.invariants[i].name);
+        } else {
+            // The doubt may pass, so this is no record of a verdict.
+            const auto node = verdict.event ? (*m_recorder.trace())[verdict.event].node : NodeId{};
+            m_recorder.say(Kind::Note, node, verdict.event, judge::recordedText(verdict));
+        }
+    }
+}
+
+void Run::calm()
+{
+    m_faults.end();
+    m_procedure.reset();
+    if (m_clients) {
+        m_clients->stopLoad();
+    }
+}
+
+void Run::stop(std::string problem)
+{
+    if (isOver()) {
+        return;
+    }
+    if (m_report.problem.empty()) {
+        m_report.problem = std::move(problem);
+    }
+    if (m_report.began && !scriptIsOver()) {
+        endScript();
+    }
+    judge();
+    for (std::size_t i = 0; i < m_recorded.size(); ++i) {
+        const auto& verdict = m_report.verdicts[i];
+        if (verdict.standing() != Standing::Holds && !verdict.isBroken()) {
+            m_recorder.journal().record(verdict, i);
+        }
+    }
+    m_report = report();
+    if (const auto unknown = m_report.traffic.unknownBytes; unknown > 0) {
+        m_recorder.say(Kind::Note, {}, {}, unknownBytesText(unknown));
+    }
+    m_report.over = true;
+    m_tick.cancel();
+    m_pollers.clear();
+    m_procedure.reset();
+    m_clients.reset();
+    m_services.clear();
+    m_shared.reset();
+    m_proxies.reset();
+    m_recorder.dismiss();
+    m_processes.reset();
+}
+
+Report Run::report() const
+{
+    auto report = m_report;
+    report.lines = m_script.lines();
+    report.remarks = m_script.remarks();
+    for (std::uint32_t i = 0; i < report.members.size(); ++i) {
+        report.members[i].life = m_recorder.lifeOf(NodeId(i + 1));
+    }
+    if (m_clients) {
+        report.requests = m_clients->counts();
+        report.traffic = m_proxies->traffic();
+    }
+    return report;
+}
+
+Result<void> Run::perform(const scenario::Statement& statement)
+{
+    if (isOver() || m_stops) {
+        return fail("the cluster has ended");
+    }
+    if (std::holds_alternative<scenario::Stop>(statement)) {
+        m_script.skip();
+        m_stops = true;
+        return {};
+    }
+    if (!m_report.began) {
+        return fail("the cluster is not ready yet");
+    }
+    const auto& act = std::get<scenario::Act>(statement);
+    const auto state = m_queried->at(m_recorder.last());
+    const query::RecordedCluster nodes(state);
+    const auto action = actionOf(act, *m_plan, &nodes);
+    if (!action) {
+        return action.error();
+    }
+    return cause(*action, std::holds_alternative<scenario::Load>(act) ? toText(act) : "");
+}
+
+/// line: empty if it follows from the action.
+Result<void> Run::cause(const sim::Action& action, std::string line)
+{
+    if (isOver()) {
+        return fail("the cluster has ended");
+    }
+    if (auto why = hosting::whyNotInLife(
+            action, [this](NodeId id) { return about().nameOf(id); },
+            [this](NodeId id) { return m_recorder.lifeOf(id); })) {
+        return fail(std::move(*why));
+    }
+    if (const auto* remove = std::get_if<sim::RemoveRule>(&action);
+        remove != nullptr && !m_network.findRule(remove->rule)) {
+        return fail("there is no rule '" + remove->rule + "'");
+    }
+    if (line.empty()) {
+        line = sim::toLine(action, about().names(), {});
+    }
+    m_report.acts.push_back({m_loop.now() - m_begin, line});
+    std::visit(Effects{*this, m_recorder.say(Kind::Act, {}, {}, std::move(line))}, action);
+    return {};
+}
+
+/// The links count from the next event on.
+void Run::logNetwork()
+{
+    const std::string words =
+        m_plan->system->traits().cuts == Cuts::Lose ? "loses messages" : "holds bytes back";
+    auto links = m_network.links();
+    for (auto& link : links) {
+        if (link.cut) {
+            link.model = link.model.empty() ? words : words + ", " + link.model;
+        }
+    }
+    m_recorder.log()->network(EventId(m_recorder.last().value + 1), links,
+                              hosting::ruleLinesOf(m_network, about().names()));
+}
+
+bool Run::knowsWritesUpTo(Instant time) const
+{
+    return isOver() || std::ranges::none_of(about().members, [&](const node::Member& member) {
+               return m_recorder.mayHideWrites(member.id)
+                   && m_pollers[member.id.value - 1].asked < time;
+           });
+}
+
+/// Another thread judges, because the proxies cannot wait.
+std::optional<judge::Verdict> Run::judgeHistory(EventId last)
+{
+    if (!m_checker) {
+        if (last && !knowsWritesUpTo((*m_recorder.trace())[last].at)) {
+            return std::nullopt;
+        }
+        m_checker = std::make_unique<session::LinearizabilityChecker>();
+        m_checker->look(m_recorder.trace(), std::max(last, m_recorder.lastOutsideWrite()).value);
+    }
+    if (!m_checker->settled()) {
+        return std::nullopt;
+    }
+    m_report.history = std::exchange(m_checker, {})->newest();
+    return m_report.history->verdict;
+}
+
+bool Run::Lines::isBroken(const scenario::PlannedLine& line)
+{
+    const auto& recorded = m_run.m_recorded;
+    return line.invariant ? recorded[*line.invariant] == Standing::Broken
+                          : std::ranges::count(recorded, Standing::Broken) > 0;
+}
+
+std::string unknownBytesText(std::uint64_t bytes)
+{
+    return fmt::format("{} bytes were not understood, and have passed unchanged", bytes);
+}
+
+Report runToEnd(const PlanPtr& plan, const std::function<bool()>& stopped)
+{
+    constexpr std::chrono::milliseconds moment(20);
+    Run run(plan);
+    run.start();
+    while (!run.isOver() && !stopped() && !run.scriptIsOver()) {
+        run.turn(moment);
+    }
+    run.calm();
+    while (!run.isOver() && !stopped() && run.hasOpenRequests()) {
+        run.turn(moment);
+    }
+    for (const auto end = run.loop().now(); !stopped() && !run.knowsWritesUpTo(end);) {
+        run.turn(moment);
+    }
+    run.stop(stopped() ? "it was stopped before its end" : "");
+    const EventId last(run.states()->trace()->size());
+    while (!stopped() && !run.judgeHistory(last)) {
+        run.loop().turn(moment);
+    }
+    auto report = run.report();
+    report.history = stopped() ? nullptr : report.history;
+    return report;
+}
+
+} // namespace lightcone::systems

@@ -1,0 +1,66 @@
+#pragma once
+
+#include "engine/real/systems/proxy/proxies.h"
+#include "engine/session/program_output.h"
+
+#include <map>
+#include <memory>
+#include <set>
+
+namespace lightcone::systems {
+
+/// Runs one member that is a Service, through all its crashes and restarts.
+class ServiceRunner final : public ServiceHost
+{
+public:
+    /// All must outlive it.
+    struct Dependencies
+    {
+        Loop& loop;
+        const System& system;
+        const Layout& layout;
+        Proxies& proxies;
+        Recorder& recorder;
+        session::ProgramOutput& output;
+        std::any& shared;
+    };
+
+    ServiceRunner(const Dependencies&, NodeId);
+    ~ServiceRunner() override;
+
+    Result<void> start();
+    void crash();
+
+    /// When its next step is due; never while it is paused or down.
+    [[nodiscard]] Instant due() const;
+
+    /// Runs one step, if one is due.
+    bool step();
+
+    /// It must not outlive this object.
+    [[nodiscard]] std::unique_ptr<Client> client();
+
+    [[nodiscard]] Loop& loop() override { return m_around.loop; }
+    [[nodiscard]] const Layout& layout() const override { return m_around.layout; }
+    [[nodiscard]] const Site& site() const override { return layout().of(m_id); }
+    [[nodiscard]] std::any& shared() override { return m_around.shared; }
+    [[nodiscard]] std::uint16_t portTo(NodeId) override;
+    void after(Duration, std::function<void()>) override;
+    void changed() override;
+    void wrote(node::PayloadPtr, node::Sync) override;
+    [[nodiscard]] RequestId request() const override { return m_request; }
+    void missed(RequestId, NodeId) override;
+    void log(std::string_view) override;
+
+private:
+    class Caller;
+
+    Dependencies m_around;
+    NodeId m_id;
+    RequestId m_request{};
+    std::multimap<Instant, std::function<void()>> m_steps;
+    std::set<Caller*> m_callers;
+    std::unique_ptr<Service> m_service;
+};
+
+} // namespace lightcone::systems

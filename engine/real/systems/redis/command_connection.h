@@ -1,0 +1,49 @@
+#pragma once
+
+#include "engine/real/systems/connection.h"
+#include "engine/real/systems/redis/resp.h"
+
+#include <functional>
+#include <memory>
+#include <vector>
+
+namespace lightcone::systems::redis {
+
+/// Sends commands to one server and collects their answers. It keeps its connection, logs in on
+/// each new one, and never repeats a command.
+class CommandConnection
+{
+public:
+    using Answers = std::vector<Resp>;
+
+    /// It may destroy the caller, or call again.
+    using Done = std::function<void(Result<Answers>)>;
+
+    CommandConnection(Loop&, Contact);
+
+    /// `commands` are `count` commands in RESP. One call at a time.
+    void call(BytesView commands, std::size_t count, Duration patience, Done);
+
+    /// After an error: whether the server may have got the commands.
+    [[nodiscard]] bool mayHaveArrived() const { return m_mayHaveArrived; }
+
+    [[nodiscard]] const Address& address() const { return m_contact.address; }
+
+private:
+    void connect();
+    void receive(BytesView);
+    void end(const Error&);
+    void finish(Result<Answers>);
+
+    Loop& m_loop;
+    Contact m_contact;
+    std::unique_ptr<Connection> m_connection;
+    RespReader m_reader;
+    bool m_logsIn = false; ///< the next answer is that to AUTH
+    bool m_mayHaveArrived = false;
+    std::size_t m_count = 0;
+    Answers m_answers;
+    Done m_done;
+};
+
+} // namespace lightcone::systems::redis

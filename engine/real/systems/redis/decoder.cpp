@@ -1,0 +1,318 @@
+#include "engine/real/systems/redis/decoder.h"
+
+#include "engine/real/systems/redis/launch.h"
+#include "engine/real/systems/redis/stream.h"
+#include "engine/trace/parsed_number.h"
+
+#include <algorithm>
+#include <array>
+#include <deque>
+#include <utility>
+
+namespace lightcone::systems::redis {
+
+namespace {
+
+constexpr std::size_t mostOpenCommands = 4096; // Sentinel stops at 100
+constexpr RespLimits limitsOfMembers{.text = 65'536, .texts = 131'072, .elements = 64};
+
+/// What the answer to a command will be.
+struct Awaited
+{
+    enum class Is : std::uint8_t { Plain, Pong, Info, Sync, Opinion, Vote, Obeyed };
+
+    Is is = Is::Plain;
+    NodeId primary{}; ///< that the command has named
+    std::uint64_t number = 0; ///< the offset of a Sync, the epoch of a Vote
+};
+
+class Conversation final : public Decoder
+{
+public:
+    Conversation(const Layout& layout, NodeId dialler, NodeId listener)
+        : m_layout(layout)
+        , m_dialler(dialler)
+        , m_amongSentinels(layout.of(listener).member.role == sentinelRole)
+        , m_chatter(parametersOf(layout).chatter)
+    {
+    }
+
+    void read(Way way, BytesView bytes, std::vector<Frame>& frames) override
+    {
+        auto begin = bytes;
+        const auto cut = [&](node::PayloadPtr message) {
+            frames.push_back(
+                {Bytes(begin.substr(0, begin.size() - bytes.size())), std::move(message)});
+            begin = bytes;
+        };
+        while (!bytes.empty() && !isLost(way)) {
+            const auto before = bytes;
+            if (auto message = next(way, bytes)) {
+                cut(node::makePayloadOf<Message>(std::move(*message)));
+            } else if (isLost(way)) {
+                bytes = before;
+            }
+        }
+        if (begin.size() > bytes.size()) {
+            cut(nullptr);
+        }
+        if (!bytes.empty()) {
+            frames.push_back({Bytes(bytes), nullptr, false});
+        }
+    }
+
+private:
+    /// RESP has no marks at which a reader could find its place again.
+    [[nodiscard]] bool isLost(Way way) const
+    {
+        if (way == Way::Forth) {
+            return m_commands.isBroken();
+        }
+        return m_answersAreLost || m_answers.isBroken() || (m_stream && m_stream->isBroken());
+    }
+
+    std::optional<Message> next(Way way, BytesView& bytes)
+    {
+        if (way == Way::Back && m_stream) {
+            return m_stream->read(bytes);
+        }
+        auto& reader = way == Way::Forth ? m_commands : m_answers;
+        if (!reader.isInside() && bytes.front() == '\n') { // a keep-alive during a sync
+            bytes.remove_prefix(1);
+            return std::nullopt;
+        }
+        const auto value = reader.read(bytes);
+        if (!value) {
+            return std::nullopt;
+        }
+        return way == Way::Forth ? command(*value) : answer(*value);
+    }
+
+    std::optional<Message> command(const Resp& words)
+    {
+        const auto name = commandNameOf(words);
+        if (name == "REPLCONF" && words[1].is("ACK")) { // It gets no answer.
+            const auto offset = countIn(words[2].text);
+            const auto written = m_stream ? m_stream->lastWrite() : 0;
+            const auto before = std::exchange(m_acknowledged, offset);
+            return Ack{offset, before < written && before < offset};
+        }
+        Awaited awaited;
+        auto message = name == "SENTINEL" ? question(words, awaited) : order(name, words, awaited);
+        if (m_awaited.size() < mostOpenCommands) {
+            m_awaited.push_back(awaited);
+        } else {
+            m_answersAreLost = true;
+        }
+        return message;
+    }
+
+    std::optional<Message> order(const std::string& name, const Resp& words, Awaited& awaited)
+    {
+        using Is = Awaited::Is;
+        if (name == "PING") {
+            const bool shown = m_chatter || !m_amongSentinels;
+            awaited.is = shown ? Is::Pong : Is::Plain;
+            return shown ? std::optional<Message>(Ping{}) : std::nullopt;
+        }
+        if (name == "INFO") {
+            awaited.is = Is::Info;
+            return AskInfo{};
+        }
+        if (name == "AUTH") {
+            return Login{};
+        }
+        if (name == "PUBLISH" && words[1].text == "__sentinel__:hello") {
+            return hello(words[2].text);
+        }
+        if (name == "REPLCONF") {
+            const bool known =
+                words[1].is("listening-port") || words[1].is("ip-address") || words[1].is("capa");
+            return Handshake{known ? words[1].text : "?"};
+        }
+        if (name == "PSYNC") { // It names the first byte that the replica lacks.
+            awaited = {Is::Sync, {}, std::max<std::uint64_t>(countIn(words[2].text), 1) - 1};
+            return AskSync{historyIn(words[1].text), awaited.number};
+        }
+        if (name == "MULTI" || name == "SLAVEOF" || name == "REPLICAOF" || name == "EXEC") {
+            return change(name, words, awaited);
+        }
+        const bool isHousekeeping = name == "CLIENT" || name == "SUBSCRIBE" || m_inTransaction;
+        return isHousekeeping && !m_chatter ? std::nullopt : std::optional<Message>(Command{name});
+    }
+
+    /// A change of the role. In a transaction it counts when EXEC is sent.
+    std::optional<Message> change(const std::string& name, const Resp& words, Awaited& awaited)
+    {
+        if (name == "MULTI" || name == "EXEC") {
+            m_inTransaction = name == "MULTI";
+        } else if (words[1].is("NO")) {
+            m_change = Promote{};
+        } else {
+            m_change = Follow{memberAtPort(m_layout, words[2].text)};
+        }
+        if (m_inTransaction || !m_change) {
+            return std::nullopt;
+        }
+        awaited = {Awaited::Is::Obeyed, {}, std::holds_alternative<Promote>(*m_change) ? 1U : 0U};
+        return std::exchange(m_change, std::nullopt);
+    }
+
+    std::optional<Message> question(const Resp& words, Awaited& awaited) const
+    {
+        if (!words[1].is("is-master-down-by-addr")) {
+            return Command{"SENTINEL"};
+        }
+        const bool wantsVote = words[5].text != "*";
+        awaited = {wantsVote ? Awaited::Is::Vote : Awaited::Is::Opinion,
+                   memberAtPort(m_layout, words[3].text), countIn(words[4].text)};
+        if (wantsVote) {
+            return RequestVote{awaited.primary, awaited.number};
+        }
+        return AskDown{awaited.primary, awaited.number};
+    }
+
+    /// "ip,port,run id,epoch,group,primary's ip,primary's port,primary's epoch"
+    std::optional<Message> hello(std::string_view text)
+    {
+        std::array<std::string_view, 8> parts;
+        for (auto& part : parts) {
+            part = takeUntil(text, ',');
+        }
+        Hello said{memberAtPort(m_layout, parts[1]), countIn(parts[3]),
+                   memberAtPort(m_layout, parts[6]), countIn(parts[7])};
+        const bool isNewer = said.primaryEpoch > m_primaryEpoch;
+        m_primaryEpoch = std::max(m_primaryEpoch, said.primaryEpoch);
+        said.news = isNewer && m_amongSentinels;
+        const bool shown = m_chatter || m_amongSentinels || isNewer;
+        return shown ? std::optional<Message>(said) : std::nullopt;
+    }
+
+    std::optional<Message> answer(const Resp& value)
+    {
+        using Is = Awaited::Is;
+        if (value[0].text == "message" && value[1].text == "__sentinel__:hello") {
+            return hello(value[2].text);
+        }
+        Awaited awaited;
+        if (!m_awaited.empty()) {
+            awaited = m_awaited.front();
+            m_awaited.pop_front();
+        }
+        // A transaction answers with a list, which begins with the answer to REPLICAOF.
+        const auto& outcome =
+            awaited.is == Is::Obeyed && !value.elements.empty() ? value[0] : value;
+        if (outcome.kind == Resp::Kind::Error) {
+            return Refused{errorCodeOf(outcome.text)};
+        }
+        const auto epoch = static_cast<std::uint64_t>(std::max<std::int64_t>(value[2].number, 0));
+        const auto choice = sentinelWithId(m_layout, awaited.is == Is::Vote ? value[1].text : "");
+        switch (awaited.is) {
+        case Is::Pong:
+            return Pong{};
+        case Is::Info:
+            return Info{infoValue(value.text, "role") == "master",
+                        memberAtPort(m_layout, infoValue(value.text, "master_port")),
+                        countIn(infoValue(value.text, "master_repl_offset"))};
+        case Is::Sync:
+            return sync(value.text, awaited.number);
+        case Is::Opinion:
+            return Opinion{awaited.primary, value[0].number == 1};
+        case Is::Vote:
+            return Vote{epoch, choice && choice == m_dialler && epoch == awaited.number, choice,
+                        value[0].number == 1};
+        case Is::Obeyed:
+            return Obeyed{awaited.number == 1};
+        case Is::Plain:
+            break;
+        }
+        return std::nullopt;
+    }
+
+    /// "FULLRESYNC id offset" or "CONTINUE id"
+    std::optional<Message> sync(std::string_view text, std::uint64_t offset)
+    {
+        const auto word = takeUntil(text, ' ');
+        auto history = historyIn(takeUntil(text, ' '));
+        if (word == "CONTINUE") {
+            m_stream.emplace(offset, false, m_chatter);
+            return PartialSync{std::move(history), offset};
+        }
+        if (word == "FULLRESYNC" && trace::parsedNumber<std::int64_t>(text)) {
+            m_stream.emplace(countIn(text), true, m_chatter);
+            return FullSync{std::move(history), countIn(text)};
+        }
+        m_answersAreLost = true;
+        return std::nullopt;
+    }
+
+    const Layout& m_layout;
+    NodeId m_dialler;
+    bool m_amongSentinels;
+    bool m_chatter;
+    RespReader m_commands{limitsOfMembers};
+    RespReader m_answers{limitsOfMembers};
+    std::deque<Awaited> m_awaited;
+    bool m_answersAreLost = false;
+    bool m_inTransaction = false;
+    std::optional<Message> m_change; ///< that waits for its EXEC
+    std::optional<Stream> m_stream;
+    std::uint64_t m_acknowledged = 0;
+    std::uint64_t m_primaryEpoch = 0; ///< the highest in a hello
+};
+
+bool shipsRequest(const Ship& ship, const Request& request)
+{
+    const auto entry = entryOf(request);
+    return entry && std::ranges::find(ship.entries, *entry) != ship.entries.end();
+}
+
+/// The answers to commands.
+bool isAnswerTo(const Message& asked, const Message& said)
+{
+    return (is<Ping>(asked) && is<Pong>(said)) || (is<AskInfo>(asked) && is<Info>(said))
+        || (is<AskDown>(asked) && is<Opinion>(said)) || (is<RequestVote>(asked) && is<Vote>(said))
+        || (is<Promote, Follow>(asked) && is<Obeyed>(said))
+        || (is<AskSync>(asked) && is<FullSync, PartialSync, Snapshot>(said))
+        || (is<Ping, Login, Handshake, AskSync, Promote, Follow>(asked) && is<Refused>(said));
+}
+
+} // namespace
+
+std::unique_ptr<Decoder> decoderOf(const Layout& layout, NodeId dialler, NodeId listener)
+{
+    return std::make_unique<Conversation>(layout, dialler, listener);
+}
+
+bool follows(const node::Payload& received, const node::Payload& sent, bool back)
+{
+    const auto* after = node::payloadIf<Message>(&sent);
+    const auto* before = node::payloadIf<Message>(&received);
+    if (after == nullptr) {
+        return false;
+    }
+    if (before == nullptr) {
+        const auto* request = node::payloadIf<Request>(&received);
+        const auto* ship = std::get_if<Ship>(after);
+        return request != nullptr && ship != nullptr && shipsRequest(*ship, *request);
+    }
+    if (const auto* ship = std::get_if<Ship>(before)) {
+        const auto* ack = std::get_if<Ack>(after);
+        return back && ack != nullptr && ack->news && !ship->entries.empty()
+            && ship->offset <= ack->offset;
+    }
+    if (const auto* opinion = std::get_if<Opinion>(before)) {
+        const auto* candidate = std::get_if<RequestVote>(after);
+        return opinion->down && candidate != nullptr && candidate->primary == opinion->primary;
+    }
+    if (const auto* vote = std::get_if<Vote>(before)) {
+        return vote->granted && is<Promote>(*after);
+    }
+    if (const auto* obeyed = std::get_if<Obeyed>(before)) {
+        const auto* hello = std::get_if<Hello>(after);
+        return obeyed->isPrimary && (is<Follow>(*after) || (hello != nullptr && hello->news));
+    }
+    return back ? isAnswerTo(*before, *after) : is<Follow>(*before) && is<AskSync>(*after);
+}
+
+} // namespace lightcone::systems::redis

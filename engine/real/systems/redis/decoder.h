@@ -1,0 +1,16 @@
+#pragma once
+
+#include "engine/real/systems/system.h"
+
+#include <memory>
+
+namespace lightcone::systems::redis {
+
+/// Reads any connection between servers and Sentinels. It holds no byte back: a message is in the
+/// frame with its last byte.
+std::unique_ptr<Decoder> decoderOf(const Layout&, NodeId dialler, NodeId listener);
+
+/// See System::mayCause.
+bool follows(const node::Payload& received, const node::Payload& sent, bool back);
+
+} // namespace lightcone::systems::redis

@@ -1,0 +1,119 @@
+#include "engine/real/systems/redis/launch.h"
+
+#include "engine/describe/described.h"
+#include "engine/real/systems/redis/resp.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+// Members learn of each other only what they announce, and each announces its proxy. So a failover
+// leads through proxies too. Redis writes what it learns into its file, and a restart reads that.
+namespace lightcone::systems::redis {
+
+namespace {
+
+std::string runIdOf(NodeId sentinel)
+{
+    return fmt::format("{:08x}{:032x}", sentinel.value, 0);
+}
+
+std::string serverConfiguration(const Layout& layout, const Site& site)
+{
+    const auto set = parametersOf(layout);
+    const auto seconds = [](Duration time) {
+        return std::chrono::ceil<std::chrono::seconds>(time).count();
+    };
+    // A crash kills a process and not its machine, so fsync would save nothing. A snapshot from a
+    // file takes the same connection as the stream in all versions.
+    auto text = fmt::format("save \"\"\n"
+                            "appendonly {}\n"
+                            "appendfsync no\n"
+                            "repl-diskless-sync no\n"
+                            "repl-ping-replica-period 1\n"
+                            "repl-timeout {}\n"
+                            "min-replicas-to-write {}\n"
+                            "min-replicas-max-lag {}\n"
+                            "replica-announce-ip 127.0.0.1\n"
+                            "replica-announce-port {}\n",
+                            set.appendOnly ? "yes" : "no", seconds(set.linkTimeout),
+                            set.minReplicas, seconds(set.maxLag), site.proxyPort);
+    if (&site != &layout.sites.front()) {
+        text += fmt::format("replicaof 127.0.0.1 {}\n", layout.sites.front().proxyPort);
+    }
+    return text;
+}
+
+std::string sentinelConfiguration(const Layout& layout, const Site& site)
+{
+    const auto set = parametersOf(layout);
+    const std::chrono::milliseconds unit(1);
+    auto text = fmt::format("sentinel myid {}\n"
+                            "sentinel announce-ip 127.0.0.1\n"
+                            "sentinel announce-port {}\n"
+                            "sentinel monitor lightcone 127.0.0.1 {} {}\n"
+                            "sentinel down-after-milliseconds lightcone {}\n"
+                            "sentinel failover-timeout lightcone {}\n",
+                            runIdOf(site.member.id), site.proxyPort, layout.sites.front().proxyPort,
+                            set.quorum != 0 ? set.quorum : set.sentinels / 2 + 1,
+                            set.suspectAfter / unit, set.failoverTimeout / unit);
+    // It would find the others by itself, but only after ten seconds.
+    for (const auto& other : layout.sites) {
+        if (other.member.role == sentinelRole && &other != &site) {
+            text += fmt::format("sentinel known-sentinel lightcone 127.0.0.1 {} {}\n",
+                                other.proxyPort, runIdOf(other.member.id));
+        } else if (other.member.role != sentinelRole && &other != &layout.sites.front()) {
+            text += fmt::format("sentinel known-replica lightcone 127.0.0.1 {}\n", other.proxyPort);
+        }
+    }
+    return text;
+}
+
+} // namespace
+
+Result<std::vector<node::Member>> membersOf(const Parameters& set)
+{
+    std::vector<node::Member> members;
+    for (std::uint32_t number = 1; number <= set.replicas + 1; ++number) {
+        members.push_back({NodeId(number), fmt::format("n{}", number), ""});
+    }
+    for (std::uint32_t number = 1; number <= set.sentinels; ++number) {
+        members.push_back({NodeId(set.replicas + 1 + number), fmt::format("s{}", number),
+                           std::string(sentinelRole), 0, false});
+    }
+    return members;
+}
+
+Launch launchOf(const Layout& layout, NodeId id)
+{
+    const auto& site = layout.of(id);
+    const bool isSentinel = site.member.role == sentinelRole;
+    Launch launch{{std::string(serverProgram), "redis.conf"}};
+    if (isSentinel) {
+        launch.words.emplace_back("--sentinel");
+    }
+    launch.files["redis.conf"] = fmt::format("bind 127.0.0.1\nport {}\n", site.peerPort)
+        + (isSentinel ? sentinelConfiguration(layout, site) : serverConfiguration(layout, site));
+    launch.identities = {Address{"127.0.0.1", site.proxyPort}.text(),
+                         Address{"127.0.0.1", site.clientPort}.text()};
+    return launch;
+}
+
+Parameters parametersOf(const Layout& layout)
+{
+    return describe::fromValue<Parameters>(layout.parameters).value();
+}
+
+NodeId memberAtPort(const Layout& layout, std::string_view port)
+{
+    const auto found = std::ranges::find(layout.sites, countIn(port), &Site::proxyPort);
+    return found != layout.sites.end() ? found->member.id : NodeId{};
+}
+
+NodeId sentinelWithId(const Layout& layout, std::string_view runId)
+{
+    const auto found = std::ranges::find_if(
+        layout.sites, [runId](const Site& site) { return runIdOf(site.member.id) == runId; });
+    return found != layout.sites.end() ? found->member.id : NodeId{};
+}
+
+} // namespace lightcone::systems::redis

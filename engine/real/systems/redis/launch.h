@@ -1,0 +1,28 @@
+#pragma once
+
+#include "engine/real/systems/redis/state.h"
+#include "engine/real/systems/system.h"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::systems::redis {
+
+constexpr std::string_view sentinelRole = "monitor";
+constexpr std::string_view serverProgram = "redis-server";
+
+/// The servers n1, n2, …, of which n1 begins as the primary; then the Sentinels s1, s2, ….
+Result<std::vector<node::Member>> membersOf(const Parameters&);
+
+Launch launchOf(const Layout&, NodeId);
+
+Parameters parametersOf(const Layout&);
+
+/// The member whose proxy has that port; none if there is none.
+NodeId memberAtPort(const Layout&, std::string_view port);
+
+/// The Sentinel that we gave this run id; none if there is none.
+NodeId sentinelWithId(const Layout&, std::string_view runId);
+
+} // namespace lightcone::systems::redis

@@ -1,0 +1,193 @@
+#include "engine/real/systems/redis/probe.h"
+
+#include "engine/describe/described.h"
+#include "engine/real/systems/redis/command_connection.h"
+#include "engine/real/systems/redis/launch.h"
+#include "engine/real/systems/redis/messages.h"
+#include "engine/real/systems/redis/status.h"
+
+#include <utility>
+
+namespace lightcone::systems::redis {
+
+namespace {
+
+// All keys and the beginnings of their values, or nothing if there are many.
+constexpr std::string_view storeScript =
+    "if redis.call('DBSIZE') > 256 then return false end "
+    "local all = {} "
+    "for _, key in ipairs(redis.call('KEYS', '*')) do "
+    "local kind = redis.call('TYPE', key).ok "
+    "all[#all + 1] = key "
+    "all[#all + 1] = kind == 'string' and redis.call('GETRANGE', key, 0, 256) or '(' .. kind .. "
+    "')' "
+    "end "
+    "return all";
+
+std::optional<Store> storeIn(const Resp& answer)
+{
+    if (answer.kind != Resp::Kind::List) {
+        return std::nullopt;
+    }
+    Store store;
+    for (std::size_t i = 0; i < answer.elements.size(); i += 2) {
+        store[clipped(answer[i].text)] = clipped(answer[i + 1].text);
+    }
+    return store;
+}
+
+class StatusProbe final : public Probe
+{
+public:
+    StatusProbe(Loop& loop, const Contact& contact, Resolve resolve)
+        : m_loop(loop)
+        , m_connection(loop, contact)
+        , m_resolve(std::move(resolve))
+        , m_readsData(contact.isOurs)
+        , m_wanted(contact.group)
+    {
+    }
+
+    void poll(Duration patience, std::function<void(Result<Reading>)> done) override
+    {
+        m_done = std::move(done);
+        m_deadline = m_loop.now() + patience;
+        // A Sentinel runs no script, and says so.
+        const auto data = m_readsData ? commandOf({"EVAL", storeScript, "0"}) : Bytes();
+        m_connection.call(commandOf({"INFO"}) + data, data.empty() ? 1 : 2, patience,
+                          [this](const Result<CommandConnection::Answers>& answers) {
+                              if (answers) {
+                                  informed(*answers);
+                              } else {
+                                  finish(answers.error());
+                              }
+                          });
+    }
+
+private:
+    void informed(const CommandConnection::Answers& answers)
+    {
+        const auto& info = answers.front().text;
+        m_instance = clipped(infoValue(info, "run_id"));
+        if (answers.front().kind == Resp::Kind::Error) {
+            refused("INFO", info);
+        } else if (!infoValue(info, "sentinel_masters").empty()) {
+            m_readsData = false;
+            askSentinel(info);
+        } else if (infoValue(info, "role").empty()) {
+            finish(fail(m_connection.address().text()
+                        + " tells no role: expected Redis or a Sentinel"));
+        } else {
+            auto status = serverStatus(info, m_resolve(m_connection.address().text()), m_resolve);
+            status.state.store = storeIn(answers.back());
+            if (isClusterNode(info)) {
+                askClusterNode(std::move(status));
+            } else {
+                report(std::move(status));
+            }
+        }
+    }
+
+    /// Each refusal stands in the server's ACL log, so it is seldom asked for again.
+    void askClusterNode(Status status)
+    {
+        constexpr Duration afterRefusal = std::chrono::minutes(1);
+        if (m_loop.now() < m_asksClusterFrom) {
+            addCluster(status, {}, {}, m_resolve);
+            report(std::move(status));
+            return;
+        }
+        m_connection.call(commandOf({"CLUSTER", "INFO"}) + commandOf({"CLUSTER", "NODES"}), 2,
+                          m_deadline - m_loop.now(),
+                          [this, afterRefusal, status = std::move(status)](
+                              const Result<CommandConnection::Answers>& answers) mutable {
+                              if (!answers) {
+                                  finish(answers.error());
+                                  return;
+                              }
+                              if (errorCodeOf(answers->front().text) == "NOPERM"
+                                  && errorCodeOf(answers->back().text) == "NOPERM") {
+                                  m_asksClusterFrom = m_loop.now() + afterRefusal;
+                              }
+                              addCluster(status, answers->front(), answers->back(), m_resolve);
+                              report(std::move(status));
+                          });
+    }
+
+    void askSentinel(const std::string& info)
+    {
+        // It stays with its group, also while that has a primary of which nobody knows yet.
+        if (m_group.empty() || info.find(":name=" + m_group + ",") == std::string::npos) {
+            if (!m_wanted.empty()) {
+                finish(fail(m_connection.address().text() + " watches no group " + m_wanted));
+                return;
+            }
+            m_group = groupIn(info, m_resolve);
+        }
+        if (m_group.empty()) {
+            report(sentinelStatus(info, {}, m_resolve));
+            return;
+        }
+        m_connection.call(questionsAbout(m_group), 4, m_deadline - m_loop.now(),
+                          [this, info](const Result<CommandConnection::Answers>& answers) {
+                              if (!answers) {
+                                  finish(answers.error());
+                              } else if (answers->front().kind == Resp::Kind::Error) {
+                                  refused("SENTINEL MASTER", answers->front().text);
+                              } else {
+                                  report(sentinelStatus(info, *answers, m_resolve));
+                              }
+                          });
+    }
+
+    void refused(const std::string& command, std::string_view error)
+    {
+        const auto code = errorCodeOf(error);
+        finish(fail(m_connection.address().text() + " refuses " + command + " with " + code
+                    + (code == "NOPERM" ? ": expected a user who may run it" : "")));
+    }
+
+    void report(Status status)
+    {
+        const auto& address = m_connection.address();
+        const auto role = status.state.role == Role::Monitor ? sentinelRole : "";
+        Reading reading{describe::toValue(status.state),
+                        status.ready,
+                        KnownMember{address.text(), "", std::string(role), address},
+                        std::move(status.others),
+                        m_instance,
+                        std::move(status.changes)};
+        for (const auto& alarm : status.state.alarms) {
+            reading.symptoms.push_back({"alarm", "", alarm, alarm});
+        }
+        if (status.state.role == Role::Joining) {
+            reading.symptoms.push_back({"joining", "", "", "it is copying the data of its primary",
+                                        trace::Symptom::Level::Warning});
+        } else if (status.state.role == Role::Backup && status.state.link == Link::Down) {
+            reading.symptoms.push_back({"noStream", "", "", "its link to its primary is down"});
+        }
+        finish(std::move(reading));
+    }
+
+    void finish(Result<Reading> result) { std::exchange(m_done, {})(std::move(result)); }
+
+    Loop& m_loop;
+    CommandConnection m_connection;
+    Resolve m_resolve;
+    bool m_readsData;
+    std::string m_wanted; ///< the group that the user has named
+    std::string m_group = m_wanted;
+    std::string m_instance;
+    Instant m_deadline{};
+    Instant m_asksClusterFrom{};
+    std::function<void(Result<Reading>)> m_done;
+};
+
+} // namespace
+
+std::unique_ptr<Probe> probeOf(Loop& loop, const Contact& contact, Resolve resolve)
+{
+    return std::make_unique<StatusProbe>(loop, contact, std::move(resolve));
+}
+
+} // namespace lightcone::systems::redis

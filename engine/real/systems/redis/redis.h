@@ -1,0 +1,9 @@
+#pragma once
+
+#include "engine/real/systems/system.h"
+
+namespace lightcone::systems::redis {
+
+const System& redisSystem();
+
+} // namespace lightcone::systems::redis

@@ -1,0 +1,295 @@
+#include "engine/real/systems/redis/write_tracker.h"
+
+#include "engine/analysis/checkers/linearizability/outside_writes.h"
+#include "engine/describe/words.h"
+#include "engine/real/systems/redis/launch.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::systems::redis {
+
+namespace {
+
+/// Its key, and its value unless it deletes.
+std::pair<std::string, std::optional<std::string>> effectOf(const Entry& entry)
+{
+    if (const auto* put = std::get_if<kv::Put>(&entry)) {
+        return {put->key, put->value};
+    }
+    return {std::get<kv::Delete>(entry).key, std::nullopt};
+}
+
+} // namespace
+
+WriteTracker::WriteTracker(const Layout& layout)
+    : m_layout(layout)
+    , m_keepsData(parametersOf(layout).appendOnly)
+{
+}
+
+void WriteTracker::see(EventId id, const trace::Event& event)
+{
+    using trace::Kind;
+    const auto* message = node::payloadIf<Message>(event.payload.get());
+    if (event.kind == Kind::Request) {
+        asked(id, event);
+    } else if (event.kind == Kind::Reply) {
+        seeAnswer(id, event);
+    } else if (event.kind == Kind::Send && message != nullptr) {
+        sent(id, event, *message);
+    } else if (event.kind == Kind::Deliver || event.kind == Kind::Drop) {
+        const auto found = m_onTheWay.extract(event.cause);
+        if (found && event.kind == Kind::Deliver) {
+            delivered(event, node::payloadAs<Message>(*found.mapped()));
+        }
+    } else if (judge::isOutsideWrite(event)) {
+        m_othersWrite = true;
+    } else if (event.kind == Kind::Crash) {
+        m_copies.erase(event.node);
+        if (!m_keepsData) {
+            discard(id, event.node, {});
+        }
+    }
+}
+
+void WriteTracker::asked(EventId id, const trace::Event& event)
+{
+    const auto* request = node::payloadIf<Request>(event.payload.get());
+    if (request == nullptr) {
+        return;
+    }
+    m_open[id] = {event.payload, m_writes.size()};
+    if (auto entry = entryOf(*request)) {
+        auto effect = effectOf(*entry);
+        m_byKey[effect.first].push_back(m_writes.size());
+        m_equal[std::move(effect)].push_back(m_writes.size());
+        m_writes.push_back({std::move(*entry), event.node, id, Servers().set(event.peer.value)});
+    }
+}
+
+void WriteTracker::seeAnswer(EventId id, const trace::Event& event)
+{
+    const auto open = m_open.extract(event.cause);
+    const auto answer = static_cast<node::Answer>(event.detail);
+    if (!open || answer == node::Answer::Unknown) {
+        return;
+    }
+    const auto& request = node::payloadAs<Request>(*open.mapped().first);
+    const auto* reply = node::payloadIf<Reply>(event.payload.get());
+    const auto* result = reply != nullptr ? &std::get<kv::Result>(*reply) : nullptr;
+    if (kv::isRead(request)) {
+        if (result != nullptr) {
+            judgeRead(id, event, clipped(kv::keyOf(request)), *result);
+        }
+    } else if (result != nullptr && result->outcome == kv::Outcome::Done) {
+        acknowledge(id, event, m_writes[open.mapped().second]);
+    } else {
+        m_writes[open.mapped().second].isOver = true;
+    }
+}
+
+void WriteTracker::acknowledge(EventId id, const trace::Event& event, Write& write)
+{
+    ++m_acknowledged;
+    write.holders.set(event.peer.value);
+    write.acknowledgedBy = event.peer;
+    write.acknowledged = id;
+    write.acknowledgedAt = event.at;
+    if (!m_promotions.empty() && !write.holders[m_promotions.back().server.value]) {
+        write.passedOverIn = m_promotions.size() - 1;
+        m_doubts[static_cast<std::size_t>(&write - m_writes.data())] = id;
+    }
+}
+
+/// A loss shows when the new primary lacks the newest acknowledged write of a key, and has none
+/// that could have replaced it. A write of another client could have.
+void WriteTracker::judgeRead(EventId id, const trace::Event& event, const std::string& key,
+                             const kv::Result& result)
+{
+    const auto reader = event.peer;
+    if (m_doubts.empty() || m_othersWrite || m_promotions.back().server != reader) {
+        return;
+    }
+    const auto& writes = m_byKey[key];
+    const auto newest = std::find_if(writes.rbegin(), writes.rend(), [&](std::size_t index) {
+        return m_writes[index].acknowledged && m_writes[index].acknowledged < event.cause;
+    });
+    if (newest == writes.rend() || !m_doubts.contains(*newest)) {
+        return;
+    }
+    auto& write = m_writes[*newest];
+    const auto seen = result.value ? std::optional(clipped(*result.value)) : std::nullopt;
+    const auto mayHaveReplacedIt = [&](std::size_t index) {
+        const auto& other = m_writes[index];
+        return !other.isOver && (!other.acknowledged || other.acknowledged > write.asked);
+    };
+    if (std::ranges::any_of(m_equal[{key, seen}], mayHaveReplacedIt)) {
+        return;
+    }
+    const auto value = seen ? describe::asWord(*seen) : "none";
+    lose(id, 1,
+         fmt::format("{}; then {} read {}={} at {}", storyOf(write), nameOf(event.node),
+                     describe::asWord(key), value, nameOf(reader)));
+    write.isOver = true;
+    m_doubts.erase(*newest);
+}
+
+void WriteTracker::sent(EventId id, const trace::Event& event, const Message& message)
+{
+    const auto* ship = std::get_if<Ship>(&message);
+    const auto* obeyed = std::get_if<Obeyed>(&message);
+    const auto copy = m_copies.find(event.node);
+    if ((ship != nullptr && !ship->entries.empty()) || is<Snapshot>(message)) {
+        m_onTheWay[id] = event.payload;
+    } else if (is<FullSync>(message)) {
+        m_copies[event.peer] = {event.node, id};
+    } else if (obeyed != nullptr && obeyed->isPrimary) {
+        promote({event.node, event.peer, id, event.at});
+    } else if (is<AskSync>(message)) {
+        m_copies.erase(event.node);
+    } else if (is<Ack>(message) && copy != m_copies.end() && copy->second.arrived
+               && copy->second.source == event.peer) {
+        m_copies.erase(copy);
+        discard(id, event.node, event.peer);
+    }
+}
+
+void WriteTracker::delivered(const trace::Event& event, const Message& message)
+{
+    if (const auto* ship = std::get_if<Ship>(&message)) {
+        for (const auto& entry : ship->entries) {
+            if (!std::holds_alternative<Command>(entry)) {
+                hold(entry, event.peer, event.node);
+            }
+        }
+        return;
+    }
+    const auto copy = m_copies.find(event.node);
+    const bool isKnown = copy != m_copies.end() && copy->second.source == event.peer;
+    const auto taken = isKnown ? copy->second.taken : event.cause;
+    for (auto& write : m_writes) {
+        if (write.asked < taken && write.holders[event.peer.value]) {
+            write.holders.set(event.node.value);
+        }
+    }
+    std::erase_if(m_doubts, [&](const auto& doubt) {
+        return m_writes[doubt.first].holders[m_promotions.back().server.value];
+    });
+    if (isKnown) {
+        copy->second.arrived = true;
+    }
+}
+
+/// The stream does not say which of several equal writes it carries, so it counts for all.
+void WriteTracker::hold(const Entry& entry, NodeId sender, NodeId receiver)
+{
+    const auto equal = m_equal.find(effectOf(entry));
+    if (equal == m_equal.end()) {
+        return;
+    }
+    for (auto left = equal->second.size(); left > 0; --left) {
+        const auto index = equal->second[left - 1];
+        auto& write = m_writes[index];
+        if (write.acknowledged && write.holders[receiver.value] && write.holders[sender.value]) {
+            break; // The older ones were counted with it.
+        }
+        if (write.holders[sender.value]) {
+            write.holders.set(receiver.value);
+            if (!m_promotions.empty() && m_promotions.back().server == receiver) {
+                m_doubts.erase(index);
+            }
+        }
+    }
+}
+
+void WriteTracker::promote(const Promotion& promotion)
+{
+    m_promotions.push_back(promotion);
+    for (std::size_t index = 0; index < m_writes.size(); ++index) {
+        auto& write = m_writes[index];
+        if (write.holders[promotion.server.value]) {
+            write.passedOverIn.reset();
+            m_doubts.erase(index);
+        } else if (write.acknowledged && !write.isOver
+                   && m_doubts.emplace(index, promotion.event).second) {
+            write.passedOverIn = m_promotions.size() - 1;
+        }
+    }
+}
+
+void WriteTracker::discard(EventId id, NodeId server, NodeId source)
+{
+    const Write* first = nullptr;
+    std::size_t count = 0;
+    for (std::size_t index = 0; index < m_writes.size(); ++index) {
+        auto& write = m_writes[index];
+        if (!write.holders[server.value] || (source && write.holders[source.value])) {
+            continue;
+        }
+        write.holders.reset(server.value);
+        if (write.holders.none() && write.acknowledged && !write.isOver) {
+            write.isOver = true;
+            m_doubts.erase(index);
+            first = count++ == 0 ? &write : first;
+        }
+    }
+    if (first == nullptr) {
+        return;
+    }
+    auto how = storyOf(*first)
+        + (source
+               ? fmt::format("; then {} gave up the last copy for a snapshot of {}", nameOf(server),
+                             nameOf(source))
+               : fmt::format("; then {} crashed with the last copy in its memory", nameOf(server)));
+    if (count > 1) {
+        how += fmt::format("; writes lost with it: {}", count - 1);
+    }
+    lose(id, count, std::move(how));
+}
+
+void WriteTracker::lose(EventId id, std::size_t writes, std::string how)
+{
+    m_lost += writes;
+    if (m_lost > writes) {
+        how += fmt::format("; lost in this run: {}", m_lost);
+    }
+    m_loss = judge::Verdict::broken(std::move(how), id);
+}
+
+std::string WriteTracker::storyOf(const Write& write) const
+{
+    const auto [key, value] = effectOf(write.entry);
+    const auto what = value ? describe::asWord(key) + "=" + describe::asWord(*value)
+                            : "delete " + describe::asWord(key);
+    auto story = fmt::format("{} acknowledged {} to {} at {}", nameOf(write.acknowledgedBy), what,
+                             nameOf(write.client), toText(write.acknowledgedAt));
+    if (write.passedOverIn) {
+        const auto& promotion = m_promotions[*write.passedOverIn];
+        story +=
+            fmt::format(fmt::runtime(promotion.event < write.acknowledged
+                                         ? "; {} had promoted {} at {}, which never got it"
+                                         : "; {} promoted {} without it at {}"),
+                        nameOf(promotion.sentinel), nameOf(promotion.server), toText(promotion.at));
+    }
+    return story;
+}
+
+std::string WriteTracker::nameOf(NodeId id) const
+{
+    return isClient(id) ? fmt::format("c{}", id.value - firstClient) : m_layout.of(id).member.name;
+}
+
+std::vector<judge::Verdict> WriteTracker::verdicts() const
+{
+    if (m_lost > 0) {
+        return {m_loss};
+    }
+    if (!m_doubts.empty()) {
+        const auto& [index, since] = *m_doubts.begin();
+        return {judge::Verdict::suspect(storyOf(m_writes[index]), since)};
+    }
+    return {judge::Verdict::holds(m_acknowledged, "no write was acknowledged")};
+}
+
+} // namespace lightcone::systems::redis

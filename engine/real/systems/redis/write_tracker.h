@@ -1,0 +1,90 @@
+#pragma once
+
+#include "engine/real/systems/redis/messages.h"
+#include "engine/real/systems/system.h"
+
+#include <bitset>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace lightcone::systems::redis {
+
+/// Follows each client's write to the servers that may have it, and tells how one got lost.
+///
+/// A server counts as having a write from the moment in which it may have got it, until it has
+/// confirmed a snapshot without it. So doubt hides a loss, and never invents one.
+class WriteTracker final : public Checker
+{
+public:
+    explicit WriteTracker(const Layout&);
+
+    void see(EventId, const trace::Event&) override;
+    [[nodiscard]] std::vector<judge::Verdict> verdicts() const override;
+
+private:
+    using Servers = std::bitset<32>;
+
+    struct Promotion
+    {
+        NodeId server{};
+        NodeId sentinel{};
+        EventId event{};
+        Instant at{};
+    };
+
+    struct Write
+    {
+        Entry entry;
+        NodeId client{};
+        EventId asked{};
+        Servers holders{};
+        NodeId acknowledgedBy{};
+        EventId acknowledged{};
+        Instant acknowledgedAt{};
+        std::optional<std::size_t> passedOverIn{}; ///< the promotion of a server without it
+        bool isOver = false; ///< it was refused, or its loss has been told
+    };
+
+    /// A snapshot on its way to a replica.
+    struct Copy
+    {
+        NodeId source{};
+        EventId taken{};
+        bool arrived = false;
+    };
+
+    void asked(EventId, const trace::Event&);
+    void seeAnswer(EventId, const trace::Event&);
+    void acknowledge(EventId, const trace::Event&, Write&);
+    void judgeRead(EventId, const trace::Event&, const std::string& key, const kv::Result&);
+    void sent(EventId, const trace::Event&, const Message&);
+    void delivered(const trace::Event&, const Message&);
+    void hold(const Entry&, NodeId sender, NodeId receiver);
+    void promote(const Promotion&);
+
+    /// The server has given up all writes that `source` lacks; all if there is no source.
+    void discard(EventId, NodeId server, NodeId source);
+    void lose(EventId, std::size_t writes, std::string how);
+    [[nodiscard]] std::string storyOf(const Write&) const;
+    [[nodiscard]] std::string nameOf(NodeId) const;
+
+    const Layout& m_layout;
+    bool m_keepsData;
+    std::vector<Write> m_writes;
+    std::map<std::string, std::vector<std::size_t>> m_byKey;
+    std::map<std::pair<std::string, std::optional<std::string>>, std::vector<std::size_t>> m_equal;
+    std::map<EventId, std::pair<node::PayloadPtr, std::size_t>> m_open; ///< requests; their writes
+    std::map<EventId, node::PayloadPtr> m_onTheWay; ///< messages that carry writes
+    std::map<NodeId, Copy> m_copies; ///< by replica
+    std::vector<Promotion> m_promotions;
+    std::map<std::size_t, EventId> m_doubts; ///< acknowledged writes that were passed over
+    judge::Verdict m_loss; ///< the newest
+    bool m_othersWrite = false;
+    std::size_t m_lost = 0; ///< writes
+    std::uint64_t m_acknowledged = 0; ///< writes
+};
+
+} // namespace lightcone::systems::redis

@@ -1,0 +1,89 @@
+#include "engine/real/systems/source/real_systems.h"
+
+#include "engine/node/parameters.h"
+#include "engine/real/systems/source/system_source.h"
+#include "engine/session/native/branching_session.h"
+#include "engine/session/sources/recorded/recorded_source.h"
+
+#include <algorithm>
+
+namespace lightcone::session {
+
+namespace {
+
+/// The whole numbers for which the end of their range gives another number of members.
+std::vector<std::string> countsOf(const systems::System& system)
+{
+    const auto defaults = node::Parameters(system.card()).value();
+    const auto usual = system.members(defaults).value().size();
+    std::vector<std::string> counts;
+    for (const auto& parameter : system.card().parameters) {
+        const auto* most = std::get_if<std::int64_t>(&parameter.range.to);
+        if (most == nullptr || parameter.byDefault.kind() != describe::ShapeKind::UInt) {
+            continue;
+        }
+        auto fields = defaults.children();
+        fields[defaults.shape()->fieldIndex(parameter.name).value()] =
+            describe::Value::unsignedInteger(parameter.byDefault.shape(),
+                                             static_cast<std::uint64_t>(*most));
+        const auto members =
+            system.members(describe::Value::list(defaults.shape(), std::move(fields)));
+        if (members && members->size() != usual) {
+            counts.push_back(parameter.name);
+        }
+    }
+    return counts;
+}
+
+} // namespace
+
+std::vector<SystemOffer> offeredSystems()
+{
+    std::vector<SystemOffer> offers;
+    for (const auto* system : systems::all()) {
+        offers.push_back({&system->card(), missingPackages(*system),
+                          system->traits().cuts == systems::Cuts::Lose, countsOf(*system)});
+    }
+    return offers;
+}
+
+Result<SystemPlan> planSystem(scenario::Scenario scenario)
+{
+    const auto plan = systems::planOf(std::move(scenario));
+    if (!plan) {
+        return plan.error();
+    }
+    const auto& about = (*plan)->bound->about;
+    SystemPlan shown{about.card.title, {}, static_cast<std::uint32_t>(about.members.size()), *plan};
+    for (const auto& [name, file] : (*plan)->files) {
+        shown.files.push_back(file.string());
+    }
+    return shown;
+}
+
+std::unique_ptr<Session> startSystem(const SystemPlan& plan)
+{
+    return std::make_unique<BranchingSession>(
+        Opening::of("live", std::make_unique<SystemSource>(plan.plan)));
+}
+
+Result<std::unique_ptr<Session>> recordSystem(const SystemPlan& plan, const Progress& progress)
+{
+    using Is = script::LineReport::Is;
+    systems::Run run(plan.plan);
+    run.start();
+    while (!run.isOver() && !run.scriptIsOver() && !progress.cancelled()) {
+        run.turn(std::chrono::milliseconds(20));
+        const auto lines = run.report().lines;
+        const auto ahead = std::ranges::count(lines, Is::Ahead, &script::LineReport::is);
+        progress.report(1 - static_cast<double>(ahead) / static_cast<double>(lines.size() + 1));
+    }
+    run.stop();
+    const auto report = run.report();
+    if (!report.began || progress.cancelled()) {
+        return fail(progress.cancelled() ? "cancelled" : report.problem);
+    }
+    return recordedSession({report.states->trace(), report.states});
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,201 @@
+#include "engine/real/systems/source/system_source.h"
+
+#include "engine/real/support/hosting/acts.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::session {
+namespace {
+
+/// How often the run's thread publishes, and the session's thread looks.
+constexpr std::chrono::milliseconds systemMoment{40};
+
+} // namespace
+
+SystemSource::SystemSource(systems::PlanPtr plan)
+    : Source({.changePace = false,
+              .fork = false,
+              .endProcesses = true,
+              .simulate = false,
+              .repeat = false})
+    , m_plan(std::move(plan))
+    , m_run(m_plan)
+    , m_published{std::make_shared<const systems::Report>(m_run.report())}
+    , m_known(m_published)
+    , m_checks(m_plan->bound->about)
+{
+    m_thread = std::thread([this] { work(); });
+}
+
+SystemSource::~SystemSource()
+{
+    SystemSource::close();
+}
+
+void SystemSource::close()
+{
+    m_closing = true;
+    m_run.loop().post([] {});
+    if (m_thread.joinable()) {
+        m_thread.join();
+    }
+}
+
+void SystemSource::work()
+{
+    m_run.start();
+    for (Instant next{}; !m_closing && !m_run.isOver();) {
+        m_run.turn(systemMoment);
+        if (m_run.loop().now() >= next) {
+            next = m_run.loop().now() + systemMoment;
+            publish();
+        }
+    }
+    m_run.stop();
+    publish();
+}
+
+void SystemSource::publish()
+{
+    auto report = std::make_shared<const systems::Report>(m_run.report());
+    const EventId last(report->states->trace()->size());
+    const std::lock_guard lock(m_mutex);
+    m_published = {std::move(report), last};
+}
+
+/// Takes what the run's thread has published.
+void SystemSource::listen()
+{
+    std::unique_lock lock(m_mutex);
+    const auto before = std::exchange(m_known, m_published).report;
+    auto refusals = std::exchange(m_refusals, {});
+    lock.unlock();
+    const auto& report = *m_known.report;
+    if (report.members != before->members || report.over != before->over
+        || report.began != before->began) {
+        invalidate();
+    }
+    if (report.problem != before->problem) {
+        news().problem = report.problem;
+    }
+    for (auto& refusal : refusals) {
+        if (refusal.empty()) {
+            news().acted = m_acted = true;
+            show(m_known.last);
+        } else {
+            news().problem = std::move(refusal);
+        }
+    }
+}
+
+void SystemSource::show(EventId head)
+{
+    if (head <= m_head) {
+        return;
+    }
+    m_checks.grow(*trace(), head);
+    m_head = head;
+    m_now = std::max(m_now, (*trace())[head].at);
+    invalidate();
+}
+
+void SystemSource::start(Playback& playback)
+{
+    m_follows = playback.goal().kind == Goal::Kind::Play;
+    if (auto* breakpoint = playback.needsPastStates(trace())) {
+        for (EventId id(1); id <= m_head; ++id.value) {
+            const auto state = m_known.report->states->at(id);
+            const query::RecordedCluster nodes(state);
+            breakpoint->pass(id, &nodes);
+        }
+    }
+}
+
+/// A real system does not wait for a hand, so the head follows it then.
+void SystemSource::halt(const Playback&, Halt why)
+{
+    m_follows = why == Halt::ByHand;
+}
+
+Duration SystemSource::advance(Playback& playback)
+{
+    listen();
+    Duration rest = systemMoment;
+    if (m_follows) {
+        // Each view is drawn, which takes processor time from a cluster under load.
+        constexpr std::uint64_t manyEvents = 200;
+        rest = m_known.last.value > m_head.value + manyEvents ? 5 * systemMoment : systemMoment;
+        show(m_known.last);
+        // Time passes without events too, or a request that hangs would never be told.
+        if (const auto now = m_run.loop().now() - systemMoment;
+            !m_known.report->over && now - m_now > 10 * systemMoment) {
+            m_now = now;
+            invalidate();
+        }
+    } else if (playback.running()) {
+        rest = walk(playback);
+    }
+    if (m_known.report->over && m_head == m_known.last && (m_follows || playback.running())) {
+        m_follows = false;
+        playback.stop(Status::Kind::NothingLeft);
+        invalidate();
+    }
+    return m_known.report->over && !playback.running() ? untilWoken : rest;
+}
+
+/// Moves the head towards a step, a time or a breakpoint. Returns how long no event is due.
+Duration SystemSource::walk(Playback& playback)
+{
+    constexpr int eventsAtOnce = 32;
+    for (int count = 0; count < eventsAtOnce && playback.running(); ++count) {
+        if (m_head == m_known.last) {
+            return systemMoment;
+        }
+        const EventId next(m_head.value + 1);
+        const auto& event = (*trace())[next];
+        if (const auto until = playback.until(); until && event.at > *until) {
+            m_now = *until;
+            playback.stop(Status::Kind::Paused);
+            break;
+        }
+        show(next);
+        if (playback.goal().query) {
+            const auto state =
+                playback.asksStates() ? m_known.report->states->at(next) : trace::ClusterState{};
+            const query::RecordedCluster nodes(state);
+            playback.judge(trace(), next, &nodes);
+        } else if (trace::isStep(event) || event.kind == trace::Kind::Act) {
+            playback.countStep();
+        }
+    }
+    return {};
+}
+
+/// The act meets the cluster as it is now, so the head goes there.
+void SystemSource::act(const UserAct& act, Playback&)
+{
+    if (m_known.report->over) {
+        news().problem = "Cannot " + act.name + ": the cluster has ended";
+        return;
+    }
+    m_run.loop().post([this, name = act.name] {
+        const auto statement = hosting::readOrder(name);
+        const auto done = statement ? m_run.perform(*statement) : statement.error();
+        publish();
+        const std::lock_guard lock(m_mutex);
+        m_refusals.push_back(done ? "" : "Cannot " + name + ": " + done.error().message);
+    });
+}
+
+std::optional<std::string> SystemSource::whyNotAt(const UserAct& act, EventId) const
+{
+    return "Cannot " + act.name + " there: a real system cannot go back; go to the end of the run";
+}
+
+Result<Source::Fork> SystemSource::fork(EventId, const std::string&, const std::string&) const
+{
+    return fail("a real system cannot go back, so its run cannot be forked");
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,78 @@
+#pragma once
+
+#include "engine/real/systems/proxy/run.h"
+#include "engine/session/sources/source.h"
+
+#include <atomic>
+#include <chrono>
+#include <memory>
+#include <mutex>
+#include <thread>
+
+namespace lightcone::session {
+
+/// A real system that we have started. It runs on a thread of its own and never waits, so playback
+/// only moves the end that is shown.
+class SystemSource final : public Source
+{
+public:
+    explicit SystemSource(systems::PlanPtr);
+    SystemSource(const SystemSource&) = delete;
+    SystemSource& operator=(const SystemSource&) = delete;
+    ~SystemSource() override;
+
+    [[nodiscard]] EventId last() const override { return m_head; }
+    [[nodiscard]] Instant now() const override { return m_now; }
+
+    void start(Playback&) override;
+    Duration advance(Playback&) override;
+    void halt(const Playback&, Halt) override;
+    void close() override;
+
+    void act(const UserAct&, Playback&) override;
+    [[nodiscard]] std::optional<std::string> whyNotAt(const UserAct&, EventId) const override;
+    [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
+                                    const std::string& parent) const override;
+
+    // system_view.cpp
+    [[nodiscard]] SourceViewPtr view(const Playback*) override;
+    void describe(Snapshot&) const override;
+
+private:
+    using ReportPtr = std::shared_ptr<const systems::Report>;
+
+    /// What the run's thread has published.
+    struct Published
+    {
+        ReportPtr report;
+        EventId last{}; ///< the report knows all events up to here
+    };
+
+    void work();
+    void publish();
+    void listen();
+    void show(EventId);
+    Duration walk(Playback&);
+    [[nodiscard]] const trace::TracePtr& trace() const { return m_known.report->states->trace(); }
+    [[nodiscard]] std::vector<judge::Check> checks() const;
+    [[nodiscard]] Status status(const Snapshot&) const;
+
+    systems::PlanPtr m_plan;
+    systems::Run m_run; ///< only for its thread, but for its loop
+
+    std::mutex m_mutex;
+    Published m_published;
+    std::vector<std::string> m_refusals; ///< of acts; empty for one that was done
+    std::atomic<bool> m_closing = false;
+
+    Published m_known;
+    EventId m_head{};
+    Instant m_now{};
+    bool m_follows = true;
+    bool m_acted = false; ///< by hand
+    judge::RecordedChecks m_checks; ///< up to the head
+
+    std::thread m_thread; ///< last, because it uses the members above
+};
+
+} // namespace lightcone::session

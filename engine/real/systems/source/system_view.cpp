@@ -1,0 +1,170 @@
+#include "engine/real/support/hosting/acts.h"
+#include "engine/real/support/hosting/saving.h"
+#include "engine/real/systems/source/system_source.h"
+#include "engine/session/line_results.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::session {
+namespace {
+
+struct SystemView final : SourceView
+{
+    systems::PlanPtr real;
+    std::shared_ptr<const systems::Report> report;
+
+    [[nodiscard]] Result<std::string> read(std::string_view line) const override
+    {
+        const auto statement = hosting::readOrder(line);
+        if (!statement) {
+            return statement.error();
+        }
+        if (const auto* act = std::get_if<scenario::Act>(&*statement)) {
+            if (const auto action = systems::actionOf(*act, *real); !action) {
+                return action.error();
+            }
+        } else if (!std::holds_alternative<scenario::Stop>(*statement)) {
+            return fail("only actions on the cluster can be done by hand, not '"
+                        + toText(*statement) + "'");
+        }
+        return {boost::system::in_place_value, toText(*statement)};
+    }
+
+    [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
+    {
+        if (const auto name = read(line); !name || report->over) {
+            return name ? "the cluster has ended" : name.error().message;
+        }
+        const auto statement = hosting::readOrder(line);
+        const auto* act = std::get_if<scenario::Act>(&*statement);
+        if (act == nullptr) {
+            return std::nullopt;
+        }
+        if (!report->began) {
+            return "the cluster is not ready yet";
+        }
+        bool known = true; // not if a role or a query selects the node
+        const auto why = hosting::whyNotInLife(
+            *systems::actionOf(*act, *real),
+            [this](NodeId node) { return trace->about().nameOf(node); },
+            [&](NodeId node) {
+                known = static_cast<bool>(node);
+                return known ? report->members[node.value - 1].life : trace::Life::Up;
+            });
+        return known ? why : std::nullopt;
+    }
+
+    /// The scenario that was opened or, after acts by hand, one with all acts at their times.
+    [[nodiscard]] Result<std::string> scenario() const override
+    {
+        auto opened = real->bound->scenario;
+        if (!acted && !opened.text.empty()) {
+            return {boost::system::in_place_value, textOf(opened, true)};
+        }
+        std::erase_if(opened.cluster.settings,
+                      [&](const scenario::Setting& each) { return acted && each.key == "faults"; });
+        auto text = fmt::format("# {}\n{}\n",
+                                opened.title.empty() ? trace->about().card.title : opened.title,
+                                toText(opened.cluster));
+        for (const auto& performed : acted ? report->acts : decltype(report->acts)()) {
+            const auto at = std::chrono::floor<std::chrono::milliseconds>(performed.at);
+            text += fmt::format("at {} {}\n", toScenarioText(at), performed.line);
+        }
+        return {boost::system::in_place_value, std::move(text)};
+    }
+
+    [[nodiscard]] Result<void> save(const std::string& path,
+                                    const Progress& progress) const override
+    {
+        return hosting::save(*report->states, last, path, checks, progress);
+    }
+
+    bool acted = false;
+    std::vector<judge::Check> checks;
+};
+
+LiveNode liveNodeOfSystem(const node::Member& member, const systems::Report& report)
+{
+    using State = LiveNode::State;
+    const auto& known = report.members[member.id.value - 1];
+    LiveNode node{member.id, member.name, known.address.port != 0 ? known.address.text() : ""};
+    if (report.over || known.life == trace::Life::Crashed) {
+        node.state = State::Ended;
+        node.why = "its process has ended";
+    } else if (known.ready) {
+        node.state = known.silence.empty() ? State::Connected : State::Silent;
+        node.why = known.silence;
+    }
+    return node;
+}
+
+} // namespace
+
+SourceViewPtr SystemSource::view(const Playback*)
+{
+    auto view = std::make_shared<SystemView>();
+    view->trace = trace();
+    view->states = m_known.report->states;
+    view->last = m_head;
+    view->now = m_now;
+    view->real = m_plan;
+    view->report = m_known.report;
+    view->acted = m_acted;
+    view->checks = checks();
+    for (const auto& member : trace()->about().members) {
+        view->nodes.push_back(liveNodeOfSystem(member, *m_known.report));
+    }
+    return view;
+}
+
+/// What is not recorded up to the head is as the system's checker says, but a breach ahead is not
+/// shown yet.
+std::vector<judge::Check> SystemSource::checks() const
+{
+    const auto& report = *m_known.report;
+    auto checks = m_checks.checks();
+    for (std::size_t i = 0; i < checks.size(); ++i) {
+        if (!checks[i].recorded) {
+            const auto& verdict = report.verdicts[i];
+            checks[i].verdict =
+                verdict.isBroken() || verdict.event > m_head ? judge::Verdict() : verdict;
+            checks[i].pending = checks[i].verdict.standing() == judge::Standing::NotJudged;
+        }
+    }
+    return checks;
+}
+
+/// snapshot: with what the playback says.
+Status SystemSource::status(const Snapshot& snapshot) const
+{
+    using Kind = Status::Kind;
+    const auto& report = *m_known.report;
+    if (snapshot.finished) {
+        return report.problem.empty() ? Status{report.good() ? Kind::Over : Kind::OverWithFailure}
+                                      : Status{Kind::Stopped, report.problem};
+    }
+    if (m_follows) {
+        return {Kind::Following};
+    }
+    const auto kind = snapshot.status.kind;
+    const bool stands = !report.over && (kind == Kind::Paused || kind == Kind::Ready);
+    return stands ? Status{Kind::PausedWhileRecording} : snapshot.status;
+}
+
+void SystemSource::describe(Snapshot& snapshot) const
+{
+    const auto& report = *m_known.report;
+    snapshot.finished = report.over && m_head == m_known.last;
+    snapshot.running = snapshot.running || m_follows;
+    snapshot.status = status(snapshot);
+    snapshot.checks = checks();
+    snapshot.output = report.output;
+    describeLines(report.lines, report.remarks, m_head, snapshot);
+    if (const auto unknown = report.traffic.unknownBytes; unknown > 0) {
+        snapshot.remarks.push_back({0, {}, systems::unknownBytesText(unknown)});
+    }
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,266 @@
+#include "engine/real/systems/system.h"
+#include "engine/real/systems/watch/watch.h"
+
+#include <algorithm>
+#include <charconv>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::systems {
+
+namespace {
+
+constexpr std::size_t mostEndpoints = 64;
+
+Result<void> undoPercentEscapes(std::string_view text, std::string& plain)
+{
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        if (text[i] != '%') {
+            plain += text[i];
+            continue;
+        }
+        const auto digits = text.substr(i + 1, 2);
+        const auto* end = digits.data() + digits.size();
+        unsigned char byte = 0;
+        if (digits.size() != 2 || std::from_chars(digits.data(), end, byte, 16).ptr != end) {
+            return fail("expected two hexadecimal digits after each %, and %25 for a % itself");
+        }
+        plain += static_cast<char>(byte);
+        i += 2;
+    }
+    return {};
+}
+
+/// Removes the text up to the first separator, and that one.
+std::string_view takeUpTo(std::string_view& text, char separator)
+{
+    const auto part = text.substr(0, text.find(separator));
+    text.remove_prefix(std::min(part.size() + 1, text.size()));
+    return part;
+}
+
+/// Reads one address, as etcdctl and redis-cli take it, or the URL of a page.
+class EndpointReader
+{
+public:
+    explicit EndpointReader(const Traits& traits)
+        : m_traits(traits)
+        , m_conventions(traits.conventions)
+    {
+    }
+
+    Result<Endpoint> read(std::string_view text)
+    {
+        if (text.starts_with('/') && m_conventions.hasSockets) {
+            const auto address = addressIn(text);
+            return Endpoint{.host = address->host, .port = address->port, .shown = address->text()};
+        }
+        auto done = takeScheme(text);
+        done = done ? takeCredentials(text) : done;
+        done = done ? takeResource(text) : done;
+        if (!done) {
+            return done.error();
+        }
+        return endpointAt(text);
+    }
+
+private:
+    [[nodiscard]] Error noAddress() const
+    {
+        return fail(
+            fmt::format("expected a host and a port, such as 127.0.0.1:{}", m_traits.usualPort));
+    }
+
+    Result<void> takeScheme(std::string_view& text)
+    {
+        const auto end = text.find("://");
+        if (end == std::string_view::npos) {
+            return {};
+        }
+        const auto scheme = text.substr(0, end);
+        const auto isOf = [&](std::string ClientConventions::*kind) {
+            return !scheme.empty()
+                && (scheme == m_conventions.*kind
+                    || std::ranges::count(m_traits.forks, scheme, kind) > 0);
+        };
+        const auto& secure = m_conventions.tlsScheme;
+        if (isOf(&ClientConventions::tlsScheme)) {
+            m_endpoint.tls = true;
+        } else if (isOf(&ClientConventions::scheme)) {
+            m_endpoint.tls = false;
+        } else if (!isOf(&ClientConventions::plainScheme)) {
+            return fail(fmt::format("expected {}://{} at its beginning, or only host:port",
+                                    m_conventions.scheme,
+                                    secure.empty() ? "" : " or " + secure + "://"));
+        }
+        m_endpoint.scheme = scheme;
+        text.remove_prefix(end + 3);
+        return {};
+    }
+
+    /// One word alone is a user in a URL, and a password for redis-cli.
+    Result<void> takeCredentials(std::string_view& text)
+    {
+        const auto at = text.rfind('@');
+        if (at == std::string_view::npos) {
+            return {};
+        }
+        if (m_endpoint.scheme.empty()) {
+            return fail(fmt::format("expected {}:// before a password, and %2C or %20 for a comma "
+                                    "or a blank in it",
+                                    m_conventions.scheme));
+        }
+        auto password = text.substr(0, at);
+        if (m_conventions.hasResource && password.find_first_of("/?") != std::string_view::npos) {
+            return fail("expected %2F, %3F and %40 for a /, a ? and an @ in a name or a password");
+        }
+        const bool hasUser =
+            m_conventions.hasResource || password.find(':') != std::string_view::npos;
+        text.remove_prefix(at + 1);
+        auto& into = m_endpoint.credentials;
+        const auto done = undoPercentEscapes(hasUser ? takeUpTo(password, ':') : "", into.user);
+        return done ? undoPercentEscapes(password, into.password) : done;
+    }
+
+    /// Leaves the host. A page keeps its query and its escapes.
+    Result<void> takeResource(std::string_view& text)
+    {
+        const auto end = std::min(text.find_first_of("/?"), text.size());
+        auto rest = text.substr(end + (text.substr(end).starts_with('/') ? 1 : 0));
+        text = text.substr(0, end);
+        if (!m_conventions.hasResource) {
+            // The number of a database may follow. All of them have the same status.
+            const bool isNumber = rest.find_first_not_of("0123456789") == std::string_view::npos;
+            return isNumber ? Result<void>() : noAddress();
+        }
+        if (std::ranges::any_of(rest, [](char c) { return static_cast<unsigned char>(c) < ' '; })) {
+            return noAddress();
+        }
+        m_endpoint.resource = takeUpTo(rest, '#');
+        return {};
+    }
+
+    /// A path has a port only if one is given.
+    [[nodiscard]] Result<Address> addressIn(std::string_view text) const
+    {
+        if (text.starts_with('/') && m_conventions.hasSockets) {
+            const auto colon = std::min(text.rfind(':'), text.size());
+            const auto numbered = readAddress("path" + std::string(text.substr(colon)));
+            return numbered ? Address{std::string(text.substr(0, colon)), numbered->port}
+                            : Address{std::string(text)};
+        }
+        const auto address = readAddress(text, m_traits.usualPort);
+        return address && address->host.find_first_of("?=#") == std::string::npos ? address
+                                                                                  : noAddress();
+    }
+
+    [[nodiscard]] Result<Endpoint> endpointAt(std::string_view host) const
+    {
+        const auto address = addressIn(host);
+        if (!address) {
+            return address.error();
+        }
+        auto endpoint = m_endpoint;
+        endpoint.host = address->host;
+        endpoint.port = address->port;
+        endpoint.shown = (endpoint.scheme.empty() ? "" : endpoint.scheme + "://") + address->text()
+            + (endpoint.resource.empty() ? "" : "/" + endpoint.resource);
+        return endpoint;
+    }
+
+    const Traits& m_traits;
+    const ClientConventions& m_conventions;
+    Endpoint m_endpoint{};
+};
+
+Result<std::vector<Endpoint>> readEachEndpoint(const Traits& traits, std::string_view text)
+{
+    constexpr std::string_view between = ", \t\r\n";
+    std::vector<Endpoint> endpoints;
+    for (auto begin = text.find_first_not_of(between); begin != std::string_view::npos;) {
+        const auto end = text.find_first_of(between, begin);
+        const auto read = EndpointReader(traits).read(text.substr(begin, end - begin));
+        if (!read) {
+            return fail(fmt::format("address {}: {}", endpoints.size() + 1, read.error().message));
+        }
+        endpoints.push_back(*read);
+        begin = text.find_first_not_of(between, end);
+    }
+    return endpoints;
+}
+
+Watchable watchableOf(const System& system, const Environment& environment)
+{
+    const auto& conventions = system.traits().conventions;
+    Watchable made{system.card().id, system.card().title,
+                   fmt::format("{}://127.0.0.1:{}", conventions.scheme, system.traits().usualPort)};
+    made.example = conventions.example.empty() ? made.example : conventions.example;
+    made.group = {conventions.group, conventions.groupHint};
+    made.namesMembers = conventions.namesMembers;
+    if (conventions.hasSentinels) {
+        made.otherPassword = {"Sentinels' password", "only if they have another one"};
+        made.group = {"Sentinels' group", "only if they watch several primaries"};
+    }
+    const auto readNamed = [&](const std::string& name) {
+        auto value = name.empty() ? std::string() : environment(name);
+        if (!value.empty()) {
+            made.variables.push_back(name);
+        }
+        return value;
+    };
+    auto clients = system.traits().forks;
+    clients.insert(clients.begin(), conventions);
+    const auto read = [&](std::string ClientConventions::*variable) {
+        for (const auto& client : clients) {
+            if (auto value = readNamed(client.*variable); !value.empty()) {
+                return value;
+            }
+        }
+        return std::string();
+    };
+    auto& plan = made.fromEnvironment;
+    plan.system = made.id;
+    plan.addresses = conventions.addressesIn != nullptr ? conventions.addressesIn(readNamed)
+                                                        : read(&ClientConventions::addresses);
+    plan.authority = read(&ClientConventions::authority);
+    plan.certificate = read(&ClientConventions::certificate);
+    plan.key = read(&ClientConventions::key);
+    auto& [user, password] = plan.credentials;
+    user = read(&ClientConventions::user);
+    password = read(&ClientConventions::password);
+    if (const auto colon = user.find(':'); colon != std::string::npos) {
+        password = password.empty() ? user.substr(colon + 1) : password;
+        user.resize(colon);
+    }
+    return made;
+}
+
+} // namespace
+
+std::vector<Watchable> watchableSystems(const Environment& environment)
+{
+    std::vector<Watchable> systems;
+    for (const auto* system : all()) {
+        if (!system->traits().conventions.scheme.empty()) {
+            systems.push_back(watchableOf(*system, environment));
+        }
+    }
+    return systems;
+}
+
+Result<std::vector<Endpoint>> readEndpoints(std::string_view system, std::string_view text)
+{
+    const auto* found = named(system);
+    if (found == nullptr) {
+        return fail(fmt::format("this build cannot watch '{}'", system));
+    }
+    const auto ownReader = found->traits().conventions.read;
+    auto endpoints =
+        ownReader != nullptr ? ownReader(text) : readEachEndpoint(found->traits(), text);
+    if (endpoints && (endpoints->empty() || endpoints->size() > mostEndpoints)) {
+        return fail(fmt::format("expected 1 to {} addresses", mostEndpoints));
+    }
+    return endpoints;
+}
+
+} // namespace lightcone::systems

@@ -1,0 +1,104 @@
+#include "engine/real/systems/watch/poller.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::systems {
+
+std::string withoutSecrets(std::string text, const std::vector<Credentials>& all)
+{
+    constexpr std::size_t telling = 6; // so many letters of a password are no accident
+    constexpr std::string_view instead = "[secret]";
+    std::vector<std::string> secrets;
+    for (const auto& each : all) {
+        secrets.push_back(each.password);
+        if (const auto colon = each.user.find(':'); colon != std::string::npos) {
+            secrets.push_back(each.user.substr(colon + 1)); // written as for etcdctl
+        }
+    }
+    for (const auto& secret : secrets) {
+        const auto beginning = secret.substr(0, telling);
+        for (auto at = secret.empty() ? std::string::npos : text.find(beginning);
+             at != std::string::npos; at = text.find(beginning, at + instead.size())) {
+            const auto rest = std::string_view(text).substr(at);
+            const auto end = std::mismatch(secret.begin(), secret.end(), rest.begin(), rest.end());
+            text.replace(at, static_cast<std::size_t>(end.first - secret.begin()), instead);
+        }
+    }
+    return text;
+}
+
+Poller::Poller(Loop& loop, const WatchPlan& plan, Contact contact, std::vector<Credentials> tries,
+               MakeProbe makeProbe, Handlers handlers)
+    : m_loop(loop)
+    , m_interval(plan.interval)
+    , m_patience(plan.patience)
+    , m_contact(std::move(contact))
+    , m_tries(std::move(tries))
+    , m_makeProbe(std::move(makeProbe))
+    , m_handlers(std::move(handlers))
+    , m_next(loop)
+    , m_retry(loop)
+{
+    m_contact.group = plan.group;
+    hurry();
+}
+
+void Poller::hurry()
+{
+    m_next.set({}, [this] { tick(); });
+}
+
+/// All members are asked at the same instants, so that their numbers can be compared.
+void Poller::tick()
+{
+    const auto untilNext = m_interval - m_loop.now().time_since_epoch() % m_interval;
+    m_next.set(untilNext < m_interval / 2 ? untilNext + m_interval : untilNext, [this] { tick(); });
+    if (std::exchange(m_waits, true)) {
+        m_handlers.overdue();
+    } else {
+        poll();
+    }
+}
+
+void Poller::poll()
+{
+    if (std::exchange(m_probeTry, m_try) != m_try) {
+        m_contact.user = credentials().user;
+        m_contact.password = credentials().password;
+        m_probe = m_makeProbe(m_contact);
+    }
+    m_probe->poll(m_patience, [this, asked = m_loop.now()](Result<Reading> reading) {
+        take(std::move(reading), asked);
+    });
+}
+
+void Poller::take(Result<Reading> reading, Instant asked)
+{
+    constexpr std::size_t longestReason = 300;
+    m_waits = false;
+    if (reading) {
+        m_hasAnswered = true;
+        m_handlers.answered(std::move(*reading), asked);
+        return;
+    }
+    const auto why = withoutSecrets(reading.error().message, m_tries).substr(0, longestReason);
+    if (m_hasAnswered || m_try == 0) {
+        m_errors = why;
+    } else if (!credentials().password.empty() && m_errors.find(why) == std::string::npos) {
+        m_errors += "; " + why;
+    }
+    // A member that has answered without a login may want one now.
+    m_hasAnswered = m_hasAnswered && credentials() != Credentials{};
+    if (!m_hasAnswered) {
+        m_try = (m_try + 1) % m_tries.size();
+        m_waits = m_try != 0;
+    }
+    if (m_waits) {
+        m_retry.set({}, [this] { poll(); }); // not inside the probe that it replaces
+    } else {
+        m_handlers.failed(m_errors);
+    }
+}
+
+} // namespace lightcone::systems

@@ -1,0 +1,670 @@
+#include "engine/render/algorithm/account.h"
+
+#include "engine/render/algorithm/step_rules.h"
+#include "engine/render/algorithm/told.h"
+#include "engine/render/drawing/label.h"
+#include "engine/render/drawing/meaning.h"
+#include "engine/render/drawing/sentence.h"
+#include "engine/render/timeline/timeline_frame.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/duration_text.h"
+#include "engine/trace/event_text.h"
+#include "engine/trace/marks.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace lightcone::picture {
+namespace {
+
+class Accountant
+{
+public:
+    explicit Accountant(const AccountSource& source)
+        : m_source(source)
+        , m_trace(source.trace)
+        , m_about(source.trace.about())
+        , m_words(source.words)
+        , m_sees(trace::capabilitiesOf(m_about))
+    {
+    }
+
+    Account ofStep(EventId step) &&
+    {
+        const auto rules = rulesOfStep(m_trace, step);
+        const auto* main = mainRuleOf(rules);
+        auto told = deedOf(Part::Lead, step, main);
+        m_made.title = std::move(told.head);
+        const bool leads = main == nullptr || main == rules.data();
+        add({Part::Lead, {}, leads ? std::move(told.text) : ""});
+        const auto ground = groundOf(step);
+        add(ground);
+        for (auto& text : sentencesOf(step, rules, leads ? main : nullptr)) {
+            add({Part::Lead, {}, std::move(text)});
+        }
+        if (main != nullptr) {
+            const auto& row = *main->row;
+            add({Part::Rule,
+                 m_words.said(row.text),
+                 joined(isBrokenIn(m_about, row) ? say("This run breaks the rule.") : "",
+                        m_words.said(row.purpose)),
+                 Link::Rule,
+                 {},
+                 row.name});
+        }
+        addTrigger(step, !ground.head.empty());
+        const auto states = statesAround(step);
+        for (auto& line : changesBetween(*states.before, *states.after, m_about, m_words)) {
+            nameRoles(line, m_trace[step].node);
+            add(std::move(line));
+        }
+        addEffects(Part::Then, step);
+        addContent(step);
+        return std::move(m_made);
+    }
+
+    Account ofMessage(EventId message) &&
+    {
+        const auto send = originalOf(message);
+        m_made.title = messageText(message);
+        add({Part::Lead, {}, meaningOf(send)});
+        addFate(message);
+        if (const auto step = stepBehind(m_trace, send); step && m_sees.seesCauses) {
+            addWholeDeed(Part::Sent, step);
+        }
+        addContent(send);
+        return std::move(m_made);
+    }
+
+    Account ofNode(NodeId id, EventId lastStep, EventId now) &&
+    {
+        const auto role = roleStepOf(id, now);
+        if (role) {
+            addWholeDeed(Part::Role, role);
+        }
+        if (lastStep && lastStep != role && lastStep <= now) {
+            addDeed(Part::Last, lastStep);
+        }
+        auto earlier = stopsOf(Part::Earlier, id, {}, now);
+        for (const auto& [step, row] : unusualStepsOf(id, now, {role, lastStep})) {
+            const auto rules = rulesOfStep(m_trace, step);
+            const auto rule = std::ranges::find(rules, row, &StepRule::row);
+            earlier.push_back(
+                withGround(deedOf(Part::Earlier, step, rule != rules.end() ? &*rule : nullptr)));
+        }
+        std::ranges::sort(earlier, std::greater(), &Account::Line::event);
+        for (auto& line : earlier) {
+            add(std::move(line));
+        }
+        return std::move(m_made);
+    }
+
+private:
+    using Part = Account::Part;
+    using Link = Account::Link;
+    using Is = trace::Kind;
+
+    /// The places have names, so that no other text fits these as templates.
+    [[nodiscard]] std::string say(std::string_view text,
+                                  const std::map<std::string_view, std::string>& values = {}) const
+    {
+        const auto pattern = m_words.said(text);
+        std::string said;
+        for (std::string_view rest = pattern; !rest.empty();) {
+            said += trace::takeUpTo(rest, "{");
+            const auto value = values.find(trace::takeUpTo(rest, "}"));
+            said += value != values.end() ? value->second : "";
+        }
+        return said;
+    }
+
+    static std::string joined(const std::string& first, const std::string& second)
+    {
+        return first + (first.empty() || second.empty() || first.ends_with("。") ? "" : " ")
+            + second;
+    }
+
+    [[nodiscard]] std::string name(NodeId id) const { return shownNameOf(m_about, id, m_words); }
+    [[nodiscard]] std::string label(EventId id) const { return labelOf(m_trace, id, m_words).text; }
+
+    [[nodiscard]] std::string timeBetween(EventId first, EventId last) const
+    {
+        return trace::durationText(m_trace[last].at - m_trace[first].at, trace::Precision::Running);
+    }
+
+    [[nodiscard]] std::string messageText(EventId message) const
+    {
+        const auto& event = m_trace[message];
+        return name(event.node) + " → " + name(event.peer) + ": " + label(message);
+    }
+
+    void add(Account::Line line)
+    {
+        if (!line.head.empty() || !line.text.empty()) {
+            m_made.lines.push_back(std::move(line));
+        }
+    }
+
+    [[nodiscard]] EventId originalOf(EventId message) const
+    {
+        while (m_trace[message].kind == Is::Duplicate && m_trace[message].cause) {
+            message = m_trace[message].cause;
+        }
+        return message;
+    }
+
+    [[nodiscard]] std::vector<EventId> effectsOf(EventId cause) const
+    {
+        std::vector<EventId> effects;
+        trace::forEach(m_trace, EventId(cause.value + 1), m_source.last,
+                       [&](EventId id, const trace::Event& event) {
+                           if (event.cause == cause) {
+                               effects.push_back(id);
+                           }
+                       });
+        return effects;
+    }
+
+    StepStates statesAround(EventId step)
+    {
+        if (std::exchange(m_statesOf, step) != step && m_source.states != nullptr) {
+            const std::array events{EventId(step.value - 1), step};
+            m_source.states->visit(events, [&](EventId at, const trace::ClusterState& state) {
+                const auto* own = state.node(m_trace[step].node);
+                (at == step ? m_after : m_before) = own != nullptr ? own->state : describe::Value();
+                return true;
+            });
+        }
+        return {&m_before, &m_after};
+    }
+
+    /// A change of the role has the words of the pictures, where these tell the two apart.
+    void nameRoles(Account::Line& change, NodeId id) const
+    {
+        const auto nameIn = [&](const describe::Value& state) {
+            trace::NodeState node;
+            node.id = id;
+            node.state = state;
+            return roleOf(m_about, node, m_words).name;
+        };
+        const auto field = m_after.shape()->fieldWith(describe::Facet::Role);
+        if (field && m_after.shape()->fields[*field].name == change.head) {
+            const auto before = nameIn(m_before);
+            const auto after = nameIn(m_after);
+            if (!before.empty() && !after.empty() && before != after) {
+                change.text = before + " → " + after;
+            }
+        }
+    }
+
+    /// States are costly, and few sentences need them.
+    std::string toldOf(EventId step, const StepRule& rule)
+    {
+        auto told = fillTold(rule.row->told, m_trace, step, rule.values, {}, m_words);
+        if (!told.isWhole) {
+            told =
+                fillTold(rule.row->told, m_trace, step, rule.values, statesAround(step), m_words);
+        }
+        return told.text.empty() ? m_words.said(rule.row->text) : told.text;
+    }
+
+    /// The first sentence without its full stop, and the others.
+    static std::pair<std::string, std::string> titleAndRest(const std::string& told)
+    {
+        const auto padded = told + " ";
+        const std::string_view stop = padded.find("。") < padded.find(". ") ? "。" : ". ";
+        const auto end = std::min(padded.find(stop), told.size());
+        return {told.substr(0, end), told.substr(std::min(end + stop.size(), told.size()))};
+    }
+
+    /// What a step did by one rule. Without a rule, its reason or its first note tells it.
+    Account::Line deedOf(Part part, EventId step, const StepRule* rule)
+    {
+        if (rule != nullptr) {
+            auto [title, rest] = titleAndRest(toldOf(step, *rule));
+            return {part, std::move(title), std::move(rest), Link::Event, step};
+        }
+        Account::Line line{part, triggerOf(step), {}, Link::Event, step};
+        if (const auto reason = reasonOf(m_trace, step)) {
+            line.text = textOf(*reason, m_words);
+        }
+        for (EventId id(step.value + 1);
+             line.text.empty() && id <= m_source.last && m_trace[id].cause == step; ++id.value) {
+            if (m_trace[id].kind == Is::Note) {
+                const auto note = trace::textOf(m_trace[id]);
+                line.text = noteOf(m_about, m_trace[id].node, note, m_words.said(note));
+            }
+        }
+        return line;
+    }
+
+    [[nodiscard]] Account::Line groundOf(EventId step) const
+    {
+        const auto ground = m_source.groundOf ? m_source.groundOf(step) : StepGround();
+        if (ground.clause.empty()) {
+            return {};
+        }
+        return {Part::Lead,
+                say(ground.isPast ? "Background: earlier, {cause}." : "Background: {cause}.",
+                    {{"cause", ground.clause}}),
+                {},
+                ground.evidence ? Link::Event : Link::None,
+                ground.evidence};
+    }
+
+    /// An account tells each background once.
+    Account::Line withGround(Account::Line deed)
+    {
+        if (const auto ground = groundOf(deed.event).head; m_grounds.insert(ground).second) {
+            deed.text = joined(deed.text, ground);
+        }
+        return deed;
+    }
+
+    /// The node's newest pauses and crashes that touch the time between these events.
+    [[nodiscard]] std::vector<Account::Line> stopsOf(Part part, NodeId id, EventId since,
+                                                     EventId now) const
+    {
+        constexpr std::size_t mostTold = 2;
+        const auto& lanes = m_trace.lanes();
+        std::vector<Account::Line> lines;
+        auto end = now;
+        for (auto i = lanes.after(now); i > 0 && end > since && lines.size() < mostTold; --i) {
+            const auto& change = lanes[i - 1];
+            if (change.node != id || !change.event || change.event > now) {
+                continue;
+            }
+            const auto kind = m_trace[change.event].kind;
+            if ((kind == Is::Pause || kind == Is::Crash) && m_sees.seesTimes
+                && m_trace[change.event].at < m_trace[end].at) {
+                lines.push_back(
+                    {part,
+                     say(kind == Is::Pause ? "{node} itself was paused for {time}"
+                                           : "{node} itself was down for {time}",
+                         {{"node", name(id)}, {"time", timeBetween(change.event, end)}}),
+                     {},
+                     Link::Event,
+                     change.event});
+            }
+            end = change.event;
+        }
+        return lines;
+    }
+
+    /// Those of a step's node while its timer ran or its message travelled.
+    void addStops(Part part, EventId step)
+    {
+        const auto& event = m_trace[step];
+        for (auto& line : stopsOf(part, event.node, event.cause ? event.cause : step, step)) {
+            add(std::move(line));
+        }
+    }
+
+    void addDeed(Part part, EventId step)
+    {
+        const auto rules = rulesOfStep(m_trace, step);
+        add(withGround(deedOf(part, step, mainRuleOf(rules))));
+    }
+
+    /// Nobody knows which of a step's rules changed the role or sent a message, so this tells all,
+    /// those of the core first.
+    void addWholeDeed(Part part, EventId step)
+    {
+        auto rules = rulesOfStep(m_trace, step);
+        std::stable_partition(rules.begin(), rules.end(), std::mem_fn(&StepRule::isCore));
+        auto line = deedOf(part, step, rules.empty() ? nullptr : rules.data());
+        for (const auto& text : sentencesOf(step, rules, rules.data())) {
+            line.text = joined(line.text, text);
+        }
+        add(withGround(std::move(line)));
+    }
+
+    /// Each rule once, with how often it repeats. The housekeeping at the end has only its titles.
+    std::vector<std::string> sentencesOf(EventId step, const std::vector<StepRule>& rules,
+                                         const StepRule* except)
+    {
+        const auto* main = mainRuleOf(rules);
+        std::vector<std::string> texts;
+        std::set<const node::RuleCard*> told;
+        for (const auto& rule : rules) {
+            if (&rule == except || !told.insert(rule.row).second) {
+                continue;
+            }
+            const auto more = std::ranges::count_if(rules, [&](const StepRule& other) {
+                return other.row == rule.row && &other != &rule && &other != except;
+            });
+            const auto [title, rest] = titleAndRest(toldOf(step, rule));
+            texts.push_back(joined(say(more > 0 ? "{deed} (and {more} more like it)." : "{deed}.",
+                                       {{"deed", title}, {"more", std::to_string(more)}}),
+                                   &rule <= main ? rest : ""));
+        }
+        return texts;
+    }
+
+    [[nodiscard]] std::string triggerOf(EventId step) const
+    {
+        const auto& event = m_trace[step];
+        const auto& timers = m_about.card.timers;
+        if (event.kind == Is::Deliver) {
+            return say(
+                "{node} gets “{message}” from {peer}",
+                {{"node", name(event.node)}, {"message", label(step)}, {"peer", name(event.peer)}});
+        }
+        return say(event.kind == Is::Timer       ? "The timer “{timer}” of {node} runs out"
+                       : event.kind == Is::Start ? "{node} starts for the first time"
+                                                 : "{node} starts again from its disk",
+                   {{"node", name(event.node)},
+                    {"timer", event.tag < timers.size() ? m_words.named(timers[event.tag]) : "?"}});
+    }
+
+    void addTrigger(EventId step, bool hasGround)
+    {
+        const auto& event = m_trace[step];
+        addStops(Part::Trigger, step);
+        if (const auto message = messageBehind(m_trace, step)) {
+            add({Part::Trigger, messageText(message), meaningOf(originalOf(message)), Link::Message,
+                 message});
+        } else if (event.kind == Is::Timer && event.cause) {
+            add({Part::Trigger, triggerOf(step),
+                 say("It was set {time} earlier.", {{"time", timeBetween(event.cause, step)}})});
+            addMishaps(event.cause, step, hasGround);
+        } else {
+            add({Part::Trigger, triggerOf(step)});
+        }
+    }
+
+    /// What went wrong while a timer ran, between its node and those with which the step that set
+    /// it dealt. These are facts beside the timer; none is claimed as its cause. A ground names the
+    /// losses that mattered, so the others are then left out.
+    void addMishaps(EventId set, EventId fired, bool hasGround)
+    {
+        constexpr std::size_t mostTold = 3;
+        const auto own = m_trace[fired].node;
+        std::set<NodeId> partners{m_trace[set].peer};
+        std::set<NodeId> told;
+        trace::forEach(m_trace, set, fired, [&](EventId id, const trace::Event& event) {
+            if (event.kind == Is::Send && event.cause == set) {
+                partners.insert(event.peer);
+            }
+            const bool isLost = !hasGround && event.kind == Is::Drop && messageBehind(m_trace, id)
+                && (event.peer == own || m_trace[event.cause].cause == set);
+            const auto other = event.node == own ? event.peer : event.node;
+            if ((!isLost && event.kind != Is::Crash && event.kind != Is::Pause) || !other
+                || !partners.contains(other) || told.size() == mostTold
+                || !told.insert(other).second) {
+                return;
+            }
+            if (isLost) {
+                add({Part::Trigger, messageText(event.cause), lossOf(event), Link::Message,
+                     event.cause});
+            } else {
+                add({Part::Trigger,
+                     say(event.kind == Is::Crash ? "Meanwhile {node} crashed"
+                                                 : "Meanwhile {node} was paused",
+                         {{"node", name(other)}}),
+                     {},
+                     Link::Event,
+                     id});
+            }
+        });
+        // A node that was paused before loses no message, so no event of that time shows it.
+        const auto& lanes = m_trace.lanes();
+        partners.erase(own);
+        for (auto i = lanes.after(fired); !hasGround && i > 0 && !partners.empty(); --i) {
+            const auto& change = lanes[i - 1];
+            if (change.event <= fired && partners.erase(change.node) > 0
+                && change.life == trace::Life::Paused && told.size() < mostTold
+                && told.insert(change.node).second) {
+                add({Part::Trigger,
+                     say("Meanwhile {node} was paused", {{"node", name(change.node)}}),
+                     {},
+                     Link::Event,
+                     change.event});
+            }
+        }
+    }
+
+    /// Messages with the same words share a line.
+    void addEffects(Part part, EventId step)
+    {
+        constexpr std::size_t mostTold = 4;
+        struct Alike
+        {
+            std::string words;
+            EventId first;
+            std::string receivers;
+        };
+        std::vector<Alike> sent;
+        std::size_t untold = 0;
+        bool writes = false;
+        for (const auto id : effectsOf(step)) {
+            writes = writes || m_trace[id].kind == Is::Write;
+            if (m_trace[id].kind != Is::Send) {
+                continue;
+            }
+            auto words = label(id);
+            if (const auto same = std::ranges::find(sent, words, &Alike::words);
+                same != sent.end()) {
+                same->receivers += ", " + name(m_trace[id].peer);
+            } else if (sent.size() < mostTold) {
+                sent.push_back({std::move(words), id, name(m_trace[id].peer)});
+            } else {
+                ++untold;
+            }
+        }
+        if (writes && part == Part::Then) {
+            add({part, {}, say("It writes to its disk.")});
+        }
+        for (const auto& each : sent) {
+            add({part,
+                 name(m_trace[step].node) + " → " + each.receivers + ": " + each.words,
+                 {},
+                 Link::Message,
+                 each.first});
+        }
+        if (untold > 0) {
+            add({part, {}, say("It sends {more} more.", {{"more", grouped(untold)}})});
+        }
+    }
+
+    void addContent(EventId id)
+    {
+        if (const auto& payload = m_trace[id].payload) {
+            add({Part::Content, {}, describe::toText(payload->describe(), m_about.names())});
+        }
+    }
+
+    [[nodiscard]] std::string meaningOf(EventId send) const
+    {
+        const auto& event = m_trace[send];
+        if (!event.payload) {
+            return {};
+        }
+        const auto type = event.payload->name();
+        const auto value = event.payload->describe();
+        const auto channel = static_cast<trace::Channel>(event.detail);
+        std::string_view text;
+        if (const auto* row = Scope(m_about, &value).choose(m_about.card.pictures.meanings, type)) {
+            text = row->words;
+        } else if (channel == trace::Channel::Request) {
+            text = "The client {from} asks {to} to carry out this request.";
+        } else if (channel == trace::Channel::Reply) {
+            text = type == "Redirect"
+                ? "{from} is not in charge, and tells the client {to} to ask elsewhere."
+                : type == "Refusal"
+                ? "{from} tells the client {to} that it cannot confirm its request."
+                : "{from} tells the client {to} how its request ended.";
+        }
+        return fillTold(text, m_trace, send, {}, {}, m_words).text;
+    }
+
+    [[nodiscard]] std::string lossOf(const trace::Event& drop) const
+    {
+        constexpr std::array byReason{
+            "The network lost it.", "It was lost: the link from {from} to {to} was cut.",
+            "It was lost: {to} was down.", "A message rule dropped it.", "It was dropped by hand."};
+        return say(byReason.at(drop.detail < byReason.size() ? drop.detail : 0),
+                   {{"from", name(drop.node)}, {"to", name(drop.peer)}});
+    }
+
+    void addFate(EventId message)
+    {
+        bool hasEnded = false;
+        for (const auto id : effectsOf(message)) {
+            const auto& event = m_trace[id];
+            if (event.kind == Is::Duplicate) {
+                add({Part::Fate, say("A second copy of it travels too."), {}, Link::Message, id});
+            } else if (event.kind == Is::Drop && !std::exchange(hasEnded, true)) {
+                add({Part::Fate, lossOf(event), {}, Link::Event, id});
+            } else if (event.kind == Is::Deliver && !std::exchange(hasEnded, true)) {
+                add({Part::Fate,
+                     {},
+                     say(m_sees.seesTimes ? "It reached {to} after {time}." : "It reached {to}.",
+                         {{"to", name(event.node)}, {"time", timeBetween(message, id)}})});
+                addStops(Part::Fate, id);
+                if (trace::isStep(event) && m_sees.seesCauses) {
+                    addDeed(Part::Fate, id);
+                    addEffects(Part::Fate, id);
+                }
+            }
+        }
+        if (!hasEnded) {
+            add({Part::Fate, {}, say(whereIs(message), {{"to", name(m_trace[message].peer)}})});
+        }
+    }
+
+    [[nodiscard]] std::string_view whereIs(EventId message) const
+    {
+        const auto state = m_source.states != nullptr && !m_sees.readsLines
+            ? m_source.states->at(m_source.last)
+            : trace::ClusterState();
+        const auto flight = std::ranges::find(state.flights, message, &trace::Flight::message);
+        if (flight == state.flights.end()) {
+            return "The run does not show whether it arrived.";
+        }
+        const auto* receiver = state.node(flight->to);
+        const auto life = receiver != nullptr ? receiver->life : trace::Life::Up;
+        return flight->held                ? "It is being held back."
+            : life == trace::Life::Paused  ? "It has not arrived: {to} is paused."
+            : life == trace::Life::Crashed ? "It is still under way, but {to} is down."
+                                           : "It is still under way.";
+    }
+
+    /// None while it has the role with which it first started.
+    [[nodiscard]] EventId roleStepOf(NodeId id, EventId now) const
+    {
+        const auto& lanes = m_trace.lanes();
+        const trace::LaneChange* first = nullptr;
+        for (auto index = lanes.after(now); index > 0; --index) {
+            const auto& change = lanes[index - 1];
+            if (change.node != id || !change.event || change.event > now) {
+                continue;
+            }
+            if (change.life == trace::Life::Crashed
+                || (first != nullptr && change.role != first->role)) {
+                break;
+            }
+            first = &change;
+        }
+        const bool isTold = first != nullptr && trace::isStep(m_trace[first->event])
+            && m_trace[first->event].kind != Is::Start;
+        if (!isTold) {
+            return {};
+        }
+        // A backend or a service has always been one.
+        auto look = *first;
+        look.epoch = 0;
+        const auto member = std::ranges::find(m_about.members, id, &node::Member::id);
+        return member != m_about.members.end() && member->role == roleWords(m_about, look, {})
+                && look.tone != describe::Tone::Strong
+            ? EventId()
+            : first->event;
+    }
+
+    /// The first event that shows a fault; none if there is none up to `now`.
+    [[nodiscard]] EventId firstTrouble(EventId now) const
+    {
+        for (EventId id(1); id <= now; ++id.value) {
+            const auto kind = m_trace[id].kind;
+            if (kind == Is::Crash || kind == Is::Pause || kind == Is::Cut || kind == Is::Drop) {
+                return id;
+            }
+        }
+        return {};
+    }
+
+    using Steps = std::map<EventId, const node::RuleCard*, std::greater<>>;
+
+    /// Of the node's newest use of each rule, those that are rarest and most recent. A rule is
+    /// usual if the healthy cluster followed it too, and the core goes before the housekeeping.
+    [[nodiscard]] Steps unusualStepsOf(NodeId id, EventId now, const std::set<EventId>& told) const
+    {
+        constexpr std::size_t mostSteps = 5;
+        constexpr std::uint64_t mostUsesRead = 5000;
+        const auto& marks = m_trace.marks().rules();
+        const auto trouble = firstTrouble(now);
+        std::multimap<std::uint64_t, Steps::value_type> ranked;
+        for (const auto& row : algorithmOf(m_about)) {
+            const auto count = row.rule != nullptr ? marks.count(row.rule->name, now) : 0;
+            for (auto i = count; i > 0 && count - i < mostUsesRead; --i) {
+                const auto step = marks.use(row.rule->name, i - 1);
+                if (m_trace[step].node == id) {
+                    const auto age = now.value - step.value + now.value / 2;
+                    const auto uses = count + 20 * marks.count(row.rule->name, trouble);
+                    ranked.emplace(uses * age * (row.group->isFolded ? 3 : 1),
+                                   Steps::value_type(step, row.rule));
+                    break;
+                }
+            }
+        }
+        Steps steps;
+        for (const auto& [rank, use] : ranked) {
+            if (steps.size() < mostSteps && !told.contains(use.first)
+                && m_trace[use.first].kind != Is::Start) {
+                steps.insert(use);
+            }
+        }
+        return steps;
+    }
+
+    const AccountSource& m_source;
+    const trace::Trace& m_trace;
+    const trace::About& m_about;
+    const Words& m_words;
+    trace::Capabilities m_sees;
+    Account m_made;
+    std::set<std::string> m_grounds;
+    EventId m_statesOf{};
+    describe::Value m_before;
+    describe::Value m_after;
+};
+
+} // namespace
+
+EventId messageBehind(const trace::Trace& trace, EventId id)
+{
+    using trace::Kind;
+    if (id && (trace[id].kind == Kind::Deliver || trace[id].kind == Kind::Drop)) {
+        id = trace[id].cause;
+    }
+    return id && (trace[id].kind == Kind::Send || trace[id].kind == Kind::Duplicate) ? id
+                                                                                     : EventId();
+}
+
+Account accountOfStep(const AccountSource& source, EventId step)
+{
+    return Accountant(source).ofStep(step);
+}
+
+Account accountOfMessage(const AccountSource& source, EventId message)
+{
+    return Accountant(source).ofMessage(message);
+}
+
+Account accountOfNode(const AccountSource& source, NodeId id, EventId lastStep, EventId now)
+{
+    return Accountant(source).ofNode(id, lastStep, now);
+}
+
+} // namespace lightcone::picture

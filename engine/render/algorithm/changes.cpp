@@ -1,0 +1,139 @@
+#include "engine/describe/diff.h"
+#include "engine/render/algorithm/account.h"
+#include "engine/render/drawing/meaning.h"
+
+#include <algorithm>
+
+namespace lightcone::picture {
+namespace {
+
+constexpr std::size_t mostChangesOfField = 3;
+
+/// diff() numbers the nodes that are keys, and counts the elements of a list from 0, unlike a log.
+std::string readablePath(const describe::Value& field, std::string_view path,
+                         const trace::About& about)
+{
+    using describe::ShapeKind;
+    std::string text;
+    for (const auto* value = &field; !path.empty();) {
+        const auto step = trace::takeUpTo(path, ".");
+        const auto* shape =
+            value != nullptr && value->held().exists() ? value->held().shape().get() : nullptr;
+        const auto member = shape != nullptr && shape->key && shape->key->kind == ShapeKind::Node
+            ? describe::plainNames().find(step)
+            : std::nullopt;
+        if (shape == nullptr || shape->kind != ShapeKind::List) {
+            text += "." + (member ? about.nameOf(*member) : std::string(step));
+        }
+        value = shape != nullptr ? value->find(step) : nullptr;
+    }
+    return text;
+}
+
+std::string changeText(const describe::Change& change, const trace::About& about,
+                       const Words& words)
+{
+    const auto shown = [&](const describe::Value& value) {
+        const auto text = shownText(value, about, words);
+        return text.empty() ? words.said("none") : text;
+    };
+    return !change.before.exists() ? "+ " + shown(change.after)
+        : !change.after.exists()   ? "− " + shown(change.before)
+                                   : shown(change.before) + " → " + shown(change.after);
+}
+
+bool isPlainValue(const describe::Value& value)
+{
+    return !value.held().exists() || value.held().kind() <= describe::ShapeKind::Optional;
+}
+
+/// "[n1, n3]". Empty for anything but a short list or set of plain values.
+std::string wholeList(const describe::Value& list, const trace::About& about, const Words& words)
+{
+    using describe::ShapeKind;
+    constexpr std::size_t longest = 40;
+    if (!list.exists() || (list.kind() != ShapeKind::List && list.kind() != ShapeKind::Set)) {
+        return {};
+    }
+    std::string text;
+    for (const auto& each : list.children()) {
+        if (!each.exists() || each.kind() > ShapeKind::Enum) {
+            return {};
+        }
+        text += shownText(each, about, words) + (&each == &list.children().back() ? "" : ", ");
+        if (text.size() > longest) {
+            return {};
+        }
+    }
+    return "[" + text + "]";
+}
+
+/// Of many changes in one element, those of its enumerations say most: "running → compensating".
+std::vector<describe::Change> tellingChanges(std::vector<describe::Change> all)
+{
+    const auto elementOf = [](std::string_view path) { return trace::takeUpTo(path, "."); };
+    std::vector<describe::Change> telling;
+    for (const auto& change : all) {
+        if (elementOf(change.path) != elementOf(all.front().path)) {
+            return all;
+        }
+        if (change.after.exists() && change.after.kind() == describe::ShapeKind::Enum) {
+            telling.push_back(change);
+        }
+    }
+    return telling.empty() || all.size() <= mostChangesOfField ? all : telling;
+}
+
+} // namespace
+
+std::vector<Account::Line> changesBetween(const describe::Value& before,
+                                          const describe::Value& after, const trace::About& about,
+                                          const Words& words)
+{
+    constexpr std::size_t mostLines = 6;
+    if (!before.exists() || !after.exists() || after.kind() != describe::ShapeKind::Record) {
+        return {};
+    }
+    auto fields = after.shape()->fields;
+    std::stable_partition(fields.begin(), fields.end(), [](const auto& field) {
+        return field.facet != describe::Facet::None && field.facet != describe::Facet::Detail;
+    });
+    std::vector<Account::Line> lines;
+    std::string others;
+    for (const auto& field : fields) {
+        const auto* old = before.find(field.name);
+        const auto* now = after.find(field.name);
+        if (old == nullptr || now == nullptr || *old == *now) {
+            continue;
+        }
+        const auto changes = tellingChanges(describe::diff(*old, *now));
+        const auto sizes = std::pair(Scope(about, &before).word(field.name + ".size"),
+                                     Scope(about, &after).word(field.name + ".size"));
+        const auto lists = std::pair(wholeList(*old, about, words), wholeList(*now, about, words));
+        if (lines.size() < mostLines && !lists.first.empty() && !lists.second.empty()) {
+            lines.push_back(
+                {Account::Part::Changed, field.name, lists.first + " → " + lists.second});
+        } else if (lines.size() < mostLines && changes.size() <= mostChangesOfField) {
+            for (const auto& change : changes) {
+                const bool isReadable = field.facet == describe::Facet::Log
+                    || field.facet == describe::Facet::Epoch
+                    || (isPlainValue(*old) && isPlainValue(*now));
+                lines.push_back({isReadable ? Account::Part::Changed : Account::Part::Structures,
+                                 field.name + readablePath(*now, change.path, about),
+                                 changeText(change, about, words)});
+            }
+        } else if (lines.size() < mostLines && sizes.first != sizes.second) {
+            lines.push_back({Account::Part::Structures, "size(" + field.name + ")",
+                             sizes.first.value_or("?") + " → " + sizes.second.value_or("?")});
+        } else {
+            others += (others.empty() ? "" : ", ") + field.name;
+        }
+    }
+    if (!others.empty()) {
+        lines.push_back({Account::Part::Structures, others});
+    }
+    std::ranges::stable_sort(lines, {}, &Account::Line::part);
+    return lines;
+}
+
+} // namespace lightcone::picture

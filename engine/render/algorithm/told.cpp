@@ -1,0 +1,87 @@
+#include "engine/render/algorithm/told.h"
+
+#include "engine/analysis/requests/mark_index.h"
+#include "engine/render/drawing/meaning.h"
+#include "engine/render/drawing/staging.h"
+
+#include <optional>
+
+namespace lightcone::picture {
+namespace {
+
+struct ToldPlaces
+{
+    const trace::About& about;
+    const trace::Event& event;
+    std::span<const node::RuleValue> values;
+    StepStates states;
+    const Words& words;
+
+    [[nodiscard]] std::string nameOf(NodeId id) const { return shownNameOf(about, id, words); }
+
+    [[nodiscard]] std::optional<std::string> below(const describe::Value* value,
+                                                   std::string_view path) const
+    {
+        const Scope scope(about, value);
+        return scope.find(path) != nullptr ? std::optional(scope.text(path, words))
+                                           : scope.word(path);
+    }
+
+    [[nodiscard]] std::optional<std::string> at(std::string_view path) const
+    {
+        const auto root = trace::takeUpTo(path, ".");
+        if (root == "node" || root == "from" || root == "to") {
+            const bool isPeer = root == (event.kind == trace::Kind::Send ? "to" : "from");
+            const auto id = isPeer ? event.peer : event.node;
+            return id ? std::optional(nameOf(id)) : std::nullopt;
+        }
+        if (root == "message" && event.payload) {
+            const auto message = event.payload->describe();
+            return below(&message, path);
+        }
+        if (root == "before" || root == "after") {
+            return below(root == "before" ? states.before : states.after, path);
+        }
+        if (root == "parameters") {
+            return below(&about.parameters, path);
+        }
+        for (std::size_t i = 0; i < values.size(); ++i) {
+            if (root == std::to_string(i + 1)) {
+                const NodeId id(static_cast<std::uint32_t>(values[i].number));
+                return values[i].isNode ? nameOf(analysis::shownId({id, 0}, about).client)
+                                        : std::to_string(values[i].number);
+            }
+        }
+        return std::nullopt;
+    }
+};
+
+} // namespace
+
+std::string shownNameOf(const trace::About& about, NodeId id, const Words& words)
+{
+    const auto& names = stagingOf(words).nodeNames;
+    const auto renamed = names.find(id);
+    return renamed != names.end() ? renamed->second : id ? about.nameOf(id) : words.said("none");
+}
+
+FilledTold fillTold(std::string_view told, const trace::Trace& trace, EventId id,
+                    std::span<const node::RuleValue> values, StepStates states, const Words& words)
+{
+    constexpr std::size_t longest = 1000;
+    const ToldPlaces places{trace.about(), trace[id], values, states, words};
+    // Translated first, so that people's values cannot make another template fit.
+    const auto pattern = words.said(told.substr(0, longest));
+    FilledTold made;
+    for (std::string_view rest = pattern; !rest.empty() && made.text.size() < longest;) {
+        made.text += trace::takeUpTo(rest, "{");
+        if (!rest.empty()) {
+            const auto value = places.at(trace::takeUpTo(rest, "}"));
+            made.text += value.value_or("?");
+            made.isWhole = made.isWhole && value.has_value();
+        }
+    }
+    return made;
+}
+
+} // namespace lightcone::picture

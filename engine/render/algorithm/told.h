@@ -1,0 +1,33 @@
+#pragma once
+
+#include "engine/render/drawing/words.h"
+#include "engine/trace/rule_marks.h"
+#include "engine/trace/trace.h"
+
+#include <string>
+#include <string_view>
+
+namespace lightcone::picture {
+
+/// A node's name, as a lesson may have changed it.
+std::string shownNameOf(const trace::About&, NodeId, const Words&);
+
+/// The state of a node around one of its steps; nullptr where it is unknown.
+struct StepStates
+{
+    const describe::Value* before = nullptr;
+    const describe::Value* after = nullptr;
+};
+
+struct FilledTold
+{
+    std::string text;
+    bool isWhole = true; ///< otherwise "?" stands for a value that is unknown
+};
+
+/// Translates RuleCard::told for a step, or a row of Pictures::meanings for a message, and fills in
+/// its places.
+FilledTold fillTold(std::string_view told, const trace::Trace&, EventId,
+                    std::span<const node::RuleValue>, StepStates, const Words&);
+
+} // namespace lightcone::picture

@@ -1,0 +1,509 @@
+#include "engine/render/algorithm/algorithm_view.h"
+#include "engine/render/algorithm/step_rules.h"
+#include "engine/render/boards/sheet.h"
+#include "engine/trace/marks.h"
+
+#include <algorithm>
+
+namespace lightcone::picture {
+namespace {
+
+class AlgorithmBoard
+{
+public:
+    AlgorithmBoard(Sheet& sheet, AlgorithmView& view)
+        : m_sheet(sheet)
+        , m_view(view)
+        , m_rows(algorithmOf(sheet.about))
+        , m_isLit(m_rows.size())
+        , m_texts(m_rows.size())
+        , m_columns(sheet.body.width >= 760 ? 2 : 1)
+        , m_width((sheet.body.width + gutter) / m_columns - gutter)
+    {
+    }
+
+    void draw()
+    {
+        const auto step = light();
+        const bool hasMoved =
+            std::exchange(m_view.event, m_sheet.state.event) != m_sheet.state.event;
+        const std::pair room(m_sheet.body.width, m_sheet.body.height);
+        const bool stays = m_view.awaited && (!hasMoved || step == m_view.awaited);
+        if (m_view.isShown.size() != m_rows.size() || (step && step != m_view.step && !stays)) {
+            arrange();
+        } else if (room != m_view.room) {
+            const auto opened = m_view.opened;
+            const auto focus = m_view.focus;
+            m_view.isShown.clear();
+            arrange();
+            m_view.wanted = m_view.opened = opened;
+            m_view.focus = focus;
+        }
+        m_view.room = room;
+        m_view.awaited = hasMoved ? EventId() : m_view.awaited;
+        m_view.step = step;
+        follow();
+        const auto places = placesFrom(m_view.first);
+        for (std::size_t row = 0; row < m_rows.size(); ++row) {
+            if (m_view.isShown[row]) {
+                m_rows[row].rule != nullptr ? addRule(row, places[row])
+                                            : addGroup(row, places[row]);
+            }
+        }
+        addFooter(places);
+        addFocus();
+    }
+
+private:
+    using Control = RuleControl::Kind;
+    using Lines = std::vector<std::string>;
+
+    static constexpr double type = 12;
+    static constexpr double smallType = 11;
+    static constexpr double pitch = 15;
+    static constexpr double indent = 18;
+    static constexpr double gutter = 16;
+    static constexpr double countRoom = 52;
+
+    [[nodiscard]] bool hasMarks() const
+    {
+        return m_sheet.trace != nullptr && m_sheet.trace->marks().rules().size() > 0;
+    }
+
+    /// A client follows no rules, so selecting one narrows nothing. Within a request, the newest
+    /// step of the cluster may belong to another request.
+    [[nodiscard]] EventId selectedStep() const
+    {
+        const auto& options = m_sheet.options;
+        const auto& trace = *m_sheet.trace;
+        if (options.selected && !isClient(options.selected)) {
+            return shownStep(trace, m_sheet.state, std::vector{options.selected});
+        }
+        if (!options.request) {
+            return shownStep(trace, m_sheet.state, options.lit.nodes);
+        }
+        const auto& events = options.request->events;
+        for (auto next = std::ranges::upper_bound(events, m_sheet.state.event);
+             next != events.begin();) {
+            const auto id = *--next;
+            if (const auto step = stepBehind(trace, id); step && !isClient(trace[step].node)) {
+                return step;
+            }
+        }
+        return {};
+    }
+
+    EventId light()
+    {
+        if (!hasMarks() || m_view.isPlaying || m_sheet.isAsking()) {
+            return {};
+        }
+        const auto step = selectedStep();
+        const auto rules = rulesOfStep(*m_sheet.trace, step);
+        const auto* main = mainRuleOf(rules);
+        for (std::size_t row = 0; row < m_rows.size(); ++row) {
+            for (const auto& each : rules) {
+                if (m_rows[row].rule != nullptr && m_rows[row].rule->name == each.row->name) {
+                    m_isLit[row] = true;
+                    m_main = &each == main ? row : m_main;
+                }
+            }
+        }
+        return step;
+    }
+
+    /// Shows the most that fits: the core, or the lit rules with the others of the main one's
+    /// group, or the lit rules alone.
+    void arrange()
+    {
+        const auto show = [&](const auto& isOpen) {
+            m_view.isShown.clear();
+            for (std::size_t row = 0; row < m_rows.size(); ++row) {
+                m_view.isShown.push_back(m_rows[row].rule == nullptr || m_isLit[row]
+                                         || isOpen(*m_rows[row].group));
+            }
+            m_view.first = 0;
+        };
+        m_view.opened = m_main;
+        if (!m_main && m_view.isShown.size() == m_rows.size()) {
+            return;
+        }
+        show([](const auto& group) { return !group.isFolded; });
+        foldToFit();
+        if (!m_main) {
+            return;
+        }
+        const auto main = *m_main;
+        m_view.focus = {main, Control::Rule};
+        if (showsAllLit()) {
+            return;
+        }
+        show([&](const auto& group) { return &group == m_rows[main].group; });
+        if (!scrollToLit()) {
+            show([](const auto&) { return false; });
+            scrollToLit();
+            scrollTo(main);
+        }
+    }
+
+    /// Folds groups of the core, from the last one and the main rule's at the end, until each of
+    /// them has at least its title on the page. Without controls, nobody could open them again.
+    void foldToFit()
+    {
+        std::vector<std::size_t> titles;
+        for (std::size_t row = 0; row < m_rows.size(); row = endOf(row)) {
+            if (!m_rows[row].group->isFolded && m_sheet.algorithm != nullptr) {
+                titles.insert(m_main && titleOf(*m_main) == row ? titles.begin() : titles.end(),
+                              row);
+            }
+        }
+        for (; !titles.empty() && !showsTheCore(); titles.pop_back()) {
+            for (auto row = titles.back() + 1; row < endOf(titles.back()); ++row) {
+                m_view.isShown[row] = m_isLit[row];
+            }
+        }
+    }
+
+    bool showsTheCore()
+    {
+        const auto places = placesFrom(0);
+        for (std::size_t row = 0; row < m_rows.size(); ++row) {
+            if (m_view.isShown[row] && !m_rows[row].group->isFolded && places[row].width == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    bool showsAllLit()
+    {
+        const auto places = placesFrom(m_view.first);
+        for (std::size_t row = 0; row < m_rows.size(); ++row) {
+            if (m_isLit[row] && (places[row].width == 0 || places[titleOf(row)].width == 0)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    bool scrollToLit()
+    {
+        for (std::size_t row = 0; row < m_rows.size(); ++row) {
+            if (m_isLit[row]) {
+                scrollTo(row);
+            }
+        }
+        return showsAllLit();
+    }
+
+    void scrollTo(std::size_t row)
+    {
+        m_view.first = std::min(m_view.first, row);
+        while (m_view.first < row && placesFrom(m_view.first)[row].width == 0) {
+            ++m_view.first;
+        }
+    }
+
+    /// Does what the reader has asked for since the last drawing.
+    void follow()
+    {
+        auto& shown = m_view.isShown;
+        const auto none = m_rows.size();
+        if (const auto title = std::exchange(m_view.toggled, {}).value_or(none); title < none) {
+            const bool opens = !isOpen(title);
+            for (auto row = title + 1; row < endOf(title); ++row) {
+                shown[row] = opens;
+            }
+            scrollTo(opens ? endOf(title) - 1 : title);
+        }
+        if (const auto row = std::exchange(m_view.wanted, {}).value_or(none); row < none) {
+            shown[row] = true;
+            scrollTo(row);
+        }
+        auto last = none - 1;
+        while (last > 0 && !shown[last]) {
+            --last;
+        }
+        m_view.first = std::min(m_view.first, last);
+        while (m_view.first > 0 && placesFrom(m_view.first - 1)[last].width > 0) {
+            --m_view.first;
+        }
+        while (m_view.first < last && !shown[m_view.first]) {
+            ++m_view.first;
+        }
+    }
+
+    [[nodiscard]] std::size_t titleOf(std::size_t row) const
+    {
+        while (m_rows[row].rule != nullptr) {
+            --row;
+        }
+        return row;
+    }
+
+    [[nodiscard]] std::size_t endOf(std::size_t title) const
+    {
+        auto end = title + 1;
+        while (end < m_rows.size() && m_rows[end].rule != nullptr) {
+            ++end;
+        }
+        return end;
+    }
+
+    [[nodiscard]] bool isOpen(std::size_t title) const
+    {
+        bool all = true;
+        for (auto row = title + 1; row < endOf(title); ++row) {
+            all = all && m_view.isShown[row];
+        }
+        return all;
+    }
+
+    [[nodiscard]] Lines linesOf(const std::string& text, double size, double room) const
+    {
+        constexpr std::size_t mostLines = 10;
+        auto lines = wrapped(m_sheet.measure, text, Typeface::Ui, size, room);
+        lines.resize(std::min(lines.size(), mostLines));
+        return lines;
+    }
+
+    const Lines& textOf(std::size_t row)
+    {
+        if (m_texts[row].empty()) {
+            m_texts[row] = linesOf(m_sheet.words.said(m_rows[row].rule->text), type,
+                                   m_width - indent - countRoom);
+        }
+        return m_texts[row];
+    }
+
+    /// Of the opened rule.
+    const Lines& purposeOf(const node::RuleCard& rule)
+    {
+        if (m_purpose.empty()) {
+            const auto& words = m_sheet.words;
+            const auto broken = isBrokenIn(m_sheet.about, rule)
+                ? words.said("This run breaks the rule.") + " "
+                : "";
+            m_purpose = linesOf(broken + words.said(rule.purpose) + " " + words.said(rule.source),
+                                smallType, m_width - indent - 6);
+        }
+        return m_purpose;
+    }
+
+    double heightOf(std::size_t row)
+    {
+        if (m_rows[row].rule == nullptr) {
+            return 21;
+        }
+        const bool isOpened = m_view.opened == row;
+        const auto lines =
+            textOf(row).size() + (isOpened ? purposeOf(*m_rows[row].rule).size() : 0);
+        return std::min(pitch * static_cast<double>(lines) + 6
+                            + (isOpened && m_sheet.algorithm != nullptr ? 20 : 0),
+                        m_sheet.body.height);
+    }
+
+    /// By row; empty for those that are folded or do not fit.
+    std::vector<Rect> placesFrom(std::size_t first)
+    {
+        const auto& body = m_sheet.body;
+        std::vector<Rect> places(m_rows.size());
+        int column = 0;
+        double y = 0;
+        for (auto row = first; row < m_rows.size(); ++row) {
+            if (!m_view.isShown[row]) {
+                continue;
+            }
+            const double height = heightOf(row);
+            if (y + height > body.height + 2) {
+                y = 0;
+                if (++column == m_columns) {
+                    break;
+                }
+            }
+            places[row] = {body.x + column * (m_width + gutter), body.y + y, m_width, height - 1};
+            y += height;
+        }
+        return places;
+    }
+
+    void addGroup(std::size_t row, const Rect& place)
+    {
+        const auto title = m_sheet.words.said(m_rows[row].group->title);
+        m_view.controls.push_back({{row, Control::Group}, place, title});
+        if (place.width == 0) {
+            return;
+        }
+        bool hidesLit = false;
+        for (auto each = row + 1; each < endOf(row); ++each) {
+            hidesLit = hidesLit || (m_isLit[each] && !m_view.isShown[each]);
+        }
+        const double x = place.x + 6;
+        const double y = place.y + 10.5;
+        m_sheet.drawing.add(PathItem{
+            isOpen(row) ? std::vector<Point>{{x - 3, y - 1.5}, {x, y + 1.5}, {x + 3, y - 1.5}}
+                        : std::vector<Point>{{x - 1.5, y - 3}, {x + 1.5, y}, {x - 1.5, y + 3}},
+            {Ink::Muted, 1.3}});
+        m_sheet.text({{place.x + indent, place.y + pitch},
+                      title,
+                      hidesLit ? Ink::Calm : Ink::Text,
+                      type,
+                      Typeface::UiBold},
+                     m_width - indent);
+    }
+
+    void addRule(std::size_t row, const Rect& place)
+    {
+        const auto& rule = *m_rows[row].rule;
+        const bool isOpened = m_view.opened == row;
+        m_view.controls.push_back({{row, Control::Rule}, place, m_sheet.words.said(rule.text)});
+        if (place.width == 0) {
+            return;
+        }
+        if (m_isLit[row]) {
+            m_sheet.drawing.add(RectItem{place, 5, {Ink::Calm, 0.15}});
+            m_sheet.drawing.add(
+                RectItem{{place.x + 5, place.y + 4, 3, place.height - 8}, 1.5, {Ink::Calm}});
+        } else if (isOpened) {
+            m_sheet.drawing.add(RectItem{place, 5, {Ink::Raised}});
+        }
+        const bool counts = hasMarks() && !m_sheet.isAsking();
+        const auto count =
+            counts ? m_sheet.trace->marks().rules().count(rule.name, m_sheet.state.event) : 0;
+        Point at{place.x + indent, place.y + pitch - 1};
+        if (counts) {
+            m_sheet.text({{place.x + m_width - 6, at.y},
+                          grouped(count),
+                          Ink::Muted,
+                          smallType,
+                          Typeface::Ui,
+                          Align::Right},
+                         countRoom - 8);
+        }
+        const auto write = [&](const Lines& lines, Ink ink, double size, double room) {
+            for (const auto& line : lines) {
+                m_sheet.text({at, line, ink, size}, room);
+                at.y += pitch;
+            }
+        };
+        const auto ink = counts && count == 0 && !isOpened ? Ink::Muted : Ink::Text;
+        write(textOf(row), isBrokenIn(m_sheet.about, rule) ? Ink::Bad : ink, type,
+              m_width - indent - countRoom);
+        if (isOpened) {
+            write(purposeOf(rule), Ink::Muted, smallType, m_width - indent - 6);
+            addLinks(row, {at.x, at.y + 3});
+        }
+    }
+
+    /// A link that leads nowhere keeps its place, so that the others stay under the pointer.
+    void addLinks(std::size_t row, Point at)
+    {
+        if (m_sheet.algorithm == nullptr || m_sheet.isAsking()) {
+            return;
+        }
+        const auto& rule = *m_rows[row].rule;
+        const double right = at.x + m_width - indent;
+        const auto link = [&](Control kind, std::string_view words, bool leads, EventId event) {
+            const auto text = m_sheet.words.said(words);
+            const double width = m_sheet.measure.width(text, Typeface::Ui, smallType);
+            m_sheet.text({at, text, leads ? Ink::Calm : Ink::Faint, smallType}, right - at.x);
+            m_view.controls.push_back({{row, kind},
+                                       {at.x - 4, at.y - 13, width + 8, 18},
+                                       text,
+                                       leads ? event : EventId()});
+            at.x += width + (m_width < 380 ? 9 : 18);
+        };
+        if (hasMarks()) {
+            const auto& marks = m_sheet.trace->marks().rules();
+            const auto passed =
+                marks.count(rule.name, m_isLit[row] ? m_view.step : m_sheet.state.event);
+            const auto previous = marks.use(rule.name, passed - (m_isLit[row] ? 2 : 1));
+            const auto next = marks.use(rule.name, passed);
+            link(Control::Previous, "Last time", bool(previous), previous);
+            link(Control::Next, "Next time", next && next <= m_view.last, next);
+        }
+        if (m_view.isInWindow) {
+            link(Control::Code, "Show the code", true, {});
+            if (!rule.mistakes.empty()) {
+                link(Control::Break, "Break this rule", true, {});
+            }
+        }
+    }
+
+    void addFooter(const std::vector<Rect>& places)
+    {
+        const auto& words = m_sheet.words;
+        const auto& body = m_sheet.body;
+        if (hasMarks() && !m_sheet.isAsking()) {
+            m_sheet.explain({words.said("times so far")});
+        }
+        if (m_view.step) {
+            const auto& step = (*m_sheet.trace)[m_view.step];
+            const auto* text =
+                m_main ? "lit: the step of {} at {}" : "no rule: the step of {} at {}";
+            m_sheet.text(
+                {{body.x + indent, m_sheet.captionLine()},
+                 fill(words.said(text), {m_sheet.about.nameOf(step.node), toText(step.at)}),
+                 Ink::Muted,
+                 smallType},
+                body.width - indent - 64);
+        }
+        if (m_sheet.algorithm == nullptr) {
+            return;
+        }
+        auto above = m_view.first;
+        while (above > 0
+               && (above == m_view.first || !m_view.isShown[above]
+                   || placesFrom(above - 1)[m_view.first].width > 0)) {
+            --above;
+        }
+        auto below = m_view.first;
+        while (below < m_rows.size() && (!m_view.isShown[below] || places[below].width > 0)) {
+            ++below;
+        }
+        const auto arrow = [&](std::size_t row, double fromRight, double tip) {
+            const Rect place{body.x + body.width - fromRight, m_sheet.captionLine() - 13, 28, 19};
+            const auto [x, y] = place.centre();
+            m_sheet.drawing.add(RectItem{place, 5, {Ink::Raised}});
+            m_sheet.drawing.add(
+                PathItem{{{x - 4, y - tip}, {x, y + tip}, {x + 4, y - tip}}, {Ink::Calm, 1.5}});
+            m_view.controls.push_back({{row, Control::Scroll}, place});
+        };
+        if (above < m_view.first) {
+            arrow(above, 60, -2);
+        }
+        if (below < m_rows.size()) {
+            arrow(below, 28, 2);
+        }
+    }
+
+    void addFocus()
+    {
+        const auto focused = m_view.focused();
+        if (m_view.showsFocus && focused && focused->place.width > 0) {
+            m_sheet.drawing.add(RectItem{focused->place, 5, {}, false, {Ink::Calm, 1.5}, true});
+        }
+    }
+
+    Sheet& m_sheet;
+    AlgorithmView& m_view;
+    std::vector<AlgorithmRow> m_rows;
+    std::vector<bool> m_isLit;
+    std::optional<std::size_t> m_main;
+    std::vector<Lines> m_texts;
+    Lines m_purpose;
+    int m_columns;
+    double m_width;
+};
+
+} // namespace
+
+void drawAlgorithm(Sheet& sheet)
+{
+    AlgorithmView still;
+    if (!algorithmOf(sheet.about).empty()) {
+        AlgorithmBoard(sheet, sheet.algorithm != nullptr ? *sheet.algorithm : still).draw();
+    }
+}
+
+} // namespace lightcone::picture

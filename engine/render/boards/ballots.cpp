@@ -1,0 +1,446 @@
+#include "engine/analysis/requests/card_texts.h"
+#include "engine/describe/text.h"
+#include "engine/render/boards/ballots_history.h"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+
+// The board of ballots: a row for each node and a column for each ballot of one slot.
+namespace lightcone::picture {
+
+using describe::Facet;
+using describe::Value;
+
+namespace {
+
+constexpr double ballotGap = 9;
+constexpr double leastBallotWidth = 80;
+constexpr double learnedWidth = 62;
+
+/// The acceptors, and which groups of them are enough.
+class BallotQuorums
+{
+public:
+    explicit BallotQuorums(const Sheet& sheet)
+    {
+        const Scope scope(sheet.about, nullptr);
+        const auto number = [&](std::string_view meaning) {
+            return numberIn(scope.find(sheet.path(meaning))).value_or(0);
+        };
+        const auto* given = scope.find(sheet.path("acceptors"));
+        const bool isText =
+            given != nullptr && given->exists() && given->kind() == describe::ShapeKind::Text;
+        const auto names = analysis::namesIn(isText ? given->asText() : std::string());
+        for (const auto* node : sheet.members("rows")) {
+            if (names.empty() || std::ranges::count(names, sheet.ownNameOf(node->id)) > 0) {
+                acceptors.push_back(node->id);
+            }
+        }
+        const std::uint64_t all = acceptors.size();
+        const auto meeting = [all](std::uint64_t other) {
+            return other == 0 || other > all ? all / 2 + 1 : all + 1 - other;
+        };
+        const auto first = number("promisesNeeded");
+        const auto second = number("acceptancesNeeded");
+        columns = std::min(number("gridColumns"), all);
+        promises = columns != 0 ? columns : first != 0 ? first : meeting(second);
+        acceptances = columns != 0 ? all / columns : second != 0 ? second : meeting(first);
+    }
+
+    std::vector<NodeId> acceptors{};
+    std::uint64_t promises = 1;
+    std::uint64_t acceptances = 1;
+    std::uint64_t columns = 0; ///< of a grid, which needs a row to promise and a column to accept
+
+    [[nodiscard]] bool accepts(NodeId node) const
+    {
+        return std::ranges::find(acceptors, node) != acceptors.end();
+    }
+
+    /// Those of the nodes that are enough for phase 1 or 2; empty if they are too few.
+    [[nodiscard]] std::set<NodeId> among(const std::set<NodeId>& nodes, bool promising) const
+    {
+        std::map<std::uint64_t, std::set<NodeId>> lines;
+        for (std::size_t i = 0; i < acceptors.size(); ++i) {
+            if (nodes.contains(acceptors[i])) {
+                lines[columns == 0    ? 0
+                          : promising ? i / columns
+                                      : i % columns]
+                    .insert(acceptors[i]);
+            }
+        }
+        for (const auto& [number, line] : lines) {
+            if (line.size() >= (promising ? promises : acceptances)) {
+                return line;
+            }
+        }
+        return {};
+    }
+};
+
+/// The first for each value; a sound run has at most one.
+std::vector<BallotChoice> choicesIn(const BallotHistory& history, const BallotQuorums& quorums)
+{
+    std::vector<BallotChoice> choices;
+    for (const auto& [ballot, round] : history.rounds) {
+        for (const auto& [value, nodes] : round.acceptors()) {
+            auto quorum = quorums.among(nodes, false);
+            const bool isNew =
+                std::ranges::find(choices, value, &BallotChoice::value) == choices.end();
+            if (!quorum.empty() && isNew) {
+                choices.push_back({ballot, value, std::move(quorum)});
+            }
+        }
+    }
+    return choices;
+}
+
+class Ballots
+{
+public:
+    explicit Ballots(Sheet& sheet)
+        : m_sheet(sheet)
+        , m_quorums(sheet)
+        , m_history(ballotHistoryOf(sheet, m_quorums.acceptors))
+        , m_rows(sheet.rows(rowNodes(), sheet.body.y + 20, sheet.body.y + sheet.body.height))
+        , m_choices(choicesIn(m_history, m_quorums))
+    {
+    }
+
+    void draw()
+    {
+        placeColumns();
+        for (std::size_t column = 0; column < m_room; ++column) {
+            drawColumn(column);
+        }
+        if (m_sheet.staging.shows("learned")) {
+            drawLearned();
+        }
+        drawGrid();
+        if (!m_sheet.isAsking() && m_sheet.staging.shows("conclusions")) {
+            frameChoices();
+            tellOfNewest();
+        }
+        drawKey();
+    }
+
+private:
+    /// Where rows must fold, those of the acceptors stay.
+    [[nodiscard]] std::vector<const trace::NodeState*> rowNodes() const
+    {
+        auto nodes = m_sheet.members("rows");
+        if (nodes.size() > 7) {
+            std::stable_partition(nodes.begin(), nodes.end(),
+                                  [&](const auto* node) { return m_quorums.accepts(node->id); });
+        }
+        return nodes;
+    }
+
+    /// Takes the newest ballot, those that chose, the newest proposal, and then the newer ones.
+    void placeColumns()
+    {
+        const double width = m_rows.right - m_rows.left - learnedWidth - 4;
+        m_room = static_cast<std::size_t>(std::max(1.0, width / (leastBallotWidth + ballotGap)));
+        m_pitch = std::floor(width / static_cast<double>(m_room));
+        const auto& rounds = m_history.rounds;
+        std::set<std::uint64_t> shown;
+        const auto take = [&](std::uint64_t ballot) {
+            if (shown.size() < m_room) {
+                shown.insert(ballot);
+            }
+        };
+        if (!rounds.empty()) {
+            take(rounds.rbegin()->first);
+        }
+        for (const auto& choice : m_choices) {
+            take(choice.ballot);
+        }
+        const auto proposal = std::find_if(rounds.rbegin(), rounds.rend(), [](const auto& each) {
+            return each.second.hasProposal();
+        });
+        if (proposal != rounds.rend()) {
+            take(proposal->first);
+        }
+        for (auto round = rounds.rbegin(); round != rounds.rend(); ++round) {
+            take(round->first);
+        }
+        m_shown.assign(shown.begin(), shown.end());
+    }
+
+    [[nodiscard]] Rect cellAt(std::size_t column, std::size_t row) const
+    {
+        return {m_rows.left + m_pitch * static_cast<double>(column), m_rows.y(row),
+                m_pitch - ballotGap, m_rows.height};
+    }
+
+    [[nodiscard]] std::size_t columnOf(std::uint64_t ballot) const
+    {
+        return static_cast<std::size_t>(std::ranges::find(m_shown, ballot) - m_shown.begin());
+    }
+
+    void drawHead(const std::string& text, const Rect& cell, double room)
+    {
+        m_sheet.text(
+            {{cell.centre().x, m_rows.top - 9}, text, Ink::Muted, 11, Typeface::Ui, Align::Centre},
+            room);
+    }
+
+    void drawColumn(std::size_t column)
+    {
+        const auto ballot = column < m_shown.size() ? m_shown[column] : 0;
+        const auto* round = ballot != 0 ? &m_history.rounds.at(ballot) : nullptr;
+        if (round != nullptr) {
+            auto head = m_sheet.words.said(fmt::format("ballot {}", ballot));
+            for (const auto proposer : round->proposers) {
+                head += " · " + m_sheet.about.nameOf(proposer);
+            }
+            drawHead(head, cellAt(column, 0), m_pitch - 3);
+        }
+        for (std::size_t row = 0; row < m_rows.nodes.size(); ++row) {
+            const auto& node = *m_rows.nodes[row];
+            const auto* action = round != nullptr ? round->shownFor(node.id) : nullptr;
+            if (action != nullptr) {
+                drawExecution(*action, node, ballot, cellAt(column, row));
+            } else if (m_quorums.accepts(node.id)) {
+                const bool unknown = round != nullptr && isUntold(node, ballot);
+                m_sheet.cell(cellAt(column, row),
+                             {unknown ? CellLook::Style::Unknown : CellLook::Style::Empty}, {}, {});
+            }
+        }
+    }
+
+    /// Whether the node may have done something in the ballot before the events that were read.
+    [[nodiscard]] bool isUntold(const trace::NodeState& node, std::uint64_t ballot) const
+    {
+        const auto promised = numberIn(m_sheet.field(node, "epoch", Facet::Epoch));
+        if (!promised) {
+            return node.life != trace::Life::NotStarted;
+        }
+        const auto& deeds = m_history.rounds.at(ballot).deeds;
+        return !m_history.complete && *promised > ballot
+            && (ballot == m_history.rounds.begin()->first
+                || std::ranges::any_of(deeds,
+                                       [](const AcceptorAction& action) { return !action.event; }));
+    }
+
+    /// Leads to the event at which the fields with these meanings last changed.
+    [[nodiscard]] Cell sourceOf(NodeId node, std::string_view meaning, Facet facet) const
+    {
+        return {node, [path = std::string(m_sheet.path(meaning, facet))](const Value& state) {
+                    const auto* value = state.findPath(path);
+                    const auto& elements = elementsOf(value);
+                    return value == nullptr ? std::string()
+                                            : std::to_string(elements.size())
+                            + describe::toText(elements.empty() ? *value : elements.back());
+                }};
+    }
+
+    void drawExecution(const AcceptorAction& action, const trace::NodeState& node,
+                       std::uint64_t ballot, const Rect& rect)
+    {
+        const bool accepted = action.is == AcceptorAction::Is::Accepted;
+        CellLook look{CellLook::Style::Dashed, m_sheet.words.said("promised"), Ink::Muted};
+        if (accepted) {
+            look = {CellLook::Style::Solid, action.value, inkOfValue(action.value)};
+        } else if (action.is == AcceptorAction::Is::Refused) {
+            look = {CellLook::Style::Dashed, m_sheet.words.said("refused"), Ink::Bad};
+        }
+        const auto promised = numberIn(m_sheet.field(node, "epoch", Facet::Epoch));
+        look.struck = action.disk == AcceptorAction::Disk::Lost
+            || (action.is == AcceptorAction::Is::Promised && promised && *promised < ballot);
+        m_hasLost = m_hasLost || look.struck;
+        auto source = accepted ? sourceOf(node.id, "log", Facet::Log)
+                               : sourceOf(node.id, "epoch", Facet::Epoch);
+        source.event = action.event;
+        source.tip = m_sheet.words.said(fmt::format("ballot {}", ballot)) + ": " + look.text;
+        m_sheet.cell(rect, look, fmt::format("{} {}", node.id.value, ballot), std::move(source));
+        if (action.disk == AcceptorAction::Disk::Writing && m_sheet.staging.shows("disks")) {
+            m_hasUnwritten = true;
+            m_sheet.drawing.add(
+                MarkItem{Mark::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, Ink::Cursor});
+        }
+    }
+
+    /// One value has one colour in all ballots.
+    [[nodiscard]] Ink inkOfValue(const std::string& value) const
+    {
+        for (const auto& [ballot, round] : m_history.rounds) {
+            if (std::ranges::find(round.deeds, value, &AcceptorAction::value)
+                != round.deeds.end()) {
+                return inkNamedBy(value).value_or(termInk(ballot));
+            }
+        }
+        return inkNamedBy(value).value_or(Ink::Calm);
+    }
+
+    void drawLearned()
+    {
+        Rect rect{m_rows.right - learnedWidth, 0, learnedWidth, m_rows.height};
+        const double x = rect.x - 7;
+        m_sheet.drawing.add(LineItem{{x, m_rows.top - 18}, {x, m_rows.bottom()}, {Ink::Line, 1}});
+        drawHead(m_sheet.words.said("has learned"), rect, learnedWidth + 6);
+        for (std::size_t row = 0; row < m_rows.nodes.size(); ++row) {
+            const auto& node = *m_rows.nodes[row];
+            rect.y = m_rows.y(row);
+            CellLook look;
+            if (const auto value = learnedBy(m_sheet, node, m_history.slot)) {
+                look = {CellLook::Style::Solid,
+                        value->empty() ? m_sheet.words.said("snapshot") : *value,
+                        inkOfValue(*value)};
+                m_learned = value;
+            } else if (node.life != trace::Life::NotStarted
+                       && m_sheet.field(node, "committed", Facet::Committed) == nullptr) {
+                look.style = CellLook::Style::Unknown;
+            }
+            m_sheet.cell(rect, look, fmt::format("{} learned", node.id.value),
+                         sourceOf(node.id, "committed", Facet::Committed));
+        }
+    }
+
+    /// Parts the rows of a grid of acceptors.
+    void drawGrid()
+    {
+        std::uint64_t above = 0;
+        for (std::size_t row = 0; row < m_rows.nodes.size() && m_quorums.columns != 0; ++row) {
+            if (!m_quorums.accepts(m_rows.nodes[row]->id)) {
+                continue;
+            }
+            if (above != 0 && above % m_quorums.columns == 0) {
+                const double y = m_rows.y(row) - (m_rows.pitch - m_rows.height) / 2;
+                m_sheet.drawing.add(
+                    LineItem{{m_sheet.body.x, y}, {m_rows.right, y}, {Ink::Muted, 1}});
+            }
+            ++above;
+        }
+    }
+
+    void frameChoices()
+    {
+        const auto ink = m_choices.size() > 1 ? Ink::Bad : Ink::Good;
+        for (const auto& choice : m_choices) {
+            const auto column = columnOf(choice.ballot);
+            std::optional<Rect> run;
+            for (std::size_t row = 0; row <= m_rows.nodes.size() && column < m_shown.size();
+                 ++row) {
+                if (row < m_rows.nodes.size() && choice.nodes.contains(m_rows.nodes[row]->id)) {
+                    run = run.value_or(cellAt(column, row));
+                    run->height = m_rows.y(row) + m_rows.height - run->y;
+                } else if (run) {
+                    m_sheet.frame(*run, ink);
+                    run.reset();
+                }
+            }
+        }
+        if (m_choices.size() > 1) {
+            tell(fmt::format("two values are chosen: {} and {}", m_choices[0].value,
+                             m_choices[1].value),
+                 ink, m_choices[0].ballot);
+        } else if (!m_choices.empty()) {
+            const auto& choice = m_choices.front();
+            tell(m_quorums.columns != 0 ? fmt::format("a whole column: {} is chosen", choice.value)
+                                        : fmt::format("{} of {}: {} is chosen", choice.nodes.size(),
+                                                      m_quorums.acceptors.size(), choice.value),
+                 ink, choice.ballot);
+        } else if (m_learned && !m_learned->empty() && !m_history.complete) {
+            tell(fmt::format("{} is chosen", *m_learned), ink, 0);
+        }
+    }
+
+    /// Says what the newest ballot lacks, or what binds it.
+    void tellOfNewest()
+    {
+        if (m_history.rounds.empty() || m_choices.size() > 1
+            || (m_learned && !m_history.complete)) {
+            return;
+        }
+        const auto& [ballot, round] = *m_history.rounds.rbegin();
+        const bool isBound = !m_choices.empty() && m_choices.front().ballot < ballot;
+        const auto promisers = round.promisers();
+        const bool isGrid = m_quorums.columns != 0;
+        if (round.hasProposal() && m_choices.empty()) {
+            tellOfAcceptances(ballot, round);
+        } else if (!round.hasProposal() && m_quorums.among(promisers, true).empty()) {
+            tell(isGrid ? "no whole row has promised"
+                        : fmt::format("promised by {}, needs {}", promisers.size(),
+                                      m_quorums.promises),
+                 Ink::Cursor, ballot);
+        } else if (isBound && (!m_learned || round.hasProposal())) {
+            tell(fmt::format("must propose {}", m_choices.front().value), Ink::Cursor, ballot);
+        } else if (!round.hasProposal() && (!m_learned || !m_sheet.path("slots").empty())) {
+            tell(isGrid ? "a whole row has promised"
+                        : fmt::format("promised by {}: enough", promisers.size()),
+                 Ink::Cursor, ballot);
+        }
+    }
+
+    void tellOfAcceptances(std::uint64_t ballot, const BallotRound& round)
+    {
+        std::set<NodeId> nodes;
+        for (const auto& action : round.deeds) {
+            if (action.is == AcceptorAction::Is::Accepted
+                && action.disk != AcceptorAction::Disk::Lost) {
+                nodes.insert(action.node);
+            }
+        }
+        tell(!m_quorums.among(nodes, false).empty() ? "not chosen before enough disks have it"
+                 : m_quorums.columns != 0
+                 ? "no whole column has accepted"
+                 : fmt::format("accepted by {}, needs {}", nodes.size(), m_quorums.acceptances),
+             Ink::Cursor, ballot);
+    }
+
+    void tell(const std::string& text, Ink ink, std::uint64_t ballot)
+    {
+        ink = ink == Ink::Good ? inkNamedBy(text).value_or(ink) : ink;
+        m_sheet.caption(m_sheet.words.said(text), ink, cellAt(columnOf(ballot), 0).centre().x);
+    }
+
+    void drawKey()
+    {
+        const auto& words = m_sheet.words;
+        std::vector<std::string> parts;
+        if (!m_sheet.path("slots").empty()) {
+            parts.push_back(words.said(fmt::format("slot {}", m_history.slot)));
+        }
+        if (m_hasLost) {
+            parts.push_back(words.said("struck: lost in a crash"));
+        }
+        if (m_hasUnwritten) {
+            parts.push_back(words.said("disk: still writing"));
+        }
+        if (m_shown.size() < m_history.rounds.size()) {
+            parts.push_back(words.said("other ballots are folded"));
+        }
+        parts.push_back(words.said("solid: accepted"));
+        m_sheet.explain(parts);
+    }
+
+    Sheet& m_sheet;
+    BallotQuorums m_quorums;
+    BallotHistory m_history;
+    Rows m_rows;
+    std::vector<BallotChoice> m_choices;
+    std::vector<std::uint64_t> m_shown{};
+    std::size_t m_room = 1; ///< for so many ballots
+    double m_pitch = 0;
+    std::optional<std::string> m_learned{}; ///< by any node
+    bool m_hasLost = false;
+    bool m_hasUnwritten = false;
+};
+
+} // namespace
+
+void drawBallots(Sheet& sheet)
+{
+    if (sheet.staging.board == "duel") {
+        const BallotQuorums quorums(sheet);
+        const auto history = ballotHistoryOf(sheet, quorums.acceptors);
+        drawBallotDuel(sheet, history, choicesIn(history, quorums));
+        return;
+    }
+    sheet.centreBody(20 + widestPitch * static_cast<double>(sheet.members("rows").size()));
+    Ballots(sheet).draw();
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,208 @@
+#include "engine/render/boards/ballots_history.h"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+
+// The view "duel" of the board of ballots: proposers as lines that outbid each other.
+namespace lightcone::picture {
+
+namespace {
+
+constexpr std::size_t mostBids = 8;
+constexpr double bidRadius = 14;
+constexpr double rivalWidth = 92;
+
+/// One proposer's ballot.
+struct Bid
+{
+    std::uint64_t ballot = 0;
+    NodeId proposer{};
+};
+
+/// Both axes are the order of the newest ballots, so each is one step right of the last, and one
+/// step up.
+class Duel
+{
+public:
+    Duel(Sheet& sheet, const BallotHistory& history, const std::vector<BallotChoice>& choices)
+        : m_sheet(sheet)
+        , m_choices(choices)
+    {
+        for (const auto& [ballot, round] : history.rounds) {
+            for (const auto proposer : round.proposers) {
+                if (sheet.staging.shows(proposer)) {
+                    m_bids.push_back({ballot, proposer});
+                    m_rivals.insert(proposer);
+                }
+            }
+        }
+        if (m_bids.size() > mostBids) {
+            m_bids.erase(m_bids.begin(), m_bids.end() - mostBids);
+        }
+        for (const auto* node : sheet.members("rows")) {
+            m_chosen = m_chosen ? m_chosen : learnedBy(sheet, *node, history.slot);
+        }
+        if (!choices.empty()) {
+            m_chosen = choices.front().value;
+        }
+    }
+
+    void draw()
+    {
+        drawAxes();
+        for (const auto rival : m_rivals) {
+            drawLine(rival);
+        }
+        for (std::size_t place = 0; place < m_bids.size(); ++place) {
+            drawBid(place);
+        }
+        if (!m_sheet.isAsking() && !m_bids.empty()) {
+            conclude();
+        }
+    }
+
+private:
+    [[nodiscard]] double right() const { return m_sheet.body.x + m_sheet.body.width - rivalWidth; }
+
+    [[nodiscard]] Point at(std::size_t place) const
+    {
+        const auto& body = m_sheet.body;
+        const double share = (static_cast<double>(place) + 0.6) / (mostBids + 0.2);
+        return {body.x + 6 + (right() - body.x - 6) * share,
+                body.y + (body.height - 6) * (1 - share)};
+    }
+
+    /// Neither green nor blue, which are often the values.
+    [[nodiscard]] Ink inkOfRival(NodeId rival) const
+    {
+        static constexpr std::array inks{Ink::Strong, Ink::Cursor, Ink::Owner3, Ink::Busy,
+                                         Ink::Owner7};
+        const auto& members = m_sheet.about.members;
+        const auto place = std::ranges::find(members, rival, &node::Member::id) - members.begin();
+        return inks.at(static_cast<std::size_t>(place) % inks.size());
+    }
+
+    void drawAxes()
+    {
+        const auto& body = m_sheet.body;
+        const Point corner{body.x + 4, body.y + body.height - 4};
+        m_sheet.drawing.add(LineItem{corner, {corner.x, body.y}, {Ink::Faint, 1}, true});
+        m_sheet.drawing.add(LineItem{corner, {right(), corner.y}, {Ink::Faint, 1}, true});
+        m_sheet.text(
+            {{corner.x + 9, body.y + 8}, m_sheet.words.said("higher ballot"), Ink::Muted, 11},
+            body.width / 2);
+        m_sheet.text({{right() + 8, corner.y + 4}, m_sheet.words.said("later"), Ink::Muted, 11},
+                     rivalWidth - 8);
+    }
+
+    /// Solid while its ballot is the highest, and dashed from the next one on.
+    void drawLine(NodeId rival)
+    {
+        const Stroke ahead{inkOfRival(rival), 3};
+        const Stroke behind{ahead.ink, 1.5, Dash::Dashed, 0.7};
+        std::optional<std::size_t> last;
+        for (std::size_t place = 0; place <= m_bids.size(); ++place) {
+            const bool isEnd = place == m_bids.size();
+            if (!isEnd && m_bids[place].proposer != rival) {
+                continue;
+            }
+            if (last) {
+                const auto from = at(*last);
+                const Point corner{isEnd ? right() : at(place).x, from.y};
+                const Point outbid{*last + 1 < m_bids.size() ? at(*last + 1).x : corner.x, from.y};
+                m_sheet.drawing.add(LineItem{from, outbid, ahead});
+                m_sheet.drawing.add(LineItem{outbid, corner, behind});
+                if (isEnd) {
+                    drawRival(rival, *last);
+                } else {
+                    m_sheet.drawing.add(LineItem{corner, at(place), ahead});
+                }
+            }
+            last = place;
+        }
+    }
+
+    void drawRival(NodeId rival, std::size_t place)
+    {
+        const auto* node = m_sheet.state.node(rival);
+        if (node == nullptr) {
+            return;
+        }
+        const Subject subject{Subject::Kind::Node, node->lastStep, rival};
+        const auto name = fit(m_sheet.measure,
+                              {{right() + 8, at(place).y + 4.5},
+                               m_sheet.about.nameOf(rival),
+                               inkOfRival(rival),
+                               13,
+                               Typeface::UiBold},
+                              rivalWidth / 2);
+        const auto box = boxOf(m_sheet.measure, name);
+        const bool isOutbid = m_bids[place].ballot < m_bids.back().ballot && !m_chosen;
+        auto state = node->life != trace::Life::Up
+            ? m_sheet.roleText(*node)
+            : TextItem{{}, isOutbid ? m_sheet.words.said("outbid") : "", Ink::Muted, 11};
+        state.at = {box.x + box.width + 6, name.at.y};
+        m_sheet.drawing.add(name, subject);
+        m_sheet.text(std::move(state), rivalWidth - box.width - 10, subject);
+    }
+
+    void drawBid(std::size_t place)
+    {
+        const auto [ballot, proposer] = m_bids[place];
+        const auto centre = at(place);
+        const auto ink = inkOfRival(proposer);
+        const bool chose =
+            !m_sheet.isAsking() && std::ranges::count(m_choices, ballot, &BallotChoice::ballot) > 0;
+        const bool isFilled = chose || ballot == m_bids.back().ballot;
+        const Subject subject{Subject::Kind::Node, {}, proposer};
+        const auto text = std::to_string(ballot);
+        const double wide = std::clamp(m_sheet.measure.width(text, Typeface::UiBold, 12) / 2 + 4,
+                                       bidRadius, 2 * bidRadius);
+        if (chose) {
+            m_sheet.drawing.add(
+                EllipseItem{centre, wide + 4, bidRadius + 4, {}, false, {Ink::Good, 2.5}, true});
+        }
+        m_sheet.drawing.add(
+            EllipseItem{
+                centre, wide, bidRadius, {isFilled ? ink : Ink::Panel}, true, {ink, 1.8}, true},
+            subject);
+        m_sheet.text({{centre.x, centre.y + 4.3},
+                      text,
+                      isFilled ? Ink::Panel : ink,
+                      12,
+                      Typeface::UiBold,
+                      Align::Centre},
+                     2 * wide - 3, subject);
+    }
+
+    void conclude()
+    {
+        const auto text = m_choices.size() > 1 ? fmt::format("two values are chosen: {} and {}",
+                                                             m_choices[0].value, m_choices[1].value)
+            : m_chosen                         ? *m_chosen + " is chosen"
+                                               : "nothing is chosen yet";
+        m_sheet.caption(m_sheet.words.said(text),
+                        m_choices.size() > 1 ? Ink::Bad
+                            : m_chosen       ? inkNamedBy(*m_chosen).value_or(Ink::Good)
+                                             : Ink::Text,
+                        m_sheet.body.centre().x);
+    }
+
+    Sheet& m_sheet;
+    const std::vector<BallotChoice>& m_choices;
+    std::vector<Bid> m_bids{}; ///< the lowest first
+    std::set<NodeId> m_rivals{};
+    std::optional<std::string> m_chosen{};
+};
+
+} // namespace
+
+void drawBallotDuel(Sheet& sheet, const BallotHistory& history,
+                    const std::vector<BallotChoice>& choices)
+{
+    sheet.centreBody(sheet.body.width * 0.7);
+    Duel(sheet, history, choices).draw();
+}
+
+} // namespace lightcone::picture

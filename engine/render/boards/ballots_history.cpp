@@ -1,0 +1,257 @@
+#include "engine/render/boards/ballots_history.h"
+
+#include "engine/analysis/requests/mishaps.h"
+#include "engine/render/boards/log_row.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace lightcone::picture {
+
+using describe::Value;
+using trace::Kind;
+
+namespace {
+
+// A frame must stay cheap in a long run. The nodes' states fill in for what lies further back.
+constexpr std::uint64_t farthestBallotEvent = 6'000;
+constexpr std::size_t mostBallotPayloads = 240;
+
+/// Whether the name is one of "Pledge|Promise".
+bool isBallotWord(std::string_view name, std::string_view choices)
+{
+    while (!choices.empty()) {
+        const auto end = std::min(choices.find('|'), choices.size());
+        if (choices.substr(0, end) == name) {
+            return true;
+        }
+        choices.remove_prefix(std::min(end + 1, choices.size()));
+    }
+    return false;
+}
+
+/// Reads events from the newest to the oldest.
+class BallotReader
+{
+public:
+    BallotReader(const Sheet& sheet, const std::vector<NodeId>& acceptors, BallotHistory& history)
+        : m_sheet(sheet)
+        , m_history(history)
+    {
+        for (const auto id : acceptors) {
+            const auto* node = sheet.state.node(id);
+            const bool idle = node != nullptr && node->unsyncedWrites == 0;
+            m_disks[id].synced = idle ? std::numeric_limits<std::uint64_t>::max() : 0;
+        }
+    }
+
+    /// Returns whether to go on.
+    bool read(EventId id, const trace::Event& event)
+    {
+        const auto disk = m_disks.find(event.node);
+        if (event.kind == Kind::Gap) {
+            return false;
+        }
+        if (disk != m_disks.end() && event.kind == Kind::Crash) {
+            disk->second = {0, true};
+        } else if (disk != m_disks.end() && event.kind == Kind::Sync) {
+            disk->second.synced = std::max(disk->second.synced, event.cause.value);
+        } else if ((event.kind == Kind::Send || event.kind == Kind::Write) && event.payload) {
+            readPayload(id, event, disk != m_disks.end() ? &disk->second : nullptr);
+        }
+        m_history.complete = id.value == 1;
+        return m_payloads < mostBallotPayloads;
+    }
+
+private:
+    struct Disk
+    {
+        std::uint64_t synced = 0; ///< writes up to this event are on it
+        bool crashed = false; ///< later, so the others never arrived
+    };
+
+    void readPayload(EventId id, const trace::Event& event, const Disk* disk)
+    {
+        const auto name = event.payload->name();
+        const bool asks = isBallotWord(name, m_asks);
+        const bool accepts = isBallotWord(name, m_accepts);
+        const bool refuses = isBallotWord(name, m_refuses);
+        if (!asks && (disk == nullptr || !(accepts || refuses || isBallotWord(name, m_promises)))) {
+            return;
+        }
+        ++m_payloads;
+        const auto value = event.payload->describe();
+        const auto* proposal = accepts ? proposalIn(value) : &value;
+        const auto ballot = proposal != nullptr ? entryEpoch(*proposal) : 0;
+        if (ballot == 0 || (refuses && !isAboutTheSlot(event))) {
+            return;
+        }
+        auto& round = m_history.rounds[ballot];
+        if (asks) {
+            round.proposers.insert(event.node);
+            return;
+        }
+        AcceptorAction action{event.node,
+                              refuses ? AcceptorAction::Is::Refused : AcceptorAction::Is::Promised};
+        if (accepts) {
+            action.is = AcceptorAction::Is::Accepted;
+            action.value = shownText(*proposal, m_sheet.about, m_sheet.words);
+        }
+        if (event.kind == Kind::Write && id.value > disk->synced) {
+            action.disk =
+                disk->crashed ? AcceptorAction::Disk::Lost : AcceptorAction::Disk::Writing;
+        }
+        action.event = id;
+        round.deeds.push_back(std::move(action));
+    }
+
+    /// A leader that was replaced has its heartbeats refused, and its proposals for other slots.
+    /// That says nothing of the ballot that it once won.
+    [[nodiscard]] bool isAboutTheSlot(const trace::Event& refusal) const
+    {
+        const auto& trace = *m_sheet.trace;
+        const bool answers = refusal.cause && trace[refusal.cause].kind == Kind::Deliver;
+        const auto send = answers ? analysis::sendOf(trace, refusal.cause) : EventId{};
+        if (!send || !trace[send].payload || m_asks.empty()) {
+            return true;
+        }
+        const auto asked = trace[send].payload->describe();
+        return isBallotWord(trace[send].payload->name(), m_asks)
+            && (proposalIn(asked) != nullptr
+                || Scope(m_sheet.about, &asked).find(m_sheet.path("writeEntries")) == nullptr);
+    }
+
+    /// The proposal for the board's slot in an acceptance; nullptr if it is about other slots.
+    [[nodiscard]] const Value* proposalIn(const Value& acceptance) const
+    {
+        const auto path = m_sheet.path("writeEntries");
+        if (path.empty()) {
+            return &acceptance;
+        }
+        const Scope scope(m_sheet.about, &acceptance);
+        const auto& entries = elementsOf(scope.find(path));
+        const auto first = numberIn(scope.find(m_sheet.path("writeIndex"))).value_or(1);
+        const auto slot = m_history.slot;
+        return slot >= first && slot - first < entries.size() ? &entries[slot - first] : nullptr;
+    }
+
+    const Sheet& m_sheet;
+    BallotHistory& m_history;
+    std::string_view m_asks = m_sheet.path("asks");
+    std::string_view m_promises = m_sheet.path("promises");
+    std::string_view m_accepts = m_sheet.path("accepts");
+    std::string_view m_refuses = m_sheet.path("refuses");
+    std::map<NodeId, Disk> m_disks{};
+    std::size_t m_payloads = 0;
+};
+
+/// Adds what an acceptor's state tells, where the trace has not told it.
+void addBallotsOfState(const Sheet& sheet, const LogRow& log, BallotHistory& history)
+{
+    const auto node = log.node->id;
+    // A node that knows the chosen value may have learned it without a vote.
+    const auto* entry = log.isCommitted(history.slot) ? nullptr : log.at(history.slot);
+    if (entry != nullptr && entryEpoch(*entry) != 0) {
+        auto& round = history.rounds[entryEpoch(*entry)];
+        const auto* shown = round.shownFor(node);
+        if (shown == nullptr || shown->is != AcceptorAction::Is::Accepted) {
+            round.deeds.push_back(
+                {node, AcceptorAction::Is::Accepted, shownText(*entry, sheet.about, sheet.words)});
+        }
+    }
+    if (log.epoch != 0 && history.rounds[log.epoch].shownFor(node) == nullptr) {
+        history.rounds[log.epoch].deeds.push_back({node});
+    }
+}
+
+} // namespace
+
+const AcceptorAction* BallotRound::shownFor(NodeId node) const
+{
+    const AcceptorAction* shown = nullptr;
+    for (const auto& action : deeds) {
+        // Of repetitions the first counts, unless its disk lost it.
+        if (action.node == node
+            && (shown == nullptr || action.is > shown->is
+                || (action.is == shown->is && action.value == shown->value
+                    && action.disk != AcceptorAction::Disk::Lost))) {
+            shown = &action;
+        }
+    }
+    return shown;
+}
+
+std::set<NodeId> BallotRound::promisers() const
+{
+    std::set<NodeId> nodes;
+    for (const auto& action : deeds) {
+        if (action.is == AcceptorAction::Is::Promised
+            && action.disk != AcceptorAction::Disk::Lost) {
+            nodes.insert(action.node);
+        }
+    }
+    return nodes;
+}
+
+std::map<std::string, std::set<NodeId>> BallotRound::acceptors() const
+{
+    std::map<std::string, std::set<NodeId>> nodes;
+    for (const auto& action : deeds) {
+        if (action.is == AcceptorAction::Is::Accepted
+            && action.disk == AcceptorAction::Disk::Written) {
+            nodes[action.value].insert(action.node);
+        }
+    }
+    return nodes;
+}
+
+bool BallotRound::hasProposal() const
+{
+    return std::ranges::any_of(deeds, [](const AcceptorAction& action) {
+        return action.is == AcceptorAction::Is::Accepted;
+    });
+}
+
+BallotHistory ballotHistoryOf(const Sheet& sheet, const std::vector<NodeId>& acceptors)
+{
+    BallotHistory history;
+    std::vector<LogRow> logs;
+    for (const auto* node : sheet.members("rows")) {
+        logs.push_back(logOf(sheet, *node));
+        history.slot = std::max(history.slot, logs.back().last());
+    }
+    std::uint64_t asked = 0;
+    for (const auto& log : logs) {
+        const auto slot = indexOfRequest(sheet, log);
+        asked = slot != 0 && (asked == 0 || log.isCommitted(slot)) ? slot : asked;
+    }
+    history.slot = asked != 0 ? asked : history.slot;
+    BallotReader reader(sheet, acceptors, history);
+    sheet.lookBack(farthestBallotEvent,
+                   [&](EventId id, const trace::Event& event) { return reader.read(id, event); });
+    const bool toldAll = history.complete && !sheet.path("accepts").empty();
+    for (const auto& log : logs) {
+        if (!toldAll && std::ranges::find(acceptors, log.node->id) != acceptors.end()) {
+            addBallotsOfState(sheet, log, history);
+        }
+        // A proposer's messages leave only when its ballot is on disk.
+        const auto tone = roleOf(sheet.about, *log.node, {}).tone;
+        if (log.epoch != 0 && (tone == describe::Tone::Strong || tone == describe::Tone::Busy)) {
+            history.rounds[log.epoch].proposers.insert(log.node->id);
+        }
+    }
+    return history;
+}
+
+std::optional<std::string> learnedBy(const Sheet& sheet, const trace::NodeState& node,
+                                     std::uint64_t slot)
+{
+    const auto log = logOf(sheet, node);
+    if (!log.isCommitted(slot)) {
+        return std::nullopt;
+    }
+    const auto* entry = log.at(slot);
+    return entry != nullptr ? shownText(*entry, sheet.about, sheet.words) : std::string();
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,64 @@
+#pragma once
+
+#include "engine/render/boards/sheet.h"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace lightcone::picture {
+
+/// What one acceptor did in one ballot.
+struct AcceptorAction
+{
+    enum class Is : std::uint8_t { Promised, Refused, Accepted }; ///< a later one hides the earlier
+    enum class Disk : std::uint8_t { Written, Writing, Lost };
+    NodeId node{};
+    Is is = Is::Promised;
+    std::string value{};
+    Disk disk = Disk::Written;
+    EventId event{}; ///< none if only the node's state tells of it
+};
+
+struct BallotRound
+{
+    std::set<NodeId> proposers{};
+    std::vector<AcceptorAction> deeds{}; ///< the newest first
+
+    /// The deed that the node's cell shows; nullptr if it did nothing.
+    [[nodiscard]] const AcceptorAction* shownFor(NodeId) const;
+    [[nodiscard]] std::set<NodeId> promisers() const;
+    /// For each value, the nodes that have accepted it on their disks.
+    [[nodiscard]] std::map<std::string, std::set<NodeId>> acceptors() const;
+    [[nodiscard]] bool hasProposal() const;
+};
+
+/// The ballots of the newest slot. An acceptor's state has only its last promise and acceptance, so
+/// the earlier ones come from the trace.
+struct BallotHistory
+{
+    std::uint64_t slot = 1;
+    std::map<std::uint64_t, BallotRound> rounds{};
+    bool complete = false; ///< nothing older was left out
+};
+
+BallotHistory ballotHistoryOf(const Sheet&, const std::vector<NodeId>& acceptors);
+
+/// A value, and the acceptors that chose it in one ballot.
+struct BallotChoice
+{
+    std::uint64_t ballot = 0;
+    std::string value;
+    std::set<NodeId> nodes;
+};
+
+/// A line for each proposer, which climbs through its newest ballots.
+void drawBallotDuel(Sheet&, const BallotHistory&, const std::vector<BallotChoice>&);
+
+/// The value that the node knows to be chosen in the slot; empty if only its snapshot has it.
+std::optional<std::string> learnedBy(const Sheet&, const trace::NodeState&, std::uint64_t slot);
+
+} // namespace lightcone::picture

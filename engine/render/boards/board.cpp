@@ -1,0 +1,263 @@
+#include "engine/render/boards/board.h"
+
+#include "engine/render/algorithm/algorithm_view.h"
+#include "engine/render/boards/sheet.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/logged.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+namespace lightcone::picture {
+
+namespace {
+
+using describe::Facet;
+
+struct BoardKind
+{
+    std::string_view name;
+    std::string_view title;
+    void (*draw)(Sheet&);
+    Facet chosenBy; ///< in a state whose card names no board
+    std::string_view paths; ///< the meanings that are paths, conditions or events
+    std::string_view words; ///< the others
+    std::string_view parts = "legend conclusions";
+    std::string_view view{}; ///< another drawing of the same data
+    double wholeWidth = 520; ///< in units, when it has the whole stage
+};
+
+constexpr std::array boardKinds{
+    BoardKind{"logs", "Logs", drawLogs, Facet::Log,
+              "log start committed epoch rows next match write writeIndex writeEntries "
+              "handedToDisk committedAhead",
+              "slots", "legend conclusions disks"},
+    BoardKind{
+        "ballots", "Ballots", drawBallots, Facet::None,
+        "rows epoch log start committed committedAhead acceptors promisesNeeded acceptancesNeeded "
+        "gridColumns asks promises refuses accepts write writeIndex writeEntries",
+        "slots", "legend conclusions disks learned", "duel"},
+    BoardKind{
+        "transaction", "Transaction", drawTransaction, Facet::None,
+        "rows coordinators threePhases number newest coordinated hasAsked isPreCommitted "
+        "isCommitted isAborted parts hasAgreed hasConfirmed branches hasVotedYes writes since "
+        "byHand outcomes overruled locks key waits shared store start startValues begin givesUp "
+        "ask yes no readOnly preCommit preCommitted commit abort commitByHand abortByHand other",
+        "committed", "legend conclusions disks votes decisions locks cost"},
+    BoardKind{
+        "steps", "Steps", drawSteps, Facet::Progress,
+        "plan progress locks services store pending warning chains entries attempts number "
+        "type step reason tries isCompleted isCompensated marks isAsked isDone isRefused "
+        "isWithdrawn isUndoing isUndone isParked isUndo touches value isKept isDirty begin "
+        "end begun ask askUndo fails lockedOut undoFails record entry changes key rows attempt",
+        "serviceWord chainWord stepWord nodeWord undoWord pivotWord",
+        "legend conclusions disks undo pivot"},
+    BoardKind{"keys", "Keys", drawKeys, Facet::KeySpace,
+              "rows parts number planned copy store shards arriving entries owned leaving groups "
+              "changed joins moved load lease leaseIf found asked",
+              "shape separator hash groupEnd", "legend conclusions shards shares", "", 620},
+    BoardKind{"replicas", "Replicas", drawReplicas, Facet::Store,
+              "rows store order epoch log start write writeIndex writeEntries applied waitsFor "
+              "lagTime lagBytes strays lost dot seenUpTo seenBeyond time hints hintKey hintOwner "
+              "readQuorum writeQuorum operations open reading readAnswers writeAnswers",
+              "flow version", "legend conclusions lag"},
+    BoardKind{"queues", "Queues", drawQueues, Facet::Level,
+              "rows queue atWork slower failing choosers health share time weight score reported "
+              "open request key weightIf scoreIf reportedIf openIf keyIf regions distances senders "
+              "total badTotal servedBy waited",
+              "scoreOfRequest", "legend times shares choices counts rates stream", "flow", 660},
+    BoardKind{"algorithm", "Algorithm", drawAlgorithm, Facet::None, "", "", "legend", "", 700},
+    BoardKind{"fields", "States", drawFields, Facet::None, "columns row", ""},
+};
+
+const BoardKind* kindNamed(std::string_view name)
+{
+    const auto found = std::ranges::find(boardKinds, name, &BoardKind::name);
+    return found != boardKinds.end() ? &*found : nullptr;
+}
+
+/// The board that a lesson asks for, or else the one that the user has chosen.
+std::size_t stagedBoard(const std::vector<node::BoardCard>& cards, const Staging& staging,
+                        std::size_t chosen)
+{
+    if (staging.board.empty()) {
+        return staging.isAlone() || chosen >= cards.size() ? 0 : chosen;
+    }
+    const auto found = std::ranges::find_if(cards, [&](const node::BoardCard& card) {
+        return card.kind == staging.board || kindNamed(card.kind)->view == staging.board;
+    });
+    return found != cards.end() ? static_cast<std::size_t>(found - cards.begin()) : 0;
+}
+
+/// Everything is drawn with type at its normal size, and enlarged by this factor at the end.
+double enlargementOf(const BoardKind& kind, const TopologyOptions& options, bool isAlone)
+{
+    const double least = std::min(options.width / 340, options.height / 200);
+    const double width = isAlone ? kind.wholeWidth : kind.draw == drawAlgorithm ? 900 : 520;
+    const double room = std::min(options.width / width, options.height / (width * 330 / 520));
+    return least < 1 ? least : std::clamp(std::floor(room * 10) / 10, 1.0, isAlone ? 2.6 : 2.0);
+}
+
+/// The title, or a tab for each board. Returns its right edge.
+double drawTabs(Sheet& sheet, const std::vector<node::BoardCard>& cards, std::size_t which)
+{
+    double x = sheet.body.x;
+    for (std::size_t i = 0; i < cards.size(); ++i) {
+        const bool chosen = i == which;
+        if (!chosen && !sheet.staging.board.empty()) {
+            continue;
+        }
+        const auto title = sheet.words.said(kindNamed(cards[i].kind)->title);
+        const double width = sheet.measure.width(title, Typeface::UiBold, 13);
+        const auto subject =
+            cards.size() > 1 ? Subject{Subject::Kind::Tab, {}, {}, {}, i} : Subject{};
+        sheet.drawing.add(TextItem{{x, 23},
+                                   title,
+                                   chosen ? Ink::Text : Ink::Muted,
+                                   13,
+                                   chosen ? Typeface::UiBold : Typeface::Ui},
+                          subject);
+        if (chosen && cards.size() > 1) {
+            sheet.drawing.add(LineItem{{x, 28}, {x + width, 28}, {Ink::Calm, 2}});
+        }
+        x += width + 16;
+    }
+    return x;
+}
+
+} // namespace
+
+std::vector<BoardMeanings> meaningsOfBoards()
+{
+    std::vector<BoardMeanings> all;
+    all.reserve(boardKinds.size());
+    for (const auto& kind : boardKinds) {
+        all.push_back({kind.name, kind.paths, kind.words, kind.view, kind.parts});
+    }
+    return all;
+}
+
+std::vector<node::BoardCard> boardsOf(const trace::About& about)
+{
+    std::vector<node::BoardCard> cards;
+    const Scope parameters(about, &about.parameters);
+    for (const auto& card : about.card.pictures.boards) {
+        if (kindNamed(card.kind) != nullptr && parameters.holds(card.when)
+            && std::ranges::find(cards, card.kind, &node::BoardCard::kind) == cards.end()) {
+            cards.push_back(card);
+        }
+    }
+    for (const auto& kind : boardKinds) {
+        if (about.card.pictures.boards.empty() && about.card.state && kind.chosenBy != Facet::None
+            && about.card.state->fieldWith(kind.chosenBy)) {
+            cards.push_back({std::string(kind.name)});
+        }
+    }
+    if (cards.empty() && trace::capabilitiesOf(about).readsLines && about.card.state
+        && !about.card.state->fields.empty()) {
+        cards.push_back({"fields"});
+    }
+    if (cards.empty() && !about.card.pictures.algorithm.empty()) {
+        cards.push_back({"algorithm"});
+    }
+    const auto wanted = std::ranges::find_if(cards, [&](const auto& card) {
+        return cards.size() > 1
+            && about.scenario.find("# board: " + card.kind) != std::string::npos;
+    });
+    if (wanted != cards.end()) {
+        std::rotate(cards.begin(), wanted, wanted + 1);
+    }
+    return cards;
+}
+
+Board board(const trace::About& about, const trace::ClusterState& state, const trace::Trace* trace,
+            const TopologyOptions& options, const TextMeasure& measure, std::size_t which)
+{
+    return board(about, state, trace, options, measure, which, nullptr);
+}
+
+std::vector<node::BoardCard> tabsOf(const trace::About& about, const Words& words)
+{
+    auto cards = boardsOf(about);
+    if (!about.card.pictures.algorithm.empty() && cards.back().kind != "algorithm"
+        && (!words.staging || words.staging->board == "algorithm")) {
+        cards.push_back({"algorithm"});
+    }
+    return cards;
+}
+
+Board board(const trace::About& about, const trace::ClusterState& state, const trace::Trace* trace,
+            const TopologyOptions& options, const TextMeasure& measure, std::size_t which,
+            AlgorithmView* view)
+{
+    const auto cards =
+        view != nullptr || options.words.staging ? tabsOf(about, options.words) : boardsOf(about);
+    if (view != nullptr) {
+        view->controls.clear();
+    }
+    if (cards.empty() || options.width < 1 || options.height < 1) {
+        return {{options.width, options.height, {}}};
+    }
+    const auto& staging = stagingOf(options.words);
+    which = stagedBoard(cards, staging, which);
+    const auto& kind = *kindNamed(cards[which].kind);
+    const double factor = enlargementOf(kind, options, staging.isAlone());
+    auto inUnits = options;
+    inUnits.width /= factor;
+    inUnits.height /= factor;
+    const auto renamed = withShownNames(about, options.words);
+    Sheet sheet(renamed ? *renamed : about, state, trace, inUnits, measure, cards[which]);
+    sheet.drawing.add(RectItem{Rect{0, 0, inUnits.width, inUnits.height}.grown(-0.5),
+                               10,
+                               {Ink::Panel},
+                               true,
+                               {Ink::Line, 1},
+                               true});
+    sheet.titleEnd = staging.isAlone() || !staging.shows("legend") ? sheet.body.x
+                                                                   : drawTabs(sheet, cards, which);
+    sheet.algorithm = view;
+    kind.draw(sheet);
+    for (std::size_t i = 0; view != nullptr && i < view->controls.size(); ++i) {
+        auto& place = view->controls[i].place;
+        place = {place.x * factor, place.y * factor, place.width * factor, place.height * factor};
+    }
+    sheet.drawing.enlarge(factor, {});
+    sheet.drawing.width = options.width;
+    sheet.drawing.height = options.height;
+    return {std::move(sheet.drawing), std::move(sheet.cells), sheet.showsAges};
+}
+
+EventId writerOf(const Cell& cell, const trace::StateSource& states, EventId cursor)
+{
+    if (cell.event || !cell.read) {
+        return cell.event;
+    }
+    const auto contentAt = [&](std::uint64_t event) -> std::optional<std::string> {
+        const auto state = states.at(EventId(event));
+        const auto* node = state.node(cell.node);
+        return node != nullptr && node->state.exists() ? std::optional(cell.read(node->state))
+                                                       : std::nullopt;
+    };
+    const auto content = contentAt(cursor.value);
+    if (!content) {
+        return {};
+    }
+    // Steps back further and further to another content, then halves the way between.
+    auto same = cursor.value;
+    std::uint64_t other = 0;
+    for (std::uint64_t step = 1; step < same; step *= 2) {
+        if (contentAt(same - step) != content) {
+            other = same - step;
+            break;
+        }
+        same -= step;
+    }
+    while (same - other > 1) {
+        const auto middle = other + (same - other) / 2;
+        (contentAt(middle) == content ? same : other) = middle;
+    }
+    return EventId(same);
+}
+
+} // namespace lightcone::picture

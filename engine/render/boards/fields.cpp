@@ -1,0 +1,124 @@
+#include "engine/describe/text.h"
+#include "engine/render/boards/sheet.h"
+#include "engine/trace/capabilities.h"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+
+// A column for each node and a row for each field of its state.
+namespace lightcone::picture {
+
+namespace {
+
+constexpr double fieldsHead = 20;
+constexpr double leastFieldColumn = 44;
+constexpr double leastFieldRow = 17;
+
+CellLook lookOfField(const Sheet& sheet, const trace::NodeState& node,
+                     const describe::FieldShape& field)
+{
+    using describe::Facet;
+    const Scope scope(sheet.about, node);
+    const auto* value = scope.find(field.name);
+    const auto& covered = sheet.options.covered;
+    // A polled field that the card hides in this state is one that the member has not told.
+    const auto* card = scope.choose(sheet.about.card.pictures.fields, field.name);
+    const bool isUntold = card != nullptr && card->words.empty() && !card->when.empty()
+        && !trace::capabilitiesOf(sheet.about).seesRequests;
+    if (value == nullptr || !value->exists() || isUntold
+        || (value->kind() == describe::ShapeKind::Optional && value->children().empty())
+        || std::ranges::find(covered, field.name) != covered.end()) {
+        return {CellLook::Style::Unknown};
+    }
+    CellLook look{node.life == trace::Life::Up ? CellLook::Style::Solid : CellLook::Style::Dashed,
+                  scope.text(field.name, sheet.words), Ink::Line};
+    if (field.facet == Facet::Role) {
+        const auto role = sheet.roleText(node);
+        look.text = role.text;
+        look.ink = role.ink == Ink::Muted ? Ink::Line : role.ink;
+    } else if (const auto epoch = numberIn(value); epoch && field.facet == Facet::Epoch) {
+        look.ink = termInk(*epoch);
+    }
+    return look;
+}
+
+/// Those that the card names as a `row`, or else all.
+std::vector<describe::FieldShape> chosenFields(const node::BoardCard& card,
+                                               const describe::Shape& state)
+{
+    std::vector<describe::FieldShape> fields;
+    for (const auto& each : card.fields) {
+        if (const auto place = each.meaning == "row" ? state.fieldIndex(each.path) : std::nullopt) {
+            fields.push_back(state.fields[*place]);
+        }
+    }
+    return fields.empty() ? state.fields : fields;
+}
+
+} // namespace
+
+void drawFields(Sheet& sheet)
+{
+    const auto& shape = sheet.about.card.state;
+    auto nodes = sheet.shown(sheet.members("columns"));
+    if (!shape || shape->kind != describe::ShapeKind::Record || nodes.empty()) {
+        return;
+    }
+    const auto fields = chosenFields(sheet.card, *shape);
+    const auto& body = sheet.body;
+    const double height = body.height - fieldsHead;
+    const auto rows = std::min(fields.size(), static_cast<std::size_t>(height / leastFieldRow));
+    double gutter = 0;
+    for (std::size_t row = 0; row < rows; ++row) {
+        const auto name = sheet.words.said(fields[row].name);
+        gutter = std::max(gutter, sheet.measure.width(name, Typeface::Ui, 11) + 8);
+    }
+    gutter = std::min(gutter, body.width / 3);
+    const auto all = nodes.size();
+    const auto most = static_cast<std::size_t>((body.width - gutter) / leastFieldColumn);
+    nodes = sheet.chosen(std::move(nodes), most, most);
+    const double width = std::min(150.0, (body.width - gutter) / static_cast<double>(nodes.size()));
+    const double pitch =
+        std::floor(std::min(34.0, height / static_cast<double>(std::max<std::size_t>(rows, 1))));
+    const auto xOf = [&](std::size_t column) {
+        return body.x + gutter + width * static_cast<double>(column);
+    };
+    for (std::size_t column = 0; column < nodes.size(); ++column) {
+        const auto& node = *nodes[column];
+        sheet.text({{xOf(column) + width / 2, body.y + 12},
+                    sheet.about.nameOf(node.id),
+                    Ink::Text,
+                    12.5,
+                    Typeface::UiBold,
+                    Align::Centre},
+                   width - 4, {Subject::Kind::Node, node.lastStep, node.id});
+    }
+    for (std::size_t row = 0; row < rows; ++row) {
+        const auto& field = fields[row];
+        const double y = body.y + fieldsHead + pitch * static_cast<double>(row);
+        sheet.text({{body.x, y + pitch / 2 + 2}, sheet.words.said(field.name), Ink::Muted, 11},
+                   gutter - 4);
+        const auto read = [name = field.name](const describe::Value& state) {
+            const auto* value = state.find(name);
+            return value != nullptr ? describe::toText(*value) : std::string();
+        };
+        for (std::size_t column = 0; column < nodes.size(); ++column) {
+            const auto& node = *nodes[column];
+            const auto look = lookOfField(sheet, node, field);
+            sheet.cell({xOf(column) + 2, y, width - 4, pitch - 4}, look,
+                       fmt::format("{} {}", node.id.value, row), {node.id, read, {}, look.text});
+        }
+    }
+    if (nodes.size() < all) {
+        sheet.caption(sheet.words.said(fmt::format("{} more nodes", all - nodes.size())),
+                      Ink::Muted, body.x + body.width);
+    }
+    if (rows < fields.size()) {
+        sheet.caption(sheet.words.said(fmt::format("{} more fields", fields.size() - rows)),
+                      Ink::Muted, body.x);
+    }
+    sheet.explain({sheet.words.said("a click shows where a value was set")});
+}
+
+} // namespace lightcone::picture

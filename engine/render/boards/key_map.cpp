@@ -1,0 +1,413 @@
+#include "engine/render/boards/key_map.h"
+
+#include "engine/core/hash.h"
+#include "engine/describe/text.h"
+#include "engine/render/boards/per_node.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+
+namespace lightcone::picture {
+
+using describe::Facet;
+using describe::ShapeKind;
+using describe::Value;
+
+namespace {
+
+constexpr std::size_t mostKeysRead = 96; ///< of one node
+constexpr std::size_t mostRequestsRead = 80;
+constexpr std::size_t requestsOfALoad = 40;
+
+std::string plainKeyText(const Value& value)
+{
+    const auto* text = heldAs(&value, ShapeKind::Text);
+    return text != nullptr ? text->asText() : value.exists() ? describe::brief(value, {}) : "";
+}
+
+const Value* keyFieldAt(const Value& value, std::string_view path)
+{
+    return value.exists() && !path.empty() ? value.findPath(path) : nullptr;
+}
+
+NodeId keyOwnerIn(const Value* value)
+{
+    const auto* node = heldAs(value, ShapeKind::Node);
+    return node != nullptr ? node->asNode() : NodeId{};
+}
+
+/// Without a path it is the field with Facet::KeySpace.
+const Value::List& partListIn(const Value& state, std::string_view path)
+{
+    const auto* list =
+        path.empty() && state.exists() ? findDeep(state, Facet::KeySpace) : keyFieldAt(state, path);
+    return elementsOf(heldAs(list, ShapeKind::List));
+}
+
+/// A part's first text names its beginning.
+std::string beginOfPart(const Value& part)
+{
+    for (const auto& field : part.children()) {
+        if (const auto* text = heldAs(&field, ShapeKind::Text)) {
+            return text->asText();
+        }
+    }
+    return {};
+}
+
+/// The node with the highest epoch among those that know the parts.
+const trace::NodeState* keeperOfParts(const Sheet& sheet)
+{
+    const trace::NodeState* keeper = nullptr;
+    std::uint64_t highest = 0;
+    for (const auto& node : sheet.state.nodes) {
+        if (partListIn(node.state, sheet.path("parts")).empty()) {
+            continue;
+        }
+        const auto epoch = numberIn(node.state.findFacet(Facet::Epoch)).value_or(0);
+        if (keeper == nullptr || epoch > highest) {
+            keeper = &node;
+            highest = epoch;
+        }
+    }
+    return keeper;
+}
+
+void readPlannedMoves(const Sheet& sheet, KeyMap& map)
+{
+    const auto& pairs = elementsOf(heldAs(sheet.field(*map.keeper, "planned"), ShapeKind::Map));
+    std::map<std::uint64_t, NodeId> planned;
+    for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
+        planned[numberIn(&pairs[i]).value_or(0)] = keyOwnerIn(&pairs[i + 1]);
+    }
+    for (auto& part : map.parts) {
+        const auto found = planned.find(part.number);
+        if (found != planned.end() && !part.movesTo && found->second != part.owner) {
+            part.movesTo = found->second;
+        }
+    }
+}
+
+using CopiesWithKeys = std::vector<std::pair<PartCopy, const Value::List*>>;
+
+void readCopiesOf(const Sheet& sheet, const trace::NodeState& node, CopiesWithKeys& copies)
+{
+    const auto add = [&](std::uint64_t part, CopyState copyState, const Value* entries) {
+        const auto& pairs = elementsOf(heldAs(entries, ShapeKind::Map));
+        if (copyState != CopyState::Old || !pairs.empty()) {
+            copies.push_back({{node.id, part, copyState, pairs.size() / 2}, &pairs});
+        }
+    };
+    if (const auto* store = sheet.field(node, "store", Facet::Store)) {
+        add(0, CopyState::Owned, store);
+    }
+    for (const bool arrives : {false, true}) {
+        const auto* shards = sheet.field(node, arrives ? "arriving" : "shards");
+        const auto& pairs = elementsOf(heldAs(shards, ShapeKind::Map));
+        for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
+            const Scope shard(sheet.about, &pairs[i + 1]);
+            const auto leaving = sheet.path("leaving");
+            add(numberIn(&pairs[i]).value_or(0),
+                arrives                                        ? CopyState::Arriving
+                    : shard.holds(sheet.path("owned"))         ? CopyState::Owned
+                    : !leaving.empty() && shard.holds(leaving) ? CopyState::Leaving
+                                                               : CopyState::Old,
+                shard.find(sheet.path("entries")));
+        }
+    }
+}
+
+/// A copy that its node owns counts before one that leaves; then the map decides.
+void chooseCurrentCopies(const KeyMap& map, CopiesWithKeys& copies)
+{
+    std::map<std::uint64_t, PartCopy*> current;
+    for (auto& [copy, pairs] : copies) {
+        copy.isCurrent = copy.part == 0;
+        if (copy.part == 0 || copy.copyState > CopyState::Leaving) {
+            continue;
+        }
+        auto*& best = current[copy.part];
+        const auto* part = best != nullptr ? map.part(copy.part) : nullptr;
+        if (best == nullptr || copy.copyState < best->copyState
+            || (copy.copyState == best->copyState && part != nullptr
+                && (part->movesTo ? part->movesTo : part->owner) == copy.node)) {
+            best = &copy;
+        }
+    }
+    for (const auto& [number, copy] : current) {
+        copy->isCurrent = true;
+    }
+}
+
+void readHeldKeys(const Sheet& sheet, KeyMap& map)
+{
+    CopiesWithKeys copies;
+    for (const auto* node : map.holders) {
+        readCopiesOf(sheet, *node, copies);
+    }
+    chooseCurrentCopies(map, copies);
+    std::map<NodeId, std::pair<std::size_t, std::size_t>> keysAndCopies;
+    for (const auto& [copy, pairs] : copies) {
+        keysAndCopies[copy.node].first += copy.keys;
+        ++keysAndCopies[copy.node].second;
+    }
+    for (const auto& [copy, pairs] : copies) {
+        map.copies.push_back(copy);
+        map.total += copy.isCurrent ? copy.keys : 0;
+        const auto [keys, count] = keysAndCopies[copy.node];
+        const auto most = keys <= mostKeysRead ? keys : 1 + mostKeysRead / count;
+        const auto& request = sheet.options.request;
+        for (std::size_t i = 0; i < (request ? copy.keys : std::min(copy.keys, most)); ++i) {
+            auto name = plainKeyText((*pairs)[2 * i]);
+            const bool isAsked = request && name == request->key; // first, so that it has room
+            if (isAsked || i < most) {
+                map.keys.insert(isAsked ? map.keys.begin() : map.keys.end(),
+                                {std::move(name), plainKeyText((*pairs)[2 * i + 1]), copy});
+            }
+        }
+    }
+}
+
+std::string keyAskedBy(const trace::Event& request)
+{
+    const auto value = request.payload ? request.payload->describe() : Value();
+    const auto* key = value.exists() ? findDeep(value, Facet::Key) : nullptr;
+    return key != nullptr ? plainKeyText(*key) : "";
+}
+
+void readFoundKeys(const Sheet& sheet, const trace::Event& reply, KeyMap& map)
+{
+    const auto value = reply.payload ? reply.payload->describe() : Value();
+    for (const auto& cell : elementsOf(keyFieldAt(value, sheet.path("found")))) {
+        const auto* key = cell.exists() ? cell.findFacet(Facet::Key) : nullptr;
+        if (key != nullptr && map.touched.size() < mostKeysRead) {
+            map.touched.insert(plainKeyText(*key));
+        }
+    }
+    for (const auto& node : elementsOf(keyFieldAt(value, sheet.path("asked")))) {
+        map.asked.push_back(keyOwnerIn(&node));
+    }
+}
+
+/// Finds what the newest request is about, or under load the most popular key.
+void readKeyRequests(const Sheet& sheet, KeyMap& map)
+{
+    using namespace std::chrono_literals;
+    if (const auto& shown = sheet.options.request) {
+        map.touched = {shown->key};
+        const auto last = shown->events.back();
+        if (sheet.trace != nullptr && last <= sheet.state.event
+            && (*sheet.trace)[last].kind == trace::Kind::Reply) {
+            readFoundKeys(sheet, (*sheet.trace)[last], map);
+        }
+        return;
+    }
+    std::vector<const trace::Event*> requests;
+    const trace::Event* reply = nullptr;
+    sheet.lookBack(1500, [&](EventId, const trace::Event& event) {
+        if (event.kind == trace::Kind::Reply && reply == nullptr && requests.empty()) {
+            reply = &event;
+        } else if (event.kind == trace::Kind::Request) {
+            requests.push_back(&event);
+        }
+        return requests.size() < mostRequestsRead
+            && (requests.empty() || event.at + 300ms > requests.front()->at);
+    });
+    if (requests.size() >= requestsOfALoad && requests[1]->at + 20ms > requests[0]->at) {
+        std::map<std::string, double> shares;
+        for (const auto* request : requests) {
+            shares[keyAskedBy(*request)] += 1.0 / static_cast<double>(requests.size());
+        }
+        for (const auto& [key, share] : shares) {
+            if (!key.empty() && share > std::max(0.25, map.popularShare)) {
+                map.popular = key;
+                map.popularShare = share;
+            }
+        }
+        map.touched = {map.popular};
+    } else if (!requests.empty()) {
+        map.touched = {keyAskedBy(*requests.front())};
+        if (reply != nullptr) {
+            readFoundKeys(sheet, *reply, map);
+        }
+    }
+}
+
+std::string valueOfKeyIn(const Value* entries, const std::string& key)
+{
+    const auto& pairs = elementsOf(entries);
+    for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
+        if (plainKeyText(pairs[i]) == key) {
+            return "=" + plainKeyText(pairs[i + 1]);
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+const MapPart* KeyMap::part(std::uint64_t number) const
+{
+    if (number > 0 && number <= parts.size() && parts[number - 1].number == number) {
+        return &parts[number - 1];
+    }
+    const auto found = std::ranges::find(parts, number, &MapPart::number);
+    return found != parts.end() ? &*found : nullptr;
+}
+
+double KeyMap::shareOf(NodeId owner) const
+{
+    double share = 0;
+    for (const auto& each : parts) {
+        share += each.owner == owner ? each.to - each.from : 0;
+    }
+    return share;
+}
+
+std::vector<MapPart> partsAt(const Sheet& sheet, const trace::NodeState& node,
+                             std::string_view meaning)
+{
+    std::vector<MapPart> parts;
+    double whole = 0;
+    for (const auto& element : partListIn(node.state, sheet.path(meaning))) {
+        const auto* part = heldAs(&element, ShapeKind::Record);
+        if (part == nullptr) {
+            return {};
+        }
+        const double size = std::clamp(amountIn(part->findFacet(Facet::Level)), 0.0, 1e18);
+        parts.push_back(
+            {whole, whole + size, beginOfPart(*part),
+             numberIn(keyFieldAt(*part, sheet.path("number"))).value_or(parts.size() + 1),
+             keyOwnerIn(part->findFacet(Facet::Peer)),
+             keyOwnerIn(part->findFacet(Facet::WaitingFor))});
+        whole += size;
+    }
+    for (auto& part : parts) {
+        part.from /= whole > 0 ? whole : 1;
+        part.to /= whole > 0 ? whole : 1;
+    }
+    return parts;
+}
+
+KeyMap keyMapOf(const Sheet& sheet)
+{
+    KeyMap map;
+    map.keeper = keeperOfParts(sheet);
+    if (map.keeper != nullptr) {
+        map.parts = partsAt(sheet, *map.keeper, "parts");
+        readPlannedMoves(sheet, map);
+    }
+    map.isMeasured = !map.parts.empty() && map.parts.back().to > 0;
+    map.holders = sheet.members("rows");
+    if (sheet.path("rows").empty() && !map.parts.empty()) {
+        std::erase_if(map.holders, [&](const auto* node) {
+            return std::ranges::none_of(map.parts, [&](const MapPart& part) {
+                return part.owner == node->id || part.movesTo == node->id;
+            });
+        });
+    }
+    readHeldKeys(sheet, map);
+    readKeyRequests(sheet, map);
+    return map;
+}
+
+std::string_view rowOfKey(const Sheet& sheet, std::string_view key)
+{
+    const auto separator = sheet.path("separator");
+    return separator.empty() ? key : key.substr(0, key.find(separator));
+}
+
+std::optional<double> hashedPlace(const Sheet& sheet, std::string_view key)
+{
+    if (sheet.path("hash") != "Hasher") {
+        return std::nullopt;
+    }
+    Hasher hasher;
+    hasher.add(rowOfKey(sheet, key));
+    return static_cast<double>(hasher.value() >> 32) / 4294967296.0;
+}
+
+const MapPart& partWith(const KeyMap& map, std::string_view point)
+{
+    const auto* found = &map.parts.front();
+    for (const auto& part : map.parts) {
+        found = part.begin <= point ? &part : found;
+    }
+    return *found;
+}
+
+Cell cellOfKey(const Sheet& sheet, const HeldKey& key)
+{
+    const bool inStore = key.in.part == 0;
+    const auto where = inStore
+        ? sheet.path("store", Facet::Store)
+        : sheet.path(key.in.copyState == CopyState::Arriving ? "arriving" : "shards");
+    auto read = [inStore, name = key.name, where = std::string(where),
+                 entries = std::string(sheet.path("entries"))](const Value& state) {
+        if (inStore) {
+            return valueOfKeyIn(keyFieldAt(state, where), name);
+        }
+        std::string values;
+        const auto& shards = elementsOf(keyFieldAt(state, where));
+        for (std::size_t i = 1; i < shards.size(); i += 2) {
+            values += valueOfKeyIn(keyFieldAt(shards[i], entries), name);
+        }
+        return values;
+    };
+    constexpr std::size_t longestTip = 200;
+    return {key.in.node,
+            std::move(read),
+            {},
+            key.value.size() > longestTip ? key.name : key.name + " = " + key.value};
+}
+
+Cell cellOfPart(const Sheet& sheet, const KeyMap& map, const MapPart& part)
+{
+    auto read = [begin = part.begin, where = std::string(sheet.path("parts"))](const Value& state) {
+        for (const auto& element : partListIn(state, where)) {
+            const auto* each = heldAs(&element, ShapeKind::Record);
+            if (each != nullptr && beginOfPart(*each) == begin) {
+                return std::to_string(keyOwnerIn(each->findFacet(Facet::Peer)).value);
+            }
+        }
+        return std::string();
+    };
+    return {map.keeper->id, std::move(read), {}, sheet.about.nameOf(part.owner)};
+}
+
+KeyMoves movesOf(const Sheet& sheet, const KeyMap& map)
+{
+    KeyMoves moves{keyOwnerIn(sheet.field(*map.keeper, "changed"))};
+    if (moves.changed) {
+        moves.joins = Scope(sheet.about, *map.keeper).holds(sheet.path("joins"));
+        moves.moved = numberIn(sheet.field(*map.keeper, "moved")).value_or(0);
+    }
+    for (const auto& copy : map.copies) {
+        const auto* part = copy.isCurrent ? map.part(copy.part) : nullptr;
+        moves.moving += part != nullptr && part->movesTo ? copy.keys : 0;
+    }
+    // A key that moves twice is counted twice.
+    if (moves.moved + moves.moving > map.total) {
+        moves.moved = moves.moving = 0;
+    }
+    return moves;
+}
+
+std::vector<std::string> movesInWords(const Sheet& sheet, const KeyMap& map)
+{
+    std::vector<std::string> lines;
+    const auto [node, joins, moved, moving] = movesOf(sheet, map);
+    if (node) {
+        lines.push_back(
+            sheet.words.said(sheet.about.nameOf(node) + (joins ? " joins" : " leaves")));
+    }
+    if (moved + moving > 0) {
+        lines.push_back(
+            sheet.words.said(fmt::format("{} of {} keys {}", grouped(moved + moving),
+                                         grouped(map.total), moving > 0 ? "move" : "moved")));
+    }
+    return lines;
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,124 @@
+#pragma once
+
+#include "engine/render/boards/sheet.h"
+
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <vector>
+
+/// What the board of keys knows, and what its four shapes share.
+namespace lightcone::picture {
+
+/// A part of the key space, between two positions from 0 to 1.
+struct MapPart
+{
+    double from = 0;
+    double to = 0;
+    std::string begin{}; ///< in the protocol's terms
+    std::uint64_t number = 0;
+    NodeId owner{};
+    NodeId movesTo{}; ///< now or later; none: it stays
+};
+
+/// What a node's copy of a part is.
+enum class CopyState : std::uint8_t { Owned, Leaving, Arriving, Old };
+
+struct PartCopy
+{
+    NodeId node{};
+    std::uint64_t part = 0; ///< its number; 0: the node's whole store
+    CopyState copyState = CopyState::Owned;
+    std::size_t keys = 0;
+    bool isCurrent = false; ///< of all copies of its part, this one counts
+};
+
+struct HeldKey
+{
+    std::string name;
+    std::string value;
+    PartCopy in;
+};
+
+struct KeyMap
+{
+    std::vector<MapPart> parts{};
+    bool isMeasured = false; ///< the parts have sizes
+    const trace::NodeState* keeper = nullptr; ///< the node that tells the parts
+    std::vector<const trace::NodeState*> holders{};
+    std::vector<PartCopy> copies{};
+    std::vector<HeldKey> keys{}; ///< at most about a hundred of each node
+    std::size_t total = 0; ///< all keys of the current copies
+
+    std::set<std::string> touched{}; ///< by the newest request
+    std::vector<NodeId> asked{}; ///< for it, if its reply says so
+    std::string popular{}; ///< a key that many of the last requests were for
+    double popularShare = 0;
+
+    [[nodiscard]] const MapPart* part(std::uint64_t number) const;
+    [[nodiscard]] double shareOf(NodeId owner) const;
+};
+
+/// It has no parts if no node tells any.
+KeyMap keyMapOf(const Sheet&);
+
+/// The parts in a node's state at the path of that meaning.
+std::vector<MapPart> partsAt(const Sheet&, const trace::NodeState&, std::string_view meaning);
+
+/// The part of a key that decides where it lies.
+std::string_view rowOfKey(const Sheet&, std::string_view key);
+
+/// From 0 to 1; nothing if the card names no hash that the board knows.
+std::optional<double> hashedPlace(const Sheet&, std::string_view key);
+
+/// The part that has this point, if parts are ordered by their beginnings.
+const MapPart& partWith(const KeyMap&, std::string_view point);
+
+/// Where a click on a key or on a part leads.
+Cell cellOfKey(const Sheet&, const HeldKey&);
+Cell cellOfPart(const Sheet&, const KeyMap&, const MapPart&);
+
+/// The keys that have moved since a node last joined or left, and those that still will.
+struct KeyMoves
+{
+    NodeId changed{};
+    bool joins = false;
+    std::uint64_t moved = 0;
+    std::uint64_t moving = 0;
+};
+KeyMoves movesOf(const Sheet&, const KeyMap&);
+
+/// A dot for each key, filled for those that move, below movesInWords().
+void drawKeyMoves(Sheet&, const KeyMap&, const Rect& room);
+
+/// "s4 joins" and "7 of 30 keys move", as far as they apply.
+std::vector<std::string> movesInWords(const Sheet&, const KeyMap&);
+
+/// A key as a cell shows it.
+struct KeyChip
+{
+    const HeldKey* key = nullptr;
+    CellLook look{};
+    std::string name{};
+    bool dimmed = false; ///< the last request read other keys
+};
+KeyChip chipOf(const Sheet&, const KeyMap&, const HeldKey&);
+void drawChip(Sheet&, const Rect&, const KeyChip&);
+
+/// Fills the room with chips, line by line. `all` counts the keys that they stand for: those
+/// without room fold into a number.
+void flowKeys(Sheet&, const Rect& room, std::span<const KeyChip>, std::size_t all);
+
+/// Writes a node's name, and below it its state, load and lease as far as they fit.
+void drawHolder(Sheet&, const KeyMap&, const trace::NodeState&, const Rect& room);
+
+/// A row of keys for each node.
+void drawKeyRows(Sheet&, const KeyMap&, const Rect& room);
+
+// One file for each shape.
+void drawKeyRing(Sheet&, const KeyMap&);
+void drawKeyRanges(Sheet&, const KeyMap&);
+void drawKeyTable(Sheet&, const KeyMap&);
+
+} // namespace lightcone::picture

@@ -1,0 +1,199 @@
+#include "engine/render/boards/key_map.h"
+#include "engine/render/drawing/meaning.h"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+
+// Keys in their ranges: a column for each range, and a row for each node.
+namespace lightcone::picture {
+
+namespace {
+
+constexpr double rangeGutter = 74;
+constexpr double rangeHead = 32;
+constexpr double oldMapPitch = 21;
+constexpr std::size_t mostOldMaps = 2;
+
+class KeyRanges
+{
+public:
+    KeyRanges(Sheet& sheet, const KeyMap& map)
+        : m_sheet(sheet)
+        , m_map(map)
+        , m_width((sheet.body.width - rangeGutter) / static_cast<double>(map.parts.size()))
+    {
+    }
+
+    void draw()
+    {
+        const auto& body = m_sheet.body;
+        const auto holders = m_sheet.shown(m_map.holders);
+        const auto rows = static_cast<double>(std::max<std::size_t>(holders.size(), 1));
+        // The room for old maps is kept free, so that the rows stay where they are.
+        const double rest = body.height - rangeHead;
+        const double pitch =
+            std::floor(std::clamp((rest - oldMapPitch * mostOldMaps) / rows, 36.0, 84.0));
+        for (std::size_t column = 0; column < m_map.parts.size(); ++column) {
+            drawHead(column);
+        }
+        double y = body.y + rangeHead;
+        for (const auto* node : holders) {
+            drawHolder(m_sheet, m_map, *node, {body.x, y + 2, rangeGutter - 4, pitch - 6});
+            for (std::size_t column = 0; column < m_map.parts.size(); ++column) {
+                drawCopy(*node, m_map.parts[column], {left(column), y, m_width - 4, pitch - 4});
+            }
+            y += pitch;
+        }
+        drawOldMaps(y + 1);
+    }
+
+private:
+    [[nodiscard]] double left(std::size_t column) const
+    {
+        return m_sheet.body.x + rangeGutter + m_width * static_cast<double>(column);
+    }
+
+    void drawHead(std::size_t column)
+    {
+        const auto& parts = m_map.parts;
+        const auto& part = parts[column];
+        const bool isLast = column + 1 == parts.size();
+        const auto range = column == 0 && isLast ? "all keys"
+            : column == 0                        ? "before " + parts[1].begin
+            : isLast                             ? part.begin + " and on"
+                                                 : part.begin + " – " + parts[column + 1].begin;
+        const double x = left(column) + m_width / 2 - 2;
+        const auto subject = m_sheet.subjectOf(cellOfPart(m_sheet, m_map, part));
+        m_sheet.text({{x, m_sheet.body.y + 12},
+                      m_sheet.words.said(range),
+                      Ink::Text,
+                      12,
+                      Typeface::UiBold,
+                      Align::Centre},
+                     m_width - 4, subject);
+        m_sheet.text({{x, m_sheet.body.y + 26},
+                      m_sheet.staging.shows("shards")
+                          ? m_sheet.words.said(fmt::format("shard {}", part.number))
+                          : "",
+                      Ink::Muted,
+                      10.5,
+                      Typeface::Ui,
+                      Align::Centre},
+                     m_width - 4, subject);
+    }
+
+    /// What the copy is, unless it is simply the owner's.
+    [[nodiscard]] static std::string copyStateInWords(const PartCopy* copy, const MapPart& part,
+                                                      NodeId node)
+    {
+        if (copy == nullptr) {
+            return part.movesTo == node ? "moves here" : "";
+        }
+        switch (copy->copyState) {
+        case CopyState::Leaving:
+            return "handed over";
+        case CopyState::Arriving:
+            return "being copied";
+        case CopyState::Old:
+            return "old copy";
+        case CopyState::Owned:
+            break;
+        }
+        return !copy->isCurrent ? "still claims it" : part.movesTo ? "owner" : "";
+    }
+
+    void drawCopy(const trace::NodeState& node, const MapPart& part, const Rect& box)
+    {
+        const PartCopy* copy = nullptr;
+        for (const auto& each : m_map.copies) {
+            const bool isIt = each.node == node.id && each.part == part.number;
+            copy = isIt && (copy == nullptr || each.copyState < copy->copyState) ? &each : copy;
+        }
+        const bool owns =
+            copy != nullptr ? copy->copyState == CopyState::Owned : part.owner == node.id;
+        const auto state = copyStateInWords(copy, part, node.id);
+        const auto ink = ownerInk(m_sheet.about, node.id);
+        m_sheet.drawing.add(RectItem{box,
+                                     6,
+                                     owns ? Fill{ink, 0.1} : Fill{Ink::Raised, 0.6},
+                                     true,
+                                     {ink, 1.4, owns ? Dash::Solid : Dash::Dashed},
+                                     owns || part.movesTo == node.id || part.owner == node.id});
+        auto room = box.grown(-4);
+        if (!state.empty() && room.height >= 30) {
+            const bool clashes = owns && copy != nullptr && !copy->isCurrent;
+            m_sheet.text({{room.x + room.width, room.y + room.height - 1},
+                          m_sheet.words.said(state),
+                          clashes ? Ink::Bad : Ink::Muted,
+                          10.5,
+                          Typeface::UiBold,
+                          Align::Right},
+                         room.width);
+            room.height -= 12;
+        }
+        if (!node.state.exists() && owns) {
+            m_sheet.cell({room.x, room.y, 30, 18}, {CellLook::Style::Unknown}, {}, {});
+        }
+        std::vector<KeyChip> chips;
+        for (const auto& key : m_map.keys) {
+            if (copy != nullptr && key.in.node == node.id && key.in.copyState == copy->copyState
+                && &partWith(m_map, rowOfKey(m_sheet, key.name)) == &part) {
+                chips.push_back(chipOf(m_sheet, m_map, key));
+            }
+        }
+        flowKeys(m_sheet, room, chips, std::max(chips.size(), copy != nullptr ? copy->keys : 0));
+    }
+
+    /// The copies of the map that name a wrong owner.
+    void drawOldMaps(double y)
+    {
+        const auto& body = m_sheet.body;
+        for (const auto& node : m_sheet.state.nodes) {
+            KeyMap old;
+            if (!m_sheet.path("copy").empty() && y + oldMapPitch <= body.y + body.height + 4) {
+                old.parts = partsAt(m_sheet, node, "copy");
+            }
+            const auto isWrong = [&](const MapPart& part) {
+                return partWith(old, part.begin).owner != part.owner;
+            };
+            if (old.parts.empty() || !m_sheet.staging.shows(node.id)
+                || std::ranges::none_of(m_map.parts, isWrong)) {
+                continue;
+            }
+            const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
+            m_sheet.text({{body.x, y + 13},
+                          m_sheet.words.said(m_sheet.about.nameOf(node.id) + " believes"),
+                          Ink::Muted,
+                          10.5},
+                         rangeGutter - 4, subject);
+            for (std::size_t column = 0; column < m_map.parts.size(); ++column) {
+                const auto& part = m_map.parts[column];
+                m_sheet.text({{left(column) + m_width / 2 - 2, y + 13},
+                              m_sheet.about.nameOf(partWith(old, part.begin).owner),
+                              isWrong(part) ? Ink::Bad : Ink::Muted,
+                              11.5,
+                              isWrong(part) ? Typeface::UiBold : Typeface::Ui,
+                              Align::Centre},
+                             m_width - 4, subject);
+            }
+            y += oldMapPitch;
+        }
+    }
+
+    Sheet& m_sheet;
+    const KeyMap& m_map;
+    double m_width;
+};
+
+} // namespace
+
+void drawKeyRanges(Sheet& sheet, const KeyMap& map)
+{
+    const auto rows = static_cast<double>(map.holders.size());
+    sheet.centreBody(rangeHead + 84 * rows + oldMapPitch * mostOldMaps);
+    KeyRanges(sheet, map).draw();
+    sheet.explain({sheet.words.said("solid frame: the owner of the range")});
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,413 @@
+#include "engine/render/boards/key_map.h"
+#include "engine/render/boards/per_node.h"
+#include "engine/render/drawing/meaning.h"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+#include <numbers>
+
+// Keys on a ring of hashes.
+namespace lightcone::picture {
+
+namespace {
+
+constexpr double keyRingWidth = 13;
+constexpr std::size_t mostNamedTokens = 12;
+constexpr std::size_t mostKeysOnRing = 120;
+constexpr std::size_t mostNamesOnRing = 40;
+constexpr double tokenDisc = 12; ///< the radius of a node on the large ring
+
+bool namesTokens(const KeyMap& map)
+{
+    return map.parts.size() <= mostNamedTokens + 1;
+}
+
+/// The owner after all planned moves.
+NodeId finalOwnerOf(const MapPart& part)
+{
+    return part.movesTo ? part.movesTo : part.owner;
+}
+
+/// Moves ascending places on a circle of length 1 apart, until neighbours have this gap.
+std::vector<double> spreadOnCircle(std::vector<double> places, double gap)
+{
+    constexpr int rounds = 60;
+    for (int round = 0; round < rounds && places.size() > 1; ++round) {
+        for (std::size_t i = 0; i < places.size(); ++i) {
+            const auto next = (i + 1) % places.size();
+            const double lack = gap - (places[next] - places[i] + (next == 0 ? 1 : 0));
+            places[i] -= std::max(0.0, lack) / 2;
+            places[next] += std::max(0.0, lack) / 2;
+        }
+    }
+    return places;
+}
+
+/// Alone on the stage, it has its nodes as discs outside, and the names of the keys inside.
+class KeyRing
+{
+public:
+    KeyRing(Sheet& sheet, const KeyMap& map, const Rect& room)
+        : m_sheet(sheet)
+        , m_map(map)
+        , m_room(room)
+        , m_centre(room.centre())
+        , m_isLarge(sheet.staging.isAlone())
+        , m_radius(std::max(30.0,
+                            m_isLarge ? std::min(room.width, room.height) / 2 - 38
+                                      : std::min(room.width / 2 - 42, room.height / 2 - 24)))
+        , m_moves(movesOf(sheet, map))
+    {
+    }
+
+    void draw()
+    {
+        if (m_isLarge) {
+            drawArcs();
+            drawDiscs();
+        } else {
+            drawMiddle();
+            drawArcs();
+            drawTokens();
+        }
+        drawPoints();
+    }
+
+private:
+    [[nodiscard]] Point at(double place, double radius) const
+    {
+        return {m_centre.x + radius * std::sin(2 * std::numbers::pi * place),
+                m_centre.y - radius * std::cos(2 * std::numbers::pi * place)};
+    }
+
+    /// Adds the text unless it would cover another or leave the room.
+    bool write(const TextItem& text, const Subject& subject = {})
+    {
+        const auto box = boxOf(m_sheet.measure, text);
+        if (box.x < m_room.x - 8 || box.x + box.width > m_room.x + m_room.width
+            || std::ranges::any_of(
+                m_taken, [&](const Rect& other) { return other.overlaps(box.grown(1)); })) {
+            return false;
+        }
+        m_taken.push_back(box);
+        m_sheet.drawing.add(text, subject);
+        return true;
+    }
+
+    /// Beside the ring: outside for a positive distance, otherwise inside.
+    bool writeBeside(double place, double distance, TextItem text, const Subject& subject)
+    {
+        const double half = m_sheet.measure.width(text.text, text.face, text.size) / 2;
+        const double side = distance > 0 ? 1 : -1;
+        const double angle = 2 * std::numbers::pi * place;
+        const auto point = at(place, m_radius + distance);
+        text.at = {point.x + side * half * std::clamp(2 * std::sin(angle), -1.0, 1.0),
+                   point.y + 3.5 - side * 5 * std::cos(angle)};
+        text.align = Align::Centre;
+        return write(text, subject);
+    }
+
+    void drawMiddle()
+    {
+        const auto lines = movesInWords(m_sheet, m_map);
+        double y = m_centre.y + 4 - (lines.size() > 1 ? 8 : 0);
+        for (const auto& line : lines) {
+            const bool first = &line == &lines.front();
+            const TextItem text{{m_centre.x, y},
+                                line,
+                                first ? Ink::Text : Ink::Muted,
+                                first ? 12.0 : 11.0,
+                                first ? Typeface::UiBold : Typeface::Ui,
+                                Align::Centre};
+            if (m_sheet.measure.width(line, text.face, text.size) > 2 * m_radius - 24) {
+                m_sheet.caption(line, Ink::Text, m_centre.x);
+            } else {
+                write(text);
+            }
+            y += 16;
+        }
+    }
+
+    /// Neighbouring parts of one owner are one arc.
+    void drawArcs()
+    {
+        const auto& parts = m_map.parts;
+        for (std::size_t i = 0; i < parts.size();) {
+            const auto& part = parts[i];
+            while (i < parts.size() && parts[i].owner == part.owner
+                   && parts[i].movesTo == part.movesTo) {
+                ++i;
+            }
+            const double from = 360 * part.from;
+            const double sweep = 360 * parts[i - 1].to - from;
+            const Stroke stroke{ownerInk(m_sheet.about, part.owner), keyRingWidth, Dash::Solid,
+                                0.6};
+            m_sheet.drawing.add(ArcItem{m_centre, m_radius, from, sweep, stroke},
+                                sweep > 2 ? m_sheet.subjectOf(cellOfPart(m_sheet, m_map, part))
+                                          : Subject{});
+            if (part.movesTo) {
+                m_sheet.drawing.add(ArcItem{m_centre,
+                                            m_radius - keyRingWidth / 2 - 4,
+                                            from,
+                                            sweep,
+                                            {ownerInk(m_sheet.about, part.movesTo), 5}});
+            }
+        }
+    }
+
+    /// A token ends each part. A map may also have borders for nodes that own nothing now; then
+    /// only a change of owner is certainly a token.
+    [[nodiscard]] bool areAllBordersTokens() const
+    {
+        return std::ranges::none_of(m_sheet.about.members, [&](const node::Member& member) {
+            const bool holds = std::ranges::any_of(
+                m_map.holders, [&](const auto* node) { return node->id == member.id; });
+            return (holds || member.spare) && m_map.shareOf(member.id) == 0;
+        });
+    }
+
+    /// A node's name at each of its tokens. Of many tokens, only the last of a row gets one.
+    void drawDiscs()
+    {
+        const auto& parts = m_map.parts;
+        const bool each = namesTokens(m_map) && areAllBordersTokens();
+        std::vector<const MapPart*> ends;
+        std::vector<double> places;
+        for (std::size_t i = 0; i < parts.size(); ++i) {
+            const bool isLast = i + 1 == parts.size();
+            if ((each && !isLast)
+                || finalOwnerOf(parts[i]) != finalOwnerOf(parts[isLast ? 0 : i + 1])) {
+                ends.push_back(&parts[i]);
+                places.push_back(parts[i].to);
+            }
+        }
+        const double radius = m_radius + keyRingWidth / 2 + tokenDisc + 7;
+        const double gap = (2 * tokenDisc + 2) / (2 * std::numbers::pi * radius);
+        if (gap * static_cast<double>(ends.size()) > 0.8) {
+            return;
+        }
+        places = spreadOnCircle(std::move(places), gap);
+        for (std::size_t i = 0; i < ends.size(); ++i) {
+            const auto node = finalOwnerOf(*ends[i]);
+            const auto edge = at(ends[i]->to, m_radius + keyRingWidth / 2);
+            const auto centre = at(places[i], radius);
+            m_sheet.drawing.add(
+                PathItem{{at(ends[i]->to, m_radius - keyRingWidth / 2), edge, centre},
+                         {ownerInk(m_sheet.about, node), 2.2}});
+            const auto first = m_sheet.drawing.items.size();
+            drawDisc(node, centre);
+            m_sheet.drawing.name(first, fmt::format("token {} {}", node.value, ends[i]->to));
+        }
+    }
+
+    void drawDisc(NodeId id, Point centre)
+    {
+        const auto* node = m_sheet.state.node(id);
+        const bool crashed = node != nullptr && node->life == trace::Life::Crashed;
+        const Subject subject{Subject::Kind::Node, {}, id};
+        m_sheet.drawing.add(EllipseItem{centre,
+                                        tokenDisc,
+                                        tokenDisc,
+                                        {crashed ? Ink::Panel : ownerInk(m_sheet.about, id)},
+                                        true,
+                                        {Ink::Bad, 1.5, Dash::Dashed},
+                                        crashed},
+                            subject);
+        m_sheet.text({{centre.x, centre.y + 4},
+                      m_sheet.about.nameOf(id),
+                      crashed ? Ink::Bad : Ink::Panel,
+                      11.5,
+                      Typeface::UiBold,
+                      Align::Centre},
+                     2 * tokenDisc - 3, subject);
+    }
+
+    void drawTokens()
+    {
+        const auto& parts = m_map.parts;
+        if (parts.size() > 4 * mostNamedTokens) {
+            return;
+        }
+        const bool allOwn = areAllBordersTokens();
+        for (std::size_t i = 0; i < parts.size(); ++i) {
+            const auto& part = parts[i];
+            const bool isLast = i + 1 == parts.size();
+            if (part.owner == parts[isLast ? 0 : i + 1].owner && (isLast || !allOwn)) {
+                continue;
+            }
+            const auto ink = ownerInk(m_sheet.about, part.owner);
+            m_sheet.drawing.add(LineItem{at(part.to, m_radius - keyRingWidth / 2 - 4),
+                                         at(part.to, m_radius + keyRingWidth / 2 + 1),
+                                         {ink, 2.5}});
+            if (namesTokens(m_map)) {
+                writeBeside(part.to, -keyRingWidth / 2 - 7,
+                            {{}, m_sheet.about.nameOf(part.owner), ink, 11, Typeface::UiBold},
+                            {Subject::Kind::Node, {}, part.owner});
+            }
+        }
+    }
+
+    /// An arrow outside of the ring, clockwise from a key's point to the token that owns it.
+    void drawWayToToken(double place)
+    {
+        const auto& parts = m_map.parts;
+        const auto part = std::ranges::find_if(
+            parts, [&](const MapPart& each) { return each.from <= place && place < each.to; });
+        if (part == parts.end() || !namesTokens(m_map)) {
+            return;
+        }
+        // The last part goes on in the first one, if they have one owner.
+        const bool wraps = &*part == &parts.back() && part->owner == parts.front().owner;
+        const double token = wraps ? 1 + parts.front().to : part->to;
+        const double radius = m_radius + keyRingWidth / 2 + 3;
+        const double head = std::max(place, token - 9 / (2 * std::numbers::pi * radius));
+        const Stroke stroke{ownerInk(m_sheet.about, part->owner), 1.6};
+        m_sheet.drawing.add(ArcItem{m_centre, radius, 360 * place, 360 * (head - place), stroke});
+        m_sheet.drawing.add(LineItem{at(head, radius), at(token, radius), stroke, true});
+    }
+
+    /// The colour of the node that a key moves to or has moved to; otherwise that of text.
+    [[nodiscard]] Ink inkOfKey(const HeldKey& key) const
+    {
+        const auto* part = m_map.part(key.in.part);
+        const bool moves =
+            part != nullptr && (part->movesTo || (m_moves.joins && part->owner == m_moves.changed));
+        return moves && m_isLarge ? ownerInk(m_sheet.about, finalOwnerOf(*part)) : Ink::Text;
+    }
+
+    /// Inside the large ring. A name that has no room there stands further in, on a line.
+    void nameInside(double place, const TextItem& name, const Subject& subject)
+    {
+        constexpr double nearest = keyRingWidth / 2 + 6;
+        for (const double further : {0.0, 14.0, 28.0, 42.0, 56.0}) {
+            if (writeBeside(place, -nearest - further, name, subject)) {
+                if (further > 0) {
+                    m_sheet.drawing.add(LineItem{at(place, m_radius - keyRingWidth / 2),
+                                                 at(place, m_radius - nearest - further + 2),
+                                                 {Ink::Faint, 0.7, Dash::Solid, 0.6}});
+                }
+                return;
+            }
+        }
+    }
+
+    void drawPoint(const std::string& key, bool lit, const Subject& subject, Ink ink = Ink::Text)
+    {
+        const auto place = hashedPlace(m_sheet, key);
+        if (!place) {
+            return;
+        }
+        if (lit) {
+            drawWayToToken(*place);
+        }
+        const double size = lit || m_map.total <= 12 ? 4.5 : m_map.total <= mostNamesOnRing ? 3 : 2;
+        const bool isNamed = lit || m_map.total <= mostNamesOnRing;
+        const auto first = m_sheet.drawing.items.size();
+        m_sheet.drawing.add(EllipseItem{at(*place, m_radius),
+                                        size,
+                                        size,
+                                        {lit ? Ink::Text : Ink::Panel},
+                                        true,
+                                        {Ink::Text, size / 3},
+                                        true},
+                            subject);
+        m_sheet.drawing.name(first, "point " + key);
+        if (isNamed && m_isLarge) {
+            nameInside(*place,
+                       {{},
+                        key,
+                        ink,
+                        m_map.total <= 12 ? 13.0 : 10.5,
+                        ink == Ink::Text ? Typeface::Data : Typeface::UiBold},
+                       subject);
+        } else if (isNamed) {
+            writeBeside(*place, keyRingWidth / 2 + (lit ? 7 : 4),
+                        {{}, key, Ink::Text, m_map.total <= 12 ? 11.0 : 10.0, Typeface::Data},
+                        subject);
+        }
+    }
+
+    /// Keys that were asked for, and then those that move, get their names first.
+    void drawPoints()
+    {
+        const auto rank = [&](const HeldKey& key) {
+            const auto* part = m_map.part(key.in.part);
+            return m_map.touched.contains(key.name) ? 0 : part != nullptr && part->movesTo ? 1 : 2;
+        };
+        if (!m_map.popular.empty()) {
+            drawPoint(m_map.popular, true, {});
+        }
+        const auto every = 1 + m_map.keys.size() / mostKeysOnRing;
+        for (const int wanted : {0, 1, 2}) {
+            for (std::size_t i = 0; i < m_map.keys.size(); i += wanted == 0 ? 1 : every) {
+                const auto& key = m_map.keys[i];
+                if (key.in.isCurrent && key.name != m_map.popular && rank(key) == wanted) {
+                    drawPoint(key.name, wanted == 0, m_sheet.subjectOf(cellOfKey(m_sheet, key)),
+                              inkOfKey(key));
+                }
+            }
+        }
+    }
+
+    Sheet& m_sheet;
+    const KeyMap& m_map;
+    Rect m_room;
+    Point m_centre;
+    bool m_isLarge;
+    double m_radius;
+    KeyMoves m_moves;
+    std::vector<Rect> m_taken{};
+};
+
+/// Beside the large ring: how many keys each node has, and how many move.
+void drawKeyCounts(Sheet& sheet, const KeyMap& map, const Rect& room)
+{
+    constexpr double pitch = 30;
+    constexpr std::size_t most = 5;
+    double y = room.centre().y - 110;
+    for (const auto* node : sheet.chosen(sheet.shown(map.holders), most, most)) {
+        std::size_t keys = 0;
+        for (const auto& copy : map.copies) {
+            keys += copy.isCurrent && copy.node == node->id ? copy.keys : 0;
+        }
+        drawHolder(sheet, map, *node, {room.x, y, room.width / 2, pitch - 2});
+        sheet.text({{room.x + room.width / 2, y + 13},
+                    node->state.exists()
+                        ? sheet.words.said(keys == 1 ? "1 key" : grouped(keys) + " keys")
+                        : "?",
+                    Ink::Text,
+                    13},
+                   room.width / 2);
+        y += pitch;
+    }
+    drawKeyMoves(sheet, map, {room.x, room.centre().y + 44, room.width, 72});
+}
+
+} // namespace
+
+void drawKeyRing(Sheet& sheet, const KeyMap& map)
+{
+    const auto& body = sheet.body;
+    if (sheet.staging.isAlone()) {
+        const double side = std::min(150.0, body.width / 3);
+        KeyRing(sheet, map, {body.x, body.y - 4, body.width - side - 12, body.height + 10}).draw();
+        drawKeyCounts(sheet, map, {body.x + body.width - side, body.y, side, body.height});
+        return;
+    }
+    const double width = std::min(body.width * 0.54, body.height + 40);
+    KeyRing(sheet, map, {body.x, body.y, width, body.height}).draw();
+    drawKeyRows(sheet, map,
+                {body.x + width + 6, body.y + 6, body.width - width - 6, body.height - 6});
+    const bool moves = std::ranges::any_of(
+        map.parts, [](const MapPart& part) { return static_cast<bool>(part.movesTo); });
+    std::vector parts{sheet.words.said("colour: owner")};
+    if (moves) {
+        parts.push_back(sheet.words.said("dashed: moves here"));
+    } else if (map.total > 0 && hashedPlace(sheet, "")) {
+        parts.push_back(sheet.words.said("dot: the hash of a key"));
+    }
+    sheet.explain(parts);
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,197 @@
+#include "engine/analysis/requests/card_texts.h"
+#include "engine/render/boards/key_map.h"
+#include "engine/render/boards/per_node.h"
+#include "engine/render/drawing/meaning.h"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+#include <map>
+
+// A table whose groups of columns have different owners.
+namespace lightcone::picture {
+
+namespace {
+
+constexpr double tableHead = 62;
+constexpr double tablePitch = 38;
+constexpr double leastTableColumn = 46;
+constexpr double tableGroupGap = 12;
+
+struct TableColumn
+{
+    std::string name; ///< empty: for keys without a column
+    std::string group; ///< the name of its first column
+    double x = 0;
+    double width = 0;
+};
+
+/// The columns in "name price | text".
+std::vector<TableColumn> tableColumnsOf(const Sheet& sheet)
+{
+    const auto path = sheet.path("groups");
+    const auto* text = heldAs(Scope(sheet.about, nullptr).find(path), describe::ShapeKind::Text);
+    std::vector<TableColumn> columns;
+    for (const auto& group : analysis::groupsIn(text != nullptr ? text->asText() : "")) {
+        for (const auto& name : group) {
+            columns.push_back({name, group.front()});
+        }
+    }
+    return columns;
+}
+
+class KeyTable
+{
+public:
+    KeyTable(Sheet& sheet, const KeyMap& map)
+        : m_sheet(sheet)
+        , m_map(map)
+        , m_columns(tableColumnsOf(sheet))
+    {
+        const auto separator = sheet.path("separator").size();
+        bool hasPlainKeys = false;
+        for (const auto& key : map.keys) {
+            const auto row = rowOfKey(sheet, key.name);
+            const auto column = key.name.substr(std::min(key.name.size(), row.size() + separator));
+            if (key.in.isCurrent) {
+                m_rows[std::string(row)][column] = &key;
+                hasPlainKeys = hasPlainKeys || column.empty();
+            }
+        }
+        if (hasPlainKeys && !m_columns.empty()) {
+            m_columns.insert(m_columns.begin(), {"", m_columns.front().group});
+        }
+        const auto most = std::max(1.0, (sheet.body.height - tableHead - 6) / tablePitch);
+        while (static_cast<double>(m_rows.size()) > most) {
+            m_rows.erase(std::prev(m_rows.end()));
+        }
+    }
+
+    void draw()
+    {
+        placeColumns();
+        for (std::size_t first = 0, end = 0; first < m_columns.size(); first = end) {
+            while (end < m_columns.size() && m_columns[end].group == m_columns[first].group) {
+                ++end;
+            }
+            drawGroup(m_columns[first], m_columns[end - 1]);
+        }
+        const auto& body = m_sheet.body;
+        for (const auto& column : m_columns) {
+            m_sheet.text({{column.x + column.width / 2, body.y + tableHead - 8},
+                          column.name.empty() ? m_sheet.words.said("value")
+                                              : shownData(column.name, m_sheet.words),
+                          Ink::Text,
+                          12,
+                          Typeface::UiBold,
+                          Align::Centre},
+                         column.width);
+        }
+        double y = body.y + tableHead;
+        std::size_t shown = 0;
+        for (const auto& [row, cells] : m_rows) {
+            m_sheet.text(
+                {{body.x, y + 20}, shownData(row, m_sheet.words), Ink::Text, 12, Typeface::Data},
+                m_gutter - 10);
+            for (const auto& column : m_columns) {
+                const Rect box{column.x, y, column.width, tablePitch - 6};
+                const auto found = cells.find(column.name);
+                if (found == cells.end()) {
+                    m_sheet.cell(box, {}, {}, {});
+                    continue;
+                }
+                auto chip = chipOf(m_sheet, m_map, *found->second);
+                chip.look.text = shownData(found->second->value, m_sheet.words);
+                drawChip(m_sheet, box, chip);
+                ++shown;
+            }
+            y += tablePitch;
+        }
+        std::vector parts{m_sheet.words.said("colour: owner")};
+        if (shown < m_map.total) {
+            parts.push_back(
+                m_sheet.words.said(fmt::format("{} more cells", grouped(m_map.total - shown))));
+        }
+        m_sheet.explain(parts);
+    }
+
+private:
+    /// Each column gets the same least width, and the rest goes to those with long values.
+    void placeColumns()
+    {
+        const auto& body = m_sheet.body;
+        const auto& measure = m_sheet.measure;
+        for (const auto& [row, cells] : m_rows) {
+            m_gutter = std::max(
+                m_gutter, measure.width(shownData(row, m_sheet.words), Typeface::Data, 12) + 12);
+        }
+        m_gutter = std::min(m_gutter, body.width / 4);
+        const double pitch = leastTableColumn + tableGroupGap;
+        const auto most = static_cast<std::size_t>((body.width - m_gutter) / pitch);
+        m_columns.resize(std::min(m_columns.size(), most));
+        double room = body.width - m_gutter + 4;
+        double wanted = 0;
+        for (auto& column : m_columns) {
+            double width =
+                measure.width(shownData(column.name, m_sheet.words), Typeface::UiBold, 12);
+            for (const auto& [row, cells] : m_rows) {
+                if (const auto found = cells.find(column.name); found != cells.end()) {
+                    const auto value = shownData(found->second->value, m_sheet.words).substr(0, 40);
+                    width = std::max(width, measure.width(value, Typeface::Data, 12) + 8);
+                }
+            }
+            column.width = std::max(2.0, width - leastTableColumn);
+            wanted += column.width;
+            room -= pitch;
+        }
+        const auto count = static_cast<double>(m_columns.size());
+        double x = body.x + m_gutter;
+        for (auto& column : m_columns) {
+            column.x = x;
+            column.width = leastTableColumn
+                + (wanted > room ? column.width * room / wanted
+                                 : column.width + (room - wanted) / count);
+            x += column.width + tableGroupGap;
+        }
+    }
+
+    void drawGroup(const TableColumn& first, const TableColumn& last)
+    {
+        const auto& body = m_sheet.body;
+        const auto& part = partWith(m_map, first.group + std::string(m_sheet.path("groupEnd")));
+        const auto ink = ownerInk(m_sheet.about, part.owner);
+        const auto rows = static_cast<double>(std::max<std::size_t>(m_rows.size(), 1));
+        const Rect box{first.x - 4, body.y, last.x + last.width - first.x + 8,
+                       tableHead + tablePitch * rows};
+        m_sheet.drawing.add(RectItem{box, 7, {ink, 0.07}, true, {ink, 1.4}, true},
+                            m_sheet.subjectOf(cellOfPart(m_sheet, m_map, part)));
+        if (const auto* node = m_sheet.state.node(part.owner)) {
+            drawHolder(m_sheet, m_map, *node, {box.x + 6, box.y + 4, box.width - 8, 30});
+        }
+        if (part.movesTo) {
+            m_sheet.text({{box.x + box.width - 5, box.y + 17},
+                          "→ " + m_sheet.about.nameOf(part.movesTo),
+                          ownerInk(m_sheet.about, part.movesTo),
+                          11,
+                          Typeface::UiBold,
+                          Align::Right},
+                         box.width - 28);
+        }
+    }
+
+    Sheet& m_sheet;
+    const KeyMap& m_map;
+    std::vector<TableColumn> m_columns;
+    std::map<std::string, std::map<std::string, const HeldKey*>> m_rows{};
+    double m_gutter = 50;
+};
+
+} // namespace
+
+void drawKeyTable(Sheet& sheet, const KeyMap& map)
+{
+    sheet.centreBody(tableHead + 4 * tablePitch + 6);
+    KeyTable(sheet, map).draw();
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,140 @@
+#include "engine/render/boards/log_row.h"
+
+#include "engine/analysis/requests/mark_index.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace lightcone::picture {
+
+using describe::Facet;
+using trace::Kind;
+using trace::Life;
+
+namespace {
+
+constexpr std::uint64_t farthestWrite = 20'000; ///< in events
+constexpr std::uint64_t highestIndex = std::uint64_t{1} << 62; ///< so that sums do not overflow
+
+/// Finds the node's writes that no sync covers. A crashed node has lost them.
+void findUnwritten(const Sheet& sheet, LogRow& row)
+{
+    const auto& node = *row.node;
+    const auto name = sheet.path("write");
+    if (name.empty() || (node.unsyncedWrites == 0 && node.life != Life::Crashed)) {
+        return;
+    }
+    EventId synced;
+    sheet.lookBack(farthestWrite, [&](EventId id, const trace::Event& event) {
+        if (event.node == node.id && event.kind == Kind::Sync && !synced) {
+            synced = event.cause;
+        }
+        if (id > synced && event.node == node.id && event.kind == Kind::Write && event.payload
+            && event.payload->name() == name) {
+            const auto value = event.payload->describe();
+            const Scope write(sheet.about, &value);
+            const auto entries = sheet.path("writeEntries");
+            const auto count = entries.empty() ? 1 : elementsOf(write.find(entries)).size();
+            if (const auto index = numberIn(write.find(sheet.path("writeIndex")))) {
+                row.unwritten.emplace_back(*index, *index + count - 1);
+            }
+        }
+        return id > synced && (event.node != node.id || event.kind != Kind::Restart);
+    });
+}
+
+bool namesShownRequest(const Sheet& sheet, const describe::Value& value)
+{
+    if (value.exists() && value.kind() == describe::ShapeKind::Request) {
+        return analysis::shownId(value.asRequest(), sheet.about) == sheet.options.request->id;
+    }
+    return value.exists() && std::ranges::any_of(value.children(), [&](const auto& part) {
+               return namesShownRequest(sheet, part);
+           });
+}
+
+} // namespace
+
+std::uint64_t indexOfRequest(const Sheet& sheet, const LogRow& log)
+{
+    const auto most = sheet.options.request ? std::min<std::size_t>(log.entries.size(), 500) : 0;
+    for (std::size_t back = 0; back < most; ++back) {
+        if (namesShownRequest(sheet, log.entries[log.entries.size() - 1 - back])) {
+            return log.last() - back;
+        }
+    }
+    return 0;
+}
+
+const describe::Value* LogRow::at(std::uint64_t index) const
+{
+    const auto* entry = index >= start && index <= last() ? &entries[index - start] : nullptr;
+    const bool exists = entry != nullptr && entry->exists() && !entry->isEmptyOptional();
+    return exists && (!hasHoles || entryEpoch(*entry) != 0) ? entry : nullptr;
+}
+
+bool LogRow::isCommitted(std::uint64_t index) const
+{
+    return index <= committed.value_or(0)
+        || std::ranges::any_of(committedAhead,
+                               [index](const auto& each) { return numberIn(&each) == index; });
+}
+
+bool LogRow::isUnwritten(std::uint64_t index) const
+{
+    return std::ranges::any_of(unwritten, [index](const auto& range) {
+        return index >= range.first && index <= range.second;
+    });
+}
+
+LogRow logOf(const Sheet& sheet, const trace::NodeState& node)
+{
+    const auto* log = sheet.field(node, "log", Facet::Log);
+    LogRow row{&node, log != nullptr || node.life == Life::NotStarted, elementsOf(log)};
+    row.start = std::clamp<std::uint64_t>(
+        numberIn(sheet.field(node, "start", Facet::LogStart)).value_or(1), 1, highestIndex);
+    row.committed = numberIn(sheet.field(node, "committed", Facet::Committed));
+    row.committedAhead = elementsOf(sheet.field(node, "committedAhead"));
+    row.hasHoles = !sheet.path("slots").empty();
+    row.epoch = numberIn(sheet.field(node, "epoch", Facet::Epoch)).value_or(0);
+    findUnwritten(sheet, row);
+    const auto handed = numberIn(sheet.field(node, "handedToDisk"));
+    if (handed && roleOf(sheet.about, node, {}).tone == describe::Tone::Strong) {
+        row.unwritten.emplace_back(*handed + 1, std::numeric_limits<std::uint64_t>::max());
+    }
+    return row;
+}
+
+const LogRow* leaderAmong(const Sheet& sheet, const std::vector<LogRow>& rows)
+{
+    const LogRow* leader = nullptr;
+    std::uint64_t newestEntry = 0;
+    for (const auto& row : rows) {
+        if (row.node->life == Life::Up && (leader == nullptr || row.epoch > leader->epoch)
+            && roleOf(sheet.about, *row.node, {}).tone == describe::Tone::Strong) {
+            leader = &row;
+        }
+        if (const auto* entry = row.at(row.last())) {
+            newestEntry = std::max(newestEntry, entryEpoch(*entry));
+        }
+    }
+    return leader != nullptr && leader->epoch >= newestEntry ? leader : nullptr;
+}
+
+std::uint64_t firstReplaced(const LogRow& row, const LogRow& leader)
+{
+    // Logs that agree in an entry agree in all before it, so the search begins at the end.
+    std::uint64_t first = 0;
+    for (auto index = row.last(); index >= std::max(row.start, leader.start); --index) {
+        const auto* own = row.at(index);
+        const auto* right = leader.at(index);
+        if (own == nullptr
+            || entryEpoch(*own) == (right != nullptr ? entryEpoch(*right) : leader.epoch)) {
+            break;
+        }
+        first = index;
+    }
+    return first;
+}
+
+} // namespace lightcone::picture

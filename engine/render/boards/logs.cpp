@@ -1,0 +1,548 @@
+#include "engine/describe/text.h"
+#include "engine/describe/utf8.h"
+#include "engine/render/boards/log_row.h"
+#include "engine/render/topology/topology_light.h"
+#include "engine/trace/capabilities.h"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+#include <set>
+
+// The board of logs: a row for each node and a column for each index.
+namespace lightcone::picture {
+
+using describe::Facet;
+using describe::Value;
+
+namespace {
+
+constexpr double columnGap = 5;
+constexpr double foldWidth = 16;
+constexpr double snapshotWidth = 58;
+constexpr double widestEntry = 116;
+
+/// One index, or several that are folded.
+struct LogColumn
+{
+    std::uint64_t first = 0;
+    std::uint64_t last = 0;
+    bool folded = false;
+    double x = 0;
+    double width = 0;
+};
+
+class Logs
+{
+public:
+    explicit Logs(Sheet& sheet)
+        : m_sheet(sheet)
+        , m_rows(sheet.rows(sheet.members("rows"), sheet.body.y + 17,
+                            sheet.body.y + sheet.body.height - 14))
+        , m_light(sheet.options.lit, sheet.state, sheet.trace, sheet.about.names())
+    {
+        for (const auto* node : m_rows.nodes) {
+            m_logs.push_back(logOf(sheet, *node));
+            m_asked[node->id] = indexOfRequest(sheet, m_logs.back());
+            m_last = std::max(m_last, m_logs.back().last());
+        }
+        m_leader = leaderAmong(sheet, m_logs);
+    }
+
+    void draw()
+    {
+        placeColumns();
+        drawIndexes();
+        for (std::size_t row = 0; row < m_logs.size(); ++row) {
+            drawRow(row);
+            drawProgress(row);
+        }
+        if (!m_sheet.isAsking() && m_sheet.staging.shows("conclusions") && !frameReplaced()
+            && !m_sheet.options.request) {
+            frameNewest();
+        }
+        drawKey();
+    }
+
+private:
+    [[nodiscard]] std::uint64_t replacedFrom(const LogRow& log) const
+    {
+        const bool follows = m_leader != nullptr && m_leader != &log && !log.hasHoles;
+        return follows ? firstReplaced(log, *m_leader) : 0;
+    }
+
+    [[nodiscard]] Ink inkOfEpoch(std::uint64_t epoch) const
+    {
+        return m_showsEpochs ? termInk(epoch) : Ink::Calm;
+    }
+
+    /// Long keys mostly differ at their ends: "…fic-3=213".
+    static void shortenKey(std::string& entry)
+    {
+        constexpr std::size_t longest = 12;
+        constexpr std::size_t kept = 5;
+        if (const auto end = entry.find_first_of("= ");
+            end > longest && end < entry.size() && entry[end] == '=') {
+            entry.replace(0, describe::utf8Prefix(entry, end - kept).size(), "…");
+        }
+    }
+
+    [[nodiscard]] CellLook lookOf(const LogRow& log, std::uint64_t index, const Value& entry) const
+    {
+        const auto epoch = entryEpoch(entry);
+        const bool committed = !log.committed || !m_showsCommitted || log.isCommitted(index);
+        CellLook look{committed ? CellLook::Style::Solid : CellLook::Style::Dashed,
+                      shownText(entry, m_sheet.about, m_sheet.words), inkOfEpoch(epoch),
+                      epoch != 0 && m_showsEpochs ? std::to_string(epoch) : ""};
+        shortenKey(look.text);
+        look.ink = inkNamedBy(look.text).value_or(look.ink);
+        look.struck = log.node->life == trace::Life::Crashed && log.isUnwritten(index);
+        look.lit = m_asked.at(log.node->id) == index
+            || (m_light.isOn() && m_light.entry(entryText(entry, m_sheet.about.names()), epoch));
+        return look;
+    }
+
+    /// The width that the cells of an index need, with their texts or with their epochs alone.
+    [[nodiscard]] double widthAt(std::uint64_t index) const
+    {
+        const auto& measure = m_sheet.measure;
+        double width = std::max(m_withTexts ? 50.0 : 22.0,
+                                measure.width(std::to_string(index), Typeface::Data, 10.5));
+        width = index == 1 && m_withTexts && endOfSnapshots() > 0 ? snapshotWidth : width;
+        for (const auto& log : m_logs) {
+            if (const auto* entry = log.at(index)) {
+                const auto look = lookOf(log, index, *entry);
+                const double number = measure.width(look.number, Typeface::UiBold, 10.5);
+                const double text =
+                    m_withTexts ? measure.width(look.text, Typeface::Data, 11.5) + 6 : 0;
+                width = std::max(width, std::min(widestEntry, std::ceil(number + text + 10)));
+            }
+        }
+        return width;
+    }
+
+    /// The last index that every snapshot covers; 0 if there is none.
+    [[nodiscard]] std::uint64_t endOfSnapshots() const
+    {
+        std::uint64_t end = 0;
+        for (const auto& log : m_logs) {
+            end = log.start > 1 && (end == 0 || log.start <= end) ? log.start - 1 : end;
+        }
+        return end;
+    }
+
+    /// Makes the columns for these indexes, and folds the others. Returns whether they fit.
+    bool layOut(const std::map<std::uint64_t, double>& widths)
+    {
+        m_columns.clear();
+        double x = m_rows.left;
+        std::uint64_t next = 1;
+        for (const auto& [index, width] : widths) {
+            const auto fold = [&](std::uint64_t last, double room) {
+                if (last >= next) {
+                    m_columns.push_back({next, last, true, x, room});
+                    x += room + columnGap;
+                    next = last + 1;
+                }
+            };
+            // The entries after a snapshot are no part of its column.
+            if (next == 1) {
+                fold(std::min(endOfSnapshots(), index - 1), snapshotWidth);
+            }
+            fold(index - 1, foldWidth);
+            m_columns.push_back({index, index, false, x, width});
+            x += width + columnGap;
+            next = index + 1;
+        }
+        return x - columnGap <= m_rows.right;
+    }
+
+    /// The index of the newest entry with a content, if it is near the end; otherwise 0.
+    static std::uint64_t newestData(const LogRow& log)
+    {
+        for (auto index = log.last(); log.at(index) != nullptr && log.last() - index < 10;
+             --index) {
+            if (findDeep(*log.at(index), Facet::Content) != nullptr) {
+                return index;
+            }
+        }
+        return 0;
+    }
+
+    /// Takes the ends of all logs, their newest data and the places where they part, then as much
+    /// before the newest entry as fits.
+    void foldColumns()
+    {
+        std::vector<std::uint64_t> wanted{std::max<std::uint64_t>(m_last, 1)};
+        std::uint64_t oldest = m_last;
+        for (const auto& log : m_logs) {
+            wanted.insert(wanted.begin() + 1, m_asked.at(log.node->id));
+            wanted.push_back(newestData(log));
+            wanted.push_back(replacedFrom(log));
+            wanted.push_back(log.entries.empty() ? 0 : log.last());
+            oldest = std::min(oldest, log.start);
+        }
+        for (auto index = m_last;
+             index >= std::max<std::uint64_t>(oldest, 1) && m_last - index < 60; --index) {
+            wanted.push_back(index);
+        }
+        std::map<std::uint64_t, double> widths;
+        for (const auto index : wanted) {
+            if (index == 0 || widths.contains(index)) {
+                continue;
+            }
+            widths.emplace(index, widthAt(index));
+            if (!layOut(widths) && widths.size() > 1) {
+                widths.erase(index);
+                break;
+            }
+        }
+        layOut(widths);
+    }
+
+    /// Whether the logs differ in their epochs or only have empty entries, as in a paper's figure.
+    [[nodiscard]] bool isAboutEpochs() const
+    {
+        std::set<std::uint64_t> epochs;
+        bool hasData = false;
+        for (const auto& log : m_logs) {
+            for (auto index = log.last(); log.at(index) != nullptr && log.last() - index < 30;
+                 --index) {
+                epochs.insert(entryEpoch(*log.at(index)));
+                hasData = hasData || findDeep(*log.at(index), Facet::Key) != nullptr;
+            }
+        }
+        return epochs.size() > 1 && !hasData;
+    }
+
+    void placeColumns()
+    {
+        foldColumns();
+        if (m_showsEpochs && std::ranges::any_of(m_columns, &LogColumn::folded)
+            && isAboutEpochs()) {
+            m_withTexts = false;
+            foldColumns();
+        }
+        // Empty columns show where the logs will grow.
+        for (;;) {
+            const auto last = m_columns.back();
+            const double x = last.x + last.width + columnGap;
+            const double width = widthAt(last.last + 1);
+            if (x + width > m_rows.right) {
+                return;
+            }
+            m_columns.push_back({last.last + 1, last.last + 1, false, x, width});
+        }
+    }
+
+    [[nodiscard]] const LogColumn* columnOf(std::uint64_t index) const
+    {
+        const auto found = std::ranges::find_if(m_columns, [index](const LogColumn& column) {
+            return index >= column.first && index <= column.last;
+        });
+        return found != m_columns.end() ? &*found : nullptr;
+    }
+
+    void drawIndexes()
+    {
+        for (const auto& column : m_columns) {
+            const auto range = fmt::format("{}–{}", column.first, column.last);
+            const bool fits = m_sheet.measure.width(range, Typeface::Data, 10.5) <= column.width;
+            const auto text = column.first == column.last && (!column.folded || fits)
+                ? std::to_string(column.first)
+                : fits ? range
+                       : "···";
+            m_sheet.drawing.add(TextItem{{column.x + column.width / 2, m_rows.top - 7},
+                                         text,
+                                         Ink::Muted,
+                                         10.5,
+                                         text == "···" ? Typeface::Ui : Typeface::Data,
+                                         Align::Centre});
+        }
+    }
+
+    /// An entry's cell leads to the event that put it there.
+    [[nodiscard]] Cell sourceOf(const LogRow& log, std::uint64_t index, std::string tip) const
+    {
+        const auto read =
+            [index, logPath = std::string(m_sheet.path("log", Facet::Log)),
+             startPath = std::string(m_sheet.path("start", Facet::LogStart))](const Value& state) {
+                const auto start =
+                    numberIn(startPath.empty() ? nullptr : state.findPath(startPath)).value_or(1);
+                const auto& entries = elementsOf(state.findPath(logPath));
+                return index < start                 ? "snapshot"
+                    : index - start < entries.size() ? describe::toText(entries[index - start])
+                                                     : std::string();
+            };
+        return {log.node->id, read, {}, std::move(tip)};
+    }
+
+    /// One block over all columns that the snapshot covers. Returns its right edge.
+    double drawSnapshot(const LogRow& log, double y)
+    {
+        double right = 0;
+        for (const auto& column : m_columns) {
+            right = column.last < log.start ? column.x + column.width : right;
+        }
+        if (right > 0) {
+            // Of a real system's log, only the end is kept here. It may have no snapshot.
+            const auto word = m_sheet.words.said(
+                !trace::capabilitiesOf(m_sheet.about).seesEachState ? "earlier" : "snapshot");
+            const Rect rect{m_rows.left, y, right - m_rows.left, m_rows.height};
+            m_sheet.cell(rect, {CellLook::Style::Solid, rect.width >= 50 ? word : "", Ink::Faint},
+                         fmt::format("{} snapshot {}", log.node->id.value, log.start),
+                         sourceOf(log, log.start - 1, fmt::format("{} 1–{}", word, log.start - 1)));
+        }
+        return right;
+    }
+
+    void drawRow(std::size_t row)
+    {
+        const auto& log = m_logs[row];
+        const double y = m_rows.y(row);
+        const double snapshotEnd = drawSnapshot(log, y);
+        for (const auto& column : m_columns) {
+            const Rect rect{column.x, y, column.width, m_rows.height};
+            const auto* entry = log.at(std::max(column.first, log.start));
+            if (column.x < snapshotEnd) {
+                continue;
+            }
+            if (entry == nullptr && !column.folded && column.first < log.last()) {
+                m_sheet.cell(
+                    rect, {CellLook::Style::Empty, m_withTexts ? m_sheet.words.said("hole") : ""},
+                    {}, {});
+            } else if (entry == nullptr) {
+                const bool unknown = !log.known && &column == &m_columns.front();
+                m_sheet.cell(rect, {unknown ? CellLook::Style::Unknown : CellLook::Style::Empty},
+                             {}, {});
+            } else if (column.folded) {
+                m_sheet.drawing.add(RectItem{rect, 4, {inkOfEpoch(entryEpoch(*entry)), 0.26}});
+                m_sheet.text({{rect.centre().x, rect.centre().y + 4},
+                              "···",
+                              Ink::Muted,
+                              10.5,
+                              Typeface::Ui,
+                              Align::Centre},
+                             rect.width);
+            } else {
+                drawEntry(log, column.first, rect);
+            }
+        }
+        const auto* column = columnOf(std::min(log.committed.value_or(0), log.last()));
+        if (column != nullptr && m_showsCommitted) {
+            const double x = column->x + column->width + columnGap / 2;
+            const auto first = m_sheet.drawing.items.size();
+            m_sheet.drawing.add(LineItem{{x, y - 2}, {x, y + m_rows.height + 2}, {Ink::Good, 2.6}});
+            m_sheet.drawing.name(first, fmt::format("{} committed", log.node->id.value));
+        }
+    }
+
+    void drawEntry(const LogRow& log, std::uint64_t index, const Rect& rect)
+    {
+        auto look = lookOf(log, index, *log.at(index));
+        auto source = sourceOf(
+            log, index, m_sheet.words.said(fmt::format("entry {}", index)) + ": " + look.text);
+        m_hasEpochs = m_hasEpochs || !look.number.empty();
+        if (!m_withTexts) {
+            look.text.clear();
+        }
+        m_sheet.cell(rect, look, fmt::format("{} {}", log.node->id.value, index),
+                     std::move(source));
+        if (log.isUnwritten(index) && m_sheet.staging.shows("disks")) {
+            (look.struck ? m_hasLost : m_hasUnwritten) = true;
+            m_sheet.drawing.add(diskMark({rect.x + rect.width - 3, rect.y + 1}, look.struck));
+        }
+    }
+
+    static MarkItem diskMark(Point at, bool lost)
+    {
+        return {lost ? Mark::Crash : Mark::Clock, at, 12, lost ? Ink::Bad : Ink::Cursor};
+    }
+    static EllipseItem matchMark(Point at) { return {at, 2.6, 2.6, {Ink::Strong}}; }
+    static PathItem nextMark(Point at)
+    {
+        return {{{at.x, at.y - 3}, {at.x + 4, at.y + 3}, {at.x - 4, at.y + 3}},
+                {Ink::Strong, 0},
+                true,
+                {Ink::Strong},
+                true};
+    }
+
+    /// What the leader knows of a follower, below its row.
+    void drawProgress(std::size_t row)
+    {
+        const auto& node = *m_logs[row].node;
+        if (m_leader == nullptr || m_leader->node == &node || m_rows.pitch - m_rows.height < 6) {
+            return;
+        }
+        for (const std::string_view meaning : {"match", "next"}) {
+            const auto index = numberIn(entryFor(m_sheet.field(*m_leader->node, meaning), node.id));
+            const auto* column = index ? columnOf(*index) : nullptr;
+            if (column == nullptr || !m_sheet.showsField(meaning)) {
+                continue;
+            }
+            const bool isMatch = meaning == "match";
+            const double aside = !column->folded ? 0 : isMatch ? -4 : 4;
+            const Point at{column->x + column->width / 2 + aside,
+                           m_rows.y(row) + m_rows.height + 4};
+            const auto first = m_sheet.drawing.items.size();
+            m_sheet.drawing.add(isMatch ? Shape(matchMark(at)) : Shape(nextMark(at)));
+            m_sheet.drawing.name(first, fmt::format("{} {}", node.id.value, meaning));
+            (isMatch ? m_hasMatch : m_hasNext) = true;
+        }
+    }
+
+    /// Returns whether there are such entries.
+    bool frameReplaced()
+    {
+        if (!m_sheet.path("slots").empty()) {
+            return frameOutvoted();
+        }
+        std::optional<double> middle;
+        for (std::size_t row = 0; row < m_logs.size(); ++row) {
+            const auto* first = columnOf(replacedFrom(m_logs[row]));
+            const auto* last = columnOf(m_logs[row].last());
+            if (first != nullptr && last != nullptr && m_logs[row].node->life == trace::Life::Up) {
+                const Rect cells{first->x, m_rows.y(row), last->x + last->width - first->x,
+                                 m_rows.height};
+                m_sheet.frame(cells.grown(-0.5), Ink::Bad);
+                middle = cells.centre().x;
+            }
+        }
+        if (middle) {
+            m_sheet.caption(m_sheet.words.said("differs from the leader: will be replaced"),
+                            Ink::Bad, *middle);
+        }
+        return middle.has_value();
+    }
+
+    /// Where each slot is decided by itself: the entries that differ from what a node knows to be
+    /// chosen there. Returns whether there are any.
+    bool frameOutvoted()
+    {
+        const auto names = m_sheet.about.names();
+        std::optional<double> middle;
+        for (const auto& column : m_columns) {
+            const auto index = column.first;
+            const auto knower = std::ranges::find_if(m_logs, [index](const LogRow& log) {
+                return log.isCommitted(index) && log.at(index) != nullptr;
+            });
+            for (std::size_t row = 0; row < m_logs.size() && knower != m_logs.end(); ++row) {
+                const auto* own = column.folded ? nullptr : m_logs[row].at(index);
+                if (own != nullptr
+                    && entryText(*own, names) != entryText(*knower->at(index), names)) {
+                    const Rect cell{column.x, m_rows.y(row), column.width, m_rows.height};
+                    m_sheet.frame(cell.grown(-0.5), Ink::Bad);
+                    middle = cell.centre().x;
+                }
+            }
+        }
+        if (middle) {
+            m_sheet.caption(m_sheet.words.said("differs from what was chosen"), Ink::Bad, *middle);
+        }
+        return middle.has_value();
+    }
+
+    /// Counts the copies of the newest data that some log lacks.
+    void frameNewest()
+    {
+        for (auto column = m_columns.rbegin(); column != m_columns.rend(); ++column) {
+            const auto index = column->first;
+            const auto* entry = column->folded ? nullptr : commonestAt(index);
+            if (entry == nullptr || findDeep(*entry, Facet::Content) == nullptr) {
+                continue;
+            }
+            const auto copies = copiesOf(*entry, index);
+            if (copies < m_logs.size() && m_logs.size() == m_sheet.members("rows").size()) {
+                const auto text = fmt::format("{} is in {} of {} logs",
+                                              shownText(*entry, m_sheet.about, m_sheet.words),
+                                              copies, m_logs.size());
+                m_sheet.caption(m_sheet.words.said(text), Ink::Cursor,
+                                column->x + column->width / 2);
+            }
+            return;
+        }
+    }
+
+    [[nodiscard]] std::size_t copiesOf(const Value& entry, std::uint64_t index) const
+    {
+        const auto names = m_sheet.about.names();
+        return static_cast<std::size_t>(std::ranges::count_if(m_logs, [&](const LogRow& log) {
+            const auto* own = log.at(index);
+            const bool lost = log.node->life == trace::Life::Crashed && log.isUnwritten(index);
+            return index < log.start
+                || (own != nullptr && !lost && entryText(*own, names) == entryText(entry, names));
+        }));
+    }
+
+    [[nodiscard]] const Value* commonestAt(std::uint64_t index) const
+    {
+        const Value* commonest = nullptr;
+        std::size_t most = 0;
+        for (const auto& log : m_logs) {
+            const auto* entry = log.at(index);
+            if (const auto copies = entry != nullptr ? copiesOf(*entry, index) : 0; copies > most) {
+                commonest = entry;
+                most = copies;
+            }
+        }
+        return commonest;
+    }
+
+    /// Explains the marks that are in use.
+    void drawKey()
+    {
+        const auto& words = m_sheet.words;
+        std::vector<std::string> parts;
+        if (m_showsCommitted && !m_sheet.path("committed", Facet::Committed).empty()) {
+            const bool hasSlots = !m_sheet.path("slots").empty();
+            parts.push_back(
+                words.said(hasSlots ? "solid: known to be chosen" : "solid: committed"));
+        }
+        if (const auto epoch = m_sheet.path("epoch", Facet::Epoch); m_hasEpochs && !epoch.empty()) {
+            parts.push_back(fill(words.said("number and colour: {}"), {words.named(epoch)}));
+        }
+        m_sheet.explain(parts);
+        Point at{m_sheet.body.x + 5, m_sheet.body.y + m_sheet.body.height - 4};
+        const auto add = [&](bool used, Shape mark, std::string_view meaning) {
+            const TextItem text{{at.x + 10, at.y + 3.8}, words.said(meaning), Ink::Muted, 10.5};
+            const auto box = boxOf(m_sheet.measure, text);
+            if (used && m_sheet.staging.shows("legend") && box.x + box.width <= m_rows.right) {
+                m_sheet.drawing.add(std::move(mark));
+                m_sheet.drawing.add(text);
+                at.x = box.x + box.width + 18;
+            }
+        };
+        add(m_hasLost, diskMark(at, true), "lost in the crash");
+        add(m_hasUnwritten, diskMark(at, false), "not on disk");
+        add(m_hasMatch, matchMark(at), "the leader's match");
+        add(m_hasNext, nextMark(at), "it sends this next");
+    }
+
+    Sheet& m_sheet;
+    Rows m_rows;
+    Light m_light;
+    std::map<NodeId, std::uint64_t> m_asked{}; ///< see indexOfRequest()
+    std::vector<LogRow> m_logs{};
+    const LogRow* m_leader = nullptr;
+    std::uint64_t m_last = 0; ///< the highest index of any log
+    std::vector<LogColumn> m_columns{};
+    bool m_showsEpochs = m_sheet.showsField("epoch", Facet::Epoch);
+    bool m_showsCommitted = m_sheet.showsField("committed", Facet::Committed);
+    bool m_withTexts = true;
+    bool m_hasEpochs = false;
+    bool m_hasLost = false;
+    bool m_hasUnwritten = false;
+    bool m_hasMatch = false;
+    bool m_hasNext = false;
+};
+
+} // namespace
+
+void drawLogs(Sheet& sheet)
+{
+    sheet.centreBody(31 + widestPitch * static_cast<double>(sheet.members("rows").size()));
+    Logs(sheet).draw();
+}
+
+} // namespace lightcone::picture

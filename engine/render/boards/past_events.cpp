@@ -1,0 +1,242 @@
+#include "engine/render/boards/past_events.h"
+
+#include "engine/describe/text.h"
+#include "engine/node/effects.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace lightcone::picture {
+
+using describe::ShapeKind;
+using describe::Value;
+using trace::Kind;
+
+namespace {
+
+// They limit the cost of a frame in a long run.
+constexpr std::uint64_t mostPastEvents = 2000;
+constexpr std::size_t mostPastPayloads = 120;
+constexpr std::uint64_t mostEventsOfRequest = 100'000; ///< of these, only its own are read
+
+struct PastPattern
+{
+    std::string_view meaning;
+    std::string_view type;
+    std::string_view condition;
+    bool heard = false;
+};
+
+std::vector<PastPattern> pastPatternsOf(const node::BoardCard& card,
+                                        std::initializer_list<std::string_view> meanings,
+                                        std::initializer_list<std::string_view> heard)
+{
+    std::vector<PastPattern> patterns;
+    for (const auto& field : card.fields) {
+        if (std::ranges::find(meanings, field.meaning) == meanings.end()) {
+            continue;
+        }
+        const std::string_view given = field.path;
+        const auto blank = std::min(given.find(' '), given.size());
+        const auto condition = given.substr(std::min(blank + 1, given.size()));
+        for (auto types = given.substr(0, blank); !types.empty();) {
+            const auto end = std::min(types.find('|'), types.size());
+            patterns.push_back({field.meaning, types.substr(0, end), condition,
+                                std::ranges::find(heard, field.meaning) != heard.end()});
+            types.remove_prefix(std::min(end + 1, types.size()));
+        }
+    }
+    return patterns;
+}
+
+/// What a write hands to the disk, or what a message between nodes carries.
+const node::Payload* pastPayloadOf(const trace::Trace& trace, const trace::Event& event)
+{
+    if (event.kind == Kind::Write) {
+        return event.payload.get();
+    }
+    if ((event.kind != Kind::Send && event.kind != Kind::Deliver)
+        || event.detail != static_cast<std::uint8_t>(trace::Channel::Message)) {
+        return nullptr;
+    }
+    const auto* carrier = &event;
+    while (!carrier->payload && carrier->kind != Kind::Send && carrier->cause) {
+        carrier = &trace[carrier->cause];
+    }
+    return carrier->payload.get();
+}
+
+/// A node's disk, seen from the cursor backwards.
+struct PastDisk
+{
+    EventId synced{};
+    bool crashes = false;
+
+    [[nodiscard]] WriteFate fateOf(EventId write) const
+    {
+        return write <= synced ? WriteFate::OnDisk : crashes ? WriteFate::Lost : WriteFate::Writing;
+    }
+};
+
+} // namespace
+
+bool PastEvents::knowsAllOf(NodeId node) const
+{
+    return std::ranges::find(whole, node) != whole.end();
+}
+
+PastEvents pastEventsOf(const Sheet& sheet, std::initializer_list<std::string_view> meanings,
+                        std::initializer_list<std::string_view> heard)
+{
+    const auto patterns = pastPatternsOf(sheet.card, meanings, heard);
+    PastEvents past;
+    std::map<NodeId, PastDisk> disks;
+    const auto& request = sheet.options.request;
+    sheet.lookBack(mostEventsOfRequest, [&](EventId id, const trace::Event& event) {
+        const bool isFar = sheet.state.event.value - id.value >= mostPastEvents
+            || past.events.size() >= mostPastPayloads;
+        if (isFar && (!request || id < request->events.front())) {
+            return false;
+        }
+        if (event.kind == Kind::Sync) {
+            disks[event.node].synced = std::max(disks[event.node].synced, event.cause);
+        } else if (event.kind == Kind::Crash) {
+            disks[event.node] = {{}, true};
+        } else if (event.kind == Kind::Start) {
+            past.whole.push_back(event.node);
+        }
+        const auto* payload =
+            isFar && !request->has(id) ? nullptr : pastPayloadOf(*sheet.trace, event);
+        if (payload == nullptr) {
+            return event.kind != Kind::Gap;
+        }
+        const auto name = payload->name();
+        Value value;
+        for (const auto& pattern : patterns) {
+            if (pattern.type != name || (event.kind == Kind::Deliver && !pattern.heard)) {
+                continue;
+            }
+            if (!value.exists()) {
+                value = payload->describe();
+            }
+            if (Scope(sheet.about, &value).holds(pattern.condition)) {
+                const bool writes = event.kind == Kind::Write;
+                past.events.push_back(
+                    {id, event.kind, event.node, event.peer, pattern.meaning, std::move(value),
+                     writes ? disks[event.node].fateOf(id) : WriteFate::Unknown,
+                     writes && event.detail == static_cast<std::uint8_t>(node::Sync::Forced)});
+                break;
+            }
+        }
+        return true;
+    });
+    std::ranges::reverse(past.events);
+    return past;
+}
+
+CardValue CardValue::operator[](std::string_view meaning) const
+{
+    const auto path = m_value != nullptr ? m_sheet->path(meaning) : std::string_view();
+    return {*m_sheet, path.empty() ? nullptr : Scope(m_sheet->about, m_value).find(path)};
+}
+
+bool CardValue::is(std::string_view meaning) const
+{
+    const auto condition = m_value != nullptr ? m_sheet->path(meaning) : std::string_view();
+    return !condition.empty() && Scope(m_sheet->about, m_value).holds(condition);
+}
+
+std::uint64_t CardValue::number() const
+{
+    return numberIn(m_value).value_or(0);
+}
+
+std::string CardValue::text() const
+{
+    if (m_value == nullptr || !m_value->held().exists()) {
+        return {};
+    }
+    const auto& held = m_value->held();
+    return held.kind() == ShapeKind::Text ? held.asText()
+                                          : shownText(held, m_sheet->about, m_sheet->words);
+}
+
+std::vector<CardValue> CardValue::elements() const
+{
+    std::vector<CardValue> elements;
+    for (const auto& element : elementsOf(m_value)) {
+        elements.emplace_back(*m_sheet, &element);
+    }
+    return elements;
+}
+
+std::vector<std::pair<CardValue, CardValue>> CardValue::pairs() const
+{
+    std::vector<std::pair<CardValue, CardValue>> pairs;
+    const auto& list = elementsOf(m_value);
+    for (std::size_t i = 0; i + 1 < list.size(); i += 2) {
+        pairs.emplace_back(CardValue(*m_sheet, &list[i]), CardValue(*m_sheet, &list[i + 1]));
+    }
+    return pairs;
+}
+
+CardValue CardValue::at(std::uint64_t key) const
+{
+    const auto& list = elementsOf(m_value);
+    for (std::size_t i = 0; i + 1 < list.size(); i += 2) {
+        if (numberIn(&list[i]) == key) {
+            return {*m_sheet, &list[i + 1]};
+        }
+    }
+    return {*m_sheet, nullptr};
+}
+
+void Lifetime::include(EventId event)
+{
+    first = first != 0 ? first : event.value;
+    last = event.value;
+}
+
+std::vector<std::uint64_t> concurrentAmong(const Sheet& sheet,
+                                           const std::map<std::uint64_t, Lifetime>& lifetimes)
+{
+    if (const auto& request = sheet.options.request) {
+        const auto own = std::find_if(request->work.rbegin(), request->work.rend(),
+                                      [&](auto number) { return lifetimes.contains(number); });
+        return own != request->work.rend() ? std::vector{*own} : std::vector<std::uint64_t>();
+    }
+    std::vector<std::uint64_t> numbers;
+    numbers.reserve(lifetimes.size());
+    for (const auto& each : lifetimes) {
+        numbers.push_back(each.first);
+    }
+    // Among open ones the oldest, because it holds the others up; among ended ones the newest.
+    const auto rank = [&](std::uint64_t number) {
+        const auto& life = lifetimes.at(number);
+        return std::tuple(life.urgent, life.open, life.open ? ~number : life.last, number);
+    };
+    std::ranges::sort(numbers, std::greater(), rank);
+    auto since = numbers.empty() ? 0 : lifetimes.at(numbers.front()).first;
+    for (const auto& [number, life] : lifetimes) {
+        since = life.open ? std::min(since, life.first) : since;
+    }
+    const auto front = numbers.empty() ? 0 : numbers.front();
+    std::erase_if(numbers, [&](std::uint64_t number) {
+        const auto& life = lifetimes.at(number);
+        return number != front && !life.open && life.last <= since;
+    });
+    return numbers;
+}
+
+Cell cellWrittenBy(NodeId node, EventId event, std::string path, std::string tip)
+{
+    return {node,
+            [path = std::move(path)](const Value& state) {
+                const auto* value = state.findPath(path);
+                return value != nullptr && value->exists() ? describe::toText(*value)
+                                                           : std::string();
+            },
+            event, std::move(tip)};
+}
+
+} // namespace lightcone::picture

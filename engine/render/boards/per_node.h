@@ -1,0 +1,51 @@
+#pragma once
+
+#include "engine/render/drawing/meaning.h"
+
+#include <cmath>
+#include <string>
+#include <string_view>
+
+/// For boards that show what one node knows about another.
+namespace lightcone::picture {
+
+/// The value at a path whose step "*" stands for a node: "backends.*.share". In a list it stands
+/// for the element at `place`. nullptr if there is none.
+inline const describe::Value* valueAbout(const describe::Value& state, std::string_view path,
+                                         NodeId node, std::size_t place = 0)
+{
+    const auto star = path.find(".*");
+    const auto* all = star != std::string_view::npos && state.exists()
+        ? state.findPath(path.substr(0, star))
+        : nullptr;
+    if (all == nullptr || !all->held().exists()) {
+        return nullptr;
+    }
+    const auto& list = elementsOf(all);
+    const auto* one = all->held().kind() == describe::ShapeKind::Map ? entryFor(all, node)
+        : place < list.size()                                        ? &list[place]
+                                                                     : nullptr;
+    const bool goesOn = one != nullptr && one->exists() && star + 3 < path.size();
+    return goesOn ? one->findPath(path.substr(star + 3)) : one;
+}
+
+/// What the value holds if it is of that kind; otherwise nullptr.
+inline const describe::Value* heldAs(const describe::Value* value, describe::ShapeKind kind)
+{
+    const bool is = value != nullptr && value->held().exists() && value->held().kind() == kind;
+    return is ? &value->held() : nullptr;
+}
+
+/// Any finite number; 0 for other values.
+inline double amountIn(const describe::Value* value)
+{
+    const bool is = value != nullptr && value->held().exists() && value->held().isNumber();
+    return is && std::isfinite(value->held().asReal()) ? value->held().asReal() : 0;
+}
+
+inline std::string inPercent(double share)
+{
+    return std::to_string(std::lround(share * 100)) + " %";
+}
+
+} // namespace lightcone::picture

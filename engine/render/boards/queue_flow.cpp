@@ -1,0 +1,292 @@
+#include "engine/render/boards/queue_lane.h"
+#include "engine/render/drawing/label.h"
+#include "engine/render/topology/topology_load.h"
+
+#include <algorithm>
+
+// The view "flow" of the board of queues: requests pass through a chooser into the queues.
+namespace lightcone::picture {
+
+namespace {
+
+// Under load a message is under way for too short a time to be seen. So the part "stream" draws
+// requests slower than they are. Right of the choosers each dot is still one open request.
+constexpr Duration streamSpan = std::chrono::milliseconds(60);
+constexpr Duration streamGlide = std::chrono::milliseconds(10);
+constexpr double streamFlightShare = 0.15;
+
+constexpr double flowDot = 5.5;
+constexpr std::size_t mostDotsAtWork = 4;
+
+Point alongLine(Point from, Point to, double share)
+{
+    share = std::clamp(share, 0.0, 1.0);
+    return {from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share};
+}
+
+double shareOfSpan(Duration part, Duration whole)
+{
+    return static_cast<double>(part.count())
+        / static_cast<double>(std::max(whole, Duration(1)).count());
+}
+
+class QueueFlow
+{
+public:
+    QueueFlow(Sheet& sheet, const Queues& queues, const std::vector<QueueLane>& lanes,
+              const Rect& room, double pitch)
+        : m_sheet(sheet)
+        , m_queues(queues)
+        , m_lanes(lanes)
+        , m_room(room)
+        , m_pitch(pitch)
+        , m_streams(sheet.staging.shows("stream"))
+        , m_mouth(room.x + room.width * 0.44)
+    {
+        const auto most = static_cast<std::size_t>(std::max(1.0, room.height / 48));
+        if (!sheet.path("choosers").empty()) {
+            m_choosers = sheet.chosen(sheet.shown(sheet.members("choosers")), most, most);
+        }
+    }
+
+    void draw()
+    {
+        for (const auto* chooser : m_choosers) {
+            drawWires(chooser->id);
+        }
+        if (m_sheet.options.replay && m_sheet.trace != nullptr) {
+            drawReplay(*m_sheet.options.replay);
+        } else {
+            drawFlights(m_sheet.state.flights, m_queues, m_sheet.options.now);
+            if (m_streams) {
+                drawStream(m_queues, m_sheet.options.now);
+            }
+        }
+        for (const auto& lane : m_lanes) {
+            drawLane(lane);
+        }
+        for (const auto* chooser : m_choosers) {
+            drawCard(*chooser, *chooserBox(chooser->id), Ink::Strong, m_sheet.roleText(*chooser));
+        }
+        m_sheet.showsAges = true;
+    }
+
+private:
+    [[nodiscard]] std::optional<Rect> chooserBox(NodeId id) const
+    {
+        const auto found = std::ranges::find(m_choosers, id, &trace::NodeState::id);
+        if (found == m_choosers.end()) {
+            return std::nullopt;
+        }
+        const double pitch = m_room.height / static_cast<double>(m_choosers.size());
+        const double middle =
+            m_room.y + pitch * (static_cast<double>(found - m_choosers.begin()) + 0.5);
+        return Rect{m_room.x + m_room.width * 0.2, middle - 22, m_room.width * 0.15, 44};
+    }
+
+    /// Where the node's queue begins.
+    [[nodiscard]] std::optional<Point> mouthOf(NodeId id) const
+    {
+        const auto found = std::ranges::find_if(
+            m_lanes, [id](const QueueLane& lane) { return lane.node->id == id; });
+        if (found == m_lanes.end()) {
+            return std::nullopt;
+        }
+        return Point{m_mouth,
+                     m_room.y + m_pitch * (static_cast<double>(found - m_lanes.begin()) + 0.5)};
+    }
+
+    static Point exitOf(const Rect& box) { return {box.x + box.width, box.centre().y}; }
+
+    /// A point on the line that leads to a chooser.
+    [[nodiscard]] Point before(const Rect& box, double share) const
+    {
+        return alongLine({m_room.x, box.centre().y}, {box.x, box.centre().y}, share);
+    }
+
+    void dot(Point centre, Ink ink, const Subject& subject = {})
+    {
+        m_sheet.drawing.add(EllipseItem{centre, flowDot, flowDot, {ink}}, subject);
+    }
+
+    /// The way of its newest choice stands out.
+    void drawWires(NodeId chooser)
+    {
+        const auto box = *chooserBox(chooser);
+        const auto newest = std::ranges::find(m_queues.sends, chooser, &trace::Event::node);
+        m_sheet.drawing.add(LineItem{before(box, 0), before(box, 1), {Ink::Line, 1.5}});
+        for (const auto& lane : m_lanes) {
+            const bool isNewest =
+                newest != m_queues.sends.end() && (*newest)->peer == lane.node->id;
+            m_sheet.drawing.add(LineItem{
+                exitOf(box), *mouthOf(lane.node->id), {isNewest ? Ink::Strong : Ink::Line, 1.5}});
+        }
+    }
+
+    /// Requests between a chooser and a queue. Without a stream, also those that come to a chooser,
+    /// and the answers.
+    void drawFlights(const std::vector<trace::Flight>& flights, const Queues& moving, Instant now)
+    {
+        for (const auto& flight : flights) {
+            const bool asks = std::ranges::count(moving.sendIds, flight.message) > 0;
+            const bool answers = !asks && !m_streams && m_sheet.trace != nullptr
+                && flight.message.value <= m_sheet.trace->size()
+                && voiceOf(*m_sheet.trace, flight.message) == node::Voice::Consent;
+            const auto outer = asks ? flight.from : flight.to;
+            const auto inner = asks ? flight.to : flight.from;
+            const double flown =
+                flight.held ? 0.5 : shareOfSpan(now - flight.sent, flight.due - flight.sent);
+            const double share = asks ? flown : 1 - flown;
+            const auto ink = asks ? Ink::Calm : Ink::Good;
+            if (!asks && !answers) {
+                continue;
+            }
+            if (const auto box = chooserBox(outer); box && mouthOf(inner)) {
+                dot(alongLine(exitOf(*box), *mouthOf(inner),
+                              share * (m_streams ? streamFlightShare : 1)),
+                    ink);
+            } else if (const auto target = chooserBox(inner); target && !m_streams) {
+                dot(before(*target, share), ink);
+            }
+        }
+    }
+
+    /// The newest requests to the choosers, as far apart as they came.
+    void drawStream(const Queues& moving, Instant now)
+    {
+        for (std::size_t i = 0; i < moving.sends.size(); ++i) {
+            const auto& send = *moving.sends[i];
+            const double share = shareOfSpan(now - send.at, streamSpan);
+            if (const auto box = chooserBox(send.peer); box && share < 1) {
+                dot(before(*box, share), Ink::Calm,
+                    m_sheet.subjectOf({send.node, {}, moving.sendIds[i]}));
+            }
+        }
+    }
+
+    /// Earlier requests travel up to their lanes, which stay as they are.
+    void drawReplay(const Replay& replay)
+    {
+        Queues moving;
+        readLastSends(m_sheet, replay.event, moving);
+        if (!m_streams) {
+            return drawFlights(flightsAt(replay, m_sheet.state, *m_sheet.trace), moving,
+                               replay.now);
+        }
+        drawStream(moving, replay.now);
+        for (const auto* send : moving.sends) {
+            const double share = shareOfSpan(replay.now - send->at, streamGlide);
+            if (const auto box = chooserBox(send->node); box && mouthOf(send->peer) && share < 1) {
+                dot(alongLine(exitOf(*box), *mouthOf(send->peer), share), Ink::Calm);
+            }
+        }
+    }
+
+    /// Takes the requests that have only just arrived from the end of the lane. Returns their dots.
+    std::vector<Point> takeGliding(QueueLane& lane, double goal) const
+    {
+        std::vector<Point> dots;
+        const auto mouth = *mouthOf(lane.node->id);
+        while (m_streams && !lane.arrivals.empty()) {
+            const auto arrived = lane.arrivals.back() - lane.node->clockOffset;
+            const auto send = std::ranges::find_if(m_queues.sends, [&](const trace::Event* each) {
+                return each->peer == lane.node->id && each->at <= arrived;
+            });
+            const auto box =
+                send != m_queues.sends.end() ? chooserBox((*send)->node) : std::nullopt;
+            const double share = shareOfSpan(m_sheet.options.now - arrived, streamGlide);
+            if (!box || share >= 1) {
+                break;
+            }
+            // The first half of the time is for the wire, and the second for the track.
+            const auto start = alongLine(exitOf(*box), mouth, streamFlightShare);
+            const bool isFree = lane.arrivals.size() <= lane.atWork + 1;
+            dots.push_back(share < 0.5 || !isFree
+                               ? alongLine(start, mouth, isFree ? 2 * share : share)
+                               : alongLine(mouth, {goal, mouth.y}, 2 * share - 1));
+            lane.arrivals.pop_back();
+            lane.length = lane.arrivals.size();
+        }
+        return m_sheet.options.replay ? std::vector<Point>() : dots;
+    }
+
+    void drawLane(QueueLane lane)
+    {
+        const auto& node = *lane.node;
+        const double middle = mouthOf(node.id)->y;
+        const double width = std::min(112.0, m_room.width * 0.22);
+        const double height = std::min(50.0, m_pitch - 5);
+        const Rect card{m_room.x + m_room.width - width, middle - height / 2, width, height};
+        const Rect track{m_mouth, middle - 11, card.x - 6 - m_mouth, 22};
+        const auto gliding = takeGliding(lane, card.x - 20);
+        const auto atWork =
+            std::min({lane.atWork, lane.length.value_or(0), std::uint64_t{mostDotsAtWork}});
+        const bool isFine = lane.health.empty();
+        drawCard(node, card, isFine ? Ink::Faint : lane.healthInk,
+                 {{}, lane.health, lane.healthInk, 10.5, Typeface::UiBold}, lane.briefHealth);
+        const auto patience = patienceOf(m_sheet.about);
+        for (std::uint64_t i = 0; i < atWork; ++i) {
+            const auto ink = lane.arrivals.empty()
+                ? Ink::Faint
+                : waitInk(m_sheet.options.now + node.clockOffset - lane.arrivals.front(), patience);
+            dot({card.x + card.width - 13 - (2 * flowDot + 2) * static_cast<double>(i), middle - 8},
+                ink);
+            lane.length = *lane.length - 1;
+            if (!lane.arrivals.empty()) {
+                lane.arrivals.erase(lane.arrivals.begin());
+            }
+        }
+        lane.atWork -= atWork;
+        drawQueueTrack(m_sheet, lane, track, false);
+        for (const auto centre : gliding) {
+            dot(centre, Ink::Calm);
+        }
+    }
+
+    /// A node's name, and below it a remark, or its brief form if it has no room.
+    void drawCard(const trace::NodeState& node, const Rect& box, Ink border, TextItem remark,
+                  const std::string& brief = {})
+    {
+        const bool crashed = node.life == trace::Life::Crashed;
+        const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
+        m_sheet.drawing.add(
+            RectItem{box,
+                     8,
+                     {Ink::Panel},
+                     true,
+                     {crashed ? Ink::Bad : border, 1.5, crashed ? Dash::Dashed : Dash::Solid},
+                     true},
+            subject);
+        m_sheet.text({{box.x + 8, box.centre().y - 3},
+                      m_sheet.about.nameOf(node.id),
+                      m_sheet.isLit(node.id) ? Ink::Cursor : Ink::Text,
+                      13,
+                      Typeface::UiBold},
+                     box.width - 14, subject);
+        if (!brief.empty()
+            && m_sheet.measure.width(remark.text, remark.face, 9.5) > box.width - 12) {
+            remark.text = brief;
+        }
+        remark.at = {box.x + 8, box.centre().y + 12};
+        m_sheet.text(std::move(remark), box.width - 12, subject);
+    }
+
+    Sheet& m_sheet;
+    const Queues& m_queues;
+    const std::vector<QueueLane>& m_lanes;
+    Rect m_room;
+    double m_pitch;
+    bool m_streams;
+    double m_mouth; ///< the left end of the tracks
+    std::vector<const trace::NodeState*> m_choosers{};
+};
+
+} // namespace
+
+void drawQueueFlow(Sheet& sheet, const Queues& queues, const std::vector<QueueLane>& lanes,
+                   const Rect& room, double pitch)
+{
+    QueueFlow(sheet, queues, lanes, room, pitch).draw();
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,274 @@
+#include "engine/render/boards/queue_lane.h"
+
+#include "engine/render/boards/per_node.h"
+#include "engine/render/topology/topology_load.h"
+#include "engine/trace/duration_text.h"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+
+namespace lightcone::picture {
+
+using describe::Facet;
+using describe::ShapeKind;
+using describe::Value;
+
+namespace {
+
+constexpr std::size_t mostSendsRead = 80;
+
+/// The first instant of each record in a list or map. A map by node is about nodes, not requests.
+std::vector<Instant> arrivalsIn(const Value& field)
+{
+    const auto* map = heldAs(&field, ShapeKind::Map);
+    const auto& elements = elementsOf(map != nullptr ? map : heldAs(&field, ShapeKind::List));
+    if (elements.empty()
+        || (map != nullptr && heldAs(elements.data(), ShapeKind::Node) != nullptr)) {
+        return {};
+    }
+    std::vector<Instant> arrivals;
+    for (std::size_t i = map != nullptr ? 1 : 0; i < elements.size(); i += map != nullptr ? 2 : 1) {
+        const auto& fields = elementsOf(heldAs(&elements[i], ShapeKind::Record));
+        const auto found = std::ranges::find_if(
+            fields, [](const Value& each) { return heldAs(&each, ShapeKind::Instant) != nullptr; });
+        if (found == fields.end()) {
+            return {};
+        }
+        arrivals.push_back(found->held().asInstant());
+    }
+    return arrivals;
+}
+
+/// One list of the state, or all lists together, has an element for each request.
+std::vector<Instant> arrivalsAt(const Value& state, std::uint64_t length)
+{
+    std::vector<Instant> all;
+    for (const auto& field : state.children()) {
+        auto some = arrivalsIn(field);
+        if (some.size() == length) {
+            return some;
+        }
+        all.insert(all.end(), some.begin(), some.end());
+    }
+    return all.size() == length ? all : std::vector<Instant>{};
+}
+
+std::optional<std::uint64_t> lengthOfQueue(const Value* value)
+{
+    if (value == nullptr || !value->held().exists()) {
+        return std::nullopt;
+    }
+    if (value->held().isNumber()) {
+        return static_cast<std::uint64_t>(std::clamp(amountIn(value), 0.0, 1e15));
+    }
+    return elementsOf(value).size() / (heldAs(value, ShapeKind::Map) != nullptr ? 2 : 1);
+}
+
+/// A chooser counts by the requests that it has lately sent, and its time by its share.
+void readOpinions(const Sheet& sheet, const Queues& queues, QueueLane& lane)
+{
+    double shares = 0;
+    double times = 0;
+    double timed = 0;
+    for (const auto* chooser : queues.choosers) {
+        const auto about = [&](std::string_view meaning) {
+            return valueAbout(chooser->state, sheet.path(meaning), lane.node->id, lane.place);
+        };
+        const auto sent = std::ranges::count(queues.sends, chooser->id, &trace::Event::node);
+        const double share =
+            std::clamp(amountIn(about("share")), 0.0, 1.0) * (static_cast<double>(sent) + 0.01);
+        shares += share;
+        lane.share = about("share") != nullptr ? std::optional(shares) : lane.share;
+        const auto* time = heldAs(about("time"), ShapeKind::Duration);
+        if (time != nullptr && time->asDuration() > Duration{}) {
+            times += (share + 1e-6) * static_cast<double>(time->asDuration().count());
+            timed += share + 1e-6;
+        }
+        const auto* health = heldAs(about("health"), ShapeKind::Enum);
+        if (health != nullptr && health->asUInt() > 0 && lane.health.empty()
+            && health->asUInt() < health->shape()->enumerators.size()) {
+            const auto tone = health->shape()->enumerators[health->asUInt()].tone;
+            lane.health = lane.briefHealth = sheet.words.named(health->name());
+            lane.healthInk = tone == describe::Tone::Neutral ? Ink::Muted : inkOf(tone);
+        }
+    }
+    if (timed > 0) {
+        lane.time = Duration(static_cast<std::int64_t>(std::min(times / timed, 1e18)));
+    }
+}
+
+/// What is really wrong with the node comes before what others think of it.
+void readCondition(const Sheet& sheet, QueueLane& lane)
+{
+    const auto& node = *lane.node;
+    const auto& words = sheet.words;
+    const double slower = amountIn(sheet.field(node, "slower"));
+    const auto role = roleOf(sheet.about, node, words);
+    const bool alarms = role.tone == describe::Tone::Bad || role.tone == describe::Tone::Busy;
+    auto own = node.life != trace::Life::Up          ? sheet.roleText(node).text
+        : amountIn(sheet.field(node, "failing")) > 0 ? words.said("failing")
+        : slower > 1 ? words.said(fmt::format("{:g}× slower", slower))
+        : alarms     ? role.name
+                     : "";
+    if (own.empty()) {
+        return;
+    }
+    lane.healthInk = node.life == trace::Life::Crashed ? Ink::Bad
+        : node.life != trace::Life::Up                 ? Ink::Muted
+        : alarms                                       ? inkOf(role.tone)
+                                                       : Ink::Bad;
+    lane.health = lane.health.empty() ? own : own + " · " + lane.health;
+    lane.briefHealth = std::move(own);
+}
+
+/// A request's cell changes when it arrives and when it leaves.
+Cell cellOfRequest(const Sheet& sheet, const QueueLane& lane, Instant arrived, Duration waited)
+{
+    auto read = [arrived](const Value& state) {
+        const bool has = std::ranges::any_of(state.children(), [&](const Value& field) {
+            const auto arrivals = arrivalsIn(field);
+            return std::ranges::find(arrivals, arrived) != arrivals.end();
+        });
+        return std::string(has ? "here" : "");
+    };
+    return {lane.node->id,
+            read,
+            {},
+            sheet.words.said("here for "
+                             + trace::durationText(waited, trace::Precision::Milliseconds))};
+}
+
+} // namespace
+
+void readLastSends(const Sheet& sheet, EventId last, Queues& queues)
+{
+    std::vector<std::string_view> names;
+    for (const auto& field : sheet.card.fields) {
+        if (field.meaning == "request") {
+            names.push_back(field.path);
+        }
+    }
+    const auto later = sheet.state.event.value - std::min(last, sheet.state.event).value;
+    sheet.lookBack(names.empty() ? 0 : later + 1000, [&](EventId id, const trace::Event& event) {
+        if (id <= last && event.kind == trace::Kind::Send && event.payload
+            && std::ranges::find(names, event.payload->name()) != names.end()) {
+            queues.sends.push_back(&event);
+            queues.sendIds.push_back(id);
+        }
+        return queues.sends.size() < mostSendsRead;
+    });
+}
+
+Queues queuesOf(const Sheet& sheet)
+{
+    Queues queues;
+    if (!sheet.path("choosers").empty()) {
+        queues.choosers = sheet.members("choosers");
+        std::erase_if(queues.choosers,
+                      [](const auto* node) { return node->life == trace::Life::Crashed; });
+    }
+    readLastSends(sheet, sheet.state.event, queues);
+    double shares = 0;
+    for (const auto* node : sheet.members("rows")) {
+        QueueLane lane{node, queues.lanes.size()};
+        lane.length = lengthOfQueue(sheet.field(*node, "queue", Facet::Level));
+        if (node->life == trace::Life::Crashed || node->life == trace::Life::NotStarted) {
+            lane.length = 0;
+        }
+        if (lane.length.value_or(0) > 0) {
+            lane.arrivals = arrivalsAt(node->state, *lane.length);
+            std::ranges::sort(lane.arrivals);
+            lane.atWork = lengthOfQueue(sheet.field(*node, "atWork")).value_or(0);
+        }
+        readOpinions(sheet, queues, lane);
+        readCondition(sheet, lane);
+        shares += lane.share.value_or(0);
+        queues.lanes.push_back(std::move(lane));
+    }
+    for (auto& lane : queues.lanes) {
+        lane.share = lane.share && shares > 0 ? std::optional(*lane.share / shares) : lane.share;
+    }
+    return queues;
+}
+
+std::string timeOfLane(const QueueLane& lane)
+{
+    return lane.time ? trace::durationText(*lane.time, trace::Precision::Glance) : "–";
+}
+
+void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool withHealth)
+{
+    if (!lane.length) {
+        sheet.cell(track, {CellLook::Style::Unknown}, {}, {});
+        return;
+    }
+    const auto length = *lane.length;
+    auto read = [path = std::string(sheet.path("queue", Facet::Level))](const Value& state) {
+        return std::to_string(lengthOfQueue(state.findPath(path)).value_or(0));
+    };
+    const auto whole = sheet.subjectOf({lane.node->id, std::move(read), {}, grouped(length)});
+    sheet.drawing.add(RectItem{track, track.height / 2, {Ink::Raised}, true, {Ink::Line, 1}, true},
+                      whole);
+    double left = track.x + 3;
+    const auto write = [&](const std::string& text, Ink ink) {
+        auto item =
+            fit(sheet.measure, {{left + 5, track.centre().y + 4}, text, ink, 11, Typeface::UiBold},
+                track.x + track.width - left - 24);
+        left += sheet.measure.width(item.text, item.face, item.size) + 8;
+        sheet.drawing.add(std::move(item), whole);
+    };
+    if (withHealth && !lane.health.empty()) {
+        const bool fits =
+            sheet.measure.width(lane.health, Typeface::UiBold, 11) < track.width * 0.6;
+        write(fits ? lane.health : lane.briefHealth, lane.healthInk);
+    }
+    // A queue that is too long for large dots gets its number, and fills the track with smaller
+    // ones, in two lines if need be.
+    const auto room = [&] { return std::max(0.0, track.x + track.width - 8 - left); };
+    double pitch = std::min(track.height - 3, 20.0);
+    double step = pitch;
+    int lines = 1;
+    if (static_cast<double>(length) * pitch > room()) {
+        write(grouped(length), Ink::Text);
+        const double least = std::min(9.0, (track.height - 2) / 2);
+        step = std::max(room() / static_cast<double>(length), least / 2);
+        lines = step < least ? 2 : 1;
+        pitch = std::max(step, least);
+    }
+    const auto fitting = static_cast<std::uint64_t>(room() / step + 0.01);
+    const auto patience = patienceOf(sheet.about);
+    for (std::uint64_t i = 0; i < std::min(length, fitting); ++i) {
+        const bool known = i < lane.arrivals.size();
+        // Where dots are left out, those that remain stand for all ages.
+        const auto arrived =
+            known ? lane.arrivals[i * length / std::min(length, fitting)] : Instant{};
+        const auto waited =
+            std::max(Duration{}, sheet.options.now + lane.node->clockOffset - arrived);
+
+        const Point centre{track.x + track.width - 3 - pitch / 2 - step * static_cast<double>(i),
+                           track.centre().y
+                               + (lines == 1       ? 0
+                                      : i % 2 == 0 ? -0.5
+                                                   : 0.5)
+                                   * pitch};
+        const bool isOwn = known && lines == 1;
+        const auto first = sheet.drawing.items.size();
+        sheet.drawing.add(EllipseItem{centre,
+                                      pitch * 0.38,
+                                      pitch * 0.38,
+                                      {known ? waitInk(waited, patience) : Ink::Faint},
+                                      true,
+                                      {Ink::Text, pitch / 9},
+                                      i < lane.atWork},
+                          isOwn ? sheet.subjectOf(cellOfRequest(sheet, lane, arrived, waited))
+                                : whole);
+        if (isOwn && (i == 0 || lane.arrivals[i - 1] != arrived)) {
+            sheet.drawing.name(
+                first, fmt::format("request {} {}", lane.place, (arrived - Instant{}).count()));
+        }
+        sheet.showsAges = sheet.showsAges || known;
+    }
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,509 @@
+#include "engine/analysis/requests/model.h"
+#include "engine/describe/text.h"
+#include "engine/render/boards/per_node.h"
+#include "engine/render/boards/queue_lane.h"
+#include "engine/render/drawing/meaning.h"
+#include "engine/render/topology/topology_load.h"
+#include "engine/trace/duration_text.h"
+
+#include <algorithm>
+#include <charconv>
+#include <cmath>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <functional>
+#include <map>
+#include <tuple>
+
+// The board of queues: a lane for each node that serves requests, and its figures.
+namespace lightcone::picture {
+
+using describe::Value;
+
+namespace {
+
+constexpr double queueHead = 18;
+constexpr double choicesHeight = 28;
+constexpr double leastTrack = 110;
+constexpr double leastFlow = 380;
+constexpr double flowPitch = 92;
+
+/// A figure of each lane.
+struct QueueColumn
+{
+    std::string title;
+    double width = 0;
+    std::vector<std::string> texts{};
+    std::vector<Cell> cells{};
+    std::vector<bool> alarms{};
+};
+
+/// Whether the card gives the meaning, and one of its conditions holds if it has any.
+bool queueShows(const Sheet& sheet, const std::string& meaning)
+{
+    const Scope parameters(sheet.about, &sheet.about.parameters);
+    const auto condition = meaning + "If";
+    return !sheet.path(meaning).empty() && sheet.showsField(meaning)
+        && (sheet.path(condition).empty()
+            || std::ranges::any_of(sheet.card.fields, [&](const node::FieldCard& field) {
+                   return field.meaning == condition && parameters.holds(field.path);
+               }));
+}
+
+class QueueTable
+{
+public:
+    QueueTable(Sheet& sheet, const Queues& queues)
+        : m_sheet(sheet)
+        , m_queues(queues)
+        , m_lanes(queues.lanes)
+        , m_flows(sheet.staging.board == "flow")
+    {
+        std::erase_if(m_lanes,
+                      [&](const QueueLane& lane) { return !sheet.staging.shows(lane.node->id); });
+    }
+
+    void draw()
+    {
+        const auto& body = m_sheet.body;
+        const auto all = m_lanes.size();
+        const bool hasChoices = !m_sheet.path("request").empty() && all > 1 && body.height > 170
+            && m_sheet.staging.shows("choices");
+        const double room = body.height - queueHead - (hasChoices ? choicesHeight : 0);
+        const auto most = static_cast<std::size_t>(std::max(2.0, room / (m_flows ? 38 : 19)));
+        chooseLanes(most);
+        m_pitch = std::floor(std::min(
+            m_flows ? flowPitch : 52.0,
+            room / static_cast<double>(std::max<std::size_t>(std::min(m_shown + 1, all), 1))));
+        if (m_flows) {
+            m_height = m_pitch;
+            const double right = drawColumns(body.x + leastFlow);
+            drawQueueFlow(m_sheet, m_queues, m_lanes,
+                          {body.x, y(0), right - body.x, y(m_shown) - y(0)}, m_pitch);
+        } else {
+            m_height = std::min(28.0, std::floor(m_pitch * 0.82));
+            drawLanes();
+        }
+        if (m_shown < all) {
+            m_sheet.text({{body.x, y(m_shown) + 12},
+                          m_sheet.words.said(fmt::format("{} more nodes", all - m_shown)),
+                          Ink::Muted,
+                          10.5},
+                         body.width);
+        }
+        const double top = std::min(y(std::min(m_shown + 1, all)) + 4, body.y + body.height - 22);
+        if (hasChoices && (m_sheet.options.request || m_sheet.path("waited").empty())) {
+            drawChoices(top);
+        } else if (hasChoices) {
+            drawAnswers(top);
+        }
+    }
+
+private:
+    [[nodiscard]] double y(std::size_t row) const
+    {
+        return m_sheet.body.y + queueHead + m_pitch * static_cast<double>(row);
+    }
+
+    void chooseLanes(std::size_t most)
+    {
+        std::vector<const trace::NodeState*> nodes;
+        nodes.reserve(m_lanes.size());
+        for (const auto& lane : m_lanes) {
+            nodes.push_back(lane.node);
+        }
+        nodes =
+            m_sheet.chosen(std::move(nodes), most, most - 1, [this](const trace::NodeState& node) {
+                return std::ranges::find(m_lanes, &node, &QueueLane::node)->health;
+            });
+        std::erase_if(m_lanes, [&](const QueueLane& lane) {
+            return std::ranges::count(nodes, lane.node) == 0;
+        });
+        m_shown = m_lanes.size();
+    }
+
+    void drawLanes()
+    {
+        const auto& body = m_sheet.body;
+        double names = 24;
+        for (std::size_t i = 0; i < m_shown; ++i) {
+            const auto name = m_sheet.about.nameOf(m_lanes[i].node->id);
+            names = std::max(names, m_sheet.measure.width(name, Typeface::UiBold, 13));
+        }
+        const double left = body.x + std::min(names, body.width / 4) + 8;
+        const double right = drawColumns(left + leastTrack);
+        const auto path = m_sheet.path("queue", describe::Facet::Level);
+        m_sheet.text({{left + 4, body.y + 11}, m_sheet.words.named(path), Ink::Muted, 10.5},
+                     right - left);
+        for (std::size_t i = 0; i < m_shown; ++i) {
+            drawLane(m_lanes[i], {left, y(i), right - left, m_height});
+        }
+    }
+
+    void drawLane(const QueueLane& lane, const Rect& track)
+    {
+        const auto& node = *lane.node;
+        const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
+        const double x = m_sheet.body.x;
+        const double base = track.centre().y + 4.5;
+        m_sheet.text({{x, base},
+                      m_sheet.about.nameOf(node.id),
+                      m_sheet.isLit(node.id) ? Ink::Cursor : Ink::Text,
+                      13,
+                      Typeface::UiBold},
+                     track.x - x - 6, subject);
+        drawQueueTrack(m_sheet, lane, track, true);
+        if (m_sheet.options.request && m_sheet.options.request->asks(node.id)) {
+            m_sheet.frame(track.grown(-2), Ink::Cursor);
+        }
+    }
+
+    /// Where a click on what a chooser knows about the lane's node leads.
+    [[nodiscard]] Cell cellAbout(const QueueLane& lane, const trace::NodeState* chooser,
+                                 std::string_view meaning) const
+    {
+        auto read = [path = std::string(m_sheet.path(meaning)), node = lane.node->id,
+                     place = lane.place](const Value& state) {
+            const auto* value = valueAbout(state, path, node, place);
+            return value != nullptr && value->exists() ? describe::toText(*value, {}) : "";
+        };
+        return chooser != nullptr ? Cell{chooser->id, std::move(read)} : Cell{};
+    }
+
+    void addColumn(const std::string& title, double width, std::string_view meaning,
+                   const trace::NodeState* chooser,
+                   const std::function<std::string(const QueueLane&)>& textOf)
+    {
+        auto& column = m_columns.emplace_back(QueueColumn{title});
+        column.width =
+            std::max(width, std::min(70.0, m_sheet.measure.width(title, Typeface::Ui, 10.5) + 9));
+        const auto patience = patienceOf(m_sheet.about);
+        for (std::size_t i = 0; i < m_shown; ++i) {
+            const auto& lane = m_lanes[i];
+            const bool isKnown = chooser != nullptr && chooser->state.exists();
+            const bool isChooser = std::ranges::count(m_queues.choosers, lane.node) > 0;
+            column.texts.push_back(isChooser ? "" : isKnown ? textOf(lane) : "?");
+            column.cells.push_back(cellAbout(lane, chooser, meaning));
+            column.alarms.push_back(meaning == "time" && lane.time
+                                    && waitInk(*lane.time, patience) == Ink::Bad);
+        }
+    }
+
+    /// The sum of all paths that the card gives for the meaning.
+    void addNumbers(const std::string& title, const std::string& meaning,
+                    const trace::NodeState* chooser)
+    {
+        const double factor = meaning == "score" && chooser != nullptr ? scoreFactor(*chooser) : 1;
+        addColumn(title, 30, meaning, chooser, [&](const QueueLane& lane) {
+            double sum = 0;
+            for (const auto& field : m_sheet.card.fields) {
+                sum += field.meaning == meaning
+                    ? amountIn(valueAbout(chooser->state, field.path, lane.node->id, lane.place))
+                    : 0;
+            }
+            return fmt::format("{:.0f}", std::round(sum * factor) + 0.0);
+        });
+    }
+
+    /// Scores are shown in weights, also if the chooser keeps them in parts of a request.
+    [[nodiscard]] double scoreFactor(const trace::NodeState& chooser) const
+    {
+        const auto text = m_sheet.path("scoreOfRequest");
+        std::uint64_t request = 0;
+        std::from_chars(text.data(), text.data() + text.size(), request);
+        double weights = 0;
+        for (const auto& lane : m_queues.lanes) {
+            weights += amountIn(
+                valueAbout(chooser.state, m_sheet.path("weight"), lane.node->id, lane.place));
+        }
+        return request > 0 ? weights / static_cast<double>(request) : 1;
+    }
+
+    /// The keys that a node has lately got more than once, the most frequent one first.
+    [[nodiscard]] std::string keysOf(const QueueLane& lane) const
+    {
+        std::map<std::string, int> counts;
+        for (const auto* send : m_queues.sends) {
+            if (send->peer == lane.node->id) {
+                const auto message = send->payload->describe();
+                ++counts[Scope(m_sheet.about, &message).text(m_sheet.path("key"), m_sheet.words)];
+            }
+        }
+        std::vector<std::string> keys;
+        for (int taken = 0; taken < 2 && !counts.empty(); ++taken) {
+            const auto most = std::ranges::max_element(
+                counts, [](const auto& a, const auto& b) { return a.second < b.second; });
+            if (most->second > 1) {
+                keys.push_back(most->first);
+            }
+            counts.erase(most);
+        }
+        return fmt::format("{}", fmt::join(keys, " "));
+    }
+
+    /// Makes the columns, the most important one first.
+    void chooseColumns()
+    {
+        const auto& words = m_sheet.words;
+        const auto& choosers = m_queues.choosers;
+        const auto* first = choosers.empty() ? nullptr : choosers.front();
+        if (queueShows(m_sheet, "time") && m_sheet.staging.shows("times")) {
+            addColumn(words.said("peak time"), 58, "time", first, timeOfLane);
+        }
+        if (queueShows(m_sheet, "share") && m_sheet.staging.shows("shares")) {
+            addColumn(words.said("share"), 48, "share", first,
+                      [](const QueueLane& lane) { return inPercent(lane.share.value_or(0)); });
+        }
+        for (const std::string meaning : {"weight", "score", "reported", "open"}) {
+            const bool byName = choosers.size() > 1 && meaning != "score";
+            const auto count = byName ? std::min<std::size_t>(choosers.size(), 3) : 1;
+            for (auto i = queueShows(m_sheet, meaning) ? count : 0; i > 0; --i) {
+                const auto* chooser = byName ? choosers[i - 1] : first;
+                const auto title = words.said(meaning);
+                addNumbers(byName ? m_sheet.about.nameOf(chooser->id) + " " + title : title,
+                           meaning, chooser);
+            }
+        }
+        if (queueShows(m_sheet, "key")) {
+            addColumn(words.said("often asked"), 74, {}, first,
+                      [&](const QueueLane& lane) { return keysOf(lane); });
+        }
+    }
+
+    /// Draws the columns that fit right of `least`. Returns where the tracks end.
+    double drawColumns(double least)
+    {
+        chooseColumns();
+        double right = m_sheet.body.x + m_sheet.body.width;
+        for (auto& column : m_columns) {
+            if (right - column.width < least) {
+                break;
+            }
+            m_sheet.text({{right, m_sheet.body.y + 11},
+                          column.title,
+                          Ink::Muted,
+                          10.5,
+                          Typeface::Ui,
+                          Align::Right},
+                         column.width - 2);
+            for (std::size_t i = 0; i < m_shown; ++i) {
+                m_sheet.text({{right, y(i) + m_height / 2 + 4},
+                              column.texts[i],
+                              column.alarms[i] ? Ink::Bad : Ink::Text,
+                              12,
+                              Typeface::Data,
+                              Align::Right},
+                             column.width - 2, m_sheet.subjectOf(std::move(column.cells[i])));
+            }
+            right -= column.width;
+        }
+        return right - 2;
+    }
+
+    /// The last answers to clients, the newest at the right: who served each, and how long it
+    /// waited.
+    void drawAnswers(double top)
+    {
+        constexpr double pitch = 84;
+        const auto& body = m_sheet.body;
+        const TextItem title{{body.x, top + 14}, m_sheet.words.said("waited"), Ink::Muted, 10.5};
+        const double left = body.x + m_sheet.measure.width(title.text, title.face, title.size) + 10;
+        const auto most = static_cast<std::size_t>((body.x + body.width + 3 - left) / pitch);
+        std::vector<std::tuple<EventId, NodeId, Duration>> answers;
+        m_sheet.lookBack(1000, [&](EventId id, const trace::Event& event) {
+            if (event.kind == trace::Kind::Reply && event.payload && answers.size() < most) {
+                const auto reply = event.payload->describe();
+                const Scope scope(m_sheet.about, &reply);
+                const auto* node =
+                    heldAs(scope.find(m_sheet.path("servedBy")), describe::ShapeKind::Node);
+                const auto* waited =
+                    heldAs(scope.find(m_sheet.path("waited")), describe::ShapeKind::Duration);
+                if (node != nullptr && waited != nullptr) {
+                    answers.emplace(answers.begin(), id, node->asNode(), waited->asDuration());
+                }
+            }
+            return answers.size() < most;
+        });
+        if (!answers.empty()) {
+            m_sheet.text(title, body.width);
+        }
+        Rect box{left, top, pitch - 3, 20};
+        for (const auto& [id, node, waited] : answers) {
+            const auto subject = m_sheet.subjectOf({node, {}, id});
+            m_sheet.drawing.add(RectItem{box, 5, {ownerInk(m_sheet.about, node), 0.25}}, subject);
+            m_sheet.text({{box.centre().x, top + 14},
+                          m_sheet.about.nameOf(node) + " · " + timeOfLane({.time = waited}),
+                          Ink::Text,
+                          11,
+                          Typeface::Ui,
+                          Align::Centre},
+                         box.width - 2, subject);
+            box.x += pitch;
+        }
+    }
+
+    /// The messages that took requests to a lane, the newest first.
+    [[nodiscard]] std::vector<EventId> choices() const
+    {
+        auto sends = m_queues.sendIds;
+        if (const auto& request = m_sheet.options.request; request && m_sheet.trace != nullptr) {
+            sends.assign(request->events.rbegin(), request->events.rend());
+        }
+        std::erase_if(sends, [&](EventId id) {
+            const auto& event = (*m_sheet.trace)[id];
+            return id > m_sheet.state.event || event.kind != trace::Kind::Send
+                || std::ranges::none_of(m_queues.lanes, [&](const QueueLane& lane) {
+                       return lane.node->id == event.peer;
+                   });
+        });
+        return sends;
+    }
+
+    /// The nodes that got the last requests or the shown one, in their order.
+    void drawChoices(double top)
+    {
+        const auto& body = m_sheet.body;
+        const TextItem title{
+            {body.x, top + 14},
+            m_sheet.words.said(m_sheet.options.request ? "this request went to" : "last choices"),
+            Ink::Muted,
+            10.5};
+        const double left = body.x + m_sheet.measure.width(title.text, title.face, title.size) + 10;
+        constexpr double pitch = 30;
+        auto chosen = choices();
+        const double room = std::max(body.x + body.width + 3 - left, 0.0);
+        chosen.resize(std::min(chosen.size(), static_cast<std::size_t>(room / pitch)));
+        std::ranges::reverse(chosen);
+        if (!chosen.empty()) {
+            m_sheet.text(title, body.width);
+        }
+        for (std::size_t place = 0; place < chosen.size(); ++place) {
+            const auto& send = (*m_sheet.trace)[chosen[place]];
+            const Rect box{left + pitch * static_cast<double>(place), top, pitch - 3, 20};
+            const auto subject = m_sheet.subjectOf({send.node, {}, chosen[place]});
+            m_sheet.drawing.add(RectItem{box,
+                                         5,
+                                         {ownerInk(m_sheet.about, send.peer), 0.25},
+                                         true,
+                                         {Ink::Text, 1.3},
+                                         place + 1 == chosen.size()},
+                                subject);
+            m_sheet.text({{box.centre().x, top + 14},
+                          m_sheet.about.nameOf(send.peer),
+                          Ink::Text,
+                          11,
+                          Typeface::Ui,
+                          Align::Centre},
+                         box.width - 2, subject);
+        }
+    }
+
+    Sheet& m_sheet;
+    const Queues& m_queues;
+    std::vector<QueueLane> m_lanes; ///< those that are drawn
+    bool m_flows;
+    std::vector<QueueColumn> m_columns{};
+    std::size_t m_shown = 0;
+    double m_pitch = 0;
+    double m_height = 0;
+};
+
+/// How many requests begin or are answered in a second, judged by the newest ones. Nothing if there
+/// were only a few. A request that was refused has not left through a server.
+std::optional<std::int64_t> recentRate(const Sheet& sheet, trace::Kind kind)
+{
+    constexpr std::size_t minCount = 8;
+    constexpr std::size_t maxCount = 60;
+    if (sheet.trace == nullptr) {
+        return std::nullopt;
+    }
+    const analysis::Model model(*sheet.trace, sheet.state.event);
+    const auto since = sheet.state.now - std::chrono::milliseconds(500);
+    std::vector<Instant> times;
+    if (kind == trace::Kind::Request) {
+        for (const auto id : model.begunSince(since)) {
+            times.push_back((*sheet.trace)[id].at);
+        }
+    } else {
+        for (const auto& request : model.endedIn(since, Instant::max())) {
+            if (request.isDone()) {
+                times.push_back(request.ended);
+            }
+        }
+    }
+    const auto count = std::min(times.size(), maxCount);
+    const std::chrono::duration<double> span =
+        count < minCount ? Duration{} : times.back() - times[times.size() - count];
+    if (span < std::chrono::milliseconds(10)) {
+        return std::nullopt;
+    }
+    return std::llround(static_cast<double>(count - 1) / span.count());
+}
+
+/// The counters of the nodes that send the requests, as far as they are above zero. Then how
+/// fast requests come and go.
+void drawQueueTotals(Sheet& sheet)
+{
+    const auto senders = sheet.members("senders");
+    double x = sheet.body.x;
+    const auto write = [&](std::string words, Ink ink, Typeface face) {
+        const TextItem text{{x, sheet.captionLine()}, std::move(words), ink, 12, face};
+        const double width = sheet.measure.width(text.text, text.face, text.size);
+        if (x + width <= sheet.body.x + sheet.body.width) {
+            sheet.drawing.add(text);
+            x += width + 18;
+        }
+    };
+    for (const auto& field : sheet.card.fields) {
+        if (field.meaning != "total" && field.meaning != "badTotal") {
+            continue;
+        }
+        std::uint64_t sum = 0;
+        for (const auto* node : senders) {
+            sum += numberIn(Scope(sheet.about, *node).find(field.path)).value_or(0);
+        }
+        if (sum > 0 && sheet.staging.shows("counts")) {
+            write(sheet.words.named(field.path) + " " + grouped(sum),
+                  field.meaning == "total" ? Ink::Text : Ink::Bad, Typeface::UiBold);
+        }
+    }
+    for (const auto& [kind, word] :
+         {std::pair(trace::Kind::Request, "arriving"), std::pair(trace::Kind::Reply, "leaving")}) {
+        if (const auto rate = recentRate(sheet, kind); rate && sheet.staging.shows("rates")) {
+            write(sheet.words.said(fmt::format("{}: {} a second", word, *rate)), Ink::Text,
+                  Typeface::Ui);
+        }
+    }
+}
+
+} // namespace
+
+void drawQueues(Sheet& sheet)
+{
+    const auto queues = queuesOf(sheet);
+    const bool flows = sheet.staging.board == "flow";
+    if (flows) {
+        sheet.centreBody(queueHead + choicesHeight
+                         + flowPitch * static_cast<double>(queues.lanes.size()));
+    }
+    if (flows || sheet.options.request || !drawQueueRegions(sheet, queues)) {
+        QueueTable(sheet, queues).draw();
+    }
+    drawQueueTotals(sheet);
+    std::vector<std::string> parts;
+    if (!sheet.path("atWork").empty()) {
+        parts = {sheet.words.said("dot: a request")};
+        if (!flows) {
+            parts.push_back(sheet.words.said("ring: being served"));
+        }
+    }
+    if (sheet.showsAges || !parts.empty()) {
+        const auto late =
+            std::chrono::round<std::chrono::milliseconds>(patienceOf(sheet.about) * 2 / 3);
+        parts.push_back(sheet.words.said(
+            "red: over " + trace::durationText(late, trace::Precision::Milliseconds)));
+    }
+    sheet.explain(parts);
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,544 @@
+#include "engine/render/boards/replicas_copies.h"
+#include "engine/trace/duration_text.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <fmt/format.h>
+
+// The board of replicas: a box for each copy of the data, side by side, and a row for each key.
+namespace lightcone::picture {
+
+using describe::Facet;
+using trace::Life;
+
+namespace {
+
+constexpr double leastReplicaPitch = 56;
+constexpr double readableReplicaPitch = 78;
+constexpr double replicaHead = 42;
+constexpr double replicaFoot = 34;
+constexpr double replicaRemark = 13;
+constexpr std::size_t mostSiblingsShown = 3;
+
+/// A no-op or a configuration has no key, and a read that goes through the log changes none.
+bool isWrite(const trace::About& about, const describe::Value& entry)
+{
+    const auto isRead = [&](const describe::Value& part) {
+        return part.exists() && part.kind() == describe::ShapeKind::Variant
+            && std::ranges::any_of(about.card.requests, [&](const node::RequestCard& request) {
+                   return request.readOnly && spoken(request.name) == spoken(part.name());
+               });
+    };
+    return findDeep(entry, Facet::Key) != nullptr
+        && std::ranges::none_of(elementsOf(&entry), isRead);
+}
+
+/// One key, with what each shown replica has for it.
+struct ReplicaKey
+{
+    std::string key;
+    std::vector<std::vector<HeldValue>> values{};
+    std::size_t lines = 1;
+};
+
+class Replicas
+{
+public:
+    explicit Replicas(Sheet& sheet)
+        : m_sheet(sheet)
+        , m_copies(sheet)
+        , m_isStar(sheet.path("flow") == "star")
+        , m_top(sheet.body.y + (m_isStar ? 20 : 6))
+        , m_bottom(sheet.body.y + sheet.body.height - 2)
+    {
+    }
+
+    void draw()
+    {
+        chooseReplicas();
+        chooseKeys();
+        for (std::size_t column = 0; column < m_count; ++column) {
+            drawBox(column);
+            if (m_sheet.staging.shows("lag")) {
+                drawLag(column);
+                drawLagInBytes(column);
+            }
+            drawClock(column);
+        }
+        drawFlow();
+        double y = m_top + replicaHead;
+        for (const auto& key : m_keys) {
+            drawKeyRow(key, y);
+            y += m_line * static_cast<double>(key.lines);
+        }
+        if (!m_sheet.isAsking()) {
+            conclude();
+        }
+        drawLegend();
+    }
+
+private:
+    [[nodiscard]] double remarkRoom() const { return m_copies.hasVersions() ? replicaRemark : 0; }
+
+    /// Puts those that are drawn first.
+    void chooseReplicas()
+    {
+        // Only the usual five replicas get boxes that are too narrow for some words.
+        const double width = m_sheet.body.width - 24;
+        const auto most = static_cast<std::size_t>(
+            std::max(std::min(5.0, width / leastReplicaPitch), width / readableReplicaPitch));
+        std::vector<const trace::NodeState*> nodes;
+        nodes.reserve(m_copies.replicas.size());
+        for (const auto& log : m_copies.replicas) {
+            nodes.push_back(log.node);
+        }
+        nodes = m_sheet.shown(std::move(nodes));
+        const auto all = nodes.size();
+        nodes = m_sheet.chosen(std::move(nodes), most, most);
+        m_count = nodes.size();
+        m_foldedNodes = all - m_count;
+        std::stable_partition(
+            m_copies.replicas.begin(), m_copies.replicas.end(),
+            [&](const LogRow& log) { return std::ranges::count(nodes, log.node) > 0; });
+    }
+
+    void chooseKeys()
+    {
+        const auto& body = m_sheet.body;
+        const bool hasLag = m_copies.newest() != nullptr || !m_sheet.path("lagBytes").empty();
+        const double foot = hasLag         ? replicaFoot
+            : m_sheet.path("time").empty() ? 2
+                                           : replicaFoot / 2;
+        const double height = m_bottom - m_top - replicaHead - foot;
+        const auto room = static_cast<std::size_t>(std::max(1.0, height / (21 + remarkRoom())));
+        const auto keys = m_copies.keys();
+        std::size_t lines = 0;
+        double names = 10;
+        for (const auto& key : keys) {
+            ReplicaKey row{key};
+            for (std::size_t column = 0; column < m_count; ++column) {
+                row.values.push_back(m_copies.valuesOf(m_copies.replicas[column], key));
+                row.lines = std::max(row.lines, row.values.back().size());
+            }
+            row.lines = std::min({row.lines, mostSiblingsShown, room});
+            if (lines + row.lines > room) {
+                break;
+            }
+            lines += row.lines;
+            names = std::max(names, m_sheet.measure.width(key, Typeface::Data, 13));
+            m_keys.push_back(std::move(row));
+        }
+        m_folded = std::max(keys.size(), m_copies.mostKeys()) - m_keys.size();
+        m_first = m_keys.empty() ? std::string() : m_keys.front().key;
+        std::ranges::sort(m_keys, {}, &ReplicaKey::key);
+        m_line = std::floor(std::min(
+            40 + remarkRoom(), height / static_cast<double>(std::max<std::size_t>(lines, 1))));
+        // The boxes have room for two values at least, so that they seldom change.
+        const double spare = std::max(
+            0.0, height - m_line * static_cast<double>(std::max<std::size_t>(lines, 2)) - 6);
+        m_top += std::floor(spare * 0.4);
+        m_bottom -= std::floor(spare * 0.6);
+        m_left = body.x + std::ceil(std::min(names, body.width / 5)) + 8;
+        m_gap = m_copies.view.empty() || m_isStar || m_count > 4 ? 10 : 24;
+        m_pitch =
+            std::floor(std::min(190.0,
+                                (body.x + body.width - m_left + m_gap)
+                                    / static_cast<double>(std::max<std::size_t>(m_count, 1))));
+    }
+
+    [[nodiscard]] Rect boxAt(std::size_t column) const
+    {
+        return {m_left + m_pitch * static_cast<double>(column), m_top, m_pitch - m_gap,
+                m_bottom - m_top};
+    }
+
+    /// The column of a node; m_count if it has none.
+    [[nodiscard]] std::size_t columnOf(NodeId node) const
+    {
+        std::size_t column = 0;
+        while (column < m_count && m_copies.replicas[column].node->id != node) {
+            ++column;
+        }
+        return column;
+    }
+
+    void centred(const std::string& text, const Rect& box, double y, Ink ink, double size = 10.5)
+    {
+        m_sheet.text({{box.centre().x, y}, text, ink, size, Typeface::Ui, Align::Centre},
+                     box.width - 4);
+    }
+
+    void drawBox(std::size_t column)
+    {
+        const auto& node = *m_copies.replicas[column].node;
+        const auto box = boxAt(column);
+        const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
+        const auto first = m_sheet.drawing.items.size();
+        const bool crashed = node.life == Life::Crashed;
+        m_sheet.drawing.add(
+            RectItem{box,
+                     8,
+                     {},
+                     false,
+                     {crashed ? Ink::Bad : Ink::Faint, 1, crashed ? Dash::Dashed : Dash::Solid},
+                     true});
+        m_sheet.text({{box.centre().x, box.y + 18},
+                      m_sheet.about.nameOf(node.id),
+                      m_sheet.isLit(node.id) ? Ink::Cursor : Ink::Text,
+                      13,
+                      Typeface::UiBold,
+                      Align::Centre},
+                     box.width - 4, subject);
+        auto role = m_sheet.roleText(node);
+        role.at = {box.centre().x, box.y + 32};
+        role.align = Align::Centre;
+        m_sheet.text(std::move(role), box.width - 4, subject);
+        m_sheet.drawing.name(first, fmt::format("replica {}", node.id.value));
+    }
+
+    /// The way that writes take: from the primary to each backup, or down the chain.
+    void drawFlow()
+    {
+        const Stroke stroke{Ink::Muted, 1.5};
+        const auto& view = m_copies.view;
+        for (std::size_t i = 1; i < view.size(); ++i) {
+            const auto from = columnOf(view[m_isStar ? 0 : i - 1]);
+            const auto to = columnOf(view[i]);
+            if (from == m_count || to == m_count) {
+                continue;
+            }
+            if (m_isStar) {
+                const double start = boxAt(from).centre().x;
+                const double end = boxAt(to).centre().x;
+                const double y = m_top - 15;
+                m_sheet.drawing.add(PathItem{{{start, m_top}, {start, y}, {end, y}}, stroke});
+                m_sheet.drawing.add(LineItem{{end, y}, {end, m_top - 1}, stroke, true});
+            } else {
+                const double x = boxAt(to).x;
+                m_sheet.drawing.add(
+                    LineItem{{x - m_gap + 1, m_top + 22}, {x - 1, m_top + 22}, stroke, true});
+            }
+        }
+    }
+
+    /// How many of the entries after `index` are writes; nothing if too many must be read for that,
+    /// or if a snapshot has them.
+    [[nodiscard]] std::optional<std::uint64_t> writesAfter(std::uint64_t index,
+                                                           const LogRow& log) const
+    {
+        constexpr std::uint64_t mostRead = 200;
+        if (log.last() - index > mostRead || index + 1 < log.start) {
+            return std::nullopt;
+        }
+        std::uint64_t writes = 0;
+        while (index < log.last()) {
+            const auto* entry = log.at(++index);
+            writes += entry != nullptr && isWrite(m_sheet.about, *entry) ? 1 : 0;
+        }
+        return writes;
+    }
+
+    /// "2 writes behind", or "2 behind" in a narrow box. Empty if it lacks no write.
+    [[nodiscard]] std::string behind(const LogRow& log, const LogRow& newest) const
+    {
+        const auto writes = log.last() < newest.last() ? writesAfter(log.last(), newest)
+                                                       : std::optional<std::uint64_t>(0);
+        const auto count = writes.value_or(newest.last() - log.last());
+        const auto* unit =
+            writes ? (count == 1 ? " write" : " writes") : (count == 1 ? " entry" : " entries");
+        return count == 0
+            ? ""
+            : m_sheet.words.said(grouped(count) + (m_pitch < 120 ? "" : unit) + " behind");
+    }
+
+    /// How the replica stands to the newest one, at the foot of its box.
+    void drawLag(std::size_t column)
+    {
+        const auto& log = m_copies.replicas[column];
+        const auto* newest = m_copies.newest();
+        if (newest == nullptr || !log.known) {
+            return;
+        }
+        const auto& words = m_sheet.words;
+        std::vector<std::pair<std::string, Ink>> lines;
+        const auto stray = m_copies.strayFrom(log);
+        if (stray != 0 && !m_sheet.isAsking()) {
+            lines.emplace_back(words.said("differs"), Ink::Bad);
+        } else if (auto text = behind(log, *newest); stray == 0 && !text.empty()) {
+            const auto* time = m_sheet.field(*log.node, "lagTime");
+            if (time != nullptr && time->exists() && time->kind() == describe::ShapeKind::Duration
+                && time->asDuration() >= std::chrono::milliseconds(1)) {
+                text +=
+                    ", " + trace::durationText(time->asDuration(), trace::Precision::Milliseconds);
+            }
+            lines.emplace_back(text, Ink::Cursor);
+        }
+        const bool runs = log.node->life != Life::Crashed;
+        if (!log.entries.empty() && log.isUnwritten(log.last())) {
+            const auto* brief = runs ? "unsaved" : "lost";
+            const auto* full = runs ? "not on disk" : "lost in the crash";
+            lines.emplace_back(words.said(m_pitch < 90 ? brief : full),
+                               runs ? Ink::Cursor : Ink::Bad);
+        }
+        const auto* waits = m_sheet.field(*log.node, "waitsFor", Facet::WaitingFor);
+        if (runs && !elementsOf(waits).empty() && !m_sheet.isAsking()) {
+            lines.emplace_back(fill(words.waitsFor, {shownText(*waits, m_sheet.about, words)}),
+                               Ink::Cursor);
+        }
+        if (lines.empty() && stray == 0 && runs && log.last() > 0) {
+            lines.emplace_back(
+                words.said(log.last() < newest->last() ? "all writes" : "up to date"), Ink::Good);
+        }
+        lines.resize(std::min<std::size_t>(lines.size(), 2));
+        double y = m_bottom - 8 - 13 * static_cast<double>(lines.size());
+        for (const auto& [text, ink] : lines) {
+            y += 13;
+            centred(text, boxAt(column), y, ink, 11);
+        }
+    }
+
+    void drawLagInBytes(std::size_t column)
+    {
+        const auto& log = m_copies.replicas[column];
+        const auto lag = m_copies.lagBytesOf(log);
+        const bool strays = m_copies.strays(log);
+        if (!lag || (strays && m_sheet.isAsking())) {
+            return;
+        }
+        const auto text = strays ? "differs"
+            : *lag == 0          ? "up to date"
+                                 : grouped(*lag) + (m_pitch < 120 ? " B behind" : " bytes behind");
+        const auto ink = *lag > 0 ? Ink::Cursor : Ink::Good;
+        centred(m_sheet.words.said(text), boxAt(column), m_bottom - 8, strays ? Ink::Bad : ink, 11);
+    }
+
+    /// Where time orders the versions, a wrong clock matters.
+    void drawClock(std::size_t column)
+    {
+        const auto offset = m_copies.replicas[column].node->clockOffset;
+        if (offset / std::chrono::milliseconds(1) != 0 && !m_sheet.path("time").empty()) {
+            const auto text = (offset > Duration{} ? "clock +" : "clock ")
+                + trace::durationText(offset, trace::Precision::Milliseconds);
+            centred(m_sheet.words.said(text), boxAt(column), m_bottom - 8, Ink::Cursor, 11);
+        }
+    }
+
+    [[nodiscard]] static CellLook lookOf(const HeldValue& held, bool crashed)
+    {
+        using Is = HeldValue::Is;
+        const bool settled = held.is != Is::Coming && held.is != Is::Hint;
+        const auto ink = held.is == Is::Old ? Ink::Cursor
+            : held.is == Is::Stray          ? Ink::Bad
+            : held.is == Is::Sibling        ? termInk(2 + held.sibling % 3)
+                                            : Ink::Calm;
+        CellLook look{settled ? CellLook::Style::Solid : CellLook::Style::Dashed, held.text,
+                      inkNamedBy(held.text).value_or(ink)};
+        look.struck = crashed && held.unwritten;
+        return look;
+    }
+
+    void drawKeyRow(const ReplicaKey& row, double top)
+    {
+        const double height = m_line - remarkRoom() - (m_line > 30 ? 6 : 3);
+        m_sheet.text(
+            {{m_sheet.body.x, top + height / 2 + 4.5}, row.key, Ink::Text, 13, Typeface::Data},
+            m_left - m_sheet.body.x - 6);
+        for (std::size_t column = 0; column < m_count; ++column) {
+            const auto& log = m_copies.replicas[column];
+            const auto box = boxAt(column);
+            const auto& values = row.values[column];
+            Rect rect{box.x + 5, top, box.width - 10, height};
+            if (values.empty()) {
+                const bool known = m_copies.isKnown(log);
+                m_sheet.cell(rect, {known ? CellLook::Style::Empty : CellLook::Style::Unknown}, {},
+                             {});
+            }
+            for (std::size_t line = 0; line < std::min(values.size(), row.lines); ++line) {
+                auto held = values[line];
+                if (line + 1 == row.lines && values.size() > row.lines) {
+                    held.remark =
+                        m_sheet.words.said(fmt::format("and {} more", values.size() - row.lines));
+                }
+                drawValue(held, log, row.key, rect);
+                rect.y += m_line;
+            }
+        }
+    }
+
+    void drawValue(const HeldValue& held, const LogRow& log, const std::string& key,
+                   const Rect& rect)
+    {
+        using Is = HeldValue::Is;
+        const auto node = log.node->id;
+        auto look = lookOf(held, log.node->life == Life::Crashed);
+        if (held.is == Is::Old) {
+            // Colour alone does not say it.
+            const auto word = m_sheet.words.said("old");
+            const double needed = m_sheet.measure.width(word + look.text, Typeface::Data, 12) + 12;
+            look.number = needed <= rect.width ? word : "";
+        }
+        m_hasComing = m_hasComing || held.is == Is::Coming;
+        m_sheet.cell(rect, look, fmt::format("{} {} {}", node.value, key, held.remark),
+                     {node, m_copies.readerOf(key, held.is), {}, key + ": " + held.text});
+        if (held.unwritten && !look.struck) {
+            m_sheet.drawing.add(
+                MarkItem{Mark::Disk, {rect.x + rect.width - 3, rect.y + 1}, 13, Ink::Cursor});
+        }
+        centred(held.remark, rect.grown(5), rect.y + rect.height + 11,
+                held.is == Is::Hint ? Ink::Calm : Ink::Muted, 10);
+    }
+
+    void tell(const std::string& text, Ink ink)
+    {
+        m_sheet.caption(m_sheet.words.said(text), ink, m_sheet.body.x);
+    }
+
+    void conclude()
+    {
+        for (const auto& node : m_sheet.state.nodes) {
+            if (const auto lost = numberIn(m_sheet.field(node, "lost")).value_or(0); lost > 0) {
+                tell(fmt::format("acknowledged writes lost: {}", lost), Ink::Bad);
+            }
+        }
+        for (const auto& log : m_copies.replicas) {
+            if (m_copies.strays(log)) {
+                tell(m_sheet.about.nameOf(log.node->id) + " has another history", Ink::Bad);
+            }
+        }
+        const auto first = std::ranges::find(m_keys, m_first, &ReplicaKey::key);
+        if (first != m_keys.end()) {
+            tellOfKey(*first);
+        }
+        tellOfQuorums();
+    }
+
+    void tellOfKey(const ReplicaKey& row)
+    {
+        using Is = HeldValue::Is;
+        std::string old;
+        bool hasSiblings = false;
+        for (std::size_t column = 0; column < m_count; ++column) {
+            const auto& values = row.values[column];
+            const auto has = [&](Is is) {
+                return std::ranges::find(values, is, &HeldValue::is) != values.end();
+            };
+            hasSiblings = hasSiblings || has(Is::Sibling);
+            old +=
+                has(Is::Old) ? " " + m_sheet.about.nameOf(m_copies.replicas[column].node->id) : "";
+        }
+        const auto* newest = m_copies.newest();
+        if (hasSiblings) {
+            tell(fmt::format("versions of {} that have not seen each other", row.key), Ink::Strong);
+        } else if (newest != nullptr && !m_sheet.options.request) {
+            tellOfNewestWrite(*newest);
+        } else if (!old.empty()) {
+            tell(fmt::format("{} is old on{}", row.key, old), Ink::Cursor);
+        } else if (m_copies.differIn(row.key)) {
+            tell(fmt::format("the copies of {} differ", row.key), Ink::Cursor);
+        }
+    }
+
+    void tellOfNewestWrite(const LogRow& newest)
+    {
+        // A log may end with entries that write no key.
+        constexpr std::uint64_t furthest = 16;
+        auto index = newest.last();
+        const auto* entry = newest.at(index);
+        while (entry != nullptr && !isWrite(m_sheet.about, *entry)) {
+            entry = newest.last() - index < furthest ? newest.at(--index) : nullptr;
+        }
+        if (entry == nullptr) {
+            return;
+        }
+        const auto disks = std::ranges::count_if(m_copies.replicas, [&](const LogRow& log) {
+            const auto* own = log.at(index);
+            return index < log.start
+                || (own != nullptr && entryEpoch(*own) == entryEpoch(*entry)
+                    && !log.isUnwritten(index));
+        });
+        const auto all = m_copies.replicas.size();
+        tell(fmt::format("{} is on {} of {} disks", shownText(*entry, m_sheet.about, m_sheet.words),
+                         disks, all),
+             static_cast<std::size_t>(disks) == all ? Ink::Good : Ink::Cursor);
+    }
+
+    [[nodiscard]] std::optional<std::uint64_t> parameter(std::string_view meaning) const
+    {
+        return numberIn(Scope(m_sheet.about, nullptr).find(m_sheet.path(meaning)));
+    }
+
+    /// Names an operation that lacks answers.
+    void tellOfQuorums()
+    {
+        for (const auto& log : m_copies.replicas) {
+            const auto& pairs = elementsOf(m_sheet.field(*log.node, "operations"));
+            if (pairs.size() < 2 || log.node->life != Life::Up) {
+                continue;
+            }
+            const Scope operation(m_sheet.about, &pairs.back());
+            const bool reads = operation.holds(m_sheet.path("reading"));
+            const auto needed = parameter(reads ? "readQuorum" : "writeQuorum");
+            if (needed && operation.holds(m_sheet.path("open"))) {
+                const auto answers =
+                    operation.text(m_sheet.path(reads ? "readAnswers" : "writeAnswers"), {});
+                tell(fmt::format("{} has {} of {} answers", m_sheet.about.nameOf(log.node->id),
+                                 answers, *needed),
+                     Ink::Cursor);
+                return;
+            }
+        }
+    }
+
+    void drawLegend()
+    {
+        const auto& words = m_sheet.words;
+        std::vector<std::string> parts;
+        if (m_folded > 0) {
+            parts.push_back(words.said(
+                m_folded == 1 ? "1 more key" : fmt::format("{} more keys", grouped(m_folded))));
+        }
+        if (m_foldedNodes > 0) {
+            parts.push_back(words.said(fmt::format("{} more nodes", m_foldedNodes)));
+        }
+        if (m_hasComing) {
+            parts.push_back(words.said("dashed: received, not yet confirmed"));
+        }
+        if (parameter("readQuorum") && parameter("writeQuorum")) {
+            parts.push_back(
+                words.said(fmt::format("a write needs {}, a read {}", *parameter("writeQuorum"),
+                                       *parameter("readQuorum"))));
+        }
+        if (m_keys.empty()) {
+            const bool known = std::ranges::all_of(
+                m_copies.replicas, [&](const LogRow& log) { return m_copies.isKnown(log); });
+            parts.push_back(words.said(known ? "no data yet" : "unknown"));
+        }
+        m_sheet.explain(parts);
+    }
+
+    Sheet& m_sheet;
+    Copies m_copies;
+    bool m_isStar;
+    double m_top;
+    double m_bottom;
+    std::vector<ReplicaKey> m_keys{};
+    std::string m_first{}; ///< the key that matters most
+    std::size_t m_folded = 0; ///< keys, at least
+    std::size_t m_count = 0; ///< of the replicas that fit
+    std::size_t m_foldedNodes = 0;
+    double m_left = 0;
+    double m_pitch = 0;
+    double m_gap = 0;
+    double m_line = 0; ///< the height of one value, with its gap
+    bool m_hasComing = false;
+};
+
+} // namespace
+
+void drawReplicas(Sheet& sheet)
+{
+    Replicas(sheet).draw();
+}
+
+} // namespace lightcone::picture

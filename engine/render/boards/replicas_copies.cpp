@@ -1,0 +1,394 @@
+#include "engine/render/boards/replicas_copies.h"
+
+#include "engine/describe/text.h"
+#include "engine/trace/duration_text.h"
+
+#include <algorithm>
+#include <set>
+
+namespace lightcone::picture {
+
+using describe::Facet;
+using describe::ShapeKind;
+using describe::Value;
+
+namespace {
+
+// A frame must stay cheap with a million keys, so only the front of a store and the end of a log
+// are searched.
+constexpr std::size_t replicaKeysRead = 32;
+constexpr std::uint64_t replicaEntriesRead = 32;
+
+bool isReplicaKind(const Value* value, ShapeKind kind)
+{
+    return value != nullptr && value->held().exists() && value->held().kind() == kind;
+}
+
+/// The map of a store, which may be a record around it; nullptr if it has none.
+const Value* replicaMapIn(const Value* store)
+{
+    if (isReplicaKind(store, ShapeKind::Record)) {
+        const auto contents = store->held().shape()->contents();
+        const auto& fields = elementsOf(store);
+        store = contents && *contents < fields.size() ? &fields[*contents] : nullptr;
+    }
+    return isReplicaKind(store, ShapeKind::Map) ? store : nullptr;
+}
+
+std::string replicaKeyText(const Value* key)
+{
+    return key == nullptr                     ? std::string()
+        : isReplicaKind(key, ShapeKind::Text) ? key->held().asText()
+                                              : describe::toText(*key);
+}
+
+/// Large maps are ordered by their keys.
+const Value* replicaValueAt(const Value* map, const std::string& key)
+{
+    const auto& pairs = elementsOf(map);
+    std::size_t low = 0;
+    std::size_t high = pairs.size() / 2;
+    while (high - low > replicaKeysRead && isReplicaKind(&pairs.front(), ShapeKind::Text)) {
+        const auto middle = low + (high - low) / 2;
+        (replicaKeyText(&pairs[2 * middle]) <= key ? low : high) = middle;
+    }
+    for (; low < high; ++low) {
+        if (replicaKeyText(&pairs[2 * low]) == key) {
+            return &pairs[2 * low + 1];
+        }
+    }
+    return nullptr;
+}
+
+/// What a write leaves behind; nullptr for a deletion. A swap names the old value first.
+const Value* replicaContentOf(const Value& entry, int depth = 4)
+{
+    const Value* content = nullptr;
+    if (depth == 0 || !isReplicaKind(&entry, ShapeKind::Record)) {
+        return nullptr;
+    }
+    const auto& fields = entry.held().shape()->fields;
+    const auto& values = elementsOf(&entry);
+    for (std::size_t i = 0; i < fields.size() && i < values.size(); ++i) {
+        const auto* own =
+            fields[i].facet == Facet::Content ? &values[i] : replicaContentOf(values[i], depth - 1);
+        content = own != nullptr ? own : content;
+    }
+    return content;
+}
+
+} // namespace
+
+Copies::Copies(const Sheet& sheet)
+    : m_sheet(sheet)
+{
+    for (const auto* node : sheet.members("rows")) {
+        replicas.push_back(logOf(sheet, *node));
+    }
+    std::uint64_t newestView = 0;
+    for (const auto& node : sheet.state.nodes) {
+        const auto& members = elementsOf(sheet.field(node, "order", Facet::Order));
+        const auto epoch = numberIn(sheet.field(node, "epoch", Facet::Epoch)).value_or(0);
+        if (members.empty() || (!view.empty() && epoch <= newestView)) {
+            continue;
+        }
+        newestView = epoch;
+        view.clear();
+        for (const auto& member : members) {
+            if (isReplicaKind(&member, ShapeKind::Node)) {
+                view.push_back(member.held().asNode());
+            }
+        }
+    }
+    if (sheet.path("flow") != "star") {
+        std::stable_sort(replicas.begin(), replicas.end(), [&](const auto& a, const auto& b) {
+            return std::ranges::find(view, a.node->id) < std::ranges::find(view, b.node->id);
+        });
+    }
+}
+
+const LogRow* Copies::newest() const
+{
+    if (hasVersions() || m_sheet.path("log", Facet::Log).empty() || replicas.empty()) {
+        return nullptr;
+    }
+    if (const auto* leader = leaderAmong(m_sheet, replicas)) {
+        return leader;
+    }
+    return &*std::ranges::max_element(replicas, {}, [](const LogRow& log) {
+        const auto* entry = log.at(log.last());
+        return std::pair(entry != nullptr ? entryEpoch(*entry) : 0, log.last());
+    });
+}
+
+std::uint64_t Copies::strayFrom(const LogRow& log) const
+{
+    const auto* leader = leaderAmong(m_sheet, replicas);
+    return leader != nullptr && leader != &log ? firstReplaced(log, *leader) : 0;
+}
+
+bool Copies::strays(const LogRow& log) const
+{
+    const auto condition = m_sheet.path("strays");
+    return condition.empty() ? strayFrom(log) != 0
+                             : Scope(m_sheet.about, *log.node).holds(condition);
+}
+
+std::optional<std::uint64_t> Copies::lagBytesOf(const LogRow& log) const
+{
+    const bool known =
+        log.node->life == trace::Life::Up && leaderAmong(m_sheet, replicas) != nullptr;
+    return known ? numberIn(m_sheet.field(*log.node, "lagBytes")) : std::nullopt;
+}
+
+const Value* Copies::storeOf(const LogRow& log) const
+{
+    return replicaMapIn(m_sheet.field(*log.node, "store", Facet::Store));
+}
+
+bool Copies::isKnown(const LogRow& log) const
+{
+    return storeOf(log) != nullptr || log.node->life == trace::Life::NotStarted;
+}
+
+std::size_t Copies::mostKeys() const
+{
+    std::size_t most = 0;
+    for (const auto& log : replicas) {
+        most = std::max(most, elementsOf(storeOf(log)).size() / 2);
+    }
+    return most;
+}
+
+std::vector<std::string> Copies::keys() const
+{
+    std::vector<std::string> keys;
+    if (const auto& request = m_sheet.options.request; request && !request->key.empty()) {
+        return {request->key};
+    }
+    std::set<std::string> seen;
+    const auto add = [&](const Value* key) {
+        if (key != nullptr && keys.size() < 2 * replicaKeysRead
+            && seen.insert(replicaKeyText(key)).second) {
+            keys.push_back(replicaKeyText(key));
+        }
+    };
+    for (std::uint64_t back = 0; back < replicaEntriesRead / 4; ++back) {
+        for (const auto& log : replicas) {
+            const auto* entry = log.at(log.last() - back);
+            add(entry != nullptr ? findDeep(*entry, Facet::Key) : nullptr);
+        }
+    }
+    for (const auto& log : replicas) {
+        const auto& hints = elementsOf(m_sheet.field(*log.node, "hints"));
+        for (std::size_t i = 0; i + 1 < hints.size() && i < replicaKeysRead; i += 2) {
+            add(hints[i].findPath(m_sheet.path("hintKey")));
+        }
+    }
+    const auto urgent = static_cast<std::ptrdiff_t>(keys.size());
+    for (const auto& log : replicas) {
+        const auto& pairs = elementsOf(storeOf(log));
+        for (std::size_t i = 0; i + 1 < pairs.size() && i < 2 * replicaKeysRead; i += 2) {
+            add(&pairs[i]);
+        }
+    }
+    std::stable_partition(keys.begin() + urgent, keys.end(),
+                          [&](const std::string& key) { return differIn(key); });
+    return keys;
+}
+
+bool Copies::differIn(const std::string& key) const
+{
+    const Value* first = nullptr;
+    return std::ranges::any_of(replicas, [&](const LogRow& log) {
+        const auto* own = replicaValueAt(storeOf(log), key);
+        first = first != nullptr ? first : own;
+        return own != nullptr && *own != *first;
+    });
+}
+
+std::string Copies::textOf(const Value* value) const
+{
+    if (value == nullptr || value->isEmptyOptional()) {
+        return m_sheet.words.said("deleted");
+    }
+    return shownText(*value, m_sheet.about, m_sheet.words);
+}
+
+std::uint64_t Copies::lastWriteOf(const LogRow& log, const std::string& key) const
+{
+    for (auto index = log.last(); index >= log.start && log.last() - index < replicaEntriesRead;
+         --index) {
+        const auto* entry = log.at(index);
+        const auto* written = entry != nullptr ? findDeep(*entry, Facet::Key) : nullptr;
+        if (written != nullptr && replicaKeyText(written) == key) {
+            return index;
+        }
+    }
+    return 0;
+}
+
+bool Copies::isComing(const LogRow& log, std::uint64_t index) const
+{
+    const auto applied = numberIn(m_sheet.field(*log.node, "applied", Facet::Applied));
+    return applied && index > *applied;
+}
+
+std::string Copies::finalValueOf(const LogRow& log, const std::string& key) const
+{
+    const auto index = lastWriteOf(log, key);
+    const auto* value =
+        isComing(log, index) ? replicaContentOf(*log.at(index)) : replicaValueAt(storeOf(log), key);
+    return value != nullptr ? textOf(value) : std::string();
+}
+
+std::vector<HeldValue> Copies::valuesOf(const LogRow& log, const std::string& key) const
+{
+    if (hasVersions()) {
+        return judgeVersions(log, key);
+    }
+    const auto* stored = replicaValueAt(storeOf(log), key);
+    const auto index = lastWriteOf(log, key);
+    HeldValue held{stored != nullptr ? textOf(stored) : std::string()};
+    if (isComing(log, index)) {
+        held.text += (held.text.empty() ? "→ " : " → ") + textOf(replicaContentOf(*log.at(index)));
+        held.is = HeldValue::Is::Coming;
+    } else if (stored == nullptr) {
+        return {};
+    }
+    held.unwritten = index != 0 && log.isUnwritten(index);
+    const auto* best = newest();
+    if (const auto stray = strayFrom(log); stray != 0 && index >= stray) {
+        held.is = m_sheet.isAsking() ? held.is : HeldValue::Is::Stray;
+    } else if (best != nullptr && isKnown(*best) && held.is == HeldValue::Is::Current
+               && finalValueOf(*best, key) != held.text) {
+        held.is = HeldValue::Is::Old;
+    } else if (const auto lag = lagBytesOf(log);
+               lag && finalValueOf(*leaderAmong(m_sheet, replicas), key) != held.text) {
+        // Copies are polled one after the other, so one that does not lag may even be ahead.
+        held.is = strays(log) && !m_sheet.isAsking() ? HeldValue::Is::Stray
+            : *lag > 0                               ? HeldValue::Is::Old
+                                                     : held.is;
+    }
+    return {held};
+}
+
+std::vector<Copies::Version> Copies::versionsOf(const LogRow& log, const std::string& key) const
+{
+    std::vector<Version> versions;
+    const auto add = [&](const Value* list, NodeId owner) {
+        for (const auto& version : elementsOf(list)) {
+            if (versions.size() < replicaKeysRead) {
+                versions.push_back({&version, owner});
+            }
+        }
+    };
+    add(replicaValueAt(storeOf(log), key), {});
+    const auto& hints = elementsOf(m_sheet.field(*log.node, "hints"));
+    for (std::size_t i = 0; i + 1 < hints.size() && i < 2 * replicaKeysRead; i += 2) {
+        const auto* owner = hints[i].findPath(m_sheet.path("hintOwner"));
+        if (isReplicaKind(owner, ShapeKind::Node)
+            && replicaKeyText(hints[i].findPath(m_sheet.path("hintKey"))) == key) {
+            add(&hints[i + 1], owner->held().asNode());
+        }
+    }
+    return versions;
+}
+
+bool Copies::replaces(const Value& newer, const Value& older) const
+{
+    const auto at = [&](const Value& version, std::string_view meaning) {
+        const auto path = m_sheet.path(meaning);
+        return path.empty() ? nullptr : version.findPath(path);
+    };
+    if (isReplicaKind(at(newer, "time"), ShapeKind::Instant)
+        && isReplicaKind(at(older, "time"), ShapeKind::Instant)) {
+        return at(newer, "time")->held().asInstant() > at(older, "time")->held().asInstant();
+    }
+    const auto* dot = at(older, "dot");
+    const auto& parts = elementsOf(dot);
+    if (parts.size() != 2 || !isReplicaKind(&parts.front(), ShapeKind::Node)) {
+        return false;
+    }
+    const auto upTo = numberIn(entryFor(at(newer, "seenUpTo"), parts.front().held().asNode()));
+    const auto& others = elementsOf(at(newer, "seenBeyond"));
+    return (upTo && *upTo >= numberIn(&parts.back()))
+        || std::ranges::find(others, *dot) != others.end();
+}
+
+std::vector<HeldValue> Copies::judgeVersions(const LogRow& log, const std::string& key) const
+{
+    const auto own = versionsOf(log, key);
+    std::vector<Version> all;
+    for (const auto& other : replicas) {
+        const auto theirs = versionsOf(other, key);
+        all.insert(all.end(), theirs.begin(), theirs.end());
+    }
+    const auto isOld = [&](const Version& version) {
+        return std::ranges::any_of(
+            all, [&](const Version& other) { return replaces(*other.value, *version.value); });
+    };
+    std::vector<const Value*> current;
+    const auto placeOf = [&](const Version& version) {
+        return std::ranges::find_if(current,
+                                    [&](const Value* each) { return *each == *version.value; });
+    };
+    for (const auto& version : all) {
+        if (placeOf(version) == current.end() && !isOld(version)) {
+            current.push_back(version.value);
+        }
+    }
+    std::vector<HeldValue> values;
+    for (const auto& version : own) {
+        const Scope scope(m_sheet.about, version.value);
+        HeldValue held{textOf(findDeep(*version.value, Facet::Content))};
+        held.remark = scope.say(m_sheet.path("version"), m_sheet.words);
+        // Timestamps may be a nanosecond apart. Wide boxes have room for all digits.
+        const auto* time =
+            m_sheet.path("time").empty() ? nullptr : scope.find(m_sheet.path("time"));
+        if (time != nullptr && isReplicaKind(time, ShapeKind::Instant) && replicas.size() <= 4) {
+            const auto since = time->held().asInstant().time_since_epoch();
+            held.remark = trace::durationText(since, trace::Precision::ExactMilliseconds);
+        }
+        if (version.heldFor) {
+            held.is = HeldValue::Is::Hint;
+            held.remark = m_sheet.words.said("kept for " + m_sheet.about.nameOf(version.heldFor));
+        } else if (placeOf(version) == current.end()) {
+            held.is = HeldValue::Is::Old;
+        } else if (current.size() > 1) {
+            held.is = HeldValue::Is::Sibling;
+            held.sibling = static_cast<std::size_t>(placeOf(version) - current.begin());
+        }
+        values.push_back(std::move(held));
+    }
+    return values;
+}
+
+std::function<std::string(const Value&)> Copies::readerOf(const std::string& key,
+                                                          HeldValue::Is is) const
+{
+    const bool isHint = is == HeldValue::Is::Hint;
+    if (isHint || is == HeldValue::Is::Coming) {
+        // The newest element of the hints or of the log that is about the key.
+        return [key, isHint, hintKey = std::string(m_sheet.path("hintKey")),
+                path = std::string(isHint ? m_sheet.path("hints")
+                                          : m_sheet.path("log", Facet::Log))](const Value& state) {
+            const auto& elements = elementsOf(state.findPath(path));
+            const std::size_t step = isHint ? 2 : 1;
+            for (auto end = elements.size(); end >= step; end -= step) {
+                const auto& about = elements[end - step];
+                if (replicaKeyText(isHint ? about.findPath(hintKey) : findDeep(about, Facet::Key))
+                    == key) {
+                    return describe::toText(elements[end - 1]);
+                }
+            }
+            return std::string();
+        };
+    }
+    return [key, path = std::string(m_sheet.path("store", Facet::Store))](const Value& state) {
+        const auto* value = replicaValueAt(replicaMapIn(state.findPath(path)), key);
+        return value != nullptr ? describe::toText(*value) : std::string();
+    };
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,382 @@
+#include "engine/render/boards/sheet.h"
+
+#include "engine/analysis/requests/requests.h"
+#include "engine/render/drawing/absence.h"
+#include "engine/render/topology/topology_fold.h"
+#include "engine/trace/capabilities.h"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+#include <set>
+#include <tuple>
+
+namespace lightcone::picture {
+
+using describe::Facet;
+using trace::Life;
+
+namespace {
+
+constexpr double sheetMargin = 14;
+constexpr double titleHeight = 34;
+constexpr double captionHeight = 26;
+constexpr double leastPitch = 17;
+constexpr double roleRoom = 70;
+
+/// Under traffic all logs differ by a few entries.
+std::set<NodeId> nodesFarBehind(const Sheet& sheet,
+                                const std::vector<const trace::NodeState*>& nodes)
+{
+    constexpr std::uint64_t usual = 8;
+    std::map<NodeId, std::uint64_t> ends;
+    std::uint64_t longest = 0;
+    for (const auto* node : nodes) {
+        ends[node->id] = numberIn(sheet.field(*node, "start", Facet::LogStart)).value_or(1)
+            + elementsOf(sheet.field(*node, "log", Facet::Log)).size();
+        longest = std::max(longest, ends[node->id]);
+    }
+    std::set<NodeId> behind;
+    for (const auto& [node, end] : ends) {
+        if (longest - end > usual) {
+            behind.insert(node);
+        }
+    }
+    return behind;
+}
+
+} // namespace
+
+Sheet::Sheet(const trace::About& theAbout, const trace::ClusterState& theState,
+             const trace::Trace* theTrace, const TopologyOptions& theOptions,
+             const TextMeasure& theMeasure, const node::BoardCard& theCard)
+    : about(theAbout)
+    , state(theState)
+    , trace(theTrace)
+    , options(theOptions)
+    , measure(theMeasure)
+    , words(theOptions.words)
+    , card(theCard)
+    , staging(stagingOf(theOptions.words))
+    , body{sheetMargin, titleHeight, options.width - 2 * sheetMargin,
+           options.height - titleHeight - captionHeight}
+{
+}
+
+std::string_view Sheet::path(std::string_view meaning) const
+{
+    const auto found = std::ranges::find(card.fields, meaning, &node::FieldCard::meaning);
+    return found != card.fields.end() ? found->path : std::string_view();
+}
+
+std::string_view Sheet::path(std::string_view meaning, Facet facet) const
+{
+    const auto given = path(meaning);
+    const auto& shape = about.card.state;
+    const auto index =
+        given.empty() && shape && facet != Facet::None ? shape->fieldWith(facet) : std::nullopt;
+    return index ? shape->fields[*index].name : given;
+}
+
+const describe::Value* Sheet::field(const trace::NodeState& node, std::string_view meaning,
+                                    Facet facet) const
+{
+    const auto where = path(meaning, facet);
+    return where.empty() ? nullptr : Scope(about, node).find(where);
+}
+
+std::vector<const trace::NodeState*> Sheet::members(std::string_view meaning) const
+{
+    std::vector<const trace::NodeState*> nodes;
+    for (const auto& member : about.members) {
+        const auto* node = state.node(member.id);
+        if (node != nullptr && (!member.spare || node->life != Life::NotStarted)
+            && Scope(about, *node).holds(path(meaning))) {
+            nodes.push_back(node);
+        }
+    }
+    return nodes;
+}
+
+std::vector<const trace::NodeState*> Sheet::shown(std::vector<const trace::NodeState*> nodes) const
+{
+    std::erase_if(nodes, [&](const trace::NodeState* node) { return !staging.shows(node->id); });
+    return nodes;
+}
+
+std::string Sheet::ownNameOf(NodeId node) const
+{
+    auto name = about.nameOf(node);
+    const auto renamed = std::ranges::find(staging.nodeWords, name, &Renames::value_type::second);
+    return renamed != staging.nodeWords.end() ? renamed->first : name;
+}
+
+bool Sheet::showsField(std::string_view meaning, Facet facet) const
+{
+    return staging.showsField(path(meaning, facet));
+}
+
+void Sheet::centreBody(double height)
+{
+    if (!staging.timelinePicture && height < body.height) {
+        body.y += std::floor((body.height - height) / 2);
+        body.height = height;
+    }
+}
+
+std::vector<const trace::NodeState*>
+Sheet::chosen(std::vector<const trace::NodeState*> nodes, std::size_t room, std::size_t most,
+              const std::function<std::string(const trace::NodeState&)>& more) const
+{
+    constexpr std::size_t leastShown = 5;
+    if (nodes.size() <= room) {
+        return nodes;
+    }
+    auto likeness = likenessOf(about, state, options);
+    const auto behind = nodesFarBehind(*this, nodes);
+    std::map<std::string, std::size_t> sizes;
+    for (const auto* node : nodes) {
+        likeness[node->id] += (behind.contains(node->id) ? "!" : " ") + (more ? more(*node) : "");
+        ++sizes[likeness[node->id]];
+    }
+    // One of each kind comes before the second of any, and rare kinds come before common ones.
+    std::map<std::string, std::size_t> seen;
+    std::vector<std::tuple<int, std::size_t, std::size_t, NodeId>> ranked;
+    std::size_t needed = 0;
+    for (const auto* node : nodes) {
+        const auto& kind = likeness[node->id];
+        const bool isFirst = ++seen[kind] == 1;
+        const bool isAsked = options.request && options.request->nodes.size() < nodes.size()
+            && options.request->asks(node->id);
+        const int rank = node->id == options.selected         ? 0
+            : isAsked || isAlwaysDrawn(about, *node, options) ? 1
+            : isFirst                                         ? 2
+            : 2 * sizes[kind] <= nodes.size()                 ? 3
+                                                              : 4;
+        needed += rank < 4 ? 1 : 0;
+        ranked.emplace_back(rank, sizes[kind], ranked.size(), node->id);
+    }
+    std::ranges::sort(ranked);
+    ranked.resize(std::min(most, std::max(needed, leastShown)));
+    std::erase_if(nodes, [&](const trace::NodeState* node) {
+        return std::ranges::none_of(
+            ranked, [&](const auto& each) { return std::get<NodeId>(each) == node->id; });
+    });
+    return nodes;
+}
+
+bool Sheet::isLit(NodeId node) const
+{
+    return std::ranges::find(options.lit.nodes, node) != options.lit.nodes.end();
+}
+
+void Sheet::text(TextItem item, double room, const Subject& subject)
+{
+    item = fit(measure, std::move(item), room);
+    if (!item.text.empty()) {
+        drawing.add(std::move(item), subject);
+    }
+}
+
+TextItem Sheet::roleText(const trace::NodeState& node) const
+{
+    const bool isUnheard = std::ranges::count(options.unheard, node.id) > 0;
+    if (node.life == Life::Crashed || (node.life != Life::Up && !isUnheard)) {
+        const auto down = absenceWords(about, trace, node.id, state.event, words).state;
+        return {{},
+                node.life == Life::Crashed ? down
+                    : node.life == Life::Paused
+                    ? words.isPaused
+                    : unstartedWords(about, trace, node.id, state.event, words),
+                node.life == Life::Crashed ? Ink::Bad : Ink::Muted,
+                10.5};
+    }
+    if (isUnheard) {
+        const bool isLog = trace::capabilitiesOf(about).readsLines;
+        return {{}, words.said(isLog ? "no later line" : "no answer"), Ink::Muted, 10.5};
+    }
+    const auto& covered = options.covered;
+    if (std::ranges::find(covered, path("role", Facet::Role)) != covered.end()) {
+        return {};
+    }
+    const auto role = roleOf(about, node, words);
+    const bool plain = role.tone == describe::Tone::Neutral || role.tone == describe::Tone::Calm;
+    const bool repeatsName = role.name == about.nameOf(node.id);
+    return {{}, repeatsName ? "" : role.name, plain ? Ink::Muted : inkOf(role.tone), 10.5};
+}
+
+Rows Sheet::rows(std::vector<const trace::NodeState*> nodes, double top, double bottom)
+{
+    const auto most = static_cast<std::size_t>(std::max(2.0, (bottom - top) / leastPitch));
+    nodes = shown(std::move(nodes));
+    const auto all = nodes.size();
+    nodes = chosen(std::move(nodes), most, most - 1);
+    const auto count = static_cast<double>(
+        std::clamp<std::size_t>(nodes.size() + 1, 1, std::max<std::size_t>(all, 1)));
+    const double pitch = std::floor(std::min(widestPitch, (bottom - top) / count));
+    const bool twoLines = pitch >= 28;
+    double names = 0;
+    for (const auto* node : nodes) {
+        names = std::max(names, measure.width(about.nameOf(node->id), Typeface::UiBold, 12.5));
+    }
+    names = std::min(names, body.width / 4);
+    const double gutter = twoLines ? std::max(names, roleRoom) : names + 6 + roleRoom;
+    Rows rows{std::move(nodes),
+              std::ceil(body.x + gutter + 6),
+              body.x + body.width,
+              top,
+              pitch,
+              std::min(30.0, std::floor(pitch * 0.76))};
+    for (std::size_t i = 0; i < rows.nodes.size(); ++i) {
+        const auto& node = *rows.nodes[i];
+        const Subject subject{Subject::Kind::Node, node.lastStep, node.id};
+        auto role = roleText(node);
+        const double middle = rows.y(i) + rows.height / 2;
+        const double base = twoLines && !role.text.empty() ? middle - 2 : middle + 4.5;
+        text({{body.x, base},
+              about.nameOf(node.id),
+              isLit(node.id) ? Ink::Cursor : Ink::Text,
+              12.5,
+              Typeface::UiBold},
+             names + 1, subject);
+        role.at = twoLines ? Point{body.x, base + 12} : Point{body.x + names + 6, base};
+        text(std::move(role), (twoLines ? gutter : roleRoom) + 4, subject);
+    }
+    if (rows.nodes.size() < all) {
+        text({{body.x, rows.y(rows.nodes.size()) + 11},
+              words.said(fmt::format("{} more nodes", all - rows.nodes.size())),
+              Ink::Muted,
+              10.5},
+             body.width);
+    }
+    return rows;
+}
+
+Subject Sheet::subjectOf(Cell cell)
+{
+    cells.push_back(std::move(cell));
+    return {Subject::Kind::Cell, cells.back().event, cells.back().node, {}, cells.size() - 1};
+}
+
+void Sheet::cell(const Rect& rect, const CellLook& look, std::string_view name, Cell cell)
+{
+    using Style = CellLook::Style;
+    const double radius = std::min(5.0, rect.height / 4);
+    const double size = std::clamp(std::floor(rect.height * 0.62), 9.5, 12.0);
+    const double base = rect.centre().y + size * 0.36;
+    if (look.style == Style::Empty || look.style == Style::Unknown) {
+        drawing.add(RectItem{rect, radius, {Ink::Raised}});
+        text({{rect.centre().x, base},
+              look.style == Style::Unknown ? "?" : look.text,
+              Ink::Muted,
+              size - 1,
+              Typeface::Ui,
+              Align::Centre},
+             rect.width - 4);
+        return;
+    }
+    const auto subject = subjectOf(std::move(cell));
+    const bool solid = look.style == Style::Solid;
+    if (look.lit) {
+        drawing.add(RectItem{
+            rect.grown(2), radius + 2, {}, false, {Ink::Cursor, 3, Dash::Solid, 0.55}, true});
+    }
+    const auto first = drawing.items.size();
+    drawing.add(RectItem{rect,
+                         radius,
+                         {look.ink, solid ? 0.3 : 0.1},
+                         true,
+                         {look.ink, 1.3, solid ? Dash::Solid : Dash::Dashed},
+                         true},
+                subject);
+    double left = rect.x + 3;
+    const double right = rect.x + rect.width - 3;
+    if (look.text.empty()) {
+        text({{rect.centre().x, base},
+              look.number,
+              Ink::Text,
+              size,
+              Typeface::UiBold,
+              Align::Centre,
+              1,
+              look.struck},
+             rect.width - 2, subject);
+    } else {
+        if (!look.number.empty()) {
+            drawing.add(
+                TextItem{{left + 2, base}, look.number, look.ink, size - 1.5, Typeface::UiBold},
+                subject);
+            left += measure.width(look.number, Typeface::UiBold, size - 1.5) + 6;
+        }
+        text({{(left + right) / 2, base},
+              look.text,
+              Ink::Text,
+              size,
+              Typeface::Data,
+              Align::Centre,
+              1,
+              look.struck},
+             right - left, subject);
+    }
+    drawing.name(first,
+                 fmt::format("{} {} {} {} {}", name, look.number, look.text, solid, look.struck));
+}
+
+void Sheet::frame(const Rect& around, Ink ink)
+{
+    drawing.add(RectItem{around.grown(3), 7, {}, false, {ink, 1.8}, true});
+}
+
+void Sheet::caption(const std::string& said, Ink ink, double x)
+{
+    if (!staging.shows("conclusions")) {
+        return;
+    }
+    auto item = fit(measure, {{0, captionLine()}, said, ink, 12, Typeface::UiBold}, body.width);
+    auto box = boxOf(measure, item);
+    const double last = std::max(body.x, body.x + body.width - box.width);
+    constexpr double gap = 14;
+    const double wanted = std::clamp(x - box.width / 2, body.x, last);
+    std::vector places{wanted};
+    for (const auto& other : m_captions) {
+        places.push_back(std::min(other.x + other.width + gap, last));
+        places.push_back(std::max(other.x - gap - box.width, body.x));
+    }
+    std::ranges::stable_sort(places, {}, [&](double left) { return std::abs(left - wanted); });
+    for (const double left : places) {
+        box.x = left;
+        if (std::ranges::none_of(m_captions,
+                                 [&](const Rect& other) { return other.overlaps(box.grown(8)); })) {
+            m_captions.push_back(box);
+            item.at.x = left;
+            const auto first = drawing.items.size();
+            drawing.add(std::move(item));
+            drawing.name(first, said);
+            return;
+        }
+    }
+}
+
+void Sheet::explain(const std::vector<std::string>& parts)
+{
+    if (!staging.shows("legend")) {
+        return;
+    }
+    const double right = body.x + body.width - 10; // the window has a button in the corner
+    auto line = options.request ? analysis::nameOf(options.request->id, about) : std::string();
+    for (const auto& part : parts) {
+        auto longer = line.empty() ? part : fmt::format("{} · {}", line, part);
+        if (measure.width(longer, Typeface::Ui, 11) <= right - titleEnd) {
+            line = std::move(longer);
+        }
+    }
+    text({{right, staging.isAlone() ? body.y - 11 : 23},
+          line,
+          Ink::Muted,
+          11,
+          Typeface::Ui,
+          Align::Right},
+         right - titleEnd);
+}
+
+} // namespace lightcone::picture

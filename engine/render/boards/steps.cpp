@@ -1,0 +1,472 @@
+#include "engine/render/boards/steps_facts.h"
+#include "engine/render/drawing/absence.h"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+// The board of steps: each chain's steps forward, its compensations back, and the services'
+// numbers.
+namespace lightcone::picture {
+
+namespace {
+
+constexpr double stepGap = 16;
+constexpr double leastStepPitch = 84;
+constexpr double leastChainHeight = 100;
+constexpr double stepNumbersHeight = 46;
+
+/// A few words below a cell.
+struct StepRemark
+{
+    std::string text{};
+    Ink ink = Ink::Cursor;
+};
+
+/// The columns of a row of cells. If not all fit, a number at each side counts the others.
+struct StepColumns
+{
+    std::size_t first = 0;
+    std::size_t end = 0;
+    double left = 0;
+    double pitch = 0;
+
+    StepColumns(const Sheet& sheet, std::size_t count, std::size_t wanted)
+    {
+        const auto& body = sheet.body;
+        const double widest = sheet.staging.isAlone() ? body.width / 2 + stepGap / 2 : 190;
+        constexpr double foldRoom = 28;
+        const bool fits = static_cast<double>(count) * leastStepPitch <= body.width + stepGap;
+        const double room = body.width + stepGap - (fits ? 0 : 2 * foldRoom);
+        const auto shown = std::max<std::size_t>(
+            1, fits ? count : static_cast<std::size_t>(std::max(0.0, room / leastStepPitch)));
+        end = std::min(count, std::max(shown, wanted + 2 - (shown == 1 ? 1 : 0)));
+        first = end - std::min(end, shown);
+        left = body.x + (fits ? 0 : foldRoom);
+        pitch = std::min(widest, room / static_cast<double>(shown));
+    }
+
+    [[nodiscard]] Rect rect(std::size_t index, double y, double height) const
+    {
+        return {std::round(left + pitch * static_cast<double>(index - first)), y,
+                std::floor(pitch - stepGap), height};
+    }
+};
+
+/// Draws one chain into its band.
+class StepBand
+{
+public:
+    StepBand(Sheet& sheet, const StepChain& chain, std::size_t place, double top, double height)
+        : m_sheet(sheet)
+        , m_chain(chain)
+        , m_place(place)
+        , m_columns(sheet, chain.steps.size(), busiestStep())
+        , m_top(top)
+        , m_size(height >= 150 ? 11.5 : 10.5)
+        , m_height(std::floor(std::clamp((height - 62) / 2, 14.0, 36.0)))
+    {
+        const double spare = std::clamp(height - 60 - 2 * m_height, 0.0, 70.0);
+        m_forward = std::floor(top + 30 + spare * 0.25);
+        m_back = std::floor(m_forward + m_height + 16 + spare * 0.55);
+    }
+
+    void draw()
+    {
+        drawTitle();
+        for (auto i = m_columns.first; i < m_columns.end; ++i) {
+            drawAction(i);
+            drawUndo(i);
+            drawArrows(i);
+        }
+        const auto& body = m_sheet.body;
+        const double y = m_forward + m_height / 2 + 4;
+        if (m_columns.first > 0) {
+            m_sheet.text({{body.x, y}, "+" + grouped(m_columns.first), Ink::Muted, 11}, 26);
+        }
+        if (const auto rest = m_chain.steps.size() - m_columns.end; rest > 0) {
+            m_sheet.text({{body.x + body.width - 24, y}, "+" + grouped(rest), Ink::Muted, 11}, 26);
+        }
+    }
+
+private:
+    using Is = StepExecution::Is;
+    using Style = CellLook::Style;
+
+    /// The step that was last undone, or else the last that has begun.
+    [[nodiscard]] std::size_t busiestStep() const
+    {
+        std::size_t busiest = 0;
+        for (std::size_t i = 0; i < m_chain.steps.size(); ++i) {
+            if (m_chain.steps[i].undo.is != Is::Ahead) {
+                return i;
+            }
+            busiest = m_chain.steps[i].action.is != Is::Ahead ? i : busiest;
+        }
+        return busiest;
+    }
+
+    [[nodiscard]] StepRemark status() const
+    {
+        const auto any = [&](auto test) { return std::ranges::any_of(m_chain.steps, test); };
+        switch (m_chain.end) {
+        case StepChain::End::None:
+            return {m_chain.number == 0 ? "not begun" : "", Ink::Muted};
+        case StepChain::End::Completed:
+            return {"all done", Ink::Good};
+        case StepChain::End::Compensated:
+            return any([](const ChainStep& step) { return step.undo.is == Is::Done; })
+                ? StepRemark{"all undone", Ink::Cursor}
+                : StepRemark{"nothing done", Ink::Bad};
+        case StepChain::End::Forgotten:
+            return {"forgotten half done", Ink::Bad};
+        case StepChain::End::Open:
+            break;
+        }
+        if (any([](const ChainStep& step) { return step.undo.is == Is::Parked; })) {
+            return {"waits for a person", Ink::Bad};
+        }
+        return any([](const ChainStep& step) { return step.undo.is != Is::Ahead; })
+            ? StepRemark{"turns back", Ink::Cursor}
+            : StepRemark{};
+    }
+
+    void drawTitle()
+    {
+        const auto& body = m_sheet.body;
+        const auto type = shownData(m_chain.type, m_sheet.words);
+        const auto name = m_chain.number == 0
+            ? type
+            : fmt::format("{} {} · {}", m_sheet.words.named(m_sheet.path("chainWord")),
+                          m_chain.number, type);
+        m_sheet.text({{body.x, m_top + 10}, name, Ink::Text, 11.5, Typeface::UiBold},
+                     body.width * 0.6);
+        const auto said = status();
+        m_sheet.text({{body.x + body.width, m_top + 10},
+                      m_sheet.words.said(said.text),
+                      said.ink,
+                      11.5,
+                      Typeface::UiBold,
+                      Align::Right},
+                     body.width * 0.38);
+    }
+
+    void centred(std::size_t index, double y, const std::string& text, Ink ink, Typeface face,
+                 const Subject& subject = {})
+    {
+        m_sheet.text(
+            {{m_columns.rect(index, 0, 0).centre().x, y}, text, ink, m_size, face, Align::Centre},
+            m_columns.pitch - 8, subject);
+    }
+
+    void remark(std::size_t index, double cellTop, const StepRemark& said)
+    {
+        centred(index, cellTop + m_height + m_size + 1.5, m_sheet.words.said(said.text), said.ink,
+                Typeface::UiBold);
+    }
+
+    [[nodiscard]] StepRemark troubleOf(const StepExecution& action) const
+    {
+        if (action.fate == WriteFate::Lost) {
+            return {"lost in the crash", Ink::Bad};
+        }
+        if (action.is == Is::Parked) {
+            return {fmt::format("parked after {}×", action.failures), Ink::Bad};
+        }
+        if (action.is == Is::Asked && action.failures > 0) {
+            return {action.lockedOut ? "locked out" : fmt::format("failed {}×", action.failures),
+                    Ink::Bad};
+        }
+        if (action.is == Is::Asked) {
+            return {action.asks > 1 ? fmt::format("asked {}×", action.asks) : "under way"};
+        }
+        if (action.is == Is::Done && action.fate == WriteFate::Writing
+            && m_sheet.staging.shows("disks")) {
+            return {"not on disk", Ink::Muted};
+        }
+        if (action.is == Is::Done && action.asks > 1) {
+            return {fmt::format("asked {}×", action.asks), Ink::Muted};
+        }
+        return action.unanswered ? StepRemark{"no answer yet"} : StepRemark{};
+    }
+
+    [[nodiscard]] StepRemark remarkOn(const ChainStep& step) const
+    {
+        const auto& action = step.action;
+        if (action.is == Is::Refused) {
+            return {"declined", Ink::Bad};
+        }
+        if (action.is == Is::Withdrawn) {
+            return {"never ran", Ink::Muted};
+        }
+        if (action.is == Is::Asked && step.undo.is != Is::Ahead) {
+            return {"given up", Ink::Bad};
+        }
+        if (!step.read.empty() && action.fate != WriteFate::Lost) {
+            return step.dirty ? StepRemark{"dirty read of " + step.read, warningInk(m_sheet.words)}
+                              : StepRemark{"has read " + step.read, Ink::Calm};
+        }
+        return troubleOf(action);
+    }
+
+    void cell(std::size_t index, bool undo, CellLook look)
+    {
+        const auto& step = m_chain.steps[index];
+        const auto& action = undo ? step.undo : step.action;
+        look.struck = look.struck || action.fate == WriteFate::Lost;
+        auto source =
+            cellWrittenBy(step.node, action.event, std::string(m_sheet.path("entries")),
+                          action.reason.empty() ? look.text : m_sheet.words.said(action.reason));
+        if (action.is == Is::Ahead || action.is == Is::Asked) {
+            source.read = nullptr; // its service has written nothing of it
+        }
+        m_sheet.cell(m_columns.rect(index, undo ? m_back : m_forward, m_height), look,
+                     fmt::format("{} {} {} {}", m_place, index, undo, static_cast<int>(action.is)),
+                     std::move(source));
+    }
+
+    void drawAction(std::size_t index)
+    {
+        const auto& step = m_chain.steps[index];
+        const auto* node = m_sheet.state.node(step.node);
+        if (node != nullptr) {
+            const bool crashed = node->life == trace::Life::Crashed;
+            const auto name = m_sheet.about.nameOf(step.node);
+            centred(index, m_forward - 5,
+                    crashed ? fill(absenceWords(m_sheet.about, m_sheet.trace, step.node,
+                                                m_sheet.state.event, m_sheet.words)
+                                       .sign,
+                                   {name})
+                            : name,
+                    crashed                        ? Ink::Bad
+                        : m_sheet.isLit(step.node) ? Ink::Cursor
+                                                   : Ink::Muted,
+                    Typeface::Ui, {Subject::Kind::Node, node->lastStep, step.node});
+        }
+        const auto is = step.action.is;
+        CellLook look{is == Is::Unknown                         ? Style::Unknown
+                          : is == Is::Done || is == Is::Refused ? Style::Solid
+                                                                : Style::Dashed,
+                      shownData(step.name, m_sheet.words),
+                      is == Is::Done          ? Ink::Good
+                          : is == Is::Refused ? Ink::Bad
+                          : is == Is::Asked   ? Ink::Cursor
+                                              : Ink::Muted};
+        look.struck = is == Is::Withdrawn;
+        cell(index, false, look);
+        remark(index, m_forward, remarkOn(step));
+    }
+
+    void drawUndo(std::size_t index)
+    {
+        const auto& step = m_chain.steps[index];
+        const auto is = step.undo.is;
+        // At the end of a chain a pivot divides nothing.
+        const bool divides =
+            step.pivot && index + 1 < m_chain.steps.size() && m_sheet.staging.shows("pivot");
+        const auto text = m_sheet.words.said(
+            is == Is::Withdrawn ? "tombstone" : "undo " + shownData(step.name, m_sheet.words));
+        if (is != Is::Ahead) {
+            cell(index, true,
+                 {is == Is::Asked ? Style::Dashed : Style::Solid, text,
+                  is == Is::Parked ? Ink::Bad : Ink::Cursor});
+            remark(index, m_back, troubleOf(step.undo));
+        } else if (step.undoable && m_sheet.staging.shows("undo")) {
+            cell(index, true, {Style::Empty, text});
+        } else if (divides) {
+            const bool passed = step.action.is == Is::Done && !m_sheet.isAsking();
+            const double y = m_back + m_height / 2 + 4;
+            centred(index, y, m_sheet.words.said("pivot"), Ink::Strong, Typeface::UiBold);
+            centred(index, y + m_size + 3, passed ? m_sheet.words.said("no way back") : "",
+                    Ink::Strong, Typeface::Ui);
+        }
+        if (divides) {
+            const auto rect = m_columns.rect(index, m_forward, m_height);
+            const double x = rect.x + rect.width + 4;
+            m_sheet.drawing.add(LineItem{
+                {x, m_forward - 12}, {x, m_back + m_height + 8}, {Ink::Strong, 1.5, Dash::Dashed}});
+        }
+    }
+
+    void arrow(Point from, Point to, Ink ink)
+    {
+        m_sheet.drawing.add(LineItem{from, to, {ink, 1.6}, true});
+    }
+
+    /// The arrow to the next step, and the one by which this step's compensation is reached.
+    void drawArrows(std::size_t index)
+    {
+        const auto& steps = m_chain.steps;
+        const auto rect = m_columns.rect(index, m_forward, m_height);
+        const double right = rect.x + rect.width + 1;
+        const double low = m_back + m_height / 2;
+        if (index + 1 >= m_columns.end) {
+            return;
+        }
+        const auto& next = steps[index + 1];
+        arrow({right, rect.centre().y}, {right + stepGap - 2, rect.centre().y},
+              next.action.is == Is::Ahead ? Ink::Faint : Ink::Good);
+        if (steps[index].undo.is == Is::Ahead) {
+            return;
+        }
+        if (next.undo.is != Is::Ahead) {
+            arrow({right + stepGap - 2, low}, {right, low}, Ink::Cursor);
+        } else if (next.action.is == Is::Refused) {
+            arrow({right + stepGap + 4, m_forward + m_height + 2}, {right, low}, Ink::Cursor);
+        }
+    }
+
+    Sheet& m_sheet;
+    const StepChain& m_chain;
+    std::size_t m_place;
+    StepColumns m_columns;
+    double m_top;
+    double m_size; ///< of remarks
+    double m_height; ///< of a cell
+    double m_forward = 0; ///< the top of the actions
+    double m_back = 0; ///< the top of the compensations
+};
+
+/// "seats 5→4→5", without as many old values as it takes to fit.
+std::string stepNumberText(const Sheet& sheet, const StepNumber& number, double room)
+{
+    for (auto first = number.values.begin();; ++first) {
+        auto text = fmt::format("{} {}{}", shownData(number.key, sheet.words),
+                                first == number.values.begin() ? "" : "→",
+                                fmt::join(first, number.values.end(), "→"));
+        const double width = sheet.measure.width(text, Typeface::Data, 9.5);
+        if (width <= room) {
+            return text;
+        }
+        if (first + 1 == number.values.end()) {
+            const auto value = fmt::to_string(*first); // a long one leaves no room for its name
+            return value.size() > 6 ? value : text;
+        }
+    }
+}
+
+void drawNumbersOfService(Sheet& sheet, NodeId node, const std::vector<StepNumber>& numbers,
+                          const Rect& place, bool locks)
+{
+    const auto* state = sheet.state.node(node);
+    const auto shown = std::min<std::size_t>(numbers.size(), 2);
+    const auto more = numbers.size() > shown ? " +" + grouped(numbers.size() - shown) : "";
+    sheet.text({{place.centre().x, place.y + 8},
+                sheet.about.nameOf(node) + more,
+                sheet.isLit(node) ? Ink::Cursor : Ink::Muted,
+                10.5,
+                Typeface::Ui,
+                Align::Centre},
+               place.width, {Subject::Kind::Node, state->lastStep, node});
+    Rect rect{place.x, place.y + 12, place.width, shown > 1 ? 15.0 : 26.0};
+    if (numbers.empty()) {
+        const bool unknown = !state->state.exists() && state->life != trace::Life::NotStarted;
+        sheet.cell(rect, {unknown ? CellLook::Style::Unknown : CellLook::Style::Empty}, {}, {});
+    }
+    for (std::size_t i = 0; i < shown; ++i, rect.y += rect.height + 2) {
+        const auto& number = numbers[i];
+        const auto path =
+            fmt::format("{}.{}", sheet.path("store", describe::Facet::Store), number.key);
+        sheet.cell(rect,
+                   {number.pending ? CellLook::Style::Dashed : CellLook::Style::Solid,
+                    stepNumberText(sheet, number, rect.width - 6),
+                    number.pending && locks                          ? warningInk(sheet.words)
+                        : number.pending || number.values.size() > 1 ? Ink::Calm
+                                                                     : Ink::Faint},
+                   fmt::format("{} {}", node.value, number.key),
+                   cellWrittenBy(node, {}, path,
+                                 fmt::format("{} {}", number.key, fmt::join(number.values, "→"))));
+    }
+}
+
+/// Returns the first number that is locked.
+std::string drawNumbersOfSteps(Sheet& sheet, const StepFacts& facts, double top)
+{
+    const auto& body = sheet.body;
+    const bool locks = CardValue(sheet, &sheet.about.parameters).is("locks");
+    sheet.drawing.add(LineItem{{body.x, top}, {body.x + body.width, top}, {Ink::Line, 1}});
+    std::size_t busiest = 0;
+    std::size_t index = 0;
+    std::string locked;
+    for (const auto& [node, numbers] : facts.numbers) {
+        for (const auto& number : numbers) {
+            busiest = number.values.size() > 1 ? index : busiest;
+            locked = locks && number.pending && locked.empty() ? number.key : locked;
+        }
+        ++index;
+    }
+    const StepColumns columns(sheet, facts.numbers.size(), busiest);
+    index = 0;
+    for (const auto& [node, numbers] : facts.numbers) {
+        if (index >= columns.first && index < columns.end && sheet.staging.shows(node)) {
+            auto place = columns.rect(index, top + 5, 0);
+            place.x -= 5;
+            place.width += 10;
+            drawNumbersOfService(sheet, node, numbers, place, locks);
+        }
+        ++index;
+    }
+    if (const auto rest = facts.numbers.size() - (columns.end - columns.first); rest > 0) {
+        sheet.text({{body.x + body.width - 20, top + 34}, "+" + grouped(rest), Ink::Muted, 11}, 26);
+    }
+    return locked;
+}
+
+/// The counters that the card calls warnings, and then why a step was refused.
+void drawCaptionsOfSteps(Sheet& sheet, const StepFacts& facts, const std::string& locked)
+{
+    const auto& words = sheet.words;
+    const double right = sheet.body.x + sheet.body.width;
+    if (!locked.empty()) {
+        sheet.caption(words.said(shownData(locked, words) + " is locked"), warningInk(words), 0);
+    }
+    for (const auto& field : sheet.card.fields) {
+        std::uint64_t count = 0;
+        for (const auto& node : sheet.state.nodes) {
+            count += field.meaning == "warning"
+                ? numberIn(Scope(sheet.about, node).find(field.path)).value_or(0)
+                : 0;
+        }
+        if (count > 0 && !sheet.isAsking()) {
+            auto name = spoken(field.path);
+            std::ranges::replace(name, '-', ' ');
+            sheet.caption(fmt::format("{} ×{}", words.said(name), count), warningInk(words), 0);
+        }
+    }
+    for (const auto& chain : facts.chains) {
+        for (const auto& step : chain.steps) {
+            if (step.action.is == StepExecution::Is::Refused && !step.action.reason.empty()) {
+                sheet.caption(words.said(step.action.reason), Ink::Bad, right);
+                return;
+            }
+        }
+    }
+}
+
+} // namespace
+
+void drawSteps(Sheet& sheet)
+{
+    sheet.centreBody(stepNumbersHeight + 2.2 * leastChainHeight);
+    const double room = sheet.body.height - stepNumbersHeight;
+    const auto most = static_cast<std::size_t>(std::clamp(room / leastChainHeight, 1.0, 3.0));
+    const auto facts = stepFactsOf(sheet, most);
+    if (facts.chains.empty()) {
+        drawProgressOfNodes(sheet);
+        return;
+    }
+    const double height = std::floor(room / static_cast<double>(facts.chains.size()));
+    for (std::size_t i = 0; i < facts.chains.size(); ++i) {
+        StepBand(sheet, facts.chains[i], i, sheet.body.y + height * static_cast<double>(i), height)
+            .draw();
+    }
+    drawCaptionsOfSteps(sheet, facts, drawNumbersOfSteps(sheet, facts, sheet.body.y + room));
+    std::vector<std::string> parts{sheet.words.said("dashed: not settled")};
+    if (facts.hidden > 0) {
+        parts.insert(parts.begin(), sheet.words.said(fmt::format("{} more beside", facts.hidden)));
+    }
+    sheet.explain(parts);
+}
+
+} // namespace lightcone::picture

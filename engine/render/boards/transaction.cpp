@@ -1,0 +1,564 @@
+#include "engine/describe/text.h"
+#include "engine/render/boards/transaction_facts.h"
+#include "engine/trace/duration_text.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+// The board of transactions: a row for each node, and in it a lane for each transaction.
+namespace lightcone::picture {
+
+namespace {
+
+class TransactionBoard
+{
+public:
+    explicit TransactionBoard(Sheet& sheet)
+        : m_sheet(sheet)
+        , m_words(sheet.words)
+        , m_nodes(sheet.shown(sheet.members("rows")))
+        , m_shown(transactionsOf(sheet, sheet.members("rows")))
+        , m_count(m_shown.size())
+    {
+    }
+
+    void draw()
+    {
+        placeRows();
+        placeColumns();
+        for (std::size_t row = 0; row < m_nodes.size(); ++row) {
+            for (std::size_t lane = 0; lane < m_shown.size(); ++lane) {
+                drawLane(row, lane);
+            }
+        }
+        if (!m_sheet.isAsking() && !sayDisagreement() && !sayDeadlock() && !sayWait()) {
+            sayCost();
+        }
+        drawKey();
+    }
+
+private:
+    using Is = VoteOrDecision::Is;
+    using Style = CellLook::Style;
+    enum Column : std::uint8_t { Vote, PreCommit, Decision, Locks, Data };
+    enum Sign : std::uint8_t { Forced, Writing, Lost, ByHand };
+
+    static constexpr double gap = 6;
+    static constexpr double arrowRoom = 8;
+    static constexpr double leastLane = 21;
+    static constexpr std::size_t mostLanes = 3;
+
+    /// Rows keep their places, however many transactions share them.
+    void placeRows()
+    {
+        const double top = m_sheet.body.y + 19;
+        const double bottom = m_sheet.body.y + m_sheet.body.height - 14;
+        const auto count = static_cast<double>(std::max<std::size_t>(1, m_nodes.size()));
+        const double pitch = std::floor(std::min(78.0, (bottom - top) / count));
+        const auto fitting = static_cast<std::size_t>(std::max(1.0, (pitch - 6) / leastLane));
+        m_shown.resize(std::clamp<std::size_t>(m_count, 1, std::min(fitting, mostLanes)));
+        std::ranges::sort(m_shown, {}, &TransactionFacts::number);
+        if (pitch < 36) {
+            placeManyRows(top, bottom);
+            return;
+        }
+        const auto lanes = static_cast<double>(m_shown.size());
+        m_height = std::floor(std::min(32.0, (pitch - 10) / lanes - 3));
+        for (std::size_t row = 0; row < m_nodes.size(); ++row) {
+            m_tops.push_back(top + pitch * static_cast<double>(row));
+            const auto one = m_sheet.rows({m_nodes[row]}, m_tops.back(), m_tops.back() + 40);
+            m_left = std::max(m_left, one.left);
+            if (row > 0 && m_shown.size() > 1) {
+                const double y = m_tops.back() - 6;
+                m_sheet.drawing.add(LineItem{{m_sheet.body.x, y}, {one.right, y}, {Ink::Line, 1}});
+            }
+        }
+    }
+
+    /// If not all fit, those that take part come first.
+    void placeManyRows(double top, double bottom)
+    {
+        if (static_cast<double>(m_nodes.size()) * 17 > bottom - top) {
+            std::stable_partition(m_nodes.begin(), m_nodes.end(),
+                                  [&](const trace::NodeState* node) {
+                                      const auto& part = m_shown.front().parts[node->id];
+                                      return part.open || part.vote.is != Is::Nothing
+                                          || part.decision.is != Is::Nothing;
+                                  });
+        }
+        const auto rows = m_sheet.rows(m_nodes, top, bottom);
+        m_nodes = rows.nodes;
+        m_left = rows.left;
+        m_height = rows.height;
+        for (std::size_t row = 0; row < m_nodes.size(); ++row) {
+            m_tops.push_back(rows.y(row));
+        }
+    }
+
+    void placeColumns()
+    {
+        const auto third = m_sheet.path("threePhases");
+        m_threePhases =
+            !third.empty() && Scope(m_sheet.about, &m_sheet.about.parameters).holds(third);
+        const std::array titles{"vote", "pre-commit", "decision", "locks", "data"};
+        const std::array shares{0.9, m_threePhases ? 0.9 : 0, 1.0, 0.9, 1.3};
+        double x = m_left + (m_shown.size() > 1 ? labelWidth() + 5 : 0);
+        const double room =
+            m_sheet.body.x + m_sheet.body.width - x - arrowRoom - gap * (m_threePhases ? 4 : 3);
+        for (std::size_t i = 0; i < titles.size(); ++i) {
+            const double width = std::floor(room * shares[i] / (4.1 + shares[PreCommit]));
+            m_columns[i] = {x, 0, width, m_height};
+            if (width > 0) {
+                m_sheet.text({{x + width / 2, m_sheet.body.y + 11},
+                              shows(static_cast<Column>(i)) ? m_words.said(titles[i]) : "",
+                              Ink::Muted,
+                              11,
+                              Typeface::Ui,
+                              Align::Centre},
+                             width + gap - 1);
+                x += width + gap + (i == Locks ? arrowRoom : 0);
+            }
+        }
+    }
+
+    /// A hidden column keeps its place, so that nothing moves when a lesson reveals it.
+    [[nodiscard]] bool shows(Column column) const
+    {
+        static constexpr std::array parts{"votes", "decisions", "decisions", "locks"};
+        return column == Data || m_sheet.staging.shows(parts.at(column));
+    }
+
+    [[nodiscard]] double labelWidth() const
+    {
+        const auto widest = fmt::format("T{}", m_shown.back().number);
+        return std::min(48.0, m_sheet.measure.width(widest, Typeface::UiBold, 11));
+    }
+
+    [[nodiscard]] Rect rectOf(std::size_t row, std::size_t lane, Column column) const
+    {
+        auto rect = m_columns[column];
+        rect.y = m_tops[row] + static_cast<double>(lane) * (m_height + 3);
+        return rect;
+    }
+
+    /// `meaning` names the field of the state that tells the event, if the board does not know it.
+    void cell(std::size_t row, std::size_t lane, Column column, const CellLook& look,
+              EventId event = {}, std::string_view meaning = {})
+    {
+        if (!shows(column)) {
+            return;
+        }
+        const auto node = m_nodes[row]->id;
+        const auto number = m_shown[lane].number;
+        auto path = std::string(m_sheet.path(meaning));
+        if (meaning == "store") {
+            path = m_sheet.path(meaning, describe::Facet::Store);
+        } else if (meaning != "locks") {
+            path += fmt::format(".{}", number);
+            path += column == Data ? fmt::format(".{}", m_sheet.path("writes")) : "";
+        }
+        auto source = cellWrittenBy(node, event, path, look.text);
+        if (meaning == "locks") {
+            source.read = locksReader(path, number);
+        }
+        m_sheet.cell(rectOf(row, lane, column), look,
+                     fmt::format("{} {} {}", node.value, meaning == "store" ? 0 : number,
+                                 static_cast<int>(column)),
+                     std::move(source));
+    }
+
+    /// Reads one transaction's locks, so that those of others do not count as a change.
+    [[nodiscard]] decltype(Cell::read) locksReader(std::string path, std::uint64_t number) const
+    {
+        return [path = std::move(path), owner = std::string(m_sheet.path("number")),
+                number](const describe::Value& state) {
+            std::string own;
+            for (const auto& lock : elementsOf(state.findPath(path))) {
+                own += numberIn(lock.findPath(owner)) == number ? describe::toText(lock) : "";
+            }
+            return own;
+        };
+    }
+
+    void drawLane(std::size_t row, std::size_t lane)
+    {
+        const auto& node = *m_nodes[row];
+        const auto& part = m_shown[lane].parts[node.id];
+        if (m_shown.size() > 1) {
+            const auto number = m_shown[lane].number;
+            m_sheet.text({{m_left, rectOf(row, lane, Vote).centre().y + 4},
+                          fmt::format("T{}", number),
+                          termInk(number),
+                          11,
+                          Typeface::UiBold},
+                         labelWidth() + 1);
+        }
+        if (!node.state.exists()) {
+            const auto style = node.life == trace::Life::NotStarted ? Style::Empty : Style::Unknown;
+            for (const auto column : {Vote, PreCommit, Decision, Locks, Data}) {
+                if (column != PreCommit || m_threePhases) {
+                    cell(row, lane, column, {style});
+                }
+            }
+        } else if (coordinatesTransactions(m_sheet, node)) {
+            drawCoordinator(row, lane, part);
+        } else {
+            // Who has committed has voted yes, even if that is too long ago to be found.
+            const bool implied = part.vote.is == Is::Nothing && part.decision.is == Is::Commit;
+            drawVoteOrDecision(row, lane, Vote, implied ? VoteOrDecision{Is::Yes} : part.vote,
+                               part.open ? "branches" : "outcomes");
+            if (m_threePhases) {
+                cell(row, lane, PreCommit,
+                     part.preCommitted ? CellLook{Style::Solid, m_words.said("heard"), Ink::Strong}
+                                       : CellLook{},
+                     part.preCommit, "branches");
+            }
+            drawVoteOrDecision(row, lane, Decision, part.decision,
+                               part.open ? "branches" : "outcomes");
+            drawLocks(row, lane, part);
+            drawData(row, lane, part);
+        }
+    }
+
+    void drawVoteOrDecision(std::size_t row, std::size_t lane, Column column,
+                            const VoteOrDecision& position, std::string_view meaning)
+    {
+        static constexpr std::array<std::pair<std::string_view, Ink>, 7> looks{{
+            {"", Ink::Calm},
+            {"yes", Ink::Good},
+            {"no", Ink::Bad},
+            {"read-only", Ink::Calm},
+            {"in doubt", Ink::Cursor},
+            {"commit", Ink::Good},
+            {"abort", Ink::Bad},
+        }};
+        if (position.is == Is::Nothing) {
+            cell(row, lane, column, {});
+            return;
+        }
+        const auto& [text, ink] = looks.at(static_cast<std::size_t>(position.is));
+        const bool unsettled = position.is == Is::InDoubt || position.fate == WriteFate::Lost
+            || (position.fate == WriteFate::Writing && position.forced);
+        CellLook look{unsettled ? Style::Dashed : Style::Solid, m_words.said(text), ink};
+        look.struck = position.fate == WriteFate::Lost;
+        cell(row, lane, column, look, position.event, meaning);
+        drawRecord(row, lane, column, position);
+    }
+
+    static MarkItem markOf(Sign sign, Point at)
+    {
+        static constexpr std::array<std::pair<Mark, Ink>, 4> marks{{{Mark::Disk, Ink::Text},
+                                                                    {Mark::Clock, Ink::Cursor},
+                                                                    {Mark::Crash, Ink::Bad},
+                                                                    {Mark::Rule, Ink::Bad}}};
+        return {marks.at(sign).first, at, 13, marks.at(sign).second};
+    }
+
+    void drawRecord(std::size_t row, std::size_t lane, Column column,
+                    const VoteOrDecision& position)
+    {
+        if (!shows(column) || !m_sheet.staging.shows("disks")) {
+            return;
+        }
+        const auto rect = rectOf(row, lane, column);
+        const auto add = [&](Sign sign, double x) {
+            m_signs.at(sign) = true;
+            m_sheet.drawing.add(EllipseItem{{x, rect.y + 1}, 7, 7, {Ink::Panel}});
+            m_sheet.drawing.add(markOf(sign, {x, rect.y + 1}));
+        };
+        const double corner = rect.x + rect.width - 4;
+        if (position.fate == WriteFate::Lost || position.fate == WriteFate::Writing) {
+            add(position.fate == WriteFate::Lost ? Lost : Writing, corner);
+        } else if (position.forced) {
+            add(Forced, corner);
+        }
+        if (position.byHand) {
+            add(ByHand, rect.x + 4);
+        }
+    }
+
+    [[nodiscard]] CellLook tally(std::size_t some, std::size_t all, Ink complete) const
+    {
+        if (all == 0) {
+            return {};
+        }
+        return {some >= all ? Style::Solid : Style::Dashed,
+                m_words.said(fmt::format("{} of {}", std::min(some, all), all)),
+                some >= all ? complete : Ink::Cursor};
+    }
+
+    void drawCoordinator(std::size_t row, std::size_t lane, const TransactionPart& part)
+    {
+        cell(row, lane, Vote, tally(part.agreed.size(), part.asked.size(), Ink::Good),
+             part.vote.event, "coordinated");
+        drawRecord(row, lane, Vote, part.vote);
+        if (m_threePhases) {
+            cell(row, lane, PreCommit,
+                 tally(part.ready.size(), part.preCommitted ? part.asked.size() : 0, Ink::Strong),
+                 part.preCommit, "coordinated");
+        }
+        drawVoteOrDecision(row, lane, Decision, part.decision, "coordinated");
+        if (m_nodes[row]->life == trace::Life::Crashed || m_sheet.isAsking()
+            || !m_sheet.staging.shows("conclusions")
+            || (part.decision.forced && part.decision.fate == WriteFate::Writing)) {
+            return;
+        }
+        std::string memory;
+        if (part.unconfirmed.size() == 1) {
+            memory = m_sheet.about.nameOf(part.unconfirmed.front()) + " has not confirmed";
+        } else if (!part.unconfirmed.empty()) {
+            memory = fmt::format("{} have not confirmed", part.unconfirmed.size());
+        } else if (!part.open && (part.decision.is != Is::Nothing || !part.asked.empty())) {
+            memory = "has forgotten it";
+        }
+        const auto rect = rectOf(row, lane, Locks);
+        m_sheet.text({{rect.x + 4, rect.centre().y + 4},
+                      m_words.said(memory),
+                      part.open ? Ink::Cursor : Ink::Muted,
+                      11},
+                     m_sheet.body.x + m_sheet.body.width - rect.x - 4);
+    }
+
+    /// The texts of all keys if they fit into a cell, or else the number of keys.
+    [[nodiscard]] std::string folded(const std::vector<std::string>& texts, std::size_t all,
+                                     Column column) const
+    {
+        const auto line = fmt::format("{}", fmt::join(texts, " "));
+        const bool fits = texts.size() == all
+            && m_sheet.measure.width(line, Typeface::Data, 10.5) <= m_columns[column].width - 6;
+        return fits || all <= 1 ? line : m_words.said(grouped(all) + " keys");
+    }
+
+    void drawLocks(std::size_t row, std::size_t lane, const TransactionPart& part)
+    {
+        const auto wanted = std::ranges::find_if(part.locks, &TransactionLock::waits);
+        if (wanted != part.locks.end() && shows(Locks)) {
+            cell(row, lane, Locks,
+                 {Style::Dashed, m_words.said("wants " + wanted->key), Ink::Cursor}, {}, "locks");
+            drawWait(row, lane, wanted->key);
+            return;
+        }
+        std::vector<std::string> keys;
+        keys.reserve(part.locks.size());
+        for (const auto& lock : part.locks) {
+            keys.push_back(lock.key);
+        }
+        const bool reads = std::ranges::all_of(part.locks, &TransactionLock::shared);
+        const auto text = folded(keys, keys.size(), Locks);
+        cell(row, lane, Locks,
+             {keys.empty() ? Style::Empty : Style::Solid,
+              reads && keys.size() == 1 ? m_words.said("reads " + text) : text,
+              reads ? Ink::Calm : warningInk(m_words)},
+             {}, "locks");
+    }
+
+    /// An arrow to each lane that holds the key.
+    void drawWait(std::size_t row, std::size_t lane, const std::string& key)
+    {
+        const auto from = rectOf(row, lane, Locks);
+        const double edge = from.x + from.width;
+        const double out = edge + arrowRoom + 2;
+        const Stroke stroke{Ink::Cursor, 1.5};
+        for (std::size_t other = 0; other < m_shown.size(); ++other) {
+            const auto& locks = m_shown[other].parts[m_nodes[row]->id].locks;
+            if (other != lane && std::ranges::any_of(locks, [&](const TransactionLock& lock) {
+                    return !lock.waits && lock.key == key;
+                })) {
+                const double y = rectOf(row, other, Locks).centre().y;
+                m_sheet.drawing.add(
+                    PathItem{{{edge, from.centre().y}, {out, from.centre().y}, {out, y}}, stroke});
+                m_sheet.drawing.add(LineItem{{out, y}, {edge, y}, stroke, true});
+            }
+        }
+    }
+
+    static bool changesData(const TransactionPart& part)
+    {
+        return !part.writes.empty() && (part.installed || (part.open && !part.decision.byHand));
+    }
+
+    /// What the transaction changes here. Without any change, the first lane has the node's data.
+    void drawData(std::size_t row, std::size_t lane, const TransactionPart& part)
+    {
+        constexpr std::size_t mostKeys = 6;
+        const auto& node = *m_nodes[row];
+        std::vector<std::string> texts;
+        if (changesData(part)) {
+            for (std::size_t i = 0; i < std::min(mostKeys, part.writes.size()); ++i) {
+                const auto& write = part.writes[i];
+                texts.push_back(fmt::format("{} {}→{}", write.key, write.before, write.after));
+            }
+            cell(row, lane, Data,
+                 {part.installed ? Style::Solid : Style::Dashed,
+                  folded(texts, part.writes.size(), Data)},
+                 part.installed ? part.decision.event : EventId{}, "branches");
+            return;
+        }
+        const bool untouched = std::ranges::none_of(
+            m_shown, [&](TransactionFacts& each) { return changesData(each.parts[node.id]); });
+        const auto& store = elementsOf(m_sheet.field(node, "store", describe::Facet::Store));
+        for (std::size_t i = 0; i + 1 < store.size() && texts.size() < mostKeys; i += 2) {
+            texts.push_back(CardValue(m_sheet, &store[i]).text() + " "
+                            + CardValue(m_sheet, &store[i + 1]).text());
+        }
+        const bool shows = lane == 0 && untouched && !texts.empty();
+        cell(row, lane, Data,
+             shows ? CellLook{Style::Solid, folded(texts, store.size() / 2, Data), Ink::Faint}
+                   : CellLook{},
+             {}, "store");
+    }
+
+    bool say(const std::string& text, Ink ink, Column column)
+    {
+        m_sheet.caption(m_words.said(text), ink, m_columns[column].centre().x);
+        return true;
+    }
+
+    bool sayDisagreement()
+    {
+        for (const auto& facts : m_shown) {
+            std::map<Is, NodeId> deciders;
+            for (const auto& [node, part] : facts.parts) {
+                if (part.decision.fate != WriteFate::Lost) {
+                    deciders[part.decision.is] = node;
+                }
+            }
+            if (deciders.contains(Is::Commit) && deciders.contains(Is::Abort)) {
+                return say(fmt::format("{} has committed, but {} has aborted",
+                                       m_sheet.about.nameOf(deciders[Is::Commit]),
+                                       m_sheet.about.nameOf(deciders[Is::Abort])),
+                           Ink::Bad, Decision);
+            }
+        }
+        return false;
+    }
+
+    /// Takes away all that wait for none of the rest. What remains waits in a circle.
+    bool sayDeadlock()
+    {
+        std::set<std::uint64_t> stuck;
+        for (const auto& facts : m_shown) {
+            stuck.insert(facts.number);
+        }
+        const auto isStuck = [&](std::uint64_t number) { return stuck.contains(number); };
+        for (std::size_t round = 0; round < m_shown.size(); ++round) {
+            for (const auto& facts : m_shown) {
+                if (std::ranges::none_of(facts.waitsFor, isStuck)) {
+                    stuck.erase(facts.number);
+                }
+            }
+        }
+        return !stuck.empty()
+            && say(stuck.size() == 2 ? fmt::format("deadlock: T{} wait for each other",
+                                                   fmt::join(stuck, " and T"))
+                                     : "deadlock: they wait in a circle",
+                   Ink::Bad, Locks);
+    }
+
+    /// "400 ms", or empty if that is unknown or too short to matter.
+    [[nodiscard]] std::string ageOf(std::optional<Instant> since, NodeId id) const
+    {
+        const auto* node = m_sheet.state.node(id);
+        if (!since || node == nullptr || node->life == trace::Life::Crashed) {
+            return {};
+        }
+        m_sheet.showsAges = true;
+        const auto nanos = [](Duration time) { return static_cast<double>(time.count()); };
+        const double sum = nanos(std::max(m_sheet.options.now, m_sheet.state.now) - Instant{})
+            + nanos(node->clockOffset) - nanos(*since - Instant{});
+        const Duration age(static_cast<std::int64_t>(std::clamp(sum, 0.0, 9e18)));
+        return age < std::chrono::milliseconds(20)
+            ? ""
+            : trace::durationText(age, trace::Precision::Glance);
+    }
+
+    bool sayWait()
+    {
+        std::string doubt;
+        for (const auto& facts : m_shown) {
+            for (const auto& [node, part] : facts.parts) {
+                const auto lock = std::ranges::find_if(part.locks, &TransactionLock::waits);
+                if (lock != part.locks.end()) {
+                    const auto age = ageOf(lock->since, node);
+                    return say(age.empty()
+                                   ? fmt::format("T{} waits for {}", facts.number, lock->key)
+                                   : fmt::format("T{} has waited for {} for {}", facts.number,
+                                                 lock->key, age),
+                               warningInk(m_words), Locks);
+                }
+                const auto age = doubt.empty() ? ageOf(part.doubtsSince, node) : "";
+                if (!age.empty()) {
+                    doubt =
+                        fmt::format("{} has been in doubt for {}", m_sheet.about.nameOf(node), age);
+                }
+            }
+        }
+        return !doubt.empty() && say(doubt, Ink::Cursor, Decision);
+    }
+
+    void sayCost()
+    {
+        const auto& facts = m_shown.back();
+        if (m_sheet.staging.shows("cost") && m_count == 1 && facts.whole && !facts.open
+            && std::ranges::any_of(facts.parts,
+                                   [](const auto& each) { return !each.second.asked.empty(); })) {
+            say(fmt::format("messages: {} · forced writes: {}", facts.messages, facts.forcedWrites),
+                Ink::Muted, Decision);
+        }
+    }
+
+    /// Explains the marks that are in use.
+    void drawKey()
+    {
+        std::vector<std::string> parts;
+        if (m_shown.size() > 1) {
+            parts.push_back(m_words.said("T: transaction"));
+        } else if (m_count > 0) {
+            parts.push_back(m_words.said(fmt::format("transaction {}", m_shown.front().number)));
+        }
+        if (m_count > m_shown.size()) {
+            parts.push_back(m_words.said(fmt::format("{} more beside", m_count - m_shown.size())));
+        }
+        parts.push_back(m_words.said("dashed: not settled"));
+        m_sheet.explain(parts);
+        const std::array meanings{"forced to disk", "not on disk", "lost in the crash",
+                                  "decided by hand"};
+        Point at{m_sheet.body.x + 6, m_sheet.body.y + m_sheet.body.height - 4};
+        for (const auto sign : {Forced, Writing, Lost, ByHand}) {
+            const TextItem text{
+                {at.x + 10, at.y + 3.8}, m_words.said(meanings.at(sign)), Ink::Muted, 10.5};
+            const auto box = boxOf(m_sheet.measure, text);
+            if (m_signs.at(sign) && m_sheet.staging.shows("legend")
+                && box.x + box.width <= m_sheet.body.x + m_sheet.body.width) {
+                m_sheet.drawing.add(markOf(sign, at));
+                m_sheet.drawing.add(text);
+                at.x = box.x + box.width + 18;
+            }
+        }
+    }
+
+    Sheet& m_sheet;
+    const Words& m_words;
+    std::vector<const trace::NodeState*> m_nodes;
+    std::vector<TransactionFacts> m_shown; ///< an empty one before the first transaction
+    std::size_t m_count; ///< of the transactions, those without a lane included
+    std::vector<double> m_tops{};
+    double m_left = 0;
+    double m_height = 0; ///< of a cell
+    bool m_threePhases = false;
+    std::array<Rect, 5> m_columns{};
+    std::array<bool, 4> m_signs{};
+};
+
+} // namespace
+
+void drawTransaction(Sheet& sheet)
+{
+    sheet.centreBody(33 + 78 * static_cast<double>(sheet.members("rows").size()));
+    TransactionBoard(sheet).draw();
+}
+
+} // namespace lightcone::picture

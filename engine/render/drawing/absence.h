@@ -1,0 +1,27 @@
+#pragma once
+
+#include "engine/render/drawing/words.h"
+#include "engine/trace/trace.h"
+
+namespace lightcone::picture {
+
+/// What pictures say of a node that does not run. They claim no more than the source has seen.
+struct AbsenceWords
+{
+    std::string state; ///< "crashed", "stopped", "down" or "no answer"
+    std::string sign; ///< "{} crashed"
+    std::string verb; ///< "crashes"
+};
+
+/// Of the absence that begins with this event.
+AbsenceWords absenceWords(const trace::About&, const trace::Event& begin, const Words&);
+
+/// Of a node that is absent at `now`. The trace may be nullptr.
+AbsenceWords absenceWords(const trace::About&, const trace::Trace*, NodeId, EventId now,
+                          const Words&);
+
+/// Of a node without a state: "not started", "removed", or "not seen" for a real one that may run.
+std::string unstartedWords(const trace::About&, const trace::Trace*, NodeId, EventId now,
+                           const Words&);
+
+} // namespace lightcone::picture

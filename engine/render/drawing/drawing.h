@@ -1,0 +1,267 @@
+#pragma once
+
+#include "engine/core/ids.h"
+#include "engine/describe/facet.h"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+namespace lightcone::picture {
+
+/// Colours by meaning. A palette (that of views/common/theme or of the SVG writer) assigns RGB values; no
+/// other code names colours.
+enum class Ink : std::uint8_t {
+    Ground,
+    Panel,
+    Raised,
+    Line,
+    Text,
+    Muted,
+    Faint,
+    Selected,
+    Cursor,
+    Calm,
+    Good,
+    Bad,
+    Strong,
+    Busy,
+    Owner0,
+    Owner1,
+    Owner2,
+    Owner3,
+    Owner4,
+    Owner5,
+    Owner6,
+    Owner7, ///< the owner of a part of a key space, by index modulo eight
+};
+constexpr std::size_t inkCount = static_cast<std::size_t>(Ink::Owner7) + 1;
+constexpr std::size_t ownerInks = 8;
+
+/// The colour for an enumerator's tone.
+Ink inkOf(describe::Tone);
+
+/// The colour of a term, ballot or view. Seven consecutive ones differ.
+Ink termInk(std::uint64_t epoch);
+
+struct Point
+{
+    double x = 0;
+    double y = 0;
+    friend bool operator==(const Point&, const Point&) = default;
+};
+
+struct Rect
+{
+    double x = 0;
+    double y = 0;
+    double width = 0;
+    double height = 0;
+    [[nodiscard]] bool contains(Point) const;
+    [[nodiscard]] bool overlaps(const Rect&) const;
+    [[nodiscard]] Rect grown(double by) const;
+    [[nodiscard]] Point centre() const { return {x + width / 2, y + height / 2}; }
+    friend bool operator==(const Rect&, const Rect&) = default;
+};
+
+enum class Dash : std::uint8_t { Solid, Dashed, Dotted };
+
+struct Stroke
+{
+    Ink ink = Ink::Line;
+    double width = 1;
+    Dash dash = Dash::Solid;
+    double opacity = 1;
+    friend bool operator==(const Stroke&, const Stroke&) = default;
+};
+
+struct Fill
+{
+    Ink ink = Ink::Panel;
+    double opacity = 1;
+    friend bool operator==(const Fill&, const Fill&) = default;
+};
+
+enum class Typeface : std::uint8_t { Ui, UiBold, Data };
+enum class Align : std::uint8_t { Left, Centre, Right };
+
+/// What an item stands for. Hit-testing returns it.
+struct Subject
+{
+    enum class Kind : std::uint8_t {
+        None,
+        Event,
+        Message,
+        Node,
+        Link,
+        Bundle,
+        Operation,
+        Lane,
+        Cursor,
+        Minimap,
+        Branch,
+        Flight, ///< a message under way; event: its Send or Duplicate
+        Fault, ///< a crash, a cut, narration, …; event: its event
+        Fold, ///< a folded stretch of time; count: its index
+        Annotation, ///< a person's note or arrow; event and last: its ends
+        Cell, ///< of a board; count: its index in Board::cells
+        Tab, ///< chooses a board; count: its index in boardsOf()
+        Wall, ///< of a partition
+        Region, ///< count: its index among the run's regions
+    };
+    Kind kind = Kind::None;
+    EventId event{}; ///< for a Message: its Send
+    NodeId node{};
+    NodeId peer{};
+    std::uint64_t count = 0; ///< for a Bundle: the number of its elements
+    EventId last{}; ///< for a Bundle: its last element
+    friend bool operator==(const Subject&, const Subject&) = default;
+};
+
+struct LineItem
+{
+    Point from{};
+    Point to{};
+    Stroke stroke{};
+    bool arrow = false;
+    friend bool operator==(const LineItem&, const LineItem&) = default;
+};
+struct PathItem
+{
+    std::vector<Point> points{};
+    Stroke stroke{}; ///< no outline if its width is 0
+    bool closed = false;
+    Fill fill{};
+    bool filled = false;
+    friend bool operator==(const PathItem&, const PathItem&) = default;
+};
+struct RectItem
+{
+    Rect rect{};
+    double radius = 0;
+    Fill fill{};
+    bool filled = true;
+    Stroke stroke{};
+    bool stroked = false;
+    friend bool operator==(const RectItem&, const RectItem&) = default;
+};
+struct EllipseItem
+{
+    Point centre{};
+    double rx = 0;
+    double ry = 0;
+    Fill fill{};
+    bool filled = true;
+    Stroke stroke{};
+    bool stroked = false;
+    friend bool operator==(const EllipseItem&, const EllipseItem&) = default;
+};
+/// Angles in degrees, clockwise from twelve o'clock.
+struct ArcItem
+{
+    Point centre{};
+    double radius = 0;
+    double from = 0;
+    double sweep = 0;
+    Stroke stroke{};
+    friend bool operator==(const ArcItem&, const ArcItem&) = default;
+};
+struct TextItem
+{
+    Point at{}; ///< left end of the baseline
+
+    std::string text{};
+    Ink ink = Ink::Text;
+    double size = 12.5;
+    Typeface face = Typeface::Ui;
+    Align align = Align::Left;
+    double opacity = 1;
+    bool struck = false;
+    friend bool operator==(const TextItem&, const TextItem&) = default;
+};
+/// Small symbols. A painter draws each within a square of the item's size.
+enum class Mark : std::uint8_t {
+    Crash, ///< a cross in a circle
+    Restart, ///< a turning arrow
+    Pause,
+    Resume,
+    Cut, ///< scissors in a circle
+    Heal, ///< two links of a chain
+    Death, ///< a cross: a message was lost here
+    Rule, ///< a hand
+    Link, ///< waves: a slow or lossy link
+    Clock,
+    Disk,
+    Say, ///< a speech bubble
+    Ask, ///< a question mark
+    Held, ///< a tick: an expectation that held
+    Failed, ///< an expectation that failed
+    Violation, ///< an exclamation mark in a triangle
+    Act, ///< a user's act
+    Gap, ///< events are missing here
+    Pointer, ///< a triangle that points down: the cursor's head
+    Star, ///< an emphasised event
+};
+constexpr std::size_t markCount = static_cast<std::size_t>(Mark::Star) + 1;
+
+struct MarkItem
+{
+    Mark mark = Mark::Star;
+    Point centre{};
+    double size = 12;
+    Ink ink = Ink::Bad;
+    friend bool operator==(const MarkItem&, const MarkItem&) = default;
+};
+
+using Shape = std::variant<LineItem, PathItem, RectItem, EllipseItem, ArcItem, TextItem, MarkItem>;
+
+struct Item
+{
+    Shape shape;
+    Subject subject{};
+    bool dimmed = false; ///< outside the highlighted part
+    std::uint64_t key = 0; ///< equal for the same thing in two drawings, see blend(); 0: none
+};
+
+/// A picture as a list of items, painted in order. Hit-testing reads the same list from the end.
+struct Drawing
+{
+    double width = 0;
+    double height = 0;
+    std::vector<Item> items;
+
+    void add(Shape shape, Subject subject = {}, bool dimmed = false)
+    {
+        items.push_back({std::move(shape), subject, dimmed});
+    }
+
+    /// Gives the items from `first` on keys that follow from the name and their order.
+    void name(std::size_t first, std::string_view name);
+
+    /// Adds the items of another drawing, moved by the offset.
+    void place(Drawing other, Point offset);
+
+    /// Enlarges all items and their type by the factor, then moves them by the offset. The size of
+    /// the drawing stays.
+    void enlarge(double factor, Point offset);
+
+    /// What the topmost item within `slack` pixels of the point stands for.
+    [[nodiscard]] Subject hit(Point, double slack = 4) const;
+};
+
+/// Measures the width of a text in pixels. The window uses its fonts, the SVG writer its own
+/// tables.
+class TextMeasure
+{
+public:
+    TextMeasure() = default;
+    TextMeasure(const TextMeasure&) = delete;
+    TextMeasure& operator=(const TextMeasure&) = delete;
+    virtual ~TextMeasure() = default;
+    [[nodiscard]] virtual double width(const std::string& text, Typeface, double size) const = 0;
+};
+
+} // namespace lightcone::picture

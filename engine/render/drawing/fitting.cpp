@@ -1,0 +1,136 @@
+#include "engine/render/drawing/fitting.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <string_view>
+#include <utility>
+
+namespace lightcone::picture {
+
+namespace {
+
+/// The length in bytes of the character that begins there.
+std::size_t lengthOf(const std::string& text, std::size_t at)
+{
+    std::size_t end = at + 1;
+    while (end < text.size() && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) {
+        ++end;
+    }
+    return end - at;
+}
+
+bool joinsNumberAndUnit(std::string_view text, std::size_t blank)
+{
+    const auto rest = text.substr(blank + 1);
+    const auto unit = rest.substr(0, rest.find_first_not_of("abcdefghijklmnopqrstuvwxyz"));
+    return blank > 0 && text[blank - 1] >= '0' && text[blank - 1] <= '9'
+        && (unit == "s" || unit == "ms" || unit == "min");
+}
+
+/// Parts that no line break divides: words with the space behind them, and Chinese characters.
+/// Punctuation stays with what it follows.
+std::vector<std::string> partsOf(const std::string& text)
+{
+    constexpr std::array<std::string_view, 8> closing{"。", "，", "、", "：",
+                                                      "；", "）", "？", "！"};
+    std::vector<std::string> parts;
+    bool open = false;
+    for (std::size_t at = 0; at < text.size();) {
+        const auto letter = text.substr(at, lengthOf(text, at));
+        at += letter.size();
+        const bool wide = letter.size() >= 3;
+        const bool closes = std::ranges::find(closing, letter) != closing.end();
+        if (parts.empty() || (!closes && (wide || !open))) {
+            parts.emplace_back();
+        }
+        parts.back() += letter;
+        open = !wide && (letter != " " || joinsNumberAndUnit(text, at - 1));
+    }
+    return parts;
+}
+
+} // namespace
+
+std::string shortForm(const std::string& text)
+{
+    auto end = text.size();
+    for (const std::string_view mark : {", ", ": ", "，", "："}) {
+        end = std::min(end, text.find(mark));
+    }
+    return text.substr(0, end);
+}
+
+std::string fitted(const TextMeasure& measure, const std::string& text, Typeface face, double size,
+                   double room)
+{
+    if (measure.width(text, face, size) <= room) {
+        return text;
+    }
+    for (auto end = text.size(); end > 0; --end) {
+        if ((static_cast<unsigned char>(text[end - 1]) & 0xC0U) == 0x80U
+            || (end < text.size() && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U)) {
+            continue;
+        }
+        const auto shorter = text.substr(0, end) + "…";
+        if (measure.width(shorter, face, size) <= room) {
+            return shorter;
+        }
+    }
+    return {};
+}
+
+TextItem fit(const TextMeasure& measure, TextItem item, double room, double least)
+{
+    const auto width = [&] { return measure.width(item.text, item.face, item.size); };
+    if (width() <= room) {
+        return item;
+    }
+    // A little smaller is better than shorter.
+    if (item.size - 1 >= least && measure.width(item.text, item.face, item.size - 1) <= room) {
+        item.size -= 1;
+        return item;
+    }
+    item.text = shortForm(item.text);
+    for (auto kept = item.text; measure.width(item.text, item.face, least) > room
+         && kept.find(' ') != std::string::npos;) {
+        kept.resize(kept.rfind(' '));
+        item.text = kept + " …";
+    }
+    while (item.size - 0.5 >= least && width() > room) {
+        item.size -= 0.5;
+    }
+    item.text = fitted(measure, item.text, item.face, item.size, room);
+    return item;
+}
+
+std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& text, Typeface face,
+                                 double size, double room)
+{
+    std::vector<std::string> lines;
+    std::string line;
+    for (const auto& part : partsOf(text)) {
+        const auto longer = line + part;
+        const auto end = longer.find_last_not_of(' ');
+        const auto seen = end == std::string::npos ? std::string() : longer.substr(0, end + 1);
+        if (!line.empty() && measure.width(seen, face, size) > room) {
+            lines.push_back(line.substr(0, line.find_last_not_of(' ') + 1));
+            line = part;
+        } else {
+            line = longer;
+        }
+    }
+    if (!line.empty()) {
+        lines.push_back(line.substr(0, line.find_last_not_of(' ') + 1));
+    }
+    return lines;
+}
+
+Rect boxOf(const TextMeasure& measure, const TextItem& item)
+{
+    const double width = measure.width(item.text, item.face, item.size);
+    const double before = item.align == Align::Left ? 0 : item.align == Align::Centre ? 0.5 : 1;
+    return {item.at.x - before * width, item.at.y - 0.8 * item.size, width, item.size};
+}
+
+} // namespace lightcone::picture

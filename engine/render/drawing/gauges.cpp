@@ -1,0 +1,144 @@
+#include "engine/render/drawing/gauges.h"
+
+#include "engine/render/drawing/fitting.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lightcone::picture {
+
+namespace {
+
+constexpr double mostTallyDots = 40; ///< a longer tally is a bar
+constexpr std::size_t gaugesInBandRow = 4;
+constexpr double bandScale = 1.7;
+constexpr double bandMargin = 8;
+
+/// Short of words, a value is a datum and has the type of data.
+bool looksLikeData(const std::string& text)
+{
+    return text.find('=') != std::string::npos && std::ranges::count(text, ' ') <= 2;
+}
+
+void drawValueBox(Drawing& drawing, const Gauge& gauge, const Rect& row, const Subject& subject,
+                  const TextMeasure& measure)
+{
+    const Rect box{row.x, row.y, row.width, row.height - 6};
+    drawing.add(RectItem{box, 5, {gauge.ink, 0.16}, true, {gauge.ink, 1.1}, true}, subject);
+    auto text = fit(measure,
+                    {{},
+                     gauge.text,
+                     gauge.ink == Ink::Calm ? Ink::Text : gauge.ink,
+                     12.5,
+                     looksLikeData(gauge.text) ? Typeface::Data : Typeface::UiBold,
+                     Align::Centre},
+                    box.width - 8, 8);
+    text.at = {box.centre().x, box.centre().y + 0.35 * text.size};
+    drawing.add(std::move(text), subject);
+}
+
+void drawTallyDots(Drawing& drawing, const Gauge& gauge, const Rect& track, const Subject& subject)
+{
+    const double pitch = std::min(14.0, track.width / gauge.whole);
+    const double radius = std::min(track.height / 2, 0.4 * pitch);
+    for (int dot = 0; dot < static_cast<int>(gauge.whole); ++dot) {
+        const Fill fill = dot < gauge.value ? Fill{gauge.ink} : Fill{Ink::Faint, 0.3};
+        drawing.add(
+            EllipseItem{{track.x + radius + pitch * dot, track.centre().y}, radius, radius, fill},
+            subject);
+    }
+    if (gauge.needs && *gauge.needs > 0 && *gauge.needs < gauge.whole) {
+        const double x = track.x + radius + pitch * (*gauge.needs - 0.5);
+        drawing.add(LineItem{{x, track.y - 1}, {x, track.y + track.height + 1}, {Ink::Muted, 1}},
+                    subject);
+    }
+}
+
+void drawGaugeBar(Drawing& drawing, const Gauge& gauge, const Rect& track, const Subject& subject)
+{
+    const auto widthOf = [&](double value) {
+        return gauge.whole > 0 ? track.width * std::clamp(value / gauge.whole, 0.0, 1.0) : 0;
+    };
+    drawing.add(RectItem{track, 3, {gauge.ink == Ink::Bad ? Ink::Bad : Ink::Faint, 0.22}}, subject);
+    if (const double width = widthOf(gauge.value); width > 0) {
+        drawing.add(RectItem{{track.x, track.y, width, track.height},
+                             std::min(3.0, width / 2),
+                             {gauge.ink}},
+                    subject);
+    }
+    if (gauge.needs) {
+        const double x = track.x + widthOf(*gauge.needs);
+        drawing.add(LineItem{{x, track.y - 1}, {x, track.y + track.height + 1}, {Ink::Text, 1}},
+                    subject);
+    }
+}
+
+std::size_t bandRows(const Staging& staging)
+{
+    return staging.gaugesBelow == 0 ? 0 : staging.gaugesBelow <= gaugesInBandRow ? 1 : 2;
+}
+
+} // namespace
+
+void drawGauge(Drawing& drawing, const Gauge& gauge, const Rect& row, const Subject& subject,
+               const TextMeasure& measure)
+{
+    if (gauge.kind == GaugeKind::Value || gauge.kind == GaugeKind::Mark) {
+        return drawValueBox(drawing, gauge, row, subject, measure);
+    }
+    const auto ink = gauge.ink == Ink::Calm ? Ink::Text : gauge.ink;
+    drawing.add(
+        fit(measure, {{row.x, row.y + 9.5}, gauge.text, ink, 11, Typeface::UiBold}, row.width, 8),
+        subject);
+    const Rect track{row.x, row.y + 14, row.width, 9};
+    if (gauge.kind == GaugeKind::Tally && gauge.whole >= 1 && gauge.whole <= mostTallyDots) {
+        drawTallyDots(drawing, gauge, track, subject);
+    } else {
+        drawGaugeBar(drawing, gauge, track, subject);
+    }
+}
+
+double gaugeBandHeight(const Staging& staging)
+{
+    const auto rows = static_cast<double>(bandRows(staging));
+    return rows > 0 ? std::round(rows * gaugeRow * bandScale + bandMargin) : 0;
+}
+
+Drawing gaugeBand(std::span<const Gauge> gauges, const Staging& staging, double width,
+                  const TextMeasure& measure)
+{
+    constexpr double gap = 12;
+    std::vector<const Gauge*> shown;
+    for (const auto& gauge : gauges) {
+        if (!gauge.node || !staging.nodesPicture) {
+            shown.push_back(&gauge);
+        }
+    }
+    Drawing band{width, gaugeBandHeight(staging), {}};
+    if (shown.empty() || bandRows(staging) == 0) {
+        return band;
+    }
+    const auto columns = (shown.size() + bandRows(staging) - 1) / bandRows(staging);
+    const auto count = static_cast<double>(columns);
+    double widest = 150;
+    for (const auto* gauge : shown) {
+        widest = std::max(widest, measure.width(gauge->text, Typeface::UiBold, 12.5) + 40);
+    }
+    // Steps of 50 keep the boxes still while their numbers change.
+    const double wanted = std::ceil(widest / 50) * 50 + gap;
+    const double room = std::max(1.0, width - 2 * bandMargin);
+    const double scale = std::clamp(room / (count * wanted), 1.2, bandScale);
+    const double pitch = std::min(wanted, room / scale / count);
+    const double left = (width / scale - pitch * count + gap) / 2;
+    for (std::size_t i = 0; i < shown.size(); ++i) {
+        const auto row = i / columns;
+        drawGauge(band, *shown[i],
+                  {left + pitch * static_cast<double>(i % columns),
+                   gaugeRow * static_cast<double>(row), std::max(1.0, pitch - gap), gaugeRow},
+                  {}, measure);
+    }
+    band.enlarge(scale, {0, bandMargin});
+    return band;
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,257 @@
+#include "engine/render/drawing/label.h"
+
+#include "engine/render/drawing/meaning.h"
+#include "engine/render/drawing/staging.h"
+
+#include <algorithm>
+
+namespace lightcone::picture {
+
+using node::Voice;
+using trace::Channel;
+using trace::Kind;
+
+namespace {
+
+/// A file's payload has no C++ type, so the answers that all protocols share are known by name.
+constexpr std::string_view refusalName = "Refusal";
+constexpr std::string_view redirectName = "Redirect";
+
+bool hasWords(const trace::About& about, const node::Payload& payload)
+{
+    const auto name = payload.name();
+    return std::ranges::any_of(about.card.pictures.messages,
+                               [&](const auto& card) { return card.name == name; });
+}
+
+Voice ownVoice(const trace::About& about, const node::Payload& payload)
+{
+    if (payload.name() == refusalName) {
+        return Voice::Refusal;
+    }
+    if (!hasWords(about, payload)) {
+        return Voice::Plain;
+    }
+    const auto value = payload.describe();
+    const auto* card = Scope(about, &value).choose(about.card.pictures.messages, payload.name());
+    return card != nullptr ? card->voice : Voice::Plain;
+}
+
+Ink typeInk(const node::Payload& payload, Channel channel)
+{
+    const auto& shape = *payload.shape();
+    const bool isVariant =
+        shape.kind == describe::ShapeKind::Variant && payload.tag() < shape.fields.size();
+    const auto tone = isVariant ? shape.fields[payload.tag()].shape->tone : shape.tone;
+    if (tone == describe::Tone::Neutral) {
+        return channel == Channel::Message ? Ink::Calm : Ink::Busy;
+    }
+    return inkOf(tone);
+}
+
+/// The Send behind a message's event; none for other events.
+EventId sendBehind(const trace::Trace& trace, EventId id)
+{
+    while (id && trace[id].kind != Kind::Send) {
+        const auto kind = trace[id].kind;
+        const bool travels = kind == Kind::Deliver || kind == Kind::Drop || kind == Kind::Duplicate;
+        id = travels ? trace[id].cause : EventId{};
+    }
+    return id;
+}
+
+/// The event's own payload, or that of its Send.
+const node::Payload* payloadAt(const trace::Trace& trace, EventId id)
+{
+    const auto send = trace[id].payload ? id : sendBehind(trace, id);
+    return send ? trace[send].payload.get() : nullptr;
+}
+
+/// The voice of a message that its step and the step's own message give it.
+Voice voiceInContext(const trace::Trace& trace, EventId id, Voice own)
+{
+    const auto send = sendBehind(trace, id);
+    const auto step = send ? trace[send].cause : EventId{};
+    if (own == Voice::Refusal || !step || trace[step].kind != Kind::Deliver
+        || trace[step].peer != trace[send].peer) {
+        return own;
+    }
+    if (const auto reason = trace.reasons().of(step);
+        reason && reason->kind == node::Reason::Kind::Refuses) {
+        return Voice::Refusal;
+    }
+    const auto* asked = payloadAt(trace, step);
+    const bool answersRoutine =
+        asked != nullptr && ownVoice(trace.about(), *asked) == Voice::Routine;
+    return answersRoutine ? Voice::Routine : own;
+}
+
+/// A step's notes follow it at once, between its other effects.
+std::optional<node::Reason> firstNoteOf(const trace::Trace& trace, EventId step)
+{
+    for (auto id = step.value + 1; id <= trace.size() && trace[EventId(id)].cause == step; ++id) {
+        const auto& event = trace[EventId(id)];
+        if (event.kind == Kind::Note && event.payload) {
+            const auto value = event.payload->describe();
+            const auto* text = value.find("text");
+            if (text != nullptr && text->kind() == describe::ShapeKind::Text) {
+                return node::Reason{node::Reason::Kind::Refuses, text->asText()};
+            }
+        }
+    }
+    return std::nullopt;
+}
+
+bool isLabelled(const node::Payload& payload, Channel channel, const Words& words)
+{
+    const auto& labels = stagingOf(words).labels;
+    return channel == Channel::Message ? labels.has(payload.name())
+                                       : !labels.except.contains(payload.name());
+}
+
+/// The lesson's name for a message; nullptr if it has none. A type that is only sometimes a
+/// heartbeat or a refusal keeps its words then, because the new name is meant for its other use.
+const std::string* newNameOf(const trace::About& about, const node::Payload& payload, Voice voice,
+                             const Words& words)
+{
+    const auto& renames = stagingOf(words).messageNames;
+    const auto renamed = renames.find(payload.name());
+    if (renamed == renames.end()) {
+        return nullptr;
+    }
+    const auto& cards = about.card.pictures.messages;
+    const auto first =
+        std::ranges::find_if(cards, [&](const auto& card) { return card.name == payload.name(); });
+    const bool isOnlyUse = payload.name() == refusalName
+        || (first != cards.end() && first->when.empty() && first->voice == voice);
+    return isOnlyUse || (voice != Voice::Routine && voice != Voice::Refusal) ? &renamed->second
+                                                                             : nullptr;
+}
+
+std::string refusalFor(const std::string& reason, const Words& words)
+{
+    return stagingOf(words).shows("reasons") ? fill(words.refused, {words.said(reason)})
+                                             : words.said("refused");
+}
+
+Label ownLabel(const trace::About& about, const node::Payload& payload, Channel channel,
+               const Words& words)
+{
+    const auto value = payload.describe();
+    const Scope scope(about, &value);
+    if (payload.name() == refusalName) {
+        const auto* reason = scope.find("reason");
+        const bool known = reason != nullptr && reason->kind() == describe::ShapeKind::Text;
+        return {known ? refusalFor(reason->asText(), words) : words.said("refused"), Ink::Bad,
+                Voice::Refusal};
+    }
+    if (payload.name() == redirectName && channel == Channel::Reply) {
+        return {scope.say(scope.holds("to") ? "ask {to}" : "ask another", words), Ink::Muted};
+    }
+    const auto* card = scope.choose(about.card.pictures.messages, payload.name());
+    Label label{card != nullptr && !card->words.empty() ? scope.say(card->words, words)
+                                                        : words.content(payload, about.names()),
+                typeInk(payload, channel), card != nullptr ? card->voice : Voice::Plain};
+    if (card == nullptr && channel == Channel::Reply && label.text == "done") {
+        label.text = words.said(label.text);
+    }
+    if (label.voice == Voice::Refusal) {
+        label.text = card->words.empty() || !stagingOf(words).shows("reasons")
+            ? words.said("refused")
+            : fill(words.refused, {label.text});
+        label.ink = Ink::Bad;
+    } else if (label.voice == Voice::Routine) {
+        label.ink = Ink::Faint;
+    } else {
+        label.ink =
+            inkNamedBy(label.text).value_or(label.voice == Voice::Consent ? Ink::Good : label.ink);
+    }
+    return label;
+}
+
+} // namespace
+
+Label labelOf(const trace::About& about, const node::Payload& payload, Channel channel,
+              const Words& words)
+{
+    auto label = ownLabel(about, payload, channel, words);
+    if (!words.staging) {
+        return label;
+    }
+    if (const auto* name = newNameOf(about, payload, label.voice, words)) {
+        const auto value = payload.describe();
+        label.text = Scope(about, &value).say(*name, words);
+    }
+    label.text = isLabelled(payload, channel, words)
+        ? Words{.staging = words.staging}.said(label.text)
+        : std::string();
+    return label;
+}
+
+Label labelOf(const trace::Trace& trace, EventId id, const Words& words)
+{
+    const auto& event = trace[id];
+    const auto* payload = payloadAt(trace, id);
+    if (payload == nullptr) {
+        return {event.kind == Kind::Reply ? words.said("unknown") : "?", Ink::Muted};
+    }
+    if (event.kind == Kind::Reply
+        && event.detail == static_cast<std::uint8_t>(node::Answer::Unknown)
+        && payload->name() == refusalName) {
+        return {words.said("unknown"), Ink::Muted}; // it may still take effect
+    }
+    const auto send = sendBehind(trace, id);
+    const auto channel = send       ? static_cast<Channel>(trace[send].detail)
+        : event.kind == Kind::Reply ? Channel::Reply
+                                    : Channel::Request;
+    auto label = labelOf(trace.about(), *payload, channel, words);
+    label.voice = voiceInContext(trace, id, label.voice);
+    if (label.voice == Voice::Routine) {
+        label.ink = Ink::Faint;
+    } else if (label.voice == Voice::Refusal && send && payload->name() != refusalName) {
+        label.ink = Ink::Bad;
+        const auto reason = reasonOf(trace, send);
+        const bool isRenamed = newNameOf(trace.about(), *payload, label.voice, words) != nullptr;
+        label.text = reason && !isRenamed && isLabelled(*payload, channel, words)
+            ? refusalFor(reason->text, words)
+            : label.text;
+    }
+    return label;
+}
+
+Voice voiceOf(const trace::Trace& trace, EventId id)
+{
+    const auto* payload = payloadAt(trace, id);
+    return payload != nullptr ? voiceInContext(trace, id, ownVoice(trace.about(), *payload))
+                              : Voice::Plain;
+}
+
+std::optional<node::Reason> reasonOf(const trace::Trace& trace, EventId id)
+{
+    const auto& event = trace[id];
+    if (event.kind != Kind::Send) {
+        return trace.reasons().of(id);
+    }
+    if (!event.cause || voiceOf(trace, id) != Voice::Refusal) {
+        return std::nullopt;
+    }
+    const auto reason = trace.reasons().of(event.cause);
+    return reason ? reason : firstNoteOf(trace, event.cause);
+}
+
+std::string textOf(const node::Reason& reason, const Words& words)
+{
+    const bool refuses = reason.kind == node::Reason::Kind::Refuses;
+    return fill(refuses ? words.refused : words.said("ignored: {}"), {words.said(reason.text)});
+}
+
+bool gotNoAnswer(const trace::Trace& trace, EventId reply)
+{
+    const auto& event = trace[reply];
+    const auto isItsCard = [&](const auto& card) { return card.name == event.payload->name(); };
+    return static_cast<node::Answer>(event.detail) == node::Answer::Unknown
+        && (!event.payload || event.payload->name() == refusalName
+            || std::ranges::none_of(trace.about().card.pictures.messages, isItsCard));
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,40 @@
+#pragma once
+
+#include "engine/render/drawing/drawing.h"
+#include "engine/render/drawing/words.h"
+#include "engine/trace/trace.h"
+
+#include <optional>
+#include <string>
+
+namespace lightcone::picture {
+
+/// What pictures write on a message. shortForm() of its text is the least that still tells it.
+struct Label
+{
+    std::string text; ///< "append x=5", "refused: its log is longer, up to 4"
+    Ink ink = Ink::Calm;
+    node::Voice voice = node::Voice::Plain;
+};
+
+/// The label of a payload alone: a refusal lacks its reason, and a heartbeat's answer is not known
+/// as one.
+Label labelOf(const trace::About&, const node::Payload&, trace::Channel, const Words&);
+
+/// The label of a Send, Duplicate, Deliver, Drop, Request or Reply.
+Label labelOf(const trace::Trace&, EventId, const Words&);
+
+/// Whether the outcome of a Reply is unknown, and the card has no words for what came instead.
+bool gotNoAnswer(const trace::Trace&, EventId reply);
+
+/// Its voice, without the cost of the words.
+node::Voice voiceOf(const trace::Trace&, EventId);
+
+/// Why a step refused or ignored something, in English. For a message it asks the step that sent
+/// it. A run without reasons has the first note of a step that refused instead.
+std::optional<node::Reason> reasonOf(const trace::Trace&, EventId);
+
+/// "refused: its log is longer" or "ignored: term 2 is over", translated.
+std::string textOf(const node::Reason&, const Words&);
+
+} // namespace lightcone::picture

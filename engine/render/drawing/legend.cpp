@@ -1,0 +1,274 @@
+#include "engine/render/drawing/legend.h"
+
+#include "engine/render/drawing/staging.h"
+#include "engine/render/drawing/words.h"
+#include "engine/render/timeline/guesses.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/guessed_causes.h"
+#include "engine/trace/logged.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <cstddef>
+#include <utility>
+
+namespace lightcone::picture {
+
+using describe::Facet;
+using describe::ShapeKind;
+
+namespace {
+
+constexpr double middle = legendSampleHeight / 2;
+constexpr double textSize = 12.5;
+constexpr double lineHeight = 17;
+constexpr double leastColumn = 300; ///< a column's width before it is enlarged
+
+/// Makes the samples. Each has the sizes and inks of the real mark.
+class Samples
+{
+public:
+    Samples(std::vector<LegendEntry>& entries, const TextMeasure& measure)
+        : m_entries(entries)
+        , m_measure(measure)
+    {
+    }
+
+    /// Begins the next entry.
+    void next(std::string text)
+    {
+        m_entries.push_back({{legendSampleWidth, legendSampleHeight, {}}, std::move(text)});
+    }
+
+    void add(Shape shape) { m_entries.back().sample.add(std::move(shape)); }
+
+    void card(const Stroke& border, Ink inside = Ink::Raised)
+    {
+        add(RectItem{{12, 3, 60, 20}, 6, {inside}, true, border, true});
+    }
+
+    void text(const std::string& words, Ink ink, double base = middle + 4)
+    {
+        add(TextItem{{legendSampleWidth / 2, base}, words, ink, 10.5, Typeface::Ui, Align::Centre});
+    }
+
+    void pill(const std::string& text, const Fill& fill, const Stroke& border, Ink ink)
+    {
+        const double width = m_measure.width(text, Typeface::UiBold, 10.5) + 18;
+        const Rect rect{(legendSampleWidth - width) / 2, middle - 9, width, 18};
+        add(RectItem{rect, 9, fill, true, border, true});
+        add(TextItem{{legendSampleWidth / 2, middle + 3.8},
+                     text,
+                     ink,
+                     10.5,
+                     Typeface::UiBold,
+                     Align::Centre});
+    }
+
+    void link(const Stroke& stroke, bool arrow = false)
+    {
+        add(LineItem{{4, middle}, {legendSampleWidth - 4, middle}, stroke, arrow});
+    }
+
+    void mark(Mark mark, double size, Ink ink, double x = legendSampleWidth / 2)
+    {
+        add(MarkItem{mark, {x, middle}, size, ink});
+    }
+
+    void dot(double x, Ink ink, double radius, double opacity = 1)
+    {
+        add(EllipseItem{{x, middle}, radius, radius, {ink, opacity}});
+    }
+
+private:
+    std::vector<LegendEntry>& m_entries;
+    const TextMeasure& m_measure;
+};
+
+/// "candidate, leader": the roles whose cards have a thick border.
+std::string rolesInCharge(const describe::Shape& state, const Words& terms)
+{
+    const auto role = state.fieldWith(Facet::Role);
+    std::string text;
+    if (role && state.fields[*role].shape->kind == ShapeKind::Enum) {
+        for (const auto& each : state.fields[*role].shape->enumerators) {
+            const auto& staging = stagingOf(terms);
+            if (each.tone == describe::Tone::Strong
+                && (staging.roles.has(each.name) || staging.roleNames.contains(each.name))) {
+                text += (text.empty() ? "" : ", ") + terms.named(each.name);
+            }
+        }
+    }
+    return text;
+}
+
+void explainCards(Samples& samples, const node::Card& card, const LegendWords& words)
+{
+    const auto& state = *card.state;
+    if (const auto roles = rolesInCharge(state, words.terms); !roles.empty()) {
+        samples.next(fill(words.authority, {roles}));
+        samples.card({Ink::Strong, 2.6});
+    }
+    const auto& staging = stagingOf(words.terms);
+    if (const auto epoch = state.fieldWith(Facet::Epoch);
+        epoch && staging.showsField(state.fields[*epoch].name)) {
+        const auto name = words.terms.named(state.fields[*epoch].name);
+        samples.next(fill(words.epoch, {name}));
+        samples.text(name + " 3", Ink::Muted);
+    }
+    const bool namesTimers = std::ranges::any_of(
+        card.pictures.fields, [](const auto& field) { return field.name.starts_with("timer."); });
+    if (!card.timers.empty() && (card.pictures.facts.empty() || namesTimers)
+        && staging.shows("timers")) {
+        const Point centre{legendSampleWidth / 2, middle};
+        samples.next(words.timer);
+        samples.add(ArcItem{centre, 5, 0, 360, {Ink::Faint, 2.2, Dash::Solid, 0.25}});
+        samples.add(ArcItem{centre, 5, 0, 240, {Ink::Cursor, 2.2}});
+    }
+}
+
+void explainMessages(Samples& samples, const node::Card& card, const LegendWords& words)
+{
+    samples.next(words.client);
+    samples.add(RectItem{{8, 0, 68, 26}, 8, {Ink::Panel}, true, {Ink::Faint, 1}, true});
+    samples.text("c1 get x", Ink::Text, 11);
+    samples.text("x=5", Ink::Good, 22);
+    samples.next(words.way);
+    samples.link({Ink::Faint, 1.4, Dash::Solid, 0.75}, true);
+    samples.next(words.message);
+    samples.pill("Ping", {Ink::Calm}, {Ink::Calm, 0}, Ink::Panel);
+    samples.next(words.refusal);
+    samples.pill(words.terms.said("refused"), {Ink::Bad}, {Ink::Bad, 0}, Ink::Panel);
+    if (std::ranges::count(card.pictures.messages, node::Voice::Routine, &node::WordsCard::voice)
+            > 0
+        && stagingOf(words.terms).shows("heartbeats") && stagingOf(words.terms).messages.all) {
+        samples.next(words.heartbeat);
+        samples.link({Ink::Faint, 1, Dash::Solid, 0.25});
+        samples.dot(legendSampleWidth / 2, Ink::Faint, 3, 0.55);
+    }
+    if (card.state && card.state->fieldWith(Facet::Level) && !card.state->fieldWith(Facet::Log)) {
+        samples.next(words.stream);
+        samples.dot(20, Ink::Calm, 3.2);
+        samples.dot(42, Ink::Cursor, 3.8);
+        samples.dot(64, Ink::Bad, 4.5);
+        samples.next(words.answers);
+        samples.dot(31, Ink::Good, 3.2);
+        samples.mark(Mark::Death, 9, Ink::Bad, 53);
+    }
+    samples.next(words.lost);
+    samples.pill("× Ping", {Ink::Panel}, {Ink::Bad, 1.3, Dash::Dashed}, Ink::Bad);
+    samples.next(words.held);
+    samples.pill("Ping", {Ink::Panel}, {Ink::Calm, 1.2, Dash::Dashed}, Ink::Calm);
+}
+
+void explainFaults(Samples& samples, const LegendWords& words)
+{
+    samples.next(words.wall);
+    samples.add(RectItem{{12, 1, 30, 24}, 0, {Ink::Owner1, 0.11}});
+    samples.add(LineItem{{42, 1}, {42, 25}, {Ink::Bad, 4.5}});
+    samples.next(words.cut);
+    samples.link({Ink::Bad, 1.5, Dash::Dashed});
+    samples.mark(Mark::Cut, 18, Ink::Bad);
+    samples.next(words.changed);
+    samples.link({Ink::Strong, 1.1, Dash::Dotted});
+    samples.mark(Mark::Link, 15, Ink::Strong);
+    samples.next(words.crashed);
+    samples.card({Ink::Bad, 1.4, Dash::Dashed}, Ink::Panel);
+    samples.mark(Mark::Crash, 14, Ink::Bad, 12);
+    samples.next(words.paused);
+    samples.card({Ink::Muted, 1.6, Dash::Dotted});
+    samples.mark(Mark::Pause, 14, Ink::Strong, 12);
+    samples.next(words.faulty);
+    samples.mark(Mark::Disk, 14, Ink::Bad, 31);
+    samples.mark(Mark::Clock, 14, Ink::Bad, 53);
+}
+
+void explainGuesses(Samples& samples, const trace::About& about, const LegendWords& words)
+{
+    if (trace::capabilitiesOf(about).readsLines) {
+        samples.next(words.logged);
+        samples.link({Ink::Calm, 1.5}, true);
+        samples.next(words.inferred);
+        samples.link({Ink::Calm, 1.5, Dash::Dotted}, true);
+    }
+    if (trace::guessesCauses(about)) {
+        samples.next(words.guessed);
+        samples.link({Ink::Calm, 1.5}, true);
+        samples.add(guessedCauseMark({6, middle}, Ink::Calm));
+    }
+}
+
+} // namespace
+
+std::vector<LegendEntry> legend(const trace::About& about, const LegendWords& words,
+                                const TextMeasure& measure)
+{
+    std::vector<LegendEntry> entries;
+    Samples samples(entries, measure);
+    if (about.card.state && about.card.state->kind == ShapeKind::Record) {
+        explainCards(samples, about.card, words);
+    }
+    explainGuesses(samples, about, words);
+    explainMessages(samples, about.card, words);
+    explainFaults(samples, words);
+    samples.next(words.lit);
+    samples.add(RectItem{{9.5, 0.5, 65, 25}, 8, {}, false, {Ink::Cursor, 2.5}, true});
+    samples.card({Ink::Faint, 1.1});
+    samples.next(words.covered);
+    samples.add(RectItem{{16, middle - 8, 52, 16}, 3, {Ink::Line, 0.7}});
+    samples.add(TextItem{{42, middle + 4}, "?", Ink::Muted, 11.5, Typeface::UiBold, Align::Centre});
+    return entries;
+}
+
+Drawing drawLegend(const std::vector<LegendEntry>& entries, double width, double scale,
+                   const TextMeasure& measure)
+{
+    const double inner = width / scale;
+    const double gap = 14;
+    const auto columns = static_cast<std::size_t>(
+        std::clamp(std::floor(inner / leastColumn), 1.0, static_cast<double>(entries.size())));
+    const double column = inner / static_cast<double>(columns);
+    const double left = legendSampleWidth + gap;
+    std::vector<std::vector<std::string>> texts;
+    std::vector<double> heights;
+    double whole = 0;
+    for (const auto& entry : entries) {
+        texts.push_back(wrapped(measure, entry.text, Typeface::Ui, textSize,
+                                std::max(40.0, column - left - gap)));
+        heights.push_back(
+            std::max(legendSampleHeight, lineHeight * static_cast<double>(texts.back().size()))
+            + 6);
+        whole += heights.back();
+    }
+    // Each column is filled from above until it has its part of the whole height.
+    Drawing drawing;
+    double x = 0;
+    double y = 0;
+    std::size_t place = 0;
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+        if (y > 0 && place + 1 < columns
+            && y + heights[i] / 2 > whole / static_cast<double>(columns)) {
+            ++place;
+            x += column;
+            y = 0;
+        }
+        auto sample = entries[i].sample;
+        sample.enlarge(1, {x, y});
+        drawing.items.insert(drawing.items.end(), sample.items.begin(), sample.items.end());
+        const auto lines = static_cast<double>(texts[i].size());
+        double base = y + std::max(0.0, legendSampleHeight - lineHeight * lines) / 2 + 12.7;
+        for (const auto& line : texts[i]) {
+            drawing.add(TextItem{{x + left, base}, line, Ink::Text, textSize});
+            base += lineHeight;
+        }
+        y += heights[i];
+        drawing.height = std::max(drawing.height, y);
+    }
+    drawing.enlarge(scale, {});
+    drawing.width = width;
+    drawing.height *= scale;
+    return drawing;
+}
+
+} // namespace lightcone::picture

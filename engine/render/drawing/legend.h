@@ -1,0 +1,61 @@
+#pragma once
+
+#include "engine/render/drawing/drawing.h"
+#include "engine/render/drawing/fitting.h"
+#include "engine/render/drawing/words.h"
+#include "engine/trace/trace.h"
+
+#include <string>
+#include <vector>
+
+namespace lightcone::picture {
+
+/// The sentences of a legend. A window provides translations; {} stands for the protocol's own
+/// term.
+struct LegendWords
+{
+    std::string authority = "A thick border: {}";
+    std::string epoch = "The node's {}";
+    std::string timer = "The time until its timer fires";
+    std::string client = "A client: what it asked last, and what it was told";
+    std::string way = "The way that data takes";
+    std::string message = "A message on its way";
+    std::string refusal = "A refusal";
+    std::string heartbeat = "A heartbeat";
+    std::string stream = "Many requests: fresh, waiting, waiting for long";
+    std::string answers = "Their answers: served, refused";
+    std::string lost = "A lost message falls down";
+    std::string held = "A message that a message rule holds back";
+    std::string wall =
+        "A partition. Drag a line between nodes to make one; a click on the wall heals it.";
+    std::string cut = "A cut link";
+    std::string changed = "A link that is slow or loses messages";
+    std::string crashed = "A crashed node";
+    std::string paused = "A paused node";
+    std::string faulty = "A fault of its disk, or of its clock";
+    std::string logged = "In the timeline: a message whose two ends are logged";
+    std::string inferred = "In the timeline: a message that is inferred, not logged";
+    std::string guessed =
+        "In the timeline: a message whose cause is a guess. In the causal cone it is dotted.";
+    std::string lit = "What the text is about";
+    std::string covered = "Hidden until you have answered the question";
+    Words terms{}; ///< name the protocol's roles and fields
+};
+
+/// The explanation of one mark.
+struct LegendEntry
+{
+    Drawing sample; ///< the mark as it looks in the picture, legendSample in size
+    std::string text;
+};
+constexpr double legendSampleWidth = 84;
+constexpr double legendSampleHeight = 26;
+
+/// Explains each mark that the topology of this protocol can show.
+std::vector<LegendEntry> legend(const trace::About&, const LegendWords&, const TextMeasure&);
+
+/// The legend as a picture of that width, in as many columns as fit. `scale` enlarges samples and
+/// type. The picture is as high as it needs to be.
+Drawing drawLegend(const std::vector<LegendEntry>&, double width, double scale, const TextMeasure&);
+
+} // namespace lightcone::picture

@@ -1,0 +1,12 @@
+#pragma once
+
+#include "engine/render/drawing/drawing.h"
+
+#include <vector>
+
+namespace lightcone::picture {
+
+/// The lines, discs and polygons of a symbol.
+std::vector<Shape> shapesOf(const MarkItem& mark);
+
+} // namespace lightcone::picture

@@ -1,0 +1,264 @@
+#include "engine/render/drawing/meaning.h"
+
+#include "engine/describe/text.h"
+#include "engine/render/drawing/staging.h"
+#include "engine/trace/card_rows.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace lightcone::picture {
+
+using describe::Facet;
+using describe::ShapeKind;
+using describe::Value;
+using trace::takeUpTo;
+
+std::optional<std::uint64_t> numberIn(const Value* value)
+{
+    if (value == nullptr || !value->held().exists()) {
+        return std::nullopt;
+    }
+    const auto& held = value->held();
+    if (held.kind() == ShapeKind::UInt) {
+        return held.asUInt();
+    }
+    if (held.kind() == ShapeKind::Int && held.asInt() >= 0) {
+        return static_cast<std::uint64_t>(held.asInt());
+    }
+    return std::nullopt;
+}
+
+const Value* entryFor(const Value* map, NodeId node)
+{
+    const auto& pairs = elementsOf(map);
+    for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
+        if (pairs[i].exists() && pairs[i].kind() == ShapeKind::Node && pairs[i].asNode() == node) {
+            return &pairs[i + 1];
+        }
+    }
+    return nullptr;
+}
+
+const Value* findDeep(const Value& value, Facet facet, int depth)
+{
+    if (const auto* found = value.findFacet(facet)) {
+        return found;
+    }
+    if (depth == 0) {
+        return nullptr;
+    }
+    const auto& held = value.held();
+    if (!held.exists() || held.kind() != ShapeKind::Record) {
+        return nullptr;
+    }
+    for (const auto& child : held.children()) {
+        if (const auto* found = findDeep(child, facet, depth - 1)) {
+            return found;
+        }
+    }
+    return nullptr;
+}
+
+std::string entryText(const Value& entry, const describe::NodeNames& names)
+{
+    const auto* key = findDeep(entry, Facet::Key);
+    const auto* content = findDeep(entry, Facet::Content);
+    if (key != nullptr && content != nullptr) {
+        return describe::brief(*key, names) + "=" + describe::brief(*content, names);
+    }
+    if (key == nullptr && content != nullptr) {
+        return describe::brief(*content, names);
+    }
+    const auto& held = entry.held();
+    if (held.exists() && held.kind() == ShapeKind::Record) {
+        const auto& fields = held.shape()->fields;
+        for (std::size_t i = 0; i < fields.size() && i < held.children().size(); ++i) {
+            if (fields[i].facet == Facet::None) {
+                return describe::brief(held.children()[i], names);
+            }
+        }
+    }
+    return describe::brief(entry, names);
+}
+
+std::uint64_t entryEpoch(const Value& entry)
+{
+    const auto* epoch = findDeep(entry, Facet::Epoch);
+    const bool known =
+        epoch != nullptr && epoch->held().exists() && epoch->held().kind() == ShapeKind::UInt;
+    return known ? epoch->held().asUInt() : 0;
+}
+
+std::optional<Ink> inkNamedBy(std::string_view text)
+{
+    static constexpr std::array<std::pair<std::string_view, Ink>, 10> colours{{
+        {"red", Ink::Bad},
+        {"green", Ink::Good},
+        {"blue", Ink::Calm},
+        {"purple", Ink::Strong},
+        {"violet", Ink::Strong},
+        {"teal", Ink::Busy},
+        {"pink", Ink::Owner3},
+        {"yellow", Ink::Owner4},
+        {"orange", Ink::Owner5},
+        {"grey", Ink::Owner7},
+    }};
+    while (!text.empty()) {
+        const auto end = std::min(text.find_first_of(" =,:"), text.size());
+        for (const auto& [name, ink] : colours) {
+            if (text.substr(0, end) == name) {
+                return ink;
+            }
+        }
+        text.remove_prefix(std::min(end + 1, text.size()));
+    }
+    return std::nullopt;
+}
+
+std::string shownText(const Value& value, const trace::About& about, const Words& words)
+{
+    return Scope(about, nullptr).shown(value, words);
+}
+
+std::string shownData(const std::string& name, const Words& words)
+{
+    const auto& renames = stagingOf(words).phrases;
+    const auto found = renames.find(name);
+    return found != renames.end() ? found->second : name;
+}
+
+/// The card's words for the command that an entry carries; nothing if it has none.
+std::optional<std::string> Scope::commandIn(const Value& entry, const Words& words) const
+{
+    for (const auto& part : entry.children()) {
+        if (m_inCommand || !part.exists() || part.kind() != ShapeKind::Variant) {
+            continue;
+        }
+        Scope scope(about(), &part);
+        scope.m_inCommand = true;
+        const auto& renames = stagingOf(words).messageNames;
+        if (const auto renamed = renames.find(part.name()); renamed != renames.end()) {
+            return scope.say(renamed->second, words);
+        }
+        if (const auto* card = scope.choose(about().card.pictures.messages, part.name())) {
+            return scope.say(card->words, words);
+        }
+    }
+    return std::nullopt;
+}
+
+std::string Scope::shown(const Value& value, const Words& words) const
+{
+    const auto& about = this->about();
+    constexpr std::size_t mostElements = 3;
+    const auto& held = value.held();
+    if (!held.exists() || value.isEmptyOptional()) {
+        return words.said("none");
+    }
+    if (held.kind() == ShapeKind::Enum) {
+        return words.named(held.name());
+    }
+    if (held.kind() == ShapeKind::Record) {
+        if (auto command = commandIn(held, words)) {
+            return std::move(*command);
+        }
+        const auto text = entryText(held, about.names());
+        const bool isPeoples =
+            findDeep(held, Facet::Key) != nullptr || findDeep(held, Facet::Content) != nullptr;
+        return isPeoples ? text : words.named(text);
+    }
+    if (held.kind() != ShapeKind::List && held.kind() != ShapeKind::Set) {
+        return shownData(describe::brief(held, about.names()), words);
+    }
+    const auto& elements = held.children();
+    const auto count = elements.size() > mostElements ? mostElements - 1 : elements.size();
+    std::string text;
+    for (std::size_t i = 0; i < count; ++i) {
+        text += (i > 0 ? " " : "") + shown(elements[i], words);
+    }
+    return count < elements.size() ? text + " (+" + grouped(elements.size() - count) + ")" : text;
+}
+
+std::string Scope::text(std::string_view path, const Words& words) const
+{
+    const auto* value = find(path);
+    return value != nullptr ? shown(*value, words) : word(path).value_or("?");
+}
+
+std::string Scope::say(std::string_view words, const Words& language) const
+{
+    constexpr std::size_t longest = 400;
+    std::string said;
+    while (!words.empty() && said.size() < longest) {
+        said += takeUpTo(words, "{");
+        if (!words.empty()) {
+            said += text(takeUpTo(words, "}"), language);
+        }
+    }
+    return language.said(said);
+}
+
+Ink warningInk(const Words& words)
+{
+    return words.staging ? Ink::Bad : Ink::Cursor;
+}
+
+bool isPassingRole(const trace::About& about, std::string_view enumerator)
+{
+    for (const auto& row : about.card.pictures.episodes) {
+        for (auto roles = trace::meaningOf(row, "role"); !roles.empty();) {
+            if (trace::takeUpTo(roles, "|") == enumerator
+                && trace::meaningOf(row, "is") == "wait") {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+ShownRole roleOf(const trace::About& about, const trace::NodeState& node, const Words& words)
+{
+    ShownRole role;
+    const auto* field = node.state.exists() ? node.state.findFacet(Facet::Role) : nullptr;
+    const auto member = std::ranges::find(about.members, node.id, &node::Member::id);
+    if (field != nullptr && field->held().exists() && field->held().kind() == ShapeKind::Enum
+        && field->held().asUInt() < field->held().shape()->enumerators.size()) {
+        const auto& enumerator = field->held().shape()->enumerators[field->held().asUInt()];
+        role = {enumerator.name, enumerator.tone};
+        if (role.tone == describe::Tone::Bad && !words.staging && isPassingRole(about, role.name)) {
+            role.tone = describe::Tone::Busy;
+        }
+    } else if (member != about.members.end()) {
+        role.name = member->role;
+    }
+    const Scope scope(about, node);
+    const auto& staging = stagingOf(words);
+    const auto* card = scope.choose(about.card.pictures.roles, role.name);
+    const auto key = staging.roleKey(role.name, card != nullptr ? card->words : role.name);
+    if (const auto renamed = staging.roleNames.find(key); renamed != staging.roleNames.end()) {
+        return {scope.say(renamed->second, words), role.tone};
+    }
+    if (!staging.roles.has(key)) {
+        return {};
+    }
+    role.name = card != nullptr ? scope.say(card->words, words) : words.named(role.name);
+    return role;
+}
+
+Ink ownerInk(const trace::About& about, NodeId owner)
+{
+    const auto found = std::ranges::find(about.members, owner, &node::Member::id);
+    if (found == about.members.end()) {
+        return Ink::Faint;
+    }
+    const auto place =
+        std::ranges::count_if(about.members.begin(), found, [&](const node::Member& member) {
+            return member.tier == found->tier;
+        });
+    return static_cast<Ink>(static_cast<std::size_t>(Ink::Owner0)
+                            + static_cast<std::size_t>(place) % ownerInks);
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,85 @@
+#pragma once
+
+#include "engine/describe/value.h"
+#include "engine/render/drawing/drawing.h"
+#include "engine/render/drawing/words.h"
+#include "engine/trace/card_scope.h"
+#include "engine/trace/state.h"
+#include "engine/trace/trace.h"
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+
+/// Reads values as a card's node::Pictures say. Files bring their own cards and values, so no
+/// function here trusts a kind.
+namespace lightcone::picture {
+
+/// The number in a value of a whole kind; nothing for others, and for nullptr.
+std::optional<std::uint64_t> numberIn(const describe::Value*);
+
+using trace::elementsOf;
+
+/// What a map has for a node; nullptr if nothing.
+const describe::Value* entryFor(const describe::Value* map, NodeId);
+
+/// The first nested value with that facet.
+const describe::Value* findDeep(const describe::Value&, describe::Facet, int depth = 4);
+
+/// "x=5" for an entry that sets x to 5; "green" for one with only a content; "delete x"; "no-op".
+std::string entryText(const describe::Value& entry, const describe::NodeNames&);
+
+/// The epoch of a log entry; 0 if it has none.
+std::uint64_t entryEpoch(const describe::Value& entry);
+
+/// The colour that a text names, as in "green" or "accept green"; nothing if it names none.
+std::optional<Ink> inkNamedBy(std::string_view text);
+
+/// Words the values that a card's paths lead to.
+class Scope : public trace::CardScope
+{
+public:
+    using CardScope::CardScope;
+
+    /// The value as people read it: "n2", "x=5 y=1", "pre-candidate". "?" if it is unknown.
+    [[nodiscard]] std::string text(std::string_view path, const Words&) const;
+
+    [[nodiscard]] std::string shown(const describe::Value&, const Words&) const;
+
+    /// The words with the values in them, translated.
+    [[nodiscard]] std::string say(std::string_view words, const Words&) const;
+
+private:
+    [[nodiscard]] std::optional<std::string> commandIn(const describe::Value&, const Words&) const;
+
+    bool m_inCommand = false; ///< the words of a command do not nest
+};
+
+/// A value as people read it: see Scope::text().
+std::string shownText(const describe::Value&, const trace::About&, const Words&);
+
+/// A name from people's data, as a lesson has renamed it. Nothing else translates such names.
+std::string shownData(const std::string& name, const Words&);
+
+/// For what is part of healthy work, but has a price: a lock, a dirty read. It is red only in a
+/// lesson, which is about it.
+Ink warningInk(const Words&);
+
+/// Whether each request can bring this role for a moment, so that it is no trouble in itself.
+bool isPassingRole(const trace::About&, std::string_view enumerator);
+
+/// A node's role as its paper names it.
+struct ShownRole
+{
+    std::string name; ///< translated; empty if the node has none
+    describe::Tone tone = describe::Tone::Neutral;
+};
+ShownRole roleOf(const trace::About&, const trace::NodeState&, const Words&);
+
+/// The colour of a node that owns keys, from its index among the members of its tier. It is the
+/// same in all pictures.
+Ink ownerInk(const trace::About&, NodeId owner);
+
+} // namespace lightcone::picture

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/render/drawing/drawing.h"
+
+#include <array>
+#include <cstdint>
+#include <string_view>
+
+namespace lightcone::picture {
+
+enum class Shade : std::uint8_t { Dark, Light };
+
+struct Rgb
+{
+    std::uint8_t red = 0;
+    std::uint8_t green = 0;
+    std::uint8_t blue = 0;
+    friend bool operator==(const Rgb&, const Rgb&) = default;
+};
+
+/// RGB values for inks, for output without a window.
+struct Palette
+{
+    std::array<Rgb, inkCount> colours{};
+
+    [[nodiscard]] Rgb of(Ink ink) const { return colours[static_cast<std::size_t>(ink)]; }
+
+    /// Reads resources/theme/tokens.json. The error names a token that is missing or invalid.
+    static Result<Palette> read(std::string_view tokens, Shade shade);
+};
+
+} // namespace lightcone::picture

@@ -1,0 +1,36 @@
+#include "engine/render/drawing/utilisation.h"
+
+#include "engine/analysis/requests/model.h"
+#include "engine/render/drawing/sentence.h"
+
+namespace lightcone::picture {
+
+std::set<NodeId> slowedNodesAt(const trace::Trace& trace, EventId last)
+{
+    std::set<NodeId> slowed;
+    const analysis::Model model(trace, last);
+    for (const auto& act : model.acts()) {
+        if (act.verb != acts::Verb::SetCpu || act.event >= model.size()) {
+            continue;
+        }
+        const auto& change = trace[EventId(act.event.value + 1)];
+        if (change.kind == trace::Kind::Cpu && !restoresCondition(change)) {
+            slowed.insert(change.node);
+        } else {
+            slowed.erase(change.node);
+        }
+    }
+    return slowed;
+}
+
+std::string utilisationText(const trace::About& about, const trace::Utilisation& busy,
+                            const Words& words)
+{
+    const auto what = busy.resource == trace::Resource::Cpu ? words.said("processor")
+        : busy.resource == trace::Resource::Uplink
+        ? words.said("all its links")
+        : fill(words.said("link to {}"), {about.nameOf(busy.peer)});
+    return what + " " + std::to_string(busy.percent) + " %";
+}
+
+} // namespace lightcone::picture

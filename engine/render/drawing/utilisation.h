@@ -1,0 +1,16 @@
+#pragma once
+
+#include "engine/render/drawing/words.h"
+#include "engine/trace/queues.h"
+
+#include <set>
+
+namespace lightcone::picture {
+
+/// The members whose processors a `cpu` act has slowed, after that event.
+std::set<NodeId> slowedNodesAt(const trace::Trace&, EventId);
+
+/// "processor 98 %", "link to n2 100 %"
+std::string utilisationText(const trace::About&, const trace::Utilisation&, const Words&);
+
+} // namespace lightcone::picture

@@ -1,0 +1,295 @@
+#include "engine/render/drawing/words.h"
+
+#include "engine/core/ascii.h"
+#include "engine/describe/facet.h"
+#include "engine/describe/shape.h"
+#include "engine/render/drawing/staging.h"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <optional>
+
+namespace lightcone::picture {
+
+using describe::Facet;
+using describe::ShapeKind;
+using describe::Value;
+
+namespace {
+
+/// "{p1, p2}" becomes "p1, p2".
+std::string withoutBraces(const std::string& text)
+{
+    const bool has = text.size() > 2
+        && ((text.front() == '{' && text.back() == '}')
+            || (text.front() == '[' && text.back() == ']'));
+    return has ? text.substr(1, text.size() - 2) : text;
+}
+
+bool isContainer(const Value& value)
+{
+    return value.kind() == ShapeKind::List || value.kind() == ShapeKind::Set
+        || value.kind() == ShapeKind::Map;
+}
+
+bool isEmpty(const Value& held)
+{
+    return !held.exists() || (held.kind() == ShapeKind::Bool && !held.asBool())
+        || (held.kind() == ShapeKind::Node && !held.asNode())
+        || (held.kind() == ShapeKind::Text && held.asText().empty())
+        || (held.kind() == ShapeKind::UInt && held.asUInt() == 0)
+        || (isContainer(held) && held.children().empty());
+}
+
+/// A number or a node is shown with its field's name: "hints 3", "voted for n1".
+std::string wordsOf(const std::string& name, const Value& held, Facet facet,
+                    const describe::NodeNames& names, const Words& words)
+{
+    if (held.kind() == ShapeKind::Bool) {
+        return words.named(name);
+    }
+    if (held.kind() == ShapeKind::UInt) {
+        return words.named(name) + " " + grouped(held.asUInt());
+    }
+    if (facet == Facet::Peer) {
+        auto relation = words.named(name);
+        std::ranges::replace(relation, '-', ' ');
+        return relation + " " + describe::brief(held, names);
+    }
+    if (facet == Facet::Level) {
+        const auto size = held.children().size();
+        return words.named(name) + " " + grouped(held.kind() == ShapeKind::Map ? size / 2 : size);
+    }
+    if (held.kind() == ShapeKind::Text) {
+        return words.said(held.asText());
+    }
+    return withoutBraces(describe::brief(held, names));
+}
+
+/// A few keys with their concurrent values: "x=2  y=5|6". Empty for any other value.
+std::string versionsInWords(const Value& map, const describe::NodeNames& names)
+{
+    constexpr std::size_t mostKeys = 3;
+    const auto& pairs = map.children();
+    if (map.kind() != describe::ShapeKind::Map || pairs.size() > 2 * mostKeys) {
+        return {};
+    }
+    std::string text;
+    for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
+        std::string values;
+        for (const auto& version : pairs[i + 1].children()) {
+            if (const auto* content = version.findFacet(Facet::Content)) {
+                values += (values.empty() ? "" : "|") + describe::brief(*content, names);
+            }
+        }
+        if (values.empty() || pairs[i + 1].kind() != describe::ShapeKind::List) {
+            return {};
+        }
+        text += (i > 0 ? "  " : "") + describe::brief(pairs[i], names) + "=" + values;
+    }
+    return text;
+}
+
+constexpr std::array translatedTexts{&Words::crashed,   &Words::restarted, &Words::paused,
+                                     &Words::resumed,   &Words::cut,       &Words::healed,
+                                     &Words::isCrashed, &Words::isPaused,  &Words::notStarted,
+                                     &Words::clients,   &Words::waitsFor,  &Words::refused};
+
+/// The new text if `text` is the old one. What fills a {} of the old text fills one of the new.
+std::optional<std::string> rephrased(std::string_view text, std::string_view old, std::string now)
+{
+    for (auto hole = old.find("{}"); hole != std::string_view::npos; hole = old.find("{}")) {
+        if (text == old) {
+            return now;
+        }
+        if (!text.starts_with(old.substr(0, hole))) {
+            return std::nullopt;
+        }
+        text.remove_prefix(hole);
+        old.remove_prefix(hole + 2);
+        const auto next = old.substr(0, old.find("{}"));
+        const auto end = old.empty() ? text.size() : text.find(next);
+        if (end == std::string_view::npos) {
+            return std::nullopt;
+        }
+        now = fill(now, {text.substr(0, end)});
+        text.remove_prefix(end);
+    }
+    return text == old ? std::optional(std::move(now)) : std::nullopt;
+}
+
+std::optional<std::string> rephrasedBy(const Staging& staging, std::string_view text)
+{
+    if (const auto whole = staging.phrases.find(text); whole != staging.phrases.end()) {
+        return whole->second;
+    }
+    for (const auto& [old, now] : staging.phrases) {
+        // A label passes here twice, and "copy of {}" also fits "copy {}".
+        if (rephrased(now, old, now) && rephrased(text, now, now)) {
+            return std::string(text);
+        }
+        if (auto found = rephrased(text, old, now)) {
+            return found;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Replaces whole words: the nodes' own names by the lesson's, or `back`.
+std::string withNodeNames(std::string_view text, const Renames& names, bool back)
+{
+    const auto isLetter = [text](std::size_t at) {
+        return at < text.size() && ascii::isAlnum(text[at]);
+    };
+    std::string result;
+    for (std::size_t at = 0; at < text.size();) {
+        const auto isHere = [&](const std::string& word) {
+            return !word.empty() && text.substr(at).starts_with(word)
+                && !isLetter(at + word.size());
+        };
+        const auto name = at > 0 && isLetter(at - 1)
+            ? names.end()
+            : std::ranges::find_if(
+                names, [&](const auto& each) { return isHere(each.second) || isHere(each.first); });
+        if (name == names.end()) {
+            result += text[at++];
+        } else {
+            result += back ? name->first : name->second;
+            at += (isHere(name->second) ? name->second : name->first).size();
+        }
+    }
+    return result;
+}
+
+} // namespace
+
+Words Words::in(std::shared_ptr<const language::Phrases> phrases)
+{
+    Words words;
+    words.phrases = std::move(phrases);
+    for (const auto text : translatedTexts) {
+        words.*text = words.said(words.*text);
+    }
+    return words;
+}
+
+Words Words::staged(std::shared_ptr<const Staging> lesson) const
+{
+    auto words = *this;
+    words.staging = std::move(lesson);
+    const auto& renamed = stagingOf(words).phrases;
+    static const Words english;
+    for (const auto text : translatedTexts) {
+        if (const auto found = renamed.find(english.*text); found != renamed.end()) {
+            words.*text = found->second;
+        }
+    }
+    return words;
+}
+
+std::string Words::said(std::string_view text) const
+{
+    if (!staging) {
+        return phrases ? (*phrases)(text) : std::string(text);
+    }
+    auto found = rephrasedBy(*staging, text);
+    if (!found && phrases) {
+        found = phrases->find(text);
+    }
+    if (!found && phrases) { // a template may expect a name without a blank
+        found = phrases->find(withNodeNames(text, staging->nodeWords, true));
+    }
+    return withNodeNames(found ? std::string_view(*found) : text, staging->nodeWords, false);
+}
+
+std::string Words::named(std::string_view name) const
+{
+    const auto& lesson = stagingOf(*this);
+    for (const auto* names : {&lesson.fieldNames, &lesson.roleNames, &lesson.phrases}) {
+        if (const auto found = names->find(name); found != names->end()) {
+            return found->second;
+        }
+    }
+    auto translation = phrases ? phrases->find(name) : std::nullopt;
+    return translation ? std::move(*translation) : spoken(name);
+}
+
+std::string Words::content(const node::Payload& payload, const describe::NodeNames& names) const
+{
+    const auto value = payload.describe();
+    // A file's payload has no C++ type, so the refusal is known by its name.
+    const auto* reason = phrases && payload.name() == "Refusal" ? value.find("reason") : nullptr;
+    if (reason != nullptr && reason->kind() == ShapeKind::Text) {
+        if (const auto translation = phrases->find(reason->asText())) {
+            return fill(refused, {*translation});
+        }
+    }
+    return describe::brief(value, names);
+}
+
+std::string fill(std::string_view pattern, std::initializer_list<std::string_view> names)
+{
+    std::string text;
+    for (const auto name : names) {
+        const auto hole = pattern.find("{}");
+        if (hole == std::string_view::npos) {
+            break;
+        }
+        text.append(pattern.substr(0, hole)).append(name);
+        pattern.remove_prefix(hole + 2);
+    }
+    return text.append(pattern);
+}
+
+std::string grouped(std::uint64_t number)
+{
+    auto text = std::to_string(number);
+    for (auto place = static_cast<std::ptrdiff_t>(text.size()) - 3; place > 0; place -= 3) {
+        text.insert(static_cast<std::size_t>(place), 1, ',');
+    }
+    return text;
+}
+
+std::string spoken(std::string_view name)
+{
+    std::string text;
+    for (std::size_t i = 0; i < name.size(); ++i) {
+        const char letter = name[i];
+        const bool capital = letter >= 'A' && letter <= 'Z';
+        if (capital && i > 0) {
+            text += '-';
+        }
+        text += capital ? static_cast<char>(letter - 'A' + 'a') : letter;
+    }
+    return text;
+}
+
+std::string stateInWords(const Value& state, const describe::NodeNames& names, const Words& words,
+                         const std::vector<std::string>& without)
+{
+    std::string text;
+    const auto& fields = state.shape()->fields;
+    for (std::size_t i = 0; i < fields.size() && i < state.children().size(); ++i) {
+        const auto& value = state.children()[i];
+        const auto& held = value.held();
+        const auto facet = fields[i].facet;
+        const bool said = facet == Facet::Badge || facet == Facet::WaitingFor
+            || facet == Facet::Peer || (facet == Facet::Level && isContainer(held));
+        if (!said || !stagingOf(words).showsField(fields[i].name) || value.isEmptyOptional()
+            || isEmpty(held) || std::ranges::find(without, fields[i].name) != without.end()) {
+            continue;
+        }
+        auto part = versionsInWords(held, names);
+        if (part.empty()) {
+            part = wordsOf(fields[i].name, held, facet, names, words);
+        }
+        if (facet == Facet::WaitingFor) {
+            part = fill(words.waitsFor, {part});
+        }
+        text += (text.empty() ? "" : " · ") + part;
+    }
+    return text;
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,67 @@
+#include "engine/render/stage.h"
+
+#include "engine/render/drawing/gauges.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lightcone::picture {
+
+StagePlaces placePictures(const trace::About& about, double width, double height,
+                          const Staging* staging)
+{
+    constexpr double margin = 8;
+    const Rect all{0, 0, width, height};
+    if (staging != nullptr && !staging->nodesPicture) {
+        return {{}, staging->boardPicture ? all.grown(-margin) : Rect{}};
+    }
+    const bool beside = width >= 600 && width >= 1.25 * height && height >= 150;
+    if (boardsOf(about).empty() || (!beside && (height < 400 || width < 280))
+        || (staging != nullptr && !staging->boardPicture)) {
+        return {all, {}};
+    }
+    // Without the timeline, a lesson's board is under the nodes, where it has the whole width.
+    const bool isHigh = staging != nullptr && !staging->timelinePicture && height >= 560;
+    if (beside && !isHigh) {
+        const double nodes = std::round(width * 0.49);
+        return {{0, 0, nodes, height},
+                {nodes, margin, width - nodes - margin, height - 2 * margin}};
+    }
+    const double nodes = std::round(height * 0.5);
+    return {{0, 0, width, nodes}, {margin, nodes, width - 2 * margin, height - nodes - margin}};
+}
+
+StagePlaces placeStage(const trace::About& about, double width, double height,
+                       const Staging* staging)
+{
+    const double band = staging != nullptr ? std::min(gaugeBandHeight(*staging), height) : 0;
+    auto places = placePictures(about, width, height - band, staging);
+    if (band > 0) {
+        places.gauges = {0, height - band, width, band};
+    }
+    return places;
+}
+
+Drawing stage(const trace::About& about, const trace::ClusterState& state,
+              const trace::Trace* trace, const TopologyOptions& options, const TextMeasure& measure)
+{
+    const auto places =
+        placeStage(about, options.width, options.height, options.words.staging.get());
+    auto part = options;
+    part.width = places.nodes.width;
+    part.height = places.nodes.height;
+    auto drawing = stagingOf(options.words).nodesPicture
+        ? topology(about, state, trace, part, measure)
+        : Drawing{};
+    part.width = places.board.width;
+    part.height = places.board.height;
+    drawing.place(board(about, state, trace, part, measure).drawing,
+                  {places.board.x, places.board.y});
+    drawing.place(gaugeBand(options.gauges, stagingOf(options.words), options.width, measure),
+                  {places.gauges.x, places.gauges.y});
+    drawing.width = options.width;
+    drawing.height = options.height;
+    return drawing;
+}
+
+} // namespace lightcone::picture

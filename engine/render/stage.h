@@ -1,0 +1,27 @@
+#pragma once
+
+#include "engine/render/boards/board.h"
+
+namespace lightcone::picture {
+
+/// The stage has the nodes and their board: side by side, or above each other where it is narrow.
+struct StagePlaces
+{
+    Rect nodes; ///< begins at the stage's upper left corner
+    Rect board; ///< empty if the run has no board, or if there is no room for one
+    Rect gauges{}; ///< of a lesson, below both
+};
+
+/// The places depend on the run and the size alone, so they stay while it plays. A lesson's
+/// staging may leave `nodes` or `board` empty.
+StagePlaces placeStage(const trace::About&, double width, double height,
+                       const Staging* staging = nullptr);
+
+/// The same for a window, which has a place of its own for the gauges.
+StagePlaces placePictures(const trace::About&, double width, double height, const Staging*);
+
+/// The nodes, their main board and a lesson's gauges in one drawing.
+Drawing stage(const trace::About&, const trace::ClusterState&, const trace::Trace*,
+              const TopologyOptions&, const TextMeasure&);
+
+} // namespace lightcone::picture

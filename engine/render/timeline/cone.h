@@ -1,0 +1,52 @@
+#pragma once
+
+#include "engine/core/ids.h"
+#include "engine/render/timeline/timeline_index.h"
+
+#include <cstdint>
+#include <map>
+
+namespace lightcone::picture {
+
+/// The causal past and future of an event. On each node the past contains all events up to some
+/// event, and the future all events from some event on. So two numbers for each node are enough
+/// (Mattern 1989: consistent cuts).
+class Cone
+{
+public:
+    Cone() = default;
+
+    /// Reads the trace only until the cone has reached every node. The cone of a client's request
+    /// or reply contains only what was done for that request.
+    static Cone of(const TimelineIndex&, EventId);
+
+    /// Only the causal past, and all of it.
+    [[nodiscard]] Cone past() const;
+
+    [[nodiscard]] bool inPast(NodeId, EventId) const;
+    [[nodiscard]] bool inFuture(NodeId, EventId) const;
+
+    /// For any event. One that belongs to no node, such as the loss of a message, goes with its
+    /// cause.
+    [[nodiscard]] bool contains(const trace::Trace&, EventId) const;
+
+    /// For an event of that node. The apex belongs to both past and future.
+    [[nodiscard]] bool contains(NodeId node, EventId id) const
+    {
+        return inPast(node, id) || inFuture(node, id);
+    }
+
+    /// The node's last event in the past, and its first one in the future; none if it has none.
+    [[nodiscard]] EventId endOfPast(NodeId) const;
+    [[nodiscard]] EventId beginOfFuture(NodeId) const;
+
+    [[nodiscard]] EventId apex() const { return m_apex; }
+
+private:
+    EventId m_apex{};
+    RequestId m_request{};
+    std::map<NodeId, std::uint64_t> m_pastTo;
+    std::map<NodeId, std::uint64_t> m_futureFrom;
+};
+
+} // namespace lightcone::picture

@@ -1,0 +1,39 @@
+#include "engine/render/timeline/guesses.h"
+
+#include "engine/trace/guessed_causes.h"
+
+namespace lightcone::picture {
+
+PathItem guessedCauseMark(Point at, Ink ink)
+{
+    constexpr double reach = 4.5;
+    return {
+        {{at.x, at.y - reach}, {at.x + reach, at.y}, {at.x, at.y + reach}, {at.x - reach, at.y}},
+        {ink, 1.2},
+        true,
+        {Ink::Ground},
+        true};
+}
+
+std::string keyOfGuesses(const Drawing& timeline, const trace::About& about, const Words& words)
+{
+    bool dotted = false;
+    bool diamond = false;
+    for (const auto& item : timeline.items) {
+        if (item.subject.kind == Subject::Kind::Message
+            || item.subject.kind == Subject::Kind::Bundle) {
+            const auto* line = std::get_if<LineItem>(&item.shape);
+            dotted = dotted || (line != nullptr && line->stroke.dash == Dash::Dotted);
+            diamond = diamond || std::holds_alternative<PathItem>(item.shape);
+        }
+    }
+    std::string key = diamond ? words.said("diamond: its cause is a guess") : "";
+    if (dotted) {
+        key += key.empty() ? "" : " · ";
+        key += words.said(trace::guessesCauses(about) ? "dotted: linked by a guess"
+                                                      : "dotted: inferred, not logged");
+    }
+    return key;
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "engine/render/drawing/drawing.h"
+#include "engine/render/drawing/words.h"
+#include "engine/trace/trace.h"
+
+#include <algorithm>
+#include <string>
+
+namespace lightcone::picture {
+
+/// The mark at the tail of a message whose cause is a guess: a hollow diamond.
+PathItem guessedCauseMark(Point at, Ink);
+
+/// In a run without times, the instants count steps.
+constexpr Duration stepLength = std::chrono::milliseconds(1);
+constexpr std::uint64_t stepAt(Instant at)
+{
+    return static_cast<std::uint64_t>(std::max(at.time_since_epoch(), Duration{}) / stepLength);
+}
+
+/// Explains the marks of guesses that a timeline has, in one line. Empty if it has none.
+std::string keyOfGuesses(const Drawing& timeline, const trace::About&, const Words&);
+
+} // namespace lightcone::picture

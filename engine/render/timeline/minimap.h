@@ -1,0 +1,45 @@
+#pragma once
+
+#include "engine/render/drawing/drawing.h"
+#include "engine/render/timeline/timeline_index.h"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace lightcone::picture {
+
+/// The scale of a minimap, which shows the whole run.
+struct MinimapScale
+{
+    double width = 800;
+    double height = 30;
+    Instant end{}; ///< the end of the run; its beginning is 0
+
+    [[nodiscard]] double x(Instant) const;
+    [[nodiscard]] Instant at(double x) const;
+};
+
+/// The whole run on one line: the density of events, faults, and the visible part.
+Drawing minimap(const TimelineIndex&, const MinimapScale&, Instant viewFirst, Instant viewLast,
+                Instant cursor, const std::vector<std::uint32_t>* matches = nullptr);
+
+struct BranchLine
+{
+    std::uint32_t id = 0;
+    std::uint32_t parent = 0; ///< 0: none
+    std::string name;
+    Instant from{}; ///< where it forked from its parent
+    Instant to{};
+    bool current = false;
+};
+
+/// The height of the strip for that many branches.
+double branchesHeight(std::size_t branches);
+
+/// The branches of a run as lines, each starting at its fork. Subject::count is the branch's
+/// number.
+Drawing branches(const std::vector<BranchLine>&, double width, double left, Instant cursor,
+                 const std::string& title, const TextMeasure&);
+
+} // namespace lightcone::picture

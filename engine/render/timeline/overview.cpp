@@ -1,0 +1,300 @@
+#include "engine/render/timeline/overview.h"
+
+#include "engine/render/drawing/fitting.h"
+#include "engine/render/drawing/names.h"
+#include "engine/render/timeline/guesses.h"
+#include "engine/render/timeline/overview_frame.h"
+#include "engine/render/timeline/overview_meters.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lightcone::picture {
+
+namespace {
+
+constexpr double overviewTop = 26; ///< below the ruler
+constexpr double gapLabelRow = 17;
+
+/// `base`: of the row for its words.
+void drawFork(OverviewFrame& frame, Instant fork, double base)
+{
+    const auto& scale = frame.scale;
+    const double x = std::clamp(scale.x(fork), scale.gutter, scale.width);
+    const double top = overviewTop - 4;
+    frame.drawing.add(
+        RectItem{{scale.gutter, top, x - scale.gutter, scale.height - top}, 0, {Ink::Line, 0.3}});
+    const auto text = frame.words.said("the same up to here");
+    const double width = frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
+    if (x == scale.x(fork) && !frame.label({x - width - 7, base}, text, Ink::Cursor, {})) {
+        frame.label({x + 7, base}, "← " + text, Ink::Cursor, {});
+    }
+}
+
+void drawOverviewMatches(OverviewFrame& frame, const std::vector<std::uint32_t>& matches)
+{
+    constexpr double column = 3;
+    const auto before = [&](auto from, double x) {
+        return std::partition_point(from, matches.end(), [&, at = frame.scale.at(x)](auto number) {
+            return frame.index.trace()[EventId(number)].at < at;
+        });
+    };
+    auto match = before(matches.begin(), frame.scale.gutter);
+    for (const double x : columnEdges(frame.scale.gutter, frame.scale.width, column)) {
+        if (const auto next = before(match, x + column); next != match) {
+            frame.drawing.add(RectItem{{x, overviewTop - 7, column, 4}, 0, {Ink::Cursor}},
+                              frame.subjectOf(Subject::Kind::Event, EventId(*match), {},
+                                              frame.words.said("matches the filter")));
+            match = next;
+        }
+    }
+}
+
+} // namespace
+
+double OverviewFrame::x(Instant at) const
+{
+    return std::clamp(scale.x(std::min(at, end)), scale.gutter,
+                      std::max(scale.gutter, scale.width));
+}
+
+std::vector<TimeColumn> OverviewFrame::columns() const
+{
+    const double power = std::ceil(2 * std::log2(scale.nanosecondsPerPixel * 6)) / 2;
+    const Duration length(std::llround(std::max(1.0, std::exp2(power))));
+    const auto first = std::max(scale.first, Instant{});
+    const auto last = std::min(scale.last(), end);
+    std::vector<TimeColumn> all;
+    for (auto at = first - first.time_since_epoch() % length; at <= last; at += length) {
+        const double left = std::round(x(at));
+        all.push_back({at, at + length, left, std::max(std::round(x(at + length)) - 1, left + 1)});
+    }
+    return all;
+}
+
+EventId OverviewFrame::eventAt(Instant at) const
+{
+    return std::min(trace::eventAt(index.trace(), at), index.size());
+}
+
+std::vector<SpanBar> OverviewFrame::barsOf(const TimeSpans& spans) const
+{
+    std::vector<SpanBar> bars;
+    const auto last = std::min(scale.last(), end);
+    auto span = scale.first <= end ? std::ranges::lower_bound(spans, scale.first, {}, &TimeSpan::to)
+                                   : spans.end();
+    while (span != spans.end() && span->from <= last) {
+        SpanBar bar{x(span->from), x(span->to), static_cast<std::size_t>(span - spans.begin())};
+        auto next = std::next(span);
+        if (bar.to - bar.from < shortestBar) {
+            const auto until = std::min(scale.at(bar.from + shortestBar), last);
+            next = std::ranges::upper_bound(next, spans.end(), until, {}, &TimeSpan::to);
+            bar = {bar.from, bar.from + shortestBar, bar.first,
+                   static_cast<std::size_t>(next - span), true};
+        }
+        if (bar.isShort && !bars.empty() && bars.back().isShort
+            && bar.from < bars.back().to + shortestBar) {
+            bars.back().to = bar.to;
+            bars.back().count += bar.count;
+        } else {
+            bars.push_back(bar);
+        }
+        span = next;
+    }
+    return bars;
+}
+
+std::string OverviewFrame::timeOf(const TimeSpans& spans, const SpanBar& bar) const
+{
+    const auto text = [this](Instant at) {
+        return trace::capabilitiesOf(about).seesTimes
+            ? toText(at)
+            : fill(words.said("step {}"), {grouped(stepAt(at))});
+    };
+    const auto from = spans[bar.first].from;
+    const auto& last = spans[bar.first + bar.count - 1];
+    if (last.isOpen()) {
+        return fill(words.said("since {}"), {text(from)});
+    }
+    return last.to == from ? text(from) : text(from) + " – " + text(last.to);
+}
+
+Subject OverviewFrame::subjectOf(Subject::Kind kind, EventId event, NodeId node, std::string tip)
+{
+    tips.push_back(std::move(tip));
+    return {kind, event, node, {}, tips.size() - 1};
+}
+
+bool OverviewFrame::labelInside(const Rect& bar, const std::vector<std::string>& texts, Ink ink,
+                                const Subject& subject)
+{
+    const double size = std::min(type, bar.height - 2);
+    if (bar.width < 20 || size < 9.5) {
+        return false;
+    }
+    const auto text = std::ranges::find_if(texts, [&](const std::string& each) {
+        return measure.width(each, Typeface::UiBold, size) <= bar.width - 10;
+    });
+    if (text != texts.end()) {
+        drawing.add(
+            TextItem{{bar.x + 6, bar.centre().y + size * 0.35}, *text, ink, size, Typeface::UiBold},
+            subject);
+    }
+    return text != texts.end();
+}
+
+bool OverviewFrame::labelBeside(const Rect& bar, const std::vector<std::string>& texts, Ink ink,
+                                const Subject& subject)
+{
+    const double base = bar.centre().y + type * 0.35;
+    return std::ranges::any_of(texts, [&](const std::string& text) {
+        return label({bar.x + bar.width + 5, base}, text, ink, subject)
+            || label({bar.x - 5 - measure.width(text, Typeface::UiBold, type), base}, text, ink,
+                     subject);
+    });
+}
+
+bool OverviewFrame::label(Point at, const std::string& text, Ink ink, const Subject& subject)
+{
+    TextItem item{at, text, ink, type, Typeface::UiBold};
+    const auto box = boxOf(measure, item);
+    const bool fits = box.x >= scale.gutter && box.x + box.width <= scale.width
+        && labels.take({box.x - 4, box.y, box.width + 8, box.height});
+    if (fits) {
+        drawing.add(std::move(item), subject);
+    }
+    return fits;
+}
+
+void OverviewFrame::title(double y, const std::string& text, Ink ink, Typeface face,
+                          const Subject& subject)
+{
+    drawing.add(fit(measure, {{4, y + 4.3}, text, ink, 12, face}, scale.gutter - 8), subject);
+}
+
+std::string namesInRow(const trace::About& about, const std::vector<NodeId>& nodes)
+{
+    std::string names;
+    for (const auto node : nodes) {
+        names += (names.empty() ? "" : " ") + about.nameOf(node);
+    }
+    return names;
+}
+
+std::string meterWords(const node::MeterCard& card, std::uint64_t keys, const Words& words)
+{
+    const auto pattern = words.said(card.words);
+    const auto text = fill(pattern, {grouped(keys)});
+    return keys < 2 && text != pattern ? "" : " · " + text;
+}
+
+double overviewGutter(const trace::About& about, const Words& words, const TextMeasure& measure)
+{
+    constexpr std::size_t neverFolded = 7;
+    const auto count = about.members.size();
+    double widest = 0;
+    const auto shortened = withShortNames(about);
+    for (const auto& member : shortened ? shortened->members : about.members) {
+        widest = std::max(widest, measure.width(member.name, Typeface::UiBold, 12));
+    }
+    if (count > neverFolded) {
+        widest += measure.width(" " + fill(words.more, {grouped(count)}), Typeface::UiBold, 12);
+    }
+    for (const auto& member : shortened ? shortened->members : about.members) {
+        if (const auto* meter = meterOf(about, member.id)) {
+            widest =
+                std::max(widest,
+                         measure.width(member.name, Typeface::UiBold, 12)
+                             + measure.width(meterWords(*meter, OverviewMeters::mostKeys, words),
+                                             Typeface::Ui, OverviewFrame::type));
+        }
+    }
+    for (const auto* word : {"faults", "answers"}) {
+        widest = std::max(widest, measure.width(words.said(word), Typeface::Ui, 12));
+    }
+    return std::clamp(std::ceil(widest) + 14, 54.0, 180.0);
+}
+
+Scale overviewScale(const trace::About& about, const OverviewRoom& room, const Words& words,
+                    const TextMeasure& measure)
+{
+    constexpr double margin = 20; // for the ruler's last label
+    Scale scale{.first = room.from,
+                .width = room.width,
+                .height = room.height,
+                .gutter = overviewGutter(about, words, measure)};
+    const auto length = static_cast<double>((room.to - room.from).count());
+    scale.nanosecondsPerPixel = std::clamp(length / std::max(1.0, scale.plotWidth() - margin),
+                                           Scale::finest, Scale::coarsest);
+    return scale;
+}
+
+Drawing overview(const OverviewIndex& index, const Scale& scale, const OverviewOptions& options,
+                 const TextMeasure& measure, std::vector<std::string>* tips)
+{
+    const auto& about = index.about();
+    const auto end =
+        std::max(index.size() ? index.trace()[index.size()].at : Instant{}, options.now);
+    OverviewFrame frame{index, about, scale, options, options.words, measure, end};
+    frame.drawing.width = scale.width;
+    frame.drawing.height = scale.height;
+
+    const bool hasAnswers = index.hasRequests() && scale.height >= 150;
+    const double height = hasAnswers ? std::clamp(std::round(scale.height / 9), 18.0, 48.0) : 0;
+    const Rect strip{scale.gutter, scale.height - height - 4, scale.plotWidth(), height};
+    const double bottom = strip.y - (hasAnswers || options.fork ? gapLabelRow : 0);
+    if (options.fork) {
+        drawFork(frame, *options.fork, strip.y - 6);
+    }
+    drawGrid(frame.drawing, scale);
+    drawRuler(frame.drawing, scale, about, options.words, measure);
+
+    // Faults take more rows only from what seven lanes do not need.
+    const auto lanes = static_cast<double>(std::min<std::size_t>(about.members.size(), 7));
+    const double rows = std::clamp((bottom - overviewTop - 20 * lanes) / 22, 1.0, 4.0);
+    const double top = drawFaultRows(frame, overviewTop, static_cast<std::size_t>(rows));
+    drawOverviewLanes(frame, top + 2, bottom);
+    if (hasAnswers) {
+        drawAnswers(frame, strip);
+    }
+    if (const double x = options.fork ? scale.x(*options.fork) : 0;
+        x >= scale.gutter && x <= scale.width) {
+        frame.drawing.add(LineItem{{x, overviewTop - 4}, {x, scale.height}, {Ink::Cursor, 1.6}});
+    }
+    if (options.matches != nullptr) {
+        drawOverviewMatches(frame, *options.matches);
+    }
+    if (tips != nullptr) {
+        *tips = std::move(frame.tips);
+    }
+    return std::move(frame.drawing);
+}
+
+Drawing overviewLanes(const OverviewIndex& index, const Scale& scale,
+                      const OverviewOptions& options, const TextMeasure& measure,
+                      std::vector<std::string>* tips)
+{
+    OverviewFrame frame{index, index.about(), scale, options, options.words, measure, options.now};
+    drawGrid(frame.drawing, scale);
+    drawRuler(frame.drawing, scale, frame.about, options.words, measure);
+    drawOverviewLanes(frame, overviewTop, scale.height);
+    if (options.matches != nullptr) {
+        drawOverviewMatches(frame, *options.matches);
+    }
+    *tips = std::move(frame.tips);
+    return {scale.width, scale.height, std::move(frame.drawing.items)};
+}
+
+Drawing overview(const trace::TracePtr& trace, const OverviewRoom& room,
+                 const OverviewOptions& options, const TextMeasure& measure)
+{
+    OverviewIndex index(trace);
+    index.grow(trace::eventAt(*trace, room.to));
+    auto shown = options;
+    const auto last = trace->size() > 0 ? (*trace)[EventId(trace->size())].at : Instant{};
+    shown.now = std::min(std::max(options.now, last), room.to);
+    return overview(index, overviewScale(trace->about(), room, options.words, measure), shown,
+                    measure);
+}
+
+} // namespace lightcone::picture

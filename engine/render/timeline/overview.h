@@ -1,0 +1,77 @@
+#pragma once
+
+#include "engine/render/timeline/overview_index.h"
+#include "engine/render/timeline/timeline.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+/// A run without its messages: a bar for each fault, bands for the nodes' roles and states, and a
+/// strip of answers with its gaps.
+namespace lightcone::picture {
+
+/// A time in which clients asked and got no answer. The caller takes it from the run's story, so
+/// that the picture and the list of episodes agree.
+struct AnswerGap
+{
+    Instant from{};
+    Instant to{};
+    std::string length{}; ///< as the story words it: "212 ms"
+};
+
+/// A fault or a node's state that only the story knows.
+struct ToldSpan
+{
+    NodeId node{};
+    TimeSpan span{};
+    std::string text{};
+};
+
+struct OverviewOptions
+{
+    std::vector<AnswerGap> gaps{};
+    std::optional<Instant> fork{}; ///< two branches are the same up to here
+    const OverviewIndex* peer = nullptr; ///< a compared run; both strips of answers have one scale
+    Instant now{}; ///< where the run ends, if that is after its last event
+    NodeId selected{}; ///< has a lane of its own among many nodes
+    /// The events that match the filter, in order; nullptr without a filter.
+    const std::vector<std::uint32_t>* matches = nullptr;
+    Words words{};
+
+    // From the story, like the gaps.
+    std::vector<ToldSpan> faults{};
+    std::vector<ToldSpan> states{};
+    std::vector<Instant> slow{}; ///< among the answers
+    std::vector<Instant> stale{};
+};
+
+/// The time that a picture shows, and its size.
+struct OverviewRoom
+{
+    Instant from{};
+    Instant to{};
+    double width = 900;
+    double height = 300;
+};
+
+/// The room for the lanes' names. It is the same for all branches of a run.
+double overviewGutter(const trace::About&, const Words&, const TextMeasure&);
+
+Scale overviewScale(const trace::About&, const OverviewRoom&, const Words&, const TextMeasure&);
+
+/// The cost depends on the picture's size, not on the trace's. Lanes that do not fit fold, so the
+/// picture never scrolls. The subjects are Lane, Event (a role), Fault and Operation (a gap, or
+/// failures); their count is the index of their plain description in `tips`.
+Drawing overview(const OverviewIndex&, const Scale&, const OverviewOptions&, const TextMeasure&,
+                 std::vector<std::string>* tips = nullptr);
+
+/// The same for a single picture. It reads the trace once, up to the end of the room.
+Drawing overview(const trace::TracePtr&, const OverviewRoom&, const OverviewOptions&,
+                 const TextMeasure&);
+
+/// Only its lanes, for a place where runStrip() shows the faults and answers.
+Drawing overviewLanes(const OverviewIndex&, const Scale&, const OverviewOptions&,
+                      const TextMeasure&, std::vector<std::string>* tips);
+
+} // namespace lightcone::picture

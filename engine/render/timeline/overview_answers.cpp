@@ -1,0 +1,279 @@
+// The overview's strip of answers: how requests ended, and the gaps in which none succeeded.
+#include "engine/render/timeline/overview_frame.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lightcone::picture {
+
+namespace {
+
+/// A way to end, other than a plain success.
+struct AnswerKind
+{
+    const std::vector<Instant>* instants = nullptr;
+    std::string words{}; ///< with a place for the number
+    Fill fill{};
+    bool isSuccess = false;
+    bool isRoutine = false;
+};
+
+std::uint64_t countBetween(const std::vector<Instant>& instants, Instant from, Instant to)
+{
+    const auto begin = std::ranges::lower_bound(instants, from);
+    return static_cast<std::uint64_t>(std::lower_bound(begin, instants.end(), to) - begin);
+}
+
+/// The worst first.
+std::vector<AnswerKind> answerKinds(const OverviewFrame& frame)
+{
+    const auto& index = frame.index;
+    const auto& words = frame.words;
+    const bool isRoutine = analysis::refusesRoutinely(trace::capabilitiesOf(frame.about));
+    std::vector<AnswerKind> kinds{
+        {&index.unanswered(), words.said("{} unanswered"), {Ink::Bad, 0.65}},
+        {&index.refusals(),
+         words.said("{} refused"),
+         {isRoutine ? Ink::Faint : Ink::Bad, 0.42},
+         false,
+         isRoutine}};
+    for (const auto& [word, instants] : index.failures()) {
+        kinds.push_back({&instants, "{} " + words.said(word), {Ink::Cursor, 0.7}});
+    }
+    kinds.push_back({&frame.options.stale, words.said("{} stale"), {Ink::Strong, 0.6}, true});
+    kinds.push_back({&frame.options.slow, words.said("{} slow"), {Ink::Cursor, 0.38}, true});
+    return kinds;
+}
+
+std::uint64_t endedBetween(const OverviewIndex& index, Instant from, Instant to)
+{
+    auto count = countBetween(index.answers(), from, to) + countBetween(index.refusals(), from, to)
+        + countBetween(index.unanswered(), from, to);
+    for (const auto& failure : index.failures()) {
+        count += countBetween(failure.second, from, to);
+    }
+    return count;
+}
+
+/// The gaps in the picture with their places, the longest first.
+std::vector<std::pair<const AnswerGap*, Rect>> gapsInView(const OverviewFrame& frame,
+                                                          const Rect& strip)
+{
+    std::vector<std::pair<const AnswerGap*, Rect>> gaps;
+    for (const auto& gap : frame.options.gaps) {
+        if (gap.to >= frame.scale.first && gap.from <= std::min(frame.scale.last(), frame.end)) {
+            const double left =
+                std::min(frame.x(gap.from), frame.scale.width - OverviewFrame::shortestBar);
+            const double width = std::max(frame.x(gap.to) - left, OverviewFrame::shortestBar);
+            gaps.emplace_back(&gap, Rect{left, strip.y - 2, width, strip.height + 2});
+        }
+    }
+    std::ranges::stable_sort(gaps, std::ranges::greater{},
+                             [](const auto& each) { return each.first->to - each.first->from; });
+    gaps.resize(std::min(gaps.size(), static_cast<std::size_t>(strip.width)));
+    return gaps;
+}
+
+class AnswerStrip
+{
+public:
+    AnswerStrip(OverviewFrame& frame, const Rect& strip)
+        : m_frame(frame)
+        , m_strip(strip)
+        , m_kinds(answerKinds(frame))
+        , m_columns(frame.columns())
+        , m_gaps(gapsInView(frame, strip))
+    {
+    }
+
+    void draw()
+    {
+        const double full =
+            std::max(fullColumnOf(&m_frame.index), fullColumnOf(m_frame.options.peer));
+        for (const auto& column : m_columns) {
+            drawColumn(column, full);
+        }
+        for (const auto& [gap, rect] : m_gaps) {
+            drawGap(*gap, rect);
+        }
+        for (const auto& stretch : troubledStretches()) {
+            nameOutcomes(stretch);
+        }
+    }
+
+private:
+    /// The burst after an outage must not flatten all other columns.
+    [[nodiscard]] double fullColumnOf(const OverviewIndex* index) const
+    {
+        std::vector<std::uint64_t> counts{1};
+        for (const auto& column : m_columns) {
+            counts.push_back(index != nullptr ? endedBetween(*index, column.from, column.to) : 0);
+        }
+        std::erase(counts, 0U);
+        std::ranges::sort(counts);
+        return static_cast<double>(
+            std::min(counts.back(), counts[counts.size() * 19 / 20] * 5 / 4));
+    }
+
+    /// "3 aborted, 5 slow", in the colour of the worst. Empty if all went well.
+    [[nodiscard]] std::pair<std::string, Ink> troubleIn(const TimeColumn& time) const
+    {
+        std::string text;
+        auto ink = Ink::Muted;
+        for (const auto& kind : m_kinds) {
+            if (const auto count = countBetween(*kind.instants, time.from, time.to);
+                count > 0 && !kind.isRoutine) {
+                ink = text.empty() ? kind.fill.ink : ink;
+                text += (text.empty() ? "" : ", ") + fill(kind.words, {grouped(count)});
+            }
+        }
+        return {text, ink};
+    }
+
+    void drawColumn(const TimeColumn& column, double full)
+    {
+        // What succeeded beside a gap is not drawn into it. Failures do not end a gap.
+        auto beside = column;
+        for (const auto& [gap, rect] : m_gaps) {
+            if (rect.x <= beside.left) {
+                beside.left = std::max(beside.left, std::round(rect.x + rect.width));
+            } else if (rect.x + rect.width >= beside.right) {
+                beside.right = std::min(beside.right, std::round(rect.x));
+            }
+        }
+        const auto count = [&](const std::vector<Instant>& instants) {
+            return static_cast<double>(countBetween(instants, column.from, column.to));
+        };
+        full = std::max(full,
+                        static_cast<double>(endedBetween(m_frame.index, column.from, column.to)));
+        double bottom = m_strip.y + m_strip.height;
+        const auto stack = [&](double number, const TimeColumn& at, Fill look,
+                               const Subject& subject) {
+            if (number > 0 && at.right > at.left) {
+                const double height =
+                    std::max(2.0, std::round(m_strip.height * std::min(number / full, 1.0)));
+                bottom -= height;
+                m_frame.drawing.add(
+                    RectItem{{at.left, bottom, at.right - at.left, height}, 0, look}, subject);
+            }
+        };
+        stack(count(m_frame.index.answers()) - count(m_frame.options.slow)
+                  - count(m_frame.options.stale),
+              beside, {Ink::Good, 0.42}, {});
+        const auto trouble = troubleIn(column).first;
+        const auto subject = trouble.empty()
+            ? Subject{}
+            : m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(column.to), {}, trouble);
+        for (auto kind = m_kinds.rbegin(); kind != m_kinds.rend(); ++kind) {
+            stack(count(*kind->instants), kind->isSuccess ? beside : column, kind->fill, subject);
+        }
+    }
+
+    void drawGap(const AnswerGap& gap, const Rect& rect)
+    {
+        const auto& words = m_frame.words;
+        const bool hasFailures =
+            std::ranges::any_of(m_frame.index.failures(), [&](const auto& each) {
+                return countBetween(each.second, gap.from, gap.to + Duration(1)) > 0;
+            });
+        const auto* none = hasFailures ? "no success for {}" : "none for {}";
+        // A log without times cannot tell the length.
+        const auto text =
+            gap.length.empty() ? words.said("none") : fill(words.said(none), {gap.length});
+        const auto subject = m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(gap.from),
+                                               {}, words.said("answers") + ": " + text);
+        m_frame.drawing.add(RectItem{rect, 0, {Ink::Bad, rect.width > 12 ? 0.16 : 0.4}}, subject);
+        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
+        const auto middle = rect.centre();
+        if (width + 12 > rect.width) {
+            labelAbove(rect.x, rect.x + rect.width, text, Ink::Bad, subject);
+            return;
+        }
+        if (endedBetween(m_frame.index, gap.from + Duration(1), gap.to) > 0) {
+            m_frame.drawing.add(RectItem{{middle.x - width / 2 - 4, middle.y - 7.5, width + 8, 15},
+                                         3,
+                                         {Ink::Panel}},
+                                subject);
+        }
+        m_frame.label({middle.x - width / 2, middle.y + 4}, text, Ink::Bad, subject);
+    }
+
+    bool labelAt(double x, const std::string& text, Ink ink, const Subject& subject)
+    {
+        const auto& scale = m_frame.scale;
+        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
+        return m_frame.label(
+            {std::max(scale.gutter, std::min(x, scale.width - width - 3)), m_strip.y - 6}, text,
+            ink, subject);
+    }
+
+    bool labelAbove(double from, double to, const std::string& text, Ink ink,
+                    const Subject& subject)
+    {
+        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
+        return std::ranges::any_of(
+            std::array{(from + to - width) / 2, from, to - width, to - 12, from + 12 - width},
+            [&](double x) { return labelAt(x, text, ink, subject); });
+    }
+
+    /// Columns with trouble that lie close together, the longest stretch first.
+    [[nodiscard]] std::vector<TimeColumn> troubledStretches() const
+    {
+        constexpr double near = 70;
+        std::vector<TimeColumn> stretches;
+        for (const auto& column : m_columns) {
+            if (troubleIn(column).first.empty()) {
+                continue;
+            }
+            if (stretches.empty() || column.left > stretches.back().right + near) {
+                stretches.push_back(column);
+            }
+            stretches.back().to = column.to;
+            stretches.back().right = column.right;
+        }
+        std::ranges::stable_sort(stretches, {},
+                                 [](const auto& each) { return each.from - each.to; });
+        return stretches;
+    }
+
+    void nameOutcomes(const TimeColumn& stretch)
+    {
+        const auto [text, ink] = troubleIn(stretch);
+        const auto ended = endedBetween(m_frame.index, stretch.from, stretch.to);
+        const auto whole = ended < 20
+            ? text
+            : fill(m_frame.words.said("of {} requests: {}"), {grouped(ended), text});
+        const auto subject =
+            m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(stretch.from), {}, whole);
+        const double wide = m_frame.measure.width(whole, Typeface::UiBold, OverviewFrame::type);
+        const double middle = (stretch.left + stretch.right) / 2;
+        if (labelAt(middle - wide / 2, whole, ink, subject)) {
+            return;
+        }
+        // The words of a gap may have taken the middle.
+        const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
+        constexpr double furthest = 70;
+        for (int away = 0; middle + away - width / 2 < stretch.right + furthest; away += 4) {
+            if (labelAt(middle - width / 2 + away, text, ink, subject)
+                || labelAt(middle - width / 2 - away, text, ink, subject)) {
+                return;
+            }
+        }
+    }
+
+    OverviewFrame& m_frame;
+    Rect m_strip;
+    std::vector<AnswerKind> m_kinds;
+    std::vector<TimeColumn> m_columns;
+    std::vector<std::pair<const AnswerGap*, Rect>> m_gaps;
+};
+
+} // namespace
+
+void drawAnswers(OverviewFrame& frame, const Rect& strip)
+{
+    frame.title(strip.centre().y, frame.words.said("answers"), Ink::Muted, Typeface::Ui);
+    AnswerStrip(frame, strip).draw();
+}
+
+} // namespace lightcone::picture

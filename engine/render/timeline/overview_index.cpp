@@ -1,0 +1,375 @@
+#include "engine/render/timeline/overview_index.h"
+
+#include "engine/render/drawing/meaning.h"
+#include "engine/render/drawing/names.h"
+#include "engine/render/drawing/sentence.h"
+#include "engine/render/timeline/overview_meters.h"
+#include "engine/render/timeline/timeline_frame.h"
+#include "engine/trace/silence.h"
+#include "engine/trace/symptom_log.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace lightcone::picture {
+
+using trace::Kind;
+using trace::Life;
+
+namespace {
+
+const TimeSpans noSpans;
+
+void endSpan(TimeSpans& spans, Instant at)
+{
+    if (!spans.empty() && spans.back().isOpen()) {
+        spans.back().to = at;
+    }
+}
+
+/// Ends the span that lasts, and begins another one if the fault is there.
+void renewSpan(TimeSpans& spans, EventId id, Instant at, bool isThere)
+{
+    endSpan(spans, at);
+    if (isThere) {
+        spans.push_back({.from = at, .event = id});
+    }
+}
+
+bool payloadHolds(const trace::About& about, const trace::Event& event, std::string_view condition)
+{
+    const auto value = event.payload ? event.payload->describe() : describe::Value{};
+    return Scope(about, &value).holds(condition);
+}
+
+/// The newest span that began at or before `to`, if it reaches `from`.
+const TimeSpan* newestSpanIn(const TimeSpans& spans, Instant from, Instant to)
+{
+    const auto after = std::ranges::upper_bound(spans, to, {}, &TimeSpan::from);
+    return after != spans.begin() && std::prev(after)->to > from ? &*std::prev(after) : nullptr;
+}
+
+} // namespace
+
+std::size_t CutLinks::sideOf(NodeId node) const
+{
+    const auto side = std::ranges::find_if(
+        sides, [node](const auto& each) { return std::ranges::count(each, node) > 0; });
+    return static_cast<std::size_t>(side - sides.begin());
+}
+
+OverviewIndex::OverviewIndex(trace::TracePtr trace)
+    : m_trace(std::move(trace))
+    , m_shortened(withShortNames(m_trace->about()))
+    , m_meters(std::make_shared<OverviewMeters>(*m_trace))
+{
+}
+
+void OverviewIndex::grow(EventId last)
+{
+    last = std::max(m_size, std::min(last, EventId(m_trace->size())));
+    m_model.grow(last);
+    for (const auto& request : m_model.endedAfter(m_size)) {
+        takeRequest(request);
+    }
+    m_meters->setRequestCount(m_model.begun().size());
+    const auto takeLanes = [this](EventId upTo) {
+        const auto& changes = m_trace->lanes();
+        for (const auto end = changes.after(upTo); m_laneChanges < end; ++m_laneChanges) {
+            takeLane(changes[m_laneChanges]);
+        }
+    };
+    forEach(*m_trace, EventId(m_size.value + 1), last, [&](EventId id, const trace::Event& event) {
+        take(id, event);
+        m_meters->take(id, event);
+        if (const auto lane =
+                event.kind == Kind::Note ? trace::laneAtContact(*m_trace, id) : std::nullopt) {
+            takeLanes(id);
+            takeLife(id, lane->node, lane->life); // also if nothing else is known of the node
+            takeLane(*lane);
+        }
+    });
+    settleCuts();
+    m_size = last;
+    takeLanes(last);
+}
+
+void OverviewIndex::take(EventId id, const trace::Event& event)
+{
+    const auto renew = [&](bool isThere, std::string rule = {}) {
+        renewSpan(m_faults[{event.kind, event.node, {}, std::move(rule)}], id, event.at, isThere);
+    };
+    const auto mark = [&] { m_faults[{event.kind}].push_back({event.at, event.at, id}); };
+    // A trace without states has no lane changes.
+    const auto lives = [&](Life life) {
+        if (m_trace->lanes().size() == 0) {
+            takeLife(id, event.node, life);
+        }
+    };
+    switch (event.kind) {
+    case Kind::Start:
+        m_started.insert(event.node);
+        return;
+    case Kind::Restart:
+    case Kind::Resume:
+        return lives(Life::Up);
+    case Kind::Crash:
+        return lives(Life::Crashed);
+    case Kind::Pause:
+        return lives(Life::Paused);
+    case Kind::Cut:
+    case Kind::Heal:
+        return takeCut(id, event);
+    case Kind::Note:
+        if (const auto note = trace::symptomNoteOf(about(), event);
+            note && note->symptom.name == trace::disconnectedSymptom) {
+            const auto from = trace::memberNamed(about(), note->symptom.node);
+            const auto to = trace::memberNamed(about(), note->symptom.peer);
+            const auto kind =
+                note->says == trace::SymptomNote::Says::Lasts ? Kind::Cut : Kind::Heal;
+            if (from && to) {
+                takeCut(id,
+                        {{},
+                         event.at,
+                         from,
+                         to,
+                         kind,
+                         static_cast<std::uint8_t>(trace::Direction::OneWay)});
+            }
+        }
+        return;
+    case Kind::Link:
+        return takeLink(id, event);
+    case Kind::Rule:
+        return renew(event.detail != 0,
+                     event.payload ? describe::toText(event.payload->describe()) : "");
+    case Kind::Clock:
+        return renew(!payloadHolds(m_trace->about(), event, "!offset and rate=1|1.0"));
+    case Kind::Disk:
+        return renew(!payloadHolds(m_trace->about(), event, "kind=healthy"));
+    case Kind::Cpu:
+        return renew(!restoresCondition(event));
+    case Kind::Violation:
+        return mark();
+    case Kind::Gap:
+        if (trace::capabilitiesOf(m_trace->about()).seesCrashes) {
+            mark();
+        }
+        return;
+    default:
+        return;
+    }
+}
+
+void OverviewIndex::takeRequest(const analysis::Request& request)
+{
+    auto& ends = request.outcome == analysis::Outcome::Failed
+        ? m_failures[about().card.pictures.failures[request.failure].words]
+        : request.isDone()     ? m_answers
+        : request.isAnswered() ? m_refusals
+                               : m_unanswered;
+    ends.push_back(request.ended);
+}
+
+void OverviewIndex::takeCut(EventId id, const trace::Event& event)
+{
+    if (m_unsettledCut && trace()[m_unsettledCut].at != event.at) {
+        settleCuts();
+    }
+    m_unsettledCut = m_unsettledCut ? m_unsettledCut : id;
+    const auto set = [&](NodeId from, NodeId to) {
+        if (event.kind == Kind::Cut) {
+            m_cutLinks.emplace(from, to);
+        } else {
+            m_cutLinks.erase({from, to});
+        }
+    };
+    set(event.node, event.peer);
+    if (event.detail != static_cast<std::uint8_t>(trace::Direction::OneWay)) {
+        set(event.peer, event.node);
+    }
+}
+
+void OverviewIndex::settleCuts()
+{
+    auto id = std::exchange(m_unsettledCut, {});
+    if (!id) {
+        return;
+    }
+    const auto at = trace()[id].at;
+    auto& spans = m_faults[{Kind::Cut}];
+    // The trace may have been published in the middle of a partition's cuts.
+    if (!spans.empty() && spans.back().from == at) {
+        id = spans.back().event;
+        spans.pop_back();
+        m_cuts.pop_back();
+    }
+    renewSpan(spans, id, at, !m_cutLinks.empty());
+    if (m_cutLinks.empty()) {
+        return;
+    }
+    const auto isOneWay = [this](const auto& link) {
+        return !m_cutLinks.contains({link.second, link.first});
+    };
+    const auto count = std::ranges::count_if(
+        m_cutLinks, [&](const auto& link) { return link.first < link.second || isOneWay(link); });
+    const auto& first = *m_cutLinks.begin();
+    m_cuts.push_back(
+        {sides(), static_cast<std::size_t>(count), first.first, first.second, isOneWay(first)});
+}
+
+std::vector<std::vector<NodeId>> OverviewIndex::sides() const
+{
+    std::vector<std::vector<NodeId>> sides;
+    for (auto left = members(); !left.empty();) {
+        auto& side = sides.emplace_back(1, left.front());
+        left.erase(left.begin());
+        for (std::size_t i = 0; i < side.size() && !left.empty(); ++i) {
+            const auto reached = std::stable_partition(left.begin(), left.end(), [&](NodeId node) {
+                return m_cutLinks.contains({side[i], node}) && m_cutLinks.contains({node, side[i]});
+            });
+            side.insert(side.end(), reached, left.end());
+            left.erase(reached, left.end());
+        }
+        std::ranges::sort(side);
+    }
+    sides.resize(sides.size() > 1 ? sides.size() : 0);
+    return sides;
+}
+
+/// The event has the link's new settings, but the plan's are not in the trace. So the line of the
+/// scenario tells whether they are restored.
+void OverviewIndex::takeLink(EventId id, const trace::Event& event)
+{
+    const auto verb = m_model.actAt(event.cause).verb;
+    const bool isReset = verb == acts::Verb::ResetLink || verb == acts::Verb::ResetNetwork;
+    const bool bothWays = event.detail != static_cast<std::uint8_t>(trace::Direction::OneWay);
+    for (auto& [target, spans] : m_faults) {
+        const bool isWayBack = bothWays && target.node == event.peer && target.peer == event.node;
+        if (target.kind == Kind::Link && (isWayBack || (isReset && !event.node))) {
+            endSpan(spans, event.at);
+        }
+    }
+    renewSpan(m_faults[{Kind::Link, event.node, event.peer}], id, event.at, !isReset);
+}
+
+void OverviewIndex::takeLife(EventId id, NodeId node, Life life)
+{
+    for (const auto& [kind, isThere] : {std::pair(Kind::Crash, life == Life::Crashed),
+                                        std::pair(Kind::Pause, life == Life::Paused)}) {
+        const auto& spans = faultsOf(kind, node);
+        if (isThere != (!spans.empty() && spans.back().isOpen())) {
+            renewSpan(m_faults[{kind, node}], id, trace()[id].at, isThere);
+        } else if (isThere && trace()[id].kind == Kind::Crash
+                   && trace()[spans.back().event].kind == Kind::Note) {
+            // The crash explains a silence that has just begun.
+            auto& own = m_faults[{kind, node}];
+            if (trace()[id].at - own.back().from < trace::silentAfter) {
+                own.back().event = id;
+            } else {
+                renewSpan(own, id, trace()[id].at, true);
+            }
+        }
+    }
+}
+
+void OverviewIndex::takeLane(const trace::LaneChange& change)
+{
+    if (!change.event) {
+        return;
+    }
+    if (change.life != Life::NotStarted) { // otherwise a removal, which ends roles and absences
+        m_started.insert(change.node);
+    }
+    takeLife(change.event, change.node, change.life);
+    auto& spans = m_roles[change.node];
+    const auto at = trace()[change.event].at;
+    const bool shows = change.life == Life::Up && standsOut(change);
+    const bool lasts = !spans.empty() && spans.back().isOpen();
+    if (lasts && shows && spans.back().role == change.role) {
+        spans.back().lastEpoch = change.epoch;
+        return;
+    }
+    // A node that restarts has its old role until its first step has ended.
+    if (lasts && spans.back().from == at) {
+        spans.pop_back();
+    }
+    endSpan(spans, at);
+    if (shows) {
+        spans.push_back({at, Instant::max(), change.event, change.role, change.tone, change.epoch,
+                         change.epoch});
+    }
+}
+
+std::vector<NodeId> OverviewIndex::members() const
+{
+    std::vector<NodeId> members;
+    for (const auto& member : m_trace->about().members) {
+        if (!member.spare || m_started.contains(member.id)) {
+            members.push_back(member.id);
+        }
+    }
+    return members;
+}
+
+const TimeSpans& OverviewIndex::rolesOf(NodeId node) const
+{
+    const auto found = m_roles.find(node);
+    return found != m_roles.end() ? found->second : noSpans;
+}
+
+const TimeSpans& OverviewIndex::faultsOf(Kind kind, NodeId node) const
+{
+    const auto found = m_faults.find({kind, node});
+    return found != m_faults.end() ? found->second : noSpans;
+}
+
+std::vector<std::vector<NodeId>> equalMembers(const OverviewIndex& index, Instant since,
+                                              Instant now, const std::vector<NodeId>& apart,
+                                              std::size_t most)
+{
+    const auto members = index.members();
+    if (members.size() <= most) {
+        return {};
+    }
+    const auto& partitions = index.faultsOf(Kind::Cut);
+    const auto* cut = newestSpanIn(partitions, now, now);
+    const auto* cuts =
+        cut != nullptr ? &index.cutsOf(static_cast<std::size_t>(cut - partitions.data())) : nullptr;
+    std::vector<std::vector<NodeId>> groups;
+    // Nodes that were only busy fold too if the lanes are still too many.
+    for (const bool foldsBusy : {false, true}) {
+        std::map<std::tuple<std::uint32_t, std::string, std::size_t>, std::vector<NodeId>> equal;
+        for (const auto& member : index.trace().about().members) {
+            const auto* role = newestSpanIn(index.rolesOf(member.id), since, now);
+            const auto hasFault = [&](Kind kind) {
+                return newestSpanIn(index.faultsOf(kind, member.id), since, now) != nullptr;
+            };
+            const bool differs = std::ranges::count(apart, member.id) > 0
+                || std::ranges::any_of(std::array{Kind::Crash, Kind::Pause, Kind::Disk, Kind::Clock,
+                                                  Kind::Cpu},
+                                       hasFault)
+                || (role != nullptr
+                    && (!foldsBusy || (role->isOpen() && role->tone != describe::Tone::Busy)));
+            if (!differs && std::ranges::count(members, member.id) > 0) {
+                equal[{member.tier, member.role, cuts != nullptr ? cuts->sideOf(member.id) : 0}]
+                    .push_back(member.id);
+            }
+        }
+        groups.clear();
+        auto lanes = members.size();
+        for (auto& [alike, group] : equal) {
+            if (group.size() > 2) {
+                lanes -= group.size() - 1;
+                groups.push_back(std::move(group));
+            }
+        }
+        if (lanes <= most) {
+            break;
+        }
+    }
+    return groups;
+}
+
+} // namespace lightcone::picture

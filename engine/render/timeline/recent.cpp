@@ -1,0 +1,25 @@
+#include "engine/render/timeline/recent.h"
+
+#include "engine/render/timeline/steps.h"
+
+namespace lightcone::picture {
+
+Drawing recentSteps(const TimelineIndex& index, const RecentOptions& recent,
+                    const TextMeasure& measure)
+{
+    TimelineOptions options;
+    options.selected = recent.last;
+    options.cursor = recent.now;
+    options.words = recent.words;
+    options.lit = recent.lit;
+    options.linearization = recent.linearization;
+    options.lesson = true;
+    options.steps = true;
+    options.lanes = allLanes(index, options);
+    const Scale size{.width = recent.width,
+                     .height = recent.height,
+                     .gutter = gutterFor(index, options, measure)};
+    return timelineSteps(index, size, {recent.last, recent.now}, options, measure).drawing;
+}
+
+} // namespace lightcone::picture

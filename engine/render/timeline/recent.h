@@ -1,0 +1,22 @@
+#pragma once
+
+#include "engine/render/drawing/lit.h"
+#include "engine/render/timeline/timeline.h"
+
+namespace lightcone::picture {
+
+struct RecentOptions
+{
+    double width = 940;
+    double height = 340;
+    EventId last{}; ///< later events are not shown
+    Instant now{}; ///< at or after `last`
+    Lit lit{};
+    Words words{};
+    std::shared_ptr<const Linearization> linearization{}; ///< for a lesson that shows the order
+};
+
+/// The timeline as a lesson shows it: all lanes, and as many steps up to `last` as fit.
+Drawing recentSteps(const TimelineIndex&, const RecentOptions&, const TextMeasure&);
+
+} // namespace lightcone::picture

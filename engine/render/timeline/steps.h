@@ -1,0 +1,35 @@
+#pragma once
+
+#include "engine/render/timeline/timeline.h"
+
+#include <utility>
+#include <vector>
+
+namespace lightcone::picture {
+
+/// Which steps a picture shows.
+struct StepAxisView
+{
+    EventId last = trace::newestEvent; ///< later events are not shown
+    Instant now{}; ///< how far time has passed after `last`
+    EventId anchor{}; ///< none: the end of the run is at the right edge
+    double x = 0; ///< of the anchor, unless that would leave an edge of the picture empty
+    double room = 1; ///< stretches the arrows
+    /// First and last events between which routine messages are not folded.
+    std::vector<std::pair<EventId, EventId>> unfolded{};
+};
+
+struct StepAxisPicture
+{
+    Scale scale; ///< with its steps, unless the run has no events
+    Drawing drawing;
+    double extent = 0; ///< where the last words or arrows end, if the picture shows the end
+};
+
+/// The space-time diagram on the axis "Steps". Events keep their order and get the room that their
+/// labels need. Idle time shrinks to a band, and takes the heartbeats with it. Under load only
+/// some requests have words. `size` gives width, height and gutter.
+StepAxisPicture timelineSteps(const TimelineIndex&, const Scale& size, const StepAxisView&,
+                              const TimelineOptions&, const TextMeasure&);
+
+} // namespace lightcone::picture

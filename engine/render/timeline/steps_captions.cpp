@@ -1,0 +1,320 @@
+#include "engine/node/effects.h"
+#include "engine/render/drawing/fitting.h"
+#include "engine/render/timeline/steps_layout.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/logged.h"
+
+#include <algorithm>
+
+/// What the axis "Steps" writes beside its events.
+namespace lightcone::picture {
+
+using node::Voice;
+using trace::Kind;
+
+namespace {
+
+constexpr double widestWords = 230;
+constexpr double widestReason = 380;
+
+/// The lane change at that event, and the one before it.
+std::pair<const trace::LaneChange*, const trace::LaneChange*> changeAt(const Frame& frame,
+                                                                       EventId id)
+{
+    const auto lane = frame.index.lanes().find(frame.trace[id].node);
+    if (lane == frame.index.lanes().end()) {
+        return {};
+    }
+    const auto& changes = lane->second;
+    const auto first = std::ranges::lower_bound(changes, id, {}, &trace::LaneChange::event);
+    const auto end = std::ranges::upper_bound(changes, id, {}, &trace::LaneChange::event);
+    if (first == end) {
+        return {};
+    }
+    return {&*std::prev(end), first != changes.begin() ? &*std::prev(first) : nullptr};
+}
+
+bool cardHasWordsFor(const trace::About& about, const trace::Event& event)
+{
+    return event.payload
+        && std::ranges::any_of(about.card.pictures.messages, [&](const auto& card) {
+               return card.name == event.payload->name();
+           });
+}
+
+/// What a log says of an event; empty if an earlier event tells of the same line. A history has no
+/// sentences, so its operations stand for themselves.
+std::string wordsOfLogLine(const Frame& frame, EventId id)
+{
+    const auto& event = frame.trace[id];
+    if (event.kind == Kind::Request || event.kind == Kind::Reply) {
+        return labelOf(frame.trace, id, frame.options.words).text;
+    }
+    const auto logged = trace::loggedOf(event);
+    if (!logged || logged->inferred || cardHasWordsFor(frame.trace.about(), event)) {
+        return {};
+    }
+    if (event.cause && frame.trace[event.cause].node == event.node) {
+        const auto before = trace::loggedOf(frame.trace[event.cause]);
+        if (before && !before->inferred && before->line == logged->line
+            && before->text == logged->text) {
+            return {};
+        }
+    }
+    return logged->text.substr(0, std::min<std::size_t>(logged->text.find('\n'), 400));
+}
+
+/// In an imported run each line has words: the new role, if it brings one, or else its own.
+AxisCaption captionOfLogLine(const Frame& frame, EventId id, double size)
+{
+    const auto& event = frame.trace[id];
+    AxisCaption caption{{},
+                        Ink::Muted,
+                        Typeface::Ui,
+                        {Subject::Kind::Event, id, event.node, event.peer},
+                        event.node};
+    const auto [now, before] = changeAt(frame, id);
+    if (now != nullptr && now->life == trace::Life::Up && now->role != 0
+        && (before == nullptr || before->role != now->role || before->epoch != now->epoch)) {
+        caption.text = roleWords(frame.trace.about(), *now, frame.options.words);
+        caption.ink = roleInk(frame.about(), *now, frame.options.words);
+        caption.face = Typeface::UiBold;
+    } else {
+        caption.text = wordsOfLogLine(frame, id);
+        caption.ink = isClient(event.node) ? Ink::Text : Ink::Muted;
+    }
+    caption.text = fitted(frame.measure, caption.text, caption.face, size,
+                          std::min(widestWords * size / 11.5, frame.scale.plotWidth() * 0.7));
+    return caption;
+}
+
+} // namespace
+
+std::string AxisCaptions::within(const Label& label, std::string_view type, double width) const
+{
+    const double most = std::min(width * m_size / 11.5, m_frame.scale.plotWidth() * 0.7);
+    return wordsWithin(m_frame.measure, label, type, m_size, most);
+}
+
+AxisCaption AxisCaptions::ofMessage(EventId id, ArrowLook& look)
+{
+    constexpr std::size_t remembered = 12;
+    const auto& event = m_frame.trace[id];
+    const auto label = labelOf(m_frame.trace, id, m_frame.options.words);
+    const bool refuses = label.voice == Voice::Refusal;
+    const bool routine = label.voice == Voice::Routine;
+    const bool lit = std::ranges::count(m_frame.options.lit.messages, id) > 0;
+    // A refusal has the type of a consent, but is news unless it is repeated.
+    const bool crowd =
+        m_crowd.has(id) && !lit && (!refuses || std::ranges::any_of(m_said, [&](const Said& said) {
+            return said.text == label.text && event.at - said.at < std::chrono::milliseconds(50);
+        }));
+    look = routine ? ArrowLook{Ink::Faint, 1, 0.5}
+        : crowd    ? ArrowLook{label.ink, 1, refuses ? 0.5 : 0.22}
+                   : ArrowLook{label.ink, 1.5, 0.9};
+    const bool answers = event.cause && m_frame.trace[event.cause].kind == Kind::Deliver
+        && m_frame.trace[event.cause].peer == event.peer;
+    if (crowd || (routine && answers && !lit) || event.kind == Kind::Duplicate) {
+        return {};
+    }
+    // What a timer of a real system sends has no cause, and shares no step with other such
+    // messages.
+    const bool standsAlone =
+        !event.cause && !routine && trace::capabilitiesOf(m_frame.trace.about()).proxiesLinks;
+    std::size_t inStep = 0;
+    bool repeats = false;
+    bool continues = false; // the same node has just said the same
+    for (auto i = m_said.size() - std::min(m_said.size(), remembered); i < m_said.size(); ++i) {
+        const auto& said = m_said[i];
+        const bool same = said.text == label.text;
+        inStep += said.step != event.cause || standsAlone ? 0 : same ? remembered : 1;
+        repeats = repeats || (same && event.at - said.at < std::chrono::milliseconds(100));
+        if (said.node == event.node) {
+            continues = same && event.at - said.at < std::chrono::milliseconds(10);
+        }
+    }
+    m_said.push_back({event.cause, event.node, label.text, event.at});
+    if (inStep >= 3 || (repeats && routine) || (continues && !refuses && !lit)) {
+        return {};
+    }
+    AxisCaption caption{within(label, event.payload ? event.payload->name() : "",
+                               refuses ? widestReason : widestWords),
+                        routine ? Ink::Muted : label.ink,
+                        routine ? Typeface::Ui : Typeface::UiBold,
+                        {Subject::Kind::Message, id, event.node, event.peer, 0, m_frame.endOf(id)},
+                        event.node};
+    if (repeats && !refuses) {
+        caption.text = shortForm(caption.text);
+    }
+    const auto note = [&](const trace::Event& sent) {
+        const double way = m_frame.yOf(sent.peer).value_or(0) - m_frame.laneAt(event.node);
+        caption.up = caption.up || way < 0;
+        caption.down = caption.down || way > 0;
+    };
+    note(event);
+    for (auto next = EventId(id.value + 1); next <= m_frame.known && next.value < id.value + 16
+         && m_frame.trace[next].cause == event.cause;
+         next = EventId(next.value + 1)) {
+        if (m_frame.trace[next].kind == Kind::Send) {
+            note(m_frame.trace[next]);
+        }
+    }
+    return caption;
+}
+
+AxisCaption AxisCaptions::ofRole(EventId id) const
+{
+    const auto [now, before] = changeAt(m_frame, id);
+    if (now == nullptr || now->life != trace::Life::Up || m_frame.groupLanes.contains(now->node)) {
+        return {};
+    }
+    // A node that has only just started is not in trouble.
+    if (m_frame.trace[id].kind == Kind::Start && now->tone == describe::Tone::Bad) {
+        return {};
+    }
+    // Of plain roles only the end of a lead is news.
+    const bool stepsDown = before != nullptr && before->life == trace::Life::Up
+        && before->tone == describe::Tone::Strong && before->role != now->role && now->epoch > 0;
+    if ((!standsOut(*now) && !stepsDown)
+        || (m_crowd.has(id) && now->epoch == (before != nullptr ? before->epoch : 0))) {
+        return {};
+    }
+    const auto text = roleWords(m_frame.trace.about(), *now, m_frame.options.words);
+    // A card may have one name for several roles, or for all.
+    const auto nameOf = [&](trace::LaneChange look) {
+        look.epoch = 0;
+        return roleWords(m_frame.trace.about(), look, m_frame.options.words);
+    };
+    if (before != nullptr && before->life == trace::Life::Up && before->role != now->role
+        && (nameOf(*before) == nameOf(*now)
+            || (before->tone == describe::Tone::Bad && now->tone != describe::Tone::Strong))) {
+        return {};
+    }
+    const bool isBrief =
+        now->tone != describe::Tone::Strong && before != nullptr && before->epoch == now->epoch;
+    return {within({isBrief ? shortForm(text) : text}, {}, widestWords),
+            roleInk(m_frame.about(), *now, m_frame.options.words),
+            Typeface::UiBold,
+            {Subject::Kind::Event, id, now->node},
+            now->node,
+            false,
+            true};
+}
+
+/// A refusal that is sent has the reason on its arrow.
+AxisCaption AxisCaptions::ofReason(EventId id)
+{
+    const auto reason = m_frame.trace.reasons().of(id);
+    if (!reason || m_crowd.has(id) || !m_frame.staging.shows("reasons") || !m_frame.shows(id)) {
+        return {};
+    }
+    const auto effects = m_frame.index.index().effectsOf(id);
+    if (std::ranges::any_of(effects, [&](EventId each) {
+            return each <= m_frame.known && m_frame.trace[each].kind == Kind::Send
+                && voiceOf(m_frame.trace, each) == Voice::Refusal;
+        })) {
+        return {};
+    }
+    const auto& event = m_frame.trace[id];
+    const auto text = textOf(*reason, m_frame.options.words);
+    const auto before = std::ranges::find(m_reasons, event.node, &Said::node);
+    const bool repeats = before != m_reasons.end() && before->text == text
+        && event.at - before->at < std::chrono::milliseconds(10);
+    (before != m_reasons.end() ? *before : m_reasons.emplace_back()) = {id, event.node, text,
+                                                                        event.at};
+    return {within({repeats ? shortForm(text) : text}, {}, widestReason),
+            reason->kind == node::Reason::Kind::Refuses ? Ink::Bad : Ink::Muted,
+            Typeface::Ui,
+            {Subject::Kind::Event, id, event.node, event.peer},
+            event.node};
+}
+
+AxisCaption AxisCaptions::ofLandmark(EventId id) const
+{
+    const auto& event = m_frame.trace[id];
+    const auto count = countAtOnce(m_frame, id);
+    if (count == 0) {
+        return {};
+    }
+    const auto text = landmarkWords(m_frame.about(), event, count, m_frame.options.words);
+    return {within({text}, {}, widestReason),
+            signLookOf(event).ink,
+            Typeface::UiBold,
+            {Subject::Kind::Fault, id, event.node, event.peer},
+            isOfOneNode(event) ? event.node : NodeId{}};
+}
+
+/// A note is written only if nothing else tells what its step did.
+AxisCaption AxisCaptions::ofNote(EventId id) const
+{
+    const auto& event = m_frame.trace[id];
+    if (!event.node || trace::isPollNote(m_frame.trace.about(), event)
+        || (m_crowd.isUnderLoad(id) && (isClient(event.node) || m_crowd.isCommon(id)))) {
+        return {};
+    }
+    if (const auto step = event.cause; step && trace::isStep(m_frame.trace[step])) {
+        const auto effects = m_frame.index.index().effectsOf(step);
+        const bool told = std::ranges::any_of(effects, [&](EventId each) {
+            const auto kind = m_frame.trace[each].kind;
+            return (kind == Kind::Note && each < id)
+                || (kind == Kind::Send && each <= m_frame.known
+                    && voiceOf(m_frame.trace, each) != Voice::Routine && !m_crowd.has(each)
+                    && m_frame.shows(each));
+        });
+        if (told || m_frame.trace.reasons().of(step) || !ofRole(step).text.empty()) {
+            return {};
+        }
+    }
+    return {within({m_frame.options.words.said(trace::textOf(event))}, {}, widestWords),
+            Ink::Muted,
+            Typeface::Ui,
+            {Subject::Kind::Event, id, event.node, event.peer},
+            event.node};
+}
+
+std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowLook& look)
+{
+    const auto& event = m_frame.trace[id];
+    std::vector<AxisCaption> captions;
+    if (!m_frame.shows(id) && !trace::isStep(event)) {
+        return captions;
+    }
+    if (signLookOf(event).weight > 1 && !isNarration(event) && m_frame.shows(id)) {
+        captions.push_back(ofLandmark(id));
+    }
+    const bool sends = event.kind == Kind::Send || event.kind == Kind::Duplicate;
+    if (!m_frame.yOf(event.node)) {
+        std::erase_if(captions, [](const AxisCaption& each) { return bool(each.node); });
+    } else if (trace::capabilitiesOf(m_frame.trace.about()).readsLines && !sends) {
+        const auto reason = ofReason(id);
+        captions.push_back(reason);
+        if (reason.text.empty() && signLookOf(event).weight <= 1) {
+            captions.push_back(captionOfLogLine(m_frame, id, m_size));
+        }
+    } else if (trace::isStep(event)) {
+        captions.push_back(ofRole(id));
+        captions.push_back(ofReason(id));
+    } else if (sends) {
+        const bool drawn = !m_frame.index.hides(event)
+            && (m_frame.laneOf(event.node) != m_frame.laneOf(event.peer)
+                || event.node == event.peer);
+        captions.push_back(drawn ? ofMessage(id, look) : AxisCaption{});
+        if (drawn && trace::capabilitiesOf(m_frame.trace.about()).readsLines) {
+            auto line = captionOfLogLine(m_frame, id, m_size);
+            if (!line.text.empty() && !cardHasWordsFor(m_frame.trace.about(), event)) {
+                captions.back() = std::move(line);
+            }
+        }
+    } else if (event.kind == Kind::Note) {
+        captions.push_back(ofNote(id));
+    } else if (event.kind == Kind::Reply && !m_crowd.has(id)
+               && static_cast<node::Answer>(event.detail) == node::Answer::Unknown) {
+        const auto* words = gotNoAnswer(m_frame.trace, id) ? "no answer" : "outcome unknown";
+        captions.push_back({m_frame.options.words.said(words), Ink::Strong, Typeface::UiBold,
+                            Subject{Subject::Kind::Event, id, event.node, event.peer}, event.node});
+    }
+    std::erase_if(captions, [](const AxisCaption& each) { return each.text.empty(); });
+    return captions;
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,207 @@
+#include "engine/render/timeline/logical_clocks.h"
+#include "engine/render/timeline/steps_layout.h"
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <utility>
+
+/// Clocks and the light cone on the axis "Steps".
+namespace lightcone::picture {
+
+using trace::Kind;
+
+namespace {
+
+constexpr std::size_t mostCounters = 12;
+constexpr double stampSize = 10.5;
+constexpr double stampInset = 7; ///< from the event to its box
+
+/// The nodes that have a lane of their own, from the top.
+std::vector<NodeId> singleLanes(const TimelineOptions& options)
+{
+    auto lanes = options.lanes;
+    std::erase_if(lanes, [&](NodeId lane) {
+        return lane == clientsLane || options.groupOf(lane) != nullptr;
+    });
+    return lanes;
+}
+
+/// What the node's own clock shows at its event.
+Duration readingAt(const Frame& frame, EventId id)
+{
+    const auto& event = frame.trace[id];
+    const auto& landmarks = frame.index.landmarks();
+    for (auto place = TimelineIndex::between(landmarks, {}, id).second; place > 0; --place) {
+        const auto& set = frame.trace[EventId(landmarks[place - 1])];
+        if (set.kind != Kind::Clock || set.node != event.node || !set.payload) {
+            continue;
+        }
+        const auto clock = set.payload->describe();
+        const auto* offset = clock.find("offset");
+        const auto* rate = clock.find("rate");
+        if (offset != nullptr && offset->kind() == describe::ShapeKind::Duration && rate != nullptr
+            && rate->kind() == describe::ShapeKind::Real) {
+            const auto passed = static_cast<double>((event.at - set.at).count()) * rate->asReal();
+            return set.at.time_since_epoch() + offset->asDuration()
+                + Duration(std::llround(passed));
+        }
+    }
+    return event.at.time_since_epoch();
+}
+
+/// The message that a lesson's text is about: one that is lit, or the last one over a lit link.
+EventId litMessage(const Frame& frame)
+{
+    const auto& lit = frame.options.lit;
+    if (!lit.messages.empty() || lit.links.empty()) {
+        return lit.messages.empty() ? EventId{} : lit.messages.front();
+    }
+    return frame.newestShown({lit.links.front().first, lit.links.front().second});
+}
+
+/// Where half of a cone ends on a lane: at its outermost event, or beyond the arrows of that half
+/// which cross the lane there. It stops short of the lane's other messages.
+double borderOfCone(const Frame& frame, const Cone& cone, bool past, NodeId lane)
+{
+    constexpr double clearance = 10;
+    const double out = past ? 1 : -1; // so that larger is further out in both halves
+    const auto isInside = [&](EventId id) {
+        const auto node = frame.trace[id].node;
+        return past ? cone.inPast(node, id) : cone.inFuture(node, id);
+    };
+    const auto own = past ? cone.endOfPast(lane) : cone.beginOfFuture(lane);
+    const double edge = past ? frame.scale.gutter : frame.scale.width;
+    const double least = out * (own && own <= frame.known ? frame.xOf(own) : edge);
+    double wanted = least;
+    double most = std::numeric_limits<double>::max();
+    const auto last = frame.eventsInView() <= mostEventsSingly ? frame.last : EventId{};
+    for (auto id = frame.first; id && id <= last; ++id.value) {
+        const auto& event = frame.trace[id];
+        if ((event.kind != Kind::Send && event.kind != Kind::Deliver) || frame.hides(id)) {
+            continue;
+        }
+        if (event.node == lane && !isInside(id)) {
+            most = std::min(most, out * frame.xOf(id) - clearance);
+        }
+        const auto from = frame.yOf(frame.trace[event.cause ? event.cause : id].node);
+        const auto to = frame.yOf(event.node);
+        if (event.kind == Kind::Deliver && from && to && *from != *to && isInside(id)
+            && isInside(event.cause)) {
+            const double share = (frame.laneAt(lane) - *from) / (*to - *from);
+            const double x = std::lerp(frame.xOf(event.cause), frame.xOf(id), share);
+            wanted = share > 0 && share < 1 ? std::max(wanted, out * x + clearance) : wanted;
+        }
+    }
+    return out * std::max(least, std::min(wanted, most));
+}
+
+/// The area between an edge of the plot and one event on each lane.
+void drawHalfCone(Frame& frame, const Cone& cone, bool past)
+{
+    const double left = frame.scale.gutter;
+    const double edge = past ? left : frame.scale.width;
+    const auto ink = past ? Ink::Calm : Ink::Good;
+    std::vector<Point> points;
+    for (const auto lane : frame.options.lanes) {
+        const double x = borderOfCone(frame, cone, past, lane);
+        points.push_back({std::clamp(x, left, frame.scale.width), frame.laneAt(lane)});
+    }
+    const double margin = std::min(frame.places.spacing * 0.45, 44.0);
+    const Point top{points.front().x, points.front().y - margin};
+    const Point bottom{points.back().x, points.back().y + margin};
+    points.insert(points.end(), {bottom, {edge, bottom.y}, {edge, top.y}, top});
+    frame.drawing.add(PathItem{std::move(points), {ink, 0}, true, {ink, 0.13}, true});
+    const auto text = frame.options.words.said(past ? "past" : "future");
+    const double width = frame.measure.width(text, Typeface::UiBold, 12.5);
+    frame.drawing.add(TextItem{
+        {past ? left + 6 : edge - width - 6, top.y - 5}, text, ink, 12.5, Typeface::UiBold});
+}
+
+} // namespace
+
+AxisStamps::AxisStamps(const Frame& frame)
+    : m_frame(frame)
+    , m_kind(frame.options.clocks != Clocks::None ? frame.options.clocks
+                 : frame.staging.shows("vectors") ? Clocks::Vector
+                 : frame.staging.shows("lamport") ? Clocks::Lamport
+                 : frame.staging.shows("clocks")  ? Clocks::Physical
+                                                  : Clocks::None)
+{
+    if (m_kind == Clocks::None) {
+        return;
+    }
+    auto columns = m_kind == Clocks::Vector ? singleLanes(frame.options) : std::vector<NodeId>{};
+    m_lacksCounters = columns.size() > mostCounters;
+    columns.resize(std::min(columns.size(), mostCounters));
+    auto& clocks = frame.index.clocks();
+    if (!clocks || !clocks->isFor(columns, frame.options.words.staging)) {
+        clocks = std::make_shared<LogicalClocks>(std::move(columns), frame.options.words.staging);
+    }
+    clocks->grow(frame.index);
+}
+
+AxisStamp AxisStamps::next(EventId id)
+{
+    const auto node = m_frame.trace[id].node;
+    // A shared lane would mix the clocks of its nodes.
+    if (m_kind == Clocks::None || !m_frame.laneY.contains(node) || m_frame.groupLanes.contains(node)
+        || (m_kind == Clocks::Physical && isClient(node))) {
+        return {};
+    }
+    const auto stamp = m_frame.index.clocks()->of(id);
+    if (!stamp.event || std::exchange(m_newest[node], stamp.event) == stamp.event) {
+        return {};
+    }
+    std::string text;
+    if (m_kind == Clocks::Physical) {
+        text = toText(std::chrono::round<std::chrono::milliseconds>(readingAt(m_frame, id)));
+    } else if (m_kind == Clocks::Lamport) {
+        text = std::to_string(stamp.lamport);
+    }
+    for (const auto counter : stamp.vector) {
+        text += (text.empty() ? "" : ",") + std::to_string(counter);
+    }
+    text += m_lacksCounters ? ",…" : "";
+    const double width = stampInset + m_frame.measure.width(text, Typeface::Data, stampSize) + 9;
+    return {id, std::move(text), width};
+}
+
+void drawStamps(Frame& frame, const std::vector<AxisStamp>& stamps)
+{
+    for (const auto& stamp : stamps) {
+        const auto& event = frame.trace[stamp.event];
+        const Point at{frame.xOf(stamp.event), frame.laneAt(event.node)};
+        const Rect box{at.x + stampInset, at.y - 7, stamp.width - stampInset, 14};
+        if (at.x < frame.scale.gutter || at.x + stamp.width > frame.scale.width
+            || at.y < rulerHeight - 4) {
+            continue;
+        }
+        const Subject subject{Subject::Kind::Event, stamp.event, event.node, event.peer};
+        const bool dimmed = frame.dims() && !frame.lit(stamp.event);
+        frame.labels.block(box);
+        frame.drawing.add(EllipseItem{at, 3, 3, {Ink::Text}}, subject, dimmed);
+        frame.drawing.add(RectItem{box, 4, {Ink::Raised}, true, {Ink::Muted, 0.8}, true}, subject,
+                          dimmed);
+        frame.drawing.add(
+            TextItem{{box.x + 4.5, at.y + 3.7}, stamp.text, Ink::Text, stampSize, Typeface::Data},
+            subject, dimmed);
+    }
+}
+
+void drawLightCone(Frame& frame)
+{
+    const auto apex = frame.staging.shows("cone") ? litMessage(frame) : EventId{};
+    if (!apex || apex > frame.known || !frame.yOf(frame.trace[apex].node)) {
+        return;
+    }
+    const auto cone = Cone::of(frame.index, apex);
+    drawHalfCone(frame, cone, true);
+    drawHalfCone(frame, cone, false);
+    const Point at{frame.xOf(apex), frame.laneAt(frame.trace[apex].node)};
+    if (at.x >= frame.scale.gutter) {
+        frame.drawing.add(EllipseItem{at, 6, 6, {Ink::Cursor, 0.3}, true, {Ink::Cursor, 2}, true});
+    }
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,87 @@
+#include "engine/render/timeline/steps_layout.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/logged.h"
+#include "engine/trace/request_index.h"
+
+#include <algorithm>
+
+namespace lightcone::picture {
+
+using trace::Kind;
+
+bool AxisCrowd::isUnderLoad(EventId id) const
+{
+    constexpr std::size_t many = 12; // in a second
+    const auto& requests = m_frame.index.requests();
+    const auto count = TimelineIndex::between(requests, {}, id).second;
+    // In a log every line counts.
+    return count >= many && !trace::capabilitiesOf(m_frame.trace.about()).readsLines
+        && m_frame.trace[id].at - m_frame.trace[EventId(requests[count - many])].at
+        < std::chrono::seconds(1);
+}
+
+bool AxisCrowd::isCommon(EventId id) const
+{
+    constexpr std::uint64_t shortly = 600; // events
+    constexpr int many = 7;
+    const auto& event = m_frame.trace[id];
+    auto step = event.cause;
+    int steps = 0;
+    for (auto number = id.value - 1; number > 0 && number + shortly > id.value && steps < many;
+         --number) {
+        const auto& other = m_frame.trace[EventId(number)];
+        if (other.kind == event.kind && other.tag == event.tag && other.detail == event.detail
+            && other.cause != step && (event.kind != Kind::Note || other.node == event.node)) {
+            step = other.cause;
+            ++steps;
+        }
+    }
+    return steps == many;
+}
+
+bool AxisCrowd::isForToldRequest(EventId id) const
+{
+    constexpr std::size_t oneIn = 8;
+    constexpr int mostAsked = 6;
+    const auto& requests = m_frame.index.requests();
+    auto place = TimelineIndex::between(requests, {}, id).second / oneIn * oneIn;
+    for (int asked = 0; place > 0 && asked < mostAsked; place -= oneIn, ++asked) {
+        const EventId request(requests[place - 1]);
+        const auto reply = m_frame.index.replyOf(request);
+        if ((!reply || reply >= id)
+            && trace::wasMadeFor(m_frame.trace, id, m_frame.trace[request].request)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool AxisCrowd::has(EventId id) const
+{
+    const auto& event = m_frame.trace[id];
+    const auto* matches = m_frame.options.matches;
+    if (!isUnderLoad(id) || (matches != nullptr && m_frame.among(id))) {
+        return false;
+    }
+    if (event.kind == Kind::Deliver || event.kind == Kind::Drop) {
+        const auto sent = event.cause ? m_frame.trace[event.cause].kind : Kind::Gap;
+        return sent == Kind::Send && has(event.cause);
+    }
+    if (event.kind == Kind::Timer) {
+        const auto effects = m_frame.index.index().effectsOf(id);
+        return std::ranges::any_of(effects, [&](EventId each) {
+            return each <= m_frame.known && m_frame.trace[each].kind == Kind::Send && has(each);
+        });
+    }
+    if (event.kind != Kind::Send && event.kind != Kind::Request && event.kind != Kind::Reply) {
+        return false;
+    }
+    const auto [known, isNew] = m_known.try_emplace(id, false);
+    if (isNew) {
+        const bool ofClient = isClient(event.node) && event.kind != Kind::Reply;
+        known->second = (ofClient || isCommon(id)) && !isForToldRequest(id);
+    }
+    return known->second;
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,152 @@
+#pragma once
+
+#include "engine/render/timeline/steps.h"
+#include "engine/render/timeline/timeline_frame.h"
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace lightcone::picture {
+
+/// Words beside an event.
+struct AxisCaption
+{
+    std::string text;
+    Ink ink = Ink::Muted;
+    Typeface face = Typeface::UiBold;
+    Subject subject{};
+    NodeId node{}; ///< none: in the row above all lanes
+    bool up = false; ///< whether its arrows leave upwards
+    bool down = false;
+    Point at{};
+};
+
+/// What a clock shows at an event. It stands on the lane, right of the event.
+struct AxisStamp
+{
+    EventId event{}; ///< none: there is no stamp
+    std::string text{};
+    double width = 0; ///< from the event on
+};
+
+/// Gives events the stamps of the clock that the person or a lesson has chosen.
+class AxisStamps
+{
+public:
+    explicit AxisStamps(const Frame&);
+
+    [[nodiscard]] bool isOn() const { return m_kind != Clocks::None; }
+
+    /// For events in their order. Of those that share a stamp, only the first one gets it.
+    AxisStamp next(EventId);
+
+private:
+    const Frame& m_frame;
+    Clocks m_kind;
+    bool m_lacksCounters = false; ///< there are too many lanes
+    std::map<NodeId, EventId> m_newest;
+};
+
+void drawStamps(Frame&, const std::vector<AxisStamp>&);
+
+/// Shades the past and the future of the message that a lesson's text is about, if it asks for it.
+void drawLightCone(Frame&);
+
+/// Where the events of a stretch stand, before it is moved into the picture.
+struct AxisLayout
+{
+    StepAxis axis{};
+    std::vector<AxisCaption> captions{};
+    std::map<EventId, ArrowLook> arrows{}; ///< of the messages among the knots
+    std::vector<AxisStamp> stamps{};
+    std::vector<EventId> timers{}; ///< that get a dot
+    double size = 11.5; ///< of the captions
+    double extent = 0; ///< where the last caption or arrow ends
+
+    void move(double by);
+};
+
+/// The events that get room, around one event.
+struct AxisEvents
+{
+    std::vector<EventId> events{}; ///< in order
+    bool fromBegin = false;
+    bool toEnd = false;
+    EventId lastRound{}; ///< where the heartbeats begin with which the run ends, if it does
+};
+
+/// About `before` events up to the anchor, and `after` behind it.
+AxisEvents chooseAxisEvents(const Frame&, const StepAxisView&, std::size_t before,
+                            std::size_t after);
+
+/// Under load, words for every message would be noise. Every eighth request is told in full, and so
+/// is whatever is rare. The rest is the crowd: thin lines that take little room.
+class AxisCrowd
+{
+public:
+    explicit AxisCrowd(const Frame& frame)
+        : m_frame(frame)
+    {
+    }
+
+    [[nodiscard]] bool isUnderLoad(EventId) const;
+    [[nodiscard]] bool has(EventId) const;
+
+    /// Whether many steps shortly before sent this type of message, or wrote notes on this node.
+    [[nodiscard]] bool isCommon(EventId) const;
+
+private:
+    [[nodiscard]] bool isForToldRequest(EventId) const;
+
+    const Frame& m_frame;
+    mutable std::map<EventId, bool> m_known;
+};
+
+/// Gives an event its captions. It remembers the messages so far, because repeated ones say less.
+class AxisCaptions
+{
+public:
+    AxisCaptions(const Frame& frame, const AxisCrowd& crowd, double size)
+        : m_frame(frame)
+        , m_crowd(crowd)
+        , m_size(size)
+    {
+    }
+
+    /// `look`: set for a message.
+    std::vector<AxisCaption> of(EventId, ArrowLook& look);
+
+private:
+    [[nodiscard]] AxisCaption ofMessage(EventId, ArrowLook& look);
+    [[nodiscard]] AxisCaption ofRole(EventId) const;
+    [[nodiscard]] AxisCaption ofReason(EventId);
+    [[nodiscard]] AxisCaption ofLandmark(EventId) const;
+    [[nodiscard]] AxisCaption ofNote(EventId) const;
+    [[nodiscard]] std::string within(const Label&, std::string_view type, double width) const;
+
+    struct Said
+    {
+        EventId step;
+        NodeId node;
+        std::string text;
+        Instant at;
+    };
+    const Frame& m_frame;
+    const AxisCrowd& m_crowd;
+    double m_size;
+    std::vector<Said> m_said;
+    std::vector<Said> m_reasons; ///< the last of each node
+};
+
+/// The frame gives lanes and words; its scale is not used.
+AxisLayout layOutAxis(const Frame&, const StepAxisView&, const AxisEvents&);
+
+/// How many landmarks of one kind happen at once from this one on, as the cuts of a partition do.
+/// 0 if it is not the first of them.
+std::size_t countAtOnce(const Frame&, EventId);
+
+/// Whether a landmark happens to one node, and so is marked on its lane.
+bool isOfOneNode(const trace::Event&);
+
+} // namespace lightcone::picture

@@ -1,0 +1,639 @@
+#include "engine/render/timeline/timeline.h"
+
+#include "engine/render/timeline/guesses.h"
+#include "engine/render/timeline/timeline_frame.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/logged.h"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+#include <utility>
+
+namespace lightcone::picture {
+
+namespace {
+
+constexpr double footer = 8;
+constexpr double widestSpacing = 66;
+constexpr double leastSpacing = 15;
+
+/// With the whole stage, few lanes are further apart, and stand in the middle.
+LanePlaces placeLanesOf(const TimelineOptions& options, double height)
+{
+    auto places = placeLanes(options.lanes.size(), height);
+    if (hasWholeStage(options) && places.spacing == widestSpacing) {
+        const auto lanes = static_cast<double>(std::max<std::size_t>(options.lanes.size(), 1));
+        const double room = height - rulerHeight - footer;
+        places.spacing = std::min(room / lanes, 112.0);
+        places.top = rulerHeight + (room - places.spacing * (lanes - 1)) / 2;
+    }
+    return places;
+}
+
+/// A lesson's lanes do not change while it plays, so its few clients have theirs from the start.
+void stageLanes(const trace::About& about, const TimelineOptions& options,
+                std::vector<NodeId>& lanes)
+{
+    const auto& staging = stagingOf(options.words);
+    if (hasWholeStage(options) && about.clients.size() <= 4) {
+        std::erase_if(lanes, [](NodeId lane) { return isClient(lane) || lane == clientsLane; });
+        for (std::uint32_t number = 1; number <= about.clients.size(); ++number) {
+            lanes.push_back(clientId(number));
+        }
+    }
+    std::erase_if(lanes, [&](NodeId lane) {
+        return !staging.shows(lane)
+            || ((isClient(lane) || lane == clientsLane) && !staging.shows("clients"));
+    });
+}
+
+} // namespace
+
+bool hasWholeStage(const TimelineOptions& options)
+{
+    const auto& staging = stagingOf(options.words);
+    return staging.timelinePicture && staging.isAlone();
+}
+
+const std::vector<NodeId>* TimelineOptions::groupOf(NodeId node) const
+{
+    const auto group = std::ranges::find_if(
+        groups, [node](const auto& each) { return std::ranges::count(each, node) > 0; });
+    return group != groups.end() ? &*group : nullptr;
+}
+
+NodeId TimelineOptions::laneOf(NodeId node) const
+{
+    const auto* group = groupOf(node);
+    return group != nullptr ? group->front() : node;
+}
+
+std::vector<NodeId> allLanes(const TimelineIndex& index, const TimelineOptions& options)
+{
+    // A history has only clients, and its nodes would take their room.
+    const auto& about = index.trace().about();
+    const bool isHistory = trace::capabilitiesOf(about).readsLines && !about.clients.empty()
+        && std::ranges::all_of(about.members, [&](const node::Member& member) {
+                               return index.index().countOf(member.id) == 0;
+                           });
+    // Steps need the room between the lanes for words.
+    constexpr std::size_t comfortable = 8;
+    constexpr std::size_t mostClientsOfHistory = 16;
+    auto members = about.members.size();
+    for (const auto& group : options.groups) {
+        members -= std::min(members, group.size() - 1);
+    }
+    const auto leftOf = [members](std::size_t lanes) { return lanes - std::min(lanes, members); };
+    const auto clients = isHistory ? mostClientsOfHistory
+        : options.steps            ? std::clamp<std::size_t>(leftOf(comfortable), 1, 4)
+                                   : std::clamp<std::size_t>(leftOf(options.readableLanes), 2, 12);
+    auto lanes = allLanes(index, options.clients, clients);
+    std::erase_if(lanes, [&](NodeId node) {
+        return options.laneOf(node) != node
+            || (isHistory && node != clientsLane && !isClient(node));
+    });
+    stageLanes(about, options, lanes);
+    return lanes;
+}
+
+std::vector<NodeId> allLanes(const TimelineIndex& index, Clients clients,
+                             std::size_t mostClientLanes)
+{
+    const auto& about = index.trace().about();
+    std::vector<NodeId> lanes;
+    for (const auto& member : about.members) {
+        if (!member.spare || index.index().countOf(member.id) > 0) {
+            lanes.push_back(member.id);
+        }
+    }
+    std::vector<NodeId> crowd;
+    for (const auto node : index.index().nodes()) {
+        if (node && std::ranges::find(lanes, node) == lanes.end()) {
+            (isClient(node) ? crowd : lanes).push_back(node);
+        }
+    }
+    std::ranges::sort(crowd, [&about](NodeId a, NodeId b) { return about.precedes(a, b); });
+    const bool many = crowd.size() > mostClientLanes;
+    if (many) {
+        lanes.push_back(clientsLane);
+    }
+    if (!many || clients == Clients::Apart) {
+        std::ranges::move(crowd, std::back_inserter(lanes));
+    }
+    return lanes;
+}
+
+namespace {
+
+std::string laneName(const TimelineIndex& index, const TimelineOptions& options, NodeId lane)
+{
+    if (const auto* group = options.groupOf(lane)) {
+        return "▸ " + index.about().nameOf(lane) + " "
+            + fill(options.words.more, {grouped(group->size() - 1)});
+    }
+    const auto& renamed = stagingOf(options.words).nodeNames;
+    if (const auto name = renamed.find(lane); name != renamed.end()) {
+        return name->second;
+    }
+    if (lane != clientsLane) {
+        return index.about().nameOf(lane);
+    }
+    const auto& nodes = index.index().nodes();
+    const auto count = std::ranges::count_if(nodes, isClient);
+    const bool apart = std::ranges::any_of(options.lanes, isClient);
+    return (apart ? "▾ " : "▸ ")
+        + fill(options.words.clients, {grouped(static_cast<std::uint64_t>(count))});
+}
+
+} // namespace
+
+double gutterFor(const TimelineIndex& index, const TimelineOptions& options,
+                 const TextMeasure& measure)
+{
+    double widest = 0;
+    for (const auto lane : options.lanes) {
+        const auto name = laneName(index, options, lane);
+        widest = std::max(widest, measure.width(name, Typeface::UiBold, 12.5));
+    }
+    return std::clamp(widest + 24, 54.0, 180.0);
+}
+
+std::size_t readableLanes(double height)
+{
+    constexpr double readableSpacing = 32;
+    return static_cast<std::size_t>(
+        std::max(7.0, (height - rulerHeight - footer) / readableSpacing));
+}
+
+LanePlaces placeLanes(std::size_t count, double height)
+{
+    LanePlaces places;
+    const auto lanes = static_cast<double>(std::max<std::size_t>(count, 1));
+    const double room = std::max(0.0, height - rulerHeight - footer);
+    places.spacing = std::clamp(room / lanes, leastSpacing, widestSpacing);
+    places.top = rulerHeight + places.spacing / 2;
+    places.mostScroll = std::max(0.0, places.spacing * lanes - room);
+    return places;
+}
+
+namespace {
+
+/// The rows that a rectangle covers, from `first` to before `end`.
+struct CoveredRows
+{
+    static constexpr double height = 24;
+
+    explicit CoveredRows(const Rect& rect)
+        : first(rowOf(rect.y))
+        , end(rowOf(rect.y + rect.height) + 1)
+    {
+    }
+
+    static std::size_t rowOf(double y)
+    {
+        return static_cast<std::size_t>(std::clamp(y / height, 0.0, 4096.0));
+    }
+
+    std::size_t first;
+    std::size_t end;
+};
+
+} // namespace
+
+bool LabelSpace::isFree(const Rect& rect) const
+{
+    const CoveredRows rows(rect);
+    for (auto row = rows.first; row < std::min(rows.end, m_rows.size()); ++row) {
+        if (std::ranges::any_of(m_rows[row],
+                                [&](const Rect& taken) { return taken.overlaps(rect); })) {
+            return false;
+        }
+    }
+    return true;
+}
+
+void LabelSpace::block(const Rect& rect)
+{
+    const CoveredRows rows(rect);
+    m_rows.resize(std::max(m_rows.size(), rows.end));
+    for (auto row = rows.first; row < rows.end; ++row) {
+        m_rows[row].push_back(rect);
+    }
+}
+
+bool LabelSpace::take(const Rect& rect)
+{
+    if (!isFree(rect)) {
+        return false;
+    }
+    block(rect);
+    return true;
+}
+
+Frame::Frame(const TimelineIndex& theIndex, const Scale& theScale,
+             const TimelineOptions& theOptions, const TextMeasure& theMeasure, EventId upTo)
+    : index(theIndex)
+    , trace(theIndex.trace())
+    , scale(theScale)
+    , options(theOptions)
+    , measure(theMeasure)
+    , staging(stagingOf(theOptions.words))
+    , known(std::min(upTo, EventId(theIndex.size())))
+    , m_renamed(staging.nodeNames.empty() ? std::nullopt
+                                          : withShownNames(trace.about(), theOptions.words))
+{
+    drawing.width = scale.width;
+    drawing.height = scale.height;
+    places = placeLanesOf(options, scale.height);
+    for (std::size_t i = 0; i < options.lanes.size(); ++i) {
+        laneY.emplace(options.lanes[i], places.y(i, options.scroll));
+    }
+    for (const auto& group : options.groups) {
+        for (const auto node : group) {
+            groupLanes.emplace(node, group.front());
+        }
+    }
+    right = scale.gutter;
+    if (known && scale.steps) {
+        findEventsInSteps();
+    } else if (known) {
+        findEventsInTime();
+    }
+}
+
+void Frame::findEventsInSteps()
+{
+    const auto& axis = *scale.steps;
+    // Events of one step share a place, and a label may begin before its event is in the picture.
+    first = std::min(axis.knotAt(scale.gutter - 1).event, known);
+    const auto beyond = std::ranges::upper_bound(axis.knots, scale.width, {}, &StepAxis::Knot::x);
+    last = beyond != axis.knots.end() ? std::min(beyond->event, known) : known;
+    end = axis.knots.back().at;
+    right = std::clamp(axis.knots.back().x, scale.gutter, std::max(scale.gutter, scale.width));
+    auto begin = first;
+    for (const auto& idle : axis.idle) {
+        if (idle.from.event >= first && idle.from.event < last) {
+            unfolded.push_back({begin, EventId(idle.from.event.value + 1)});
+            begin = idle.to.event;
+        }
+    }
+    unfolded.push_back({begin, EventId(last.value + 1)});
+}
+
+void Frame::findEventsInTime()
+{
+    first = index.firstAtOrAfter(scale.first);
+    last = EventId(index.firstAtOrAfter(scale.last() + Duration(1)).value - 1);
+    end = std::max(trace[known].at, options.cursor);
+    right = std::clamp(scale.x(end), scale.gutter, scale.width);
+    auto begin = first;
+    for (const auto& fold : scale.folds) {
+        if (last && fold.to > scale.first && fold.from < scale.last()) {
+            unfolded.push_back({begin, std::max(begin, index.firstAtOrAfter(fold.from))});
+            begin = std::min(index.firstAtOrAfter(fold.to), EventId(last.value + 1));
+        }
+    }
+    if (last) {
+        unfolded.push_back({begin, EventId(last.value + 1)});
+    }
+}
+
+NodeId Frame::laneOf(NodeId node) const
+{
+    if (const auto shared = groupLanes.find(node); shared != groupLanes.end()) {
+        return shared->second;
+    }
+    return isClient(node) && !laneY.contains(node) ? clientsLane : node;
+}
+
+std::optional<double> Frame::yOf(NodeId node) const
+{
+    const auto lane = laneY.find(laneOf(node));
+    return lane != laneY.end() ? std::optional(lane->second) : std::nullopt;
+}
+
+bool Frame::shows(EventId id) const
+{
+    using trace::Kind;
+    if (!options.words.staging) {
+        return true;
+    }
+    const auto& event = trace[id];
+    const bool hasLane = !event.node || yOf(event.node);
+    switch (event.kind) {
+    case Kind::Send:
+    case Kind::Duplicate:
+    case Kind::Deliver:
+    case Kind::Drop:
+        return staging.showsMessage(trace, id);
+    case Kind::Request:
+    case Kind::Reply:
+        return hasLane;
+    case Kind::Start:
+    case Kind::Timer:
+    case Kind::Write:
+    case Kind::Sync:
+        return hasLane && staging.shows("timers");
+    case Kind::Note:
+        return hasLane && staging.shows("notes");
+    case Kind::Violation:
+        return staging.shows("violations");
+    default:
+        return hasLane && staging.shows(event.peer) && staging.shows("faults");
+    }
+}
+
+EventId Frame::newestShown(Route route) const
+{
+    const auto messages = index.routes().find(route);
+    if (messages == index.routes().end()) {
+        return {};
+    }
+    for (auto count = TimelineIndex::between(messages->second, {}, known).second; count > 0;
+         --count) {
+        if (const EventId id(messages->second[count - 1]); shows(id)) {
+            return id;
+        }
+    }
+    return {};
+}
+
+bool Frame::showsHistory() const
+{
+    return options.words.staging && std::ranges::all_of(options.lanes, isClient);
+}
+
+bool Frame::among(EventId id) const
+{
+    return options.matches == nullptr
+        || std::binary_search(options.matches->begin(), options.matches->end(), id.value);
+}
+
+bool Frame::lit(EventId id) const
+{
+    return (!options.lightCone || options.cone.contains(trace, id)) && among(id);
+}
+
+bool Frame::label(Point at, const std::string& text, Ink ink, double size, Typeface face,
+                  Subject subject, bool dimmed)
+{
+    const double width = measure.width(text, face, size);
+    const Rect rect{at.x - 2, at.y - size * 0.86, width + 4, size * 1.14};
+    if (rect.x < scale.gutter || rect.x + rect.width > scale.width || rect.y < 18
+        || rect.y + rect.height > scale.height || !labels.take(rect)) {
+        return false;
+    }
+    // A background keeps lines behind the text from crossing it out.
+    drawing.add(RectItem{rect, 3, {Ink::Ground, 0.78}});
+    drawing.add(TextItem{at, text, ink, size, face}, subject, dimmed);
+    return true;
+}
+
+bool Frame::line(Point from, Point to, const Stroke& stroke, bool arrow, Subject subject,
+                 bool dimmed)
+{
+    const double left = scale.gutter;
+    const double width = scale.width;
+    if (std::max(from.x, to.x) < left || std::min(from.x, to.x) > width
+        || std::max(from.y, to.y) < 0 || std::min(from.y, to.y) > scale.height) {
+        return false;
+    }
+    const auto cutAt = [](Point a, Point b, double x) {
+        const double share = (x - a.x) / (b.x - a.x);
+        return Point{x, a.y + share * (b.y - a.y)};
+    };
+    const Point begin = from;
+    if (from.x < left) {
+        from = cutAt(from, to, left);
+    }
+    if (to.x > width) {
+        to = cutAt(begin, to, width);
+        arrow = false;
+    }
+    drawing.add(LineItem{from, to, stroke, arrow}, subject, dimmed);
+    return true;
+}
+
+namespace {
+
+/// 1, 2 or 5 times a power of ten nanoseconds, so that labels are at least `apart` pixels apart.
+std::int64_t niceStep(double nanosecondsPerPixel, double apart)
+{
+    const double least = std::max(1.0, nanosecondsPerPixel * apart);
+    const double power = std::pow(10.0, std::floor(std::log10(least)));
+    for (const double times : {1.0, 2.0, 5.0, 10.0}) {
+        if (power * times >= least * 0.999999) {
+            return std::llround(power * times);
+        }
+    }
+    return std::llround(power * 10);
+}
+
+std::int64_t floorTo(std::int64_t value, std::int64_t step)
+{
+    auto quotient = value / step;
+    if (value % step != 0 && value < 0) {
+        --quotient;
+    }
+    return quotient * step;
+}
+
+} // namespace
+
+namespace {
+
+/// Calls tick(x, instant) for each visible tick of the ruler.
+template <class Tick>
+void forEachTick(const Scale& scale, std::int64_t step, Tick tick)
+{
+    auto at = floorTo(scale.first.time_since_epoch().count(), step);
+    double free = -1e300;
+    for (int guard = 0; guard < 400; ++guard, at += step) {
+        for (const auto& fold : scale.folds) {
+            if (Instant(Duration(at)) >= fold.from && Instant(Duration(at)) < fold.to) {
+                at = floorTo(fold.to.time_since_epoch().count(), step) + step;
+            }
+        }
+        const double x = scale.x(Instant(Duration(at)));
+        if (x > scale.width + 60) {
+            break;
+        }
+        if (at >= 0 && x >= scale.gutter - 0.5 && x >= free) {
+            free = x + 80;
+            tick(x, Duration(at));
+        }
+    }
+}
+
+} // namespace
+
+void drawGrid(Drawing& drawing, const Scale& scale)
+{
+    forEachTick(scale, niceStep(scale.nanosecondsPerPixel, 96), [&](double x, Duration) {
+        const double top = rulerHeight - 10;
+        drawing.add(LineItem{{x, top}, {x, scale.height}, {Ink::Line, 1, Dash::Solid, 0.5}, false});
+    });
+}
+
+Duration roundStep(const Scale& scale, double pixels)
+{
+    return Duration(niceStep(scale.nanosecondsPerPixel, pixels));
+}
+
+void drawRuler(Drawing& drawing, const Scale& scale, const trace::About& about, const Words& words,
+               const TextMeasure& measure)
+{
+    const auto step = niceStep(scale.nanosecondsPerPixel, 96);
+    std::string before;
+    forEachTick(scale, step, [&](double x, Duration at) {
+        const bool counts = !trace::capabilitiesOf(about).seesTimes;
+        if (counts && at % stepLength != Duration{}) {
+            return;
+        }
+        auto text =
+            counts ? fill(words.said("step {}"), {grouped(stepAt(Instant(at)))}) : toText(at);
+        // Six digits may not distinguish neighbours; then show the difference to the previous
+        // label.
+        if (text == before) {
+            text = "+" + toText(Duration(step));
+        } else {
+            before = text;
+        }
+        const double half = measure.width(text, Typeface::Data, 10.5) / 2;
+        if (x - half >= scale.gutter - 30 && x + half <= scale.width) {
+            drawing.add(TextItem{{x, 14}, text, Ink::Faint, 10.5, Typeface::Data, Align::Centre});
+        }
+    });
+}
+
+Drawing timelineCursor(const trace::Trace& trace, std::uint64_t events, const Scale& scale,
+                       const TimelineOptions& options)
+{
+    Drawing drawing;
+    drawing.width = scale.width;
+    drawing.height = scale.height;
+    const double x = scale.x(options.selected, options.cursor);
+    if (x < scale.gutter - 1 || x > scale.width + 1 || hasWholeStage(options)) {
+        return drawing;
+    }
+    const Subject cursor{Subject::Kind::Cursor, options.selected};
+    drawing.add(LineItem{{x, 18}, {x, scale.height}, {Ink::Cursor, 1.4}, false}, cursor);
+    drawing.add(MarkItem{Mark::Pointer, {x, 21}, 12, Ink::Cursor}, cursor);
+    const auto selected = options.selected;
+    if (!selected || selected.value > events) {
+        return drawing;
+    }
+    const auto& event = trace[selected];
+    auto lane = std::ranges::find(options.lanes, options.laneOf(event.node));
+    if (lane == options.lanes.end() && isClient(event.node)) {
+        lane = std::ranges::find(options.lanes, clientsLane);
+    }
+    const double at = scale.x(selected, event.at);
+    if (lane == options.lanes.end() || at < scale.gutter || at > scale.width) {
+        return drawing;
+    }
+    const auto places = placeLanes(options.lanes.size(), scale.height);
+    const double y =
+        places.y(static_cast<std::size_t>(lane - options.lanes.begin()), options.scroll);
+    if (y >= rulerHeight - 4) {
+        drawing.add(EllipseItem{{at, y}, 8, 8, {Ink::Cursor, 0.15}, true, {Ink::Cursor, 2}, true},
+                    {Subject::Kind::Event, selected, event.node, event.peer});
+    }
+    return drawing;
+}
+
+namespace {
+
+/// Whether the node is down at the cursor's instant.
+bool isDown(const Frame& frame, NodeId node)
+{
+    const auto lane = frame.index.lanes().find(node);
+    if (lane == frame.index.lanes().end()) {
+        return false;
+    }
+    const auto at = frame.options.selected ? frame.options.selected : frame.known;
+    const auto next = std::ranges::upper_bound(lane->second, at, {}, &trace::LaneChange::event);
+    return next != lane->second.begin() && std::prev(next)->life == trace::Life::Crashed;
+}
+
+} // namespace
+
+void drawGutter(Frame& frame)
+{
+    const auto& scale = frame.scale;
+    frame.drawing.add(RectItem{{0, 20, scale.gutter - 6, scale.height - 20}, 0, {Ink::Ground}});
+    const double size = std::clamp(frame.places.spacing * 0.62, 9.5, 12.5);
+    for (const auto node : frame.options.lanes) {
+        const double y = frame.laneY.at(node);
+        if (y < rulerHeight - 4 || y > scale.height) {
+            continue;
+        }
+        const Subject subject{Subject::Kind::Lane, {}, node};
+        const bool chosen = node == frame.laneOf(frame.options.selectedNode);
+        const bool ofClients = isClient(node) || node == clientsLane;
+        const bool lit = std::ranges::any_of(
+            frame.options.lit.nodes, [&](NodeId each) { return frame.laneOf(each) == node; });
+        const double half = std::min(12.0, frame.places.spacing / 2 - 1);
+        frame.drawing.add(
+            RectItem{{0, y - half, scale.gutter - 8, 2 * half},
+                     3,
+                     lit ? Fill{Ink::Cursor, 0.2} : Fill{chosen ? Ink::Selected : Ink::Ground},
+                     true},
+            subject);
+        const auto ink = isDown(frame, node) && !frame.groupLanes.contains(node) ? Ink::Faint
+            : ofClients                                                          ? Ink::Muted
+                                                                                 : Ink::Text;
+        frame.drawing.add(TextItem{{4, y + size * 0.36},
+                                   laneName(frame.index, frame.options, node),
+                                   ink,
+                                   size,
+                                   ofClients ? Typeface::Ui : Typeface::UiBold},
+                          subject);
+    }
+}
+
+Drawing timeline(const TimelineIndex& index, const Scale& scale, const TimelineOptions& options,
+                 const TextMeasure& measure)
+{
+    Frame frame(index, scale, options, measure);
+    drawGrid(frame.drawing, scale);
+    if (index.size() > 0) {
+        drawLanes(frame);
+        drawOperations(frame);
+        // Faults and notes are painted above messages, but their labels are placed first.
+        Drawing marks;
+        std::swap(frame.drawing, marks);
+        drawAnnotations(frame);
+        auto annotations = std::exchange(frame.drawing.items, {});
+        drawFolds(frame);
+        drawMarks(frame);
+        std::ranges::move(annotations, std::back_inserter(frame.drawing.items));
+        std::swap(frame.drawing, marks);
+        drawMessages(frame);
+        std::ranges::move(marks.items, std::back_inserter(frame.drawing.items));
+    }
+    drawGutter(frame);
+    if (options.scroll > 0) {
+        frame.drawing.add(RectItem{{0, 0, scale.width, 20}, 0, {Ink::Ground}});
+    }
+    drawRuler(frame.drawing, scale, index.about(), options.words, measure);
+    if (options.showCursor) {
+        auto cursor = timelineCursor(index.trace(), index.size(), scale, options);
+        std::ranges::move(cursor.items, std::back_inserter(frame.drawing.items));
+    }
+    return std::move(frame.drawing);
+}
+
+std::vector<double> columnEdges(double first, double end, double column)
+{
+    std::vector<double> edges;
+    const auto count = first < end ? static_cast<int>(std::ceil((end - first) / column)) : 0;
+    edges.reserve(static_cast<std::size_t>(count));
+    for (int i = 0; i < count; ++i) {
+        edges.push_back(first + i * column);
+    }
+    return edges;
+}
+
+} // namespace lightcone::picture

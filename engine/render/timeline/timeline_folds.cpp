@@ -1,0 +1,65 @@
+#include "engine/render/timeline/timeline_frame.h"
+
+#include <algorithm>
+
+namespace lightcone::picture {
+
+std::vector<Fold> quietStretches(const trace::Trace& trace, EventId last)
+{
+    using trace::Kind;
+    constexpr Duration margin = std::chrono::milliseconds(15); // shows what leads to an event
+    constexpr std::size_t most = 100;
+    std::vector<Fold> stretches;
+    Instant since{};
+    std::uint64_t change = 0;
+    const auto& lanes = trace.lanes();
+    forEach(trace, EventId(1), last, [&](EventId id, const trace::Event& event) {
+        bool routine = id != last
+            && (event.kind == Kind::Send || event.kind == Kind::Deliver || event.kind == Kind::Timer
+                || event.kind == Kind::Drop || event.kind == Kind::Duplicate
+                || event.kind == Kind::Write || event.kind == Kind::Sync);
+        for (; change < lanes.size() && lanes[change].event <= id; ++change) {
+            routine = false;
+        }
+        if (routine) {
+            return;
+        }
+        if (event.at - since > 4 * margin) {
+            stretches.push_back({since + margin, event.at - margin});
+        }
+        since = event.at;
+    });
+    std::ranges::stable_sort(stretches, std::ranges::greater{},
+                             [](const Fold& each) { return each.to - each.from; });
+    stretches.resize(std::min(stretches.size(), most));
+    std::ranges::sort(stretches, {}, &Fold::from);
+    return stretches;
+}
+
+void drawFolds(Frame& frame)
+{
+    const auto& scale = frame.scale;
+    for (std::size_t i = 0; i < scale.folds.size(); ++i) {
+        const auto& fold = scale.folds[i];
+        const double left = std::max(scale.x(fold.from), scale.gutter);
+        const double right = std::min(scale.x(fold.to), scale.width);
+        if (left >= right) {
+            continue;
+        }
+        const Subject subject{Subject::Kind::Fold, {}, {}, {}, i};
+        frame.drawing.add(RectItem{{left, 20, right - left, scale.height - 38},
+                                   3,
+                                   {Ink::Raised, 0.85},
+                                   true,
+                                   {Ink::Faint, 1, Dash::Dashed},
+                                   true},
+                          subject);
+        const auto text =
+            toText(std::chrono::round<std::chrono::milliseconds>(fold.to - fold.from));
+        const double width = frame.measure.width(text, Typeface::Data, 10.5);
+        frame.label({(left + right - width) / 2, scale.height - 5}, text, Ink::Muted, 10.5,
+                    Typeface::Data, subject);
+    }
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,349 @@
+#include "engine/render/timeline/timeline_index.h"
+
+#include "engine/render/drawing/label.h"
+#include "engine/render/drawing/names.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/logged.h"
+#include "engine/trace/silence.h"
+
+#include <algorithm>
+#include <iterator>
+
+namespace lightcone::picture {
+
+namespace {
+
+constexpr std::uint64_t blockSize = 512;
+constexpr std::size_t mostMessageTypes = 300;
+
+using trace::Kind;
+
+bool begins(Kind kind)
+{
+    return kind == Kind::Send || kind == Kind::Duplicate || kind == Kind::Request;
+}
+
+bool isLandmark(Kind kind)
+{
+    switch (kind) {
+    case Kind::Crash:
+    case Kind::Restart:
+    case Kind::Pause:
+    case Kind::Resume:
+    case Kind::Cut:
+    case Kind::Heal:
+    case Kind::Rule:
+    case Kind::Link:
+    case Kind::Clock:
+    case Kind::Disk:
+    case Kind::Cpu:
+    case Kind::Act:
+    case Kind::Say:
+    case Kind::Ask:
+    case Kind::Expect:
+    case Kind::Violation:
+    case Kind::Gap:
+        return true;
+    default:
+        return false;
+    }
+}
+
+} // namespace
+
+bool isNarration(const trace::Event& event)
+{
+    return event.kind == Kind::Act || event.kind == Kind::Say || event.kind == Kind::Ask
+        || event.kind == Kind::Expect;
+}
+
+TimelineIndex::TimelineIndex(trace::TracePtr trace, MessageTypes hidden)
+    : m_index(std::move(trace))
+    , m_shortened(withShortNames(m_index.trace()->about()))
+    , m_hidden(std::move(hidden))
+{
+}
+
+void TimelineIndex::grow(EventId last)
+{
+    m_index.grow(last);
+    const auto end = m_index.size();
+    m_model.grow(EventId(end));
+    m_blockEnd.resize(end / blockSize + 1);
+    for (auto number = m_size + 1; number <= end; ++number) {
+        const auto& event = trace()[EventId(number)];
+        if ((number - 1) % stretchSize == 0) {
+            m_instants.push_back(event.at);
+        }
+        takeIn(EventId(number), event);
+    }
+    m_size = end;
+    takeInLanes(EventId(end));
+}
+
+void TimelineIndex::takeIn(EventId id, const trace::Event& event)
+{
+    const auto number = static_cast<std::uint32_t>(id.value);
+    switch (event.kind) {
+    case Kind::Send:
+    case Kind::Duplicate:
+        if (event.payload && m_types.size() < mostMessageTypes
+            && !m_types.contains(event.payload->name())) {
+            m_types.emplace(event.payload->name());
+        }
+        if (!hides(event)) {
+            m_routes[{event.node, event.peer}].push_back(number);
+        }
+        m_open.push_back(number);
+        break;
+    case Kind::Request:
+        if (isClient(event.node)) {
+            m_requestsByClient[event.node].push_back(number);
+            m_requests.push_back(number);
+            m_ends.push_back(0);
+            m_open.push_back(number);
+        }
+        break;
+    case Kind::Deliver:
+    case Kind::Drop:
+        end(event.cause, id);
+        break;
+    case Kind::Reply:
+        if (const auto next = m_model.ended().subspan(m_endCount);
+            !next.empty() && next.front().end == id) {
+            const auto begin = next.front().begin;
+            m_ends[between(m_requests, begin, begin).first] = ++m_endCount;
+            end(begin, id);
+        }
+        break;
+    case Kind::Note:
+        m_notes.push_back(number);
+        if (const auto lane = trace::laneAtContact(trace(), id)) {
+            takeInLanes(id);
+            m_lanes[lane->node].push_back(*lane);
+        }
+        break;
+    default:
+        if (isLandmark(event.kind)) {
+            m_landmarks.push_back(number);
+        }
+        break;
+    }
+}
+
+void TimelineIndex::end(EventId begun, EventId by)
+{
+    const auto number = static_cast<std::uint32_t>(begun.value);
+    // Messages that began last usually end first, so search from the end.
+    for (auto open = m_open.rbegin(); open != m_open.rend() && *open >= number; ++open) {
+        if (*open == number) {
+            m_open.erase(std::next(open).base());
+            auto& last = m_blockEnd[begun.value / blockSize];
+            last = std::max(last, static_cast<std::uint32_t>(by.value));
+            return;
+        }
+    }
+}
+
+void TimelineIndex::takeInLanes(EventId last)
+{
+    const auto& track = trace().lanes();
+    const auto published = track.size();
+    if (published > 0) {
+        if (m_lanesFromEvents) {
+            m_lanes.clear();
+            m_lanesFromEvents = false;
+        }
+        for (; m_laneChanges < published && track[m_laneChanges].event <= last; ++m_laneChanges) {
+            m_lanes[track[m_laneChanges].node].push_back(track[m_laneChanges]);
+        }
+        return;
+    }
+    // Without recorded states, the lanes at least show which nodes are up.
+    m_lanesFromEvents = true;
+    m_lanes.clear();
+    const auto put = [&](std::uint64_t number, trace::Life life) {
+        const EventId id(number);
+        const auto node = trace()[id].node;
+        m_lanes[node].push_back({id, node, life});
+    };
+    for (const auto node : m_index.nodes()) {
+        if (node && !isClient(node) && m_index.countOf(node) > 0) {
+            put(m_index.eventOf(node, 0).value, trace::Life::Up);
+        }
+    }
+    for (const auto number : m_landmarks) {
+        switch (trace()[EventId(number)].kind) {
+        case Kind::Crash:
+            put(number, trace::Life::Crashed);
+            break;
+        case Kind::Restart:
+        case Kind::Resume:
+            put(number, trace::Life::Up);
+            break;
+        case Kind::Pause:
+            put(number, trace::Life::Paused);
+            break;
+        default:
+            break;
+        }
+    }
+}
+
+EventId TimelineIndex::firstAtOrAfter(Instant instant) const
+{
+    // Search the block first, then within it, because the whole trace does not fit into the
+    // processor's cache.
+    const auto stretch = std::ranges::lower_bound(m_instants, instant) - m_instants.begin();
+    std::uint64_t low = stretch > 0 ? static_cast<std::uint64_t>(stretch - 1) * stretchSize + 1 : 1;
+    auto high = std::min(static_cast<std::uint64_t>(stretch) * stretchSize + 1, m_size + 1);
+    while (low < high) {
+        const auto middle = low + (high - low) / 2;
+        if (trace()[EventId(middle)].at < instant) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return EventId(low);
+}
+
+namespace {
+
+/// Whether a timer sends again what was lost, because its receiver is down or cut off.
+bool repeatsInVain(const TimelineIndex& index, EventId id)
+{
+    const auto& trace = index.trace();
+    const auto& event = trace[id];
+    const auto route = index.routes().find({event.node, event.peer});
+    if (!event.cause || trace[event.cause].kind != Kind::Timer || route == index.routes().end()) {
+        return false;
+    }
+    const auto place = TimelineIndex::between(route->second, id, id).first;
+    const auto before = place > 0 ? EventId(route->second[place - 1]) : EventId{};
+    const auto end = before ? index.index().endOf(before) : EventId{};
+    if (!end || end > id || trace[end].kind != Kind::Drop || trace[before].tag != event.tag) {
+        return false;
+    }
+    const auto why = static_cast<trace::DropReason>(trace[end].detail);
+    return (why == trace::DropReason::Down || why == trace::DropReason::Cut)
+        && labelOf(trace, before, {}).text == labelOf(trace, id, {}).text;
+}
+
+/// For all events of a message. A repeated one is news when it arrives at last.
+bool isNotableMessage(const TimelineIndex& index, EventId id)
+{
+    const auto& trace = index.trace();
+    const auto& event = trace[id];
+    const bool ends = event.kind == Kind::Deliver || event.kind == Kind::Drop;
+    const auto sent = ends && event.cause ? event.cause : id;
+    return !index.hides(trace[sent]) && voiceOf(trace, id) != node::Voice::Routine
+        && (event.kind == Kind::Deliver || !repeatsInVain(index, sent));
+}
+
+} // namespace
+
+const std::vector<std::uint32_t>& TimelineIndex::notablesOf(std::uint64_t stretch) const
+{
+    m_notables.resize(m_instants.size());
+    auto& [judged, found] = m_notables[stretch];
+    const auto begin = stretch * stretchSize + 1;
+    const auto& changes = trace().lanes();
+    for (; judged < stretchSize && begin + judged <= m_size; ++judged) {
+        const EventId id(begin + judged);
+        const auto& event = trace()[id];
+        bool notable = event.kind == Kind::Start || event.kind == Kind::Request
+            || event.kind == Kind::Reply || event.kind == Kind::Note
+            || (isLandmark(event.kind) && !isNarration(event))
+            || (event.kind == Kind::Timer && trace::capabilitiesOf(trace().about()).readsLines);
+        if (event.kind == Kind::Send || event.kind == Kind::Duplicate || event.kind == Kind::Deliver
+            || event.kind == Kind::Drop) {
+            notable = isNotableMessage(*this, id);
+        }
+        if (!notable && trace::isStep(event)) {
+            const auto after = changes.after(id);
+            notable = (after > 0 && changes[after - 1].event == id) || trace().reasons().of(id);
+        }
+        if (notable || id == EventId(1)) {
+            found.push_back(static_cast<std::uint32_t>(id.value));
+        }
+    }
+    return found;
+}
+
+EventId TimelineIndex::notableBefore(EventId id) const
+{
+    const auto last = std::min(id ? id.value - 1 : 0, m_size);
+    for (auto stretch = (last + stretchSize - 1) / stretchSize; stretch > 0; --stretch) {
+        const auto& found = notablesOf(stretch - 1);
+        if (const auto count = between(found, {}, EventId(last)).second; count > 0) {
+            return EventId(found[count - 1]);
+        }
+    }
+    return {};
+}
+
+EventId TimelineIndex::notableAfter(EventId id, EventId last) const
+{
+    last = std::min(last, EventId(m_size));
+    for (auto stretch = id.value / stretchSize; stretch * stretchSize < last.value; ++stretch) {
+        const auto& found = notablesOf(stretch);
+        if (const auto [low, high] = between(found, EventId(id.value + 1), last); low < high) {
+            return EventId(found[low]);
+        }
+    }
+    return {};
+}
+
+std::vector<EventId> TimelineIndex::underWayAt(EventId first) const
+{
+    std::vector<EventId> found;
+    for (std::size_t block = 0; block * blockSize < first.value && block < m_blockEnd.size();
+         ++block) {
+        if (m_blockEnd[block] < first.value) {
+            continue;
+        }
+        const auto end = std::min((block + 1) * blockSize, first.value);
+        for (auto number = std::max<std::uint64_t>(1, block * blockSize); number < end; ++number) {
+            const EventId id(number);
+            const auto kind = trace()[id].kind;
+            if (!begins(kind)) {
+                continue;
+            }
+            const auto ended = kind == Kind::Request ? replyOf(id) : m_index.endOf(id);
+            if (ended >= first) {
+                found.push_back(id);
+            }
+        }
+    }
+    for (const auto number : m_open) {
+        if (number < first.value) {
+            found.emplace_back(number);
+        }
+    }
+    std::ranges::sort(found);
+    return found;
+}
+
+const analysis::Request* TimelineIndex::requestAt(EventId id) const
+{
+    const auto [low, high] = between(m_requests, id, id);
+    return low < high && m_ends[low] != 0 ? &m_model.ended()[m_ends[low] - 1] : nullptr;
+}
+
+EventId TimelineIndex::replyOf(EventId request) const
+{
+    const auto* found = requestAt(request);
+    return found != nullptr ? found->end : EventId{};
+}
+
+std::pair<std::size_t, std::size_t> TimelineIndex::between(const std::vector<std::uint32_t>& sorted,
+                                                           EventId first, EventId last)
+{
+    const auto low = std::lower_bound(sorted.begin(), sorted.end(), first.value);
+    const auto high = std::upper_bound(low, sorted.end(), last.value);
+    return {static_cast<std::size_t>(low - sorted.begin()),
+            static_cast<std::size_t>(high - sorted.begin())};
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,532 @@
+#include "engine/describe/text.h"
+#include "engine/node/effects.h"
+#include "engine/render/drawing/fitting.h"
+#include "engine/render/timeline/timeline_frame.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <iterator>
+#include <optional>
+#include <span>
+#include <vector>
+
+namespace lightcone::picture {
+
+namespace {
+
+using trace::LaneChange;
+using trace::Life;
+
+/// Part of a lane with constant role, epoch and life.
+struct Stretch
+{
+    double from = 0;
+    double to = 0;
+    LaneChange look{};
+};
+
+/// Narrower parts are combined and look like the last of them.
+constexpr double narrowest = 5;
+
+std::vector<Stretch> stretchesOf(const Frame& frame, const std::vector<LaneChange>& changes)
+{
+    std::vector<Stretch> stretches;
+    const auto& scale = frame.scale;
+    auto change = std::ranges::upper_bound(changes, frame.first.value, {},
+                                           [](const LaneChange& each) { return each.event.value; });
+    if (change != changes.begin()) {
+        --change;
+    }
+    const bool crowded = changes.end() - change > 2000 && !scale.steps;
+    for (; change != changes.end(); ++change) {
+        if (change->event > frame.known) {
+            break;
+        }
+        if (stretches.size() > 1 && crowded) {
+            // Skip to the last change within the part that is too narrow.
+            const auto from =
+                frame.index.firstAtOrAfter(scale.at(stretches.back().from + narrowest));
+            const auto beyond = std::lower_bound(
+                change, changes.end(), from,
+                [](const LaneChange& each, EventId id) { return each.event < id; });
+            change = beyond > change ? std::prev(beyond) : change;
+        }
+        const double x = std::max(frame.xOf(change->event), scale.gutter);
+        if (x > frame.right) {
+            break;
+        }
+        if (!stretches.empty()) {
+            stretches.back().to = x;
+            if (x - stretches.back().from < narrowest) {
+                stretches.back().look = *change;
+                continue;
+            }
+        }
+        stretches.push_back({x, frame.right, *change});
+    }
+    if (!stretches.empty()) {
+        stretches.back().to = frame.right;
+        // A role that has just begun can be seen.
+        if (scale.steps && frame.right < scale.width) {
+            stretches.back().to = std::min(scale.width, frame.right + 10);
+        }
+    }
+    return stretches;
+}
+
+/// Adds the line in the middle to `lines`, because painters draw many lines at once faster.
+void drawStretch(Frame& frame, NodeId node, double y, const Stretch& stretch,
+                 std::vector<Item>& lines)
+{
+    const double half = std::clamp(frame.places.spacing * 0.12, 2.5, 4.5);
+    const double width = stretch.to - stretch.from;
+    const Subject subject{Subject::Kind::Lane, stretch.look.event, node};
+    const Point from{stretch.from, y};
+    const Point to{stretch.to, y};
+    auto& drawing = frame.drawing;
+    switch (stretch.look.life) {
+    case Life::NotStarted:
+        return;
+    case Life::Crashed:
+        lines.push_back({LineItem{from, to, {Ink::Bad, 1.2, Dash::Dashed, 0.4}, false}, subject});
+        return;
+    case Life::Paused:
+    case Life::Up:
+        break;
+    }
+    const bool paused = stretch.look.life == Life::Paused;
+    if (standsOut(stretch.look) && showsRole(frame.about(), stretch.look, frame.options.words)) {
+        const bool leads = stretch.look.tone == describe::Tone::Strong;
+        const double thick = leads ? half : half / 2;
+        drawing.add(RectItem{{stretch.from, y - thick, width, 2 * thick},
+                             width > 12 ? thick : 0.0,
+                             {roleInk(frame.about(), stretch.look, frame.options.words),
+                              paused ? 0.2 : 0.45}},
+                    subject);
+    } else if (!frame.scale.steps && stretch.look.epoch > 0) {
+        drawing.add(RectItem{{stretch.from, y - half / 2, width, half},
+                             0,
+                             {termInk(stretch.look.epoch), paused ? 0.06 : 0.14}},
+                    subject);
+    }
+    Stroke stroke{Ink::Faint, 1.2, Dash::Solid, paused ? 0.9 : 0.45};
+    if (paused) {
+        stroke.dash = Dash::Dotted;
+    }
+    lines.push_back({LineItem{from, to, stroke, false}, subject});
+}
+
+} // namespace
+
+void drawLanes(Frame& frame)
+{
+    const auto& scale = frame.scale;
+    std::vector<Item> lines;
+    for (const auto node : frame.options.lanes) {
+        const double y = frame.laneY.at(node);
+        if (y < rulerHeight - 4 || y > scale.height) {
+            continue;
+        }
+        if (isClient(node) || node == clientsLane) {
+            frame.drawing.add(LineItem{{scale.gutter, y},
+                                       {scale.steps ? scale.width : frame.right, y},
+                                       {Ink::Faint, 1, Dash::Dotted, 0.6},
+                                       false},
+                              {Subject::Kind::Lane, {}, node});
+            continue;
+        }
+        if (frame.groupLanes.contains(node)) {
+            const double left = std::clamp(scale.x(EventId(1), {}), scale.gutter, frame.right);
+            frame.drawing.add(RectItem{{left, y - 5, frame.right - left, 10}, 5, {Ink::Line}},
+                              {Subject::Kind::Lane, {}, node});
+            continue;
+        }
+        if (scale.steps && frame.right < scale.width) {
+            lines.push_back({LineItem{{frame.right, y}, {scale.width, y}, {Ink::Line}, false},
+                             {Subject::Kind::Lane, {}, node}});
+        }
+        const auto lane = frame.index.lanes().find(node);
+        if (lane == frame.index.lanes().end()) {
+            continue;
+        }
+        for (const auto& stretch : stretchesOf(frame, lane->second)) {
+            drawStretch(frame, node, y, stretch, lines);
+        }
+    }
+    std::ranges::move(lines, std::back_inserter(frame.drawing.items));
+}
+
+namespace {
+
+struct RoleStretch
+{
+    Stretch stretch;
+    double y = 0;
+    [[nodiscard]] double rank() const
+    {
+        return stretch.to - stretch.from + (stretch.look.tone == describe::Tone::Strong ? 1e6 : 0);
+    }
+};
+
+/// The label stays on its band: at the beginning, or at the first free place.
+void labelRole(Frame& frame, const RoleStretch& role)
+{
+    const auto& [from, to, look] = role.stretch;
+    const double size = frame.places.spacing >= 35 ? 11.5 : 10.5;
+    const double lift = std::clamp(frame.places.spacing / 2 - size, 3.0, 5.0) + 0.28 * size;
+    const Subject subject{Subject::Kind::Event, look.event, look.node};
+    const auto text = roleWords(frame.trace.about(), look, frame.options.words);
+    for (const auto& form : {text, shortForm(text)}) {
+        for (int step = 0; !form.empty() && step < 30 && (step == 0 || from + 24 * step < to - 40);
+             ++step) {
+            if (frame.label({from + 3 + 24 * step, role.y - lift}, form,
+                            roleInk(frame.about(), look, frame.options.words), size,
+                            Typeface::UiBold, subject)) {
+                return;
+            }
+        }
+    }
+}
+
+} // namespace
+
+void labelRoles(Frame& frame)
+{
+    constexpr std::size_t most = 40;
+    std::vector<RoleStretch> roles;
+    for (const auto& [node, changes] : frame.index.lanes()) {
+        const auto y = frame.laneY.find(node);
+        if (y == frame.laneY.end() || y->second < rulerHeight - 4 || y->second > frame.scale.height
+            || frame.groupLanes.contains(node)) {
+            continue;
+        }
+        const auto stretches = stretchesOf(frame, changes);
+        for (const auto& stretch : stretches) {
+            // Steps have labelled the roles that begin in the picture.
+            const bool labelled =
+                frame.scale.steps && frame.xOf(stretch.look.event) >= frame.scale.gutter;
+            const double least = stretches.size() > most || frame.scale.steps ? 24 : 0;
+            if (standsOut(stretch.look) && !labelled && stretch.to - stretch.from >= least) {
+                roles.push_back({stretch, y->second});
+            }
+        }
+    }
+    std::ranges::stable_sort(roles, std::ranges::greater{}, &RoleStretch::rank);
+    roles.resize(std::min(roles.size(), most));
+    for (const auto& role : roles) {
+        labelRole(frame, role);
+    }
+}
+
+namespace {
+
+constexpr int mostRows = 4;
+constexpr int mostCrowdRows = 8;
+
+/// The visible properties of an operation's bar.
+struct Bar
+{
+    double from = 0;
+    double to = 0;
+    EventId request{};
+    EventId reply{};
+    std::uint64_t count = 1;
+    int row = 0;
+    EventId lastRequest{}; ///< for a combined bar
+};
+
+/// One bar for every few pixels, without looking at single operations.
+std::vector<Bar> crowdOf(const Frame& frame, const std::vector<std::uint32_t>& requests)
+{
+    constexpr double column = 4;
+    std::vector<Bar> bars;
+    const auto& scale = frame.scale;
+    const auto firstFrom = [&](auto from, EventId event) {
+        return std::lower_bound(from, requests.end(), event.value);
+    };
+    auto at = firstFrom(requests.begin(), frame.first);
+    for (const double x : columnEdges(scale.gutter, scale.width, column)) {
+        const auto next = firstFrom(at, frame.index.firstAtOrAfter(scale.at(x + column)));
+        if (next != at) {
+            const auto count = static_cast<std::uint64_t>(next - at);
+            const EventId last(*std::prev(next));
+            const auto end = count > 1 ? last : frame.index.replyOf(last);
+            bars.push_back({x, x + column - 1, EventId(*at), end, count, 0, last});
+        }
+        at = next;
+    }
+    return bars;
+}
+
+/// Stacks overlapping bars in rows. When the last row is full, its bars are combined with a count,
+/// if their clients may share a bar.
+std::vector<Bar> inRows(std::vector<Bar> bars, int most, bool share)
+{
+    std::vector<Bar> placed;
+    std::vector<double> freeFrom(static_cast<std::size_t>(most), -1e300);
+    std::optional<std::size_t> inLast;
+    for (auto& bar : bars) {
+        const auto row = std::ranges::find_if(freeFrom, [&](double x) { return x <= bar.from; });
+        if (row == freeFrom.end() && share && inLast) {
+            auto& crowd = placed[*inLast];
+            crowd.to = std::max(crowd.to, bar.to);
+            crowd.count += bar.count;
+            crowd.lastRequest = bar.lastRequest;
+            freeFrom.back() = std::max(freeFrom.back(), crowd.to);
+            continue;
+        }
+        bar.row = row != freeFrom.end() ? static_cast<int>(row - freeFrom.begin()) : most - 1;
+        freeFrom[static_cast<std::size_t>(bar.row)] = std::max(bar.to, bar.from + 3);
+        if (bar.row == most - 1) {
+            inLast = placed.size();
+        }
+        placed.push_back(bar);
+    }
+    return placed;
+}
+
+/// The bars of visible operations in order. Bars that are too short are combined with a count.
+std::vector<Bar> barsOf(const Frame& frame, std::span<const std::uint32_t> requests)
+{
+    std::vector<Bar> bars;
+    for (const auto number : requests) {
+        const EventId request(number);
+        const auto end = frame.index.replyOf(request);
+        const auto reply = end <= frame.known ? end : EventId{};
+        const double from = frame.xOf(request);
+        const double to = reply ? frame.xOf(reply) : frame.right;
+        if (to < frame.scale.gutter) {
+            continue;
+        }
+        if (!bars.empty() && to - bars.back().from < 4) {
+            bars.back().to = std::max(bars.back().to, to);
+            ++bars.back().count;
+            bars.back().lastRequest = request;
+            continue;
+        }
+        bars.push_back({from, to, request, reply, 1, 0, request});
+    }
+    return bars;
+}
+
+std::vector<Bar> barsOfClient(const Frame& frame, const std::vector<std::uint32_t>& requests)
+{
+    if (frame.eventsInView() > mostEventsSingly && !frame.scale.steps) {
+        return crowdOf(frame, requests);
+    }
+    // Operations of one client rarely overlap much: search back a little for those that reach into
+    // the picture.
+    const auto [low, high] = TimelineIndex::between(requests, frame.first, frame.last);
+    const auto first = low - std::min<std::size_t>(64, low);
+    return inRows(barsOf(frame, std::span(requests).subspan(first, high - first)), mostRows, false);
+}
+
+/// The bars of all clients without a lane of their own.
+std::vector<Bar> barsOfCrowd(const Frame& frame)
+{
+    const auto& requests = frame.index.requests();
+    if (frame.eventsInView() > mostEventsSingly && !frame.scale.steps) {
+        return crowdOf(frame, requests);
+    }
+    std::vector<std::uint32_t> shown;
+    for (const auto id : frame.index.underWayAt(frame.first)) {
+        if (frame.trace[id].kind == trace::Kind::Request) {
+            shown.push_back(static_cast<std::uint32_t>(id.value));
+        }
+    }
+    const auto [low, high] = TimelineIndex::between(requests, frame.first, frame.last);
+    for (auto i = low; i < high; ++i) {
+        shown.push_back(requests[i]);
+    }
+    return inRows(barsOf(frame, shown), mostCrowdRows, true);
+}
+
+/// Red is reserved for impossible operations, not for missing answers.
+Ink barInk(const Frame& frame, const Bar& bar, bool impossible)
+{
+    if (impossible) {
+        return Ink::Bad;
+    }
+    if (!bar.reply || bar.count > 1) {
+        return Ink::Busy;
+    }
+    switch (frame.index.requestAt(bar.request)->outcome) {
+    case analysis::Outcome::Failed:
+        return Ink::Cursor;
+    case analysis::Outcome::Refused:
+        return Ink::Muted;
+    case analysis::Outcome::Unknown:
+        return Ink::Strong;
+    default:
+        return Ink::Busy;
+    }
+}
+
+/// Steps have no instants between their events. There a pin stands just behind its request, and
+/// behind the pin before it.
+double pinInSteps(const Frame& frame, const Linearization::Point& point)
+{
+    constexpr int mostBefore = 8;
+    double x = 0;
+    const auto* each = &point;
+    for (int i = 0; each != nullptr && i < mostBefore; ++i) {
+        x = std::max(x, frame.xOf(each->request) + 8 + 14 * i);
+        each = frame.options.linearization->find(each->after);
+    }
+    return x;
+}
+
+/// When the operation took effect (Herlihy and Wing 1990), if that is known and visible.
+std::optional<double> pinOf(const Frame& frame, const Bar& bar, const Rect& rect)
+{
+    const auto& known = frame.options.linearization;
+    const auto* point = known ? known->find(bar.request) : nullptr;
+    const bool told = frame.scale.steps && frame.options.lesson;
+    if (point == nullptr || bar.count > 1 || rect.height < 5
+        || (told && !frame.staging.shows("order"))) {
+        return {};
+    }
+    const double x = told ? std::min(pinInSteps(frame, *point), bar.to) : frame.scale.x(point->at);
+    return x < frame.scale.gutter || x > frame.scale.width ? std::nullopt : std::optional(x);
+}
+
+/// Draws a pin through the bar, or only its head if a label is there.
+void drawPin(Frame& frame, double x, const Rect& rect, bool throughWords, const Subject& subject,
+             bool dimmed)
+{
+    const double top = rect.y - 1;
+    const double half = std::min(4.5, rect.height / 3);
+    if (!throughWords) {
+        frame.drawing.add(LineItem{{x, top}, {x, rect.y + rect.height}, {Ink::Text, 1.6}, false},
+                          subject, dimmed);
+    }
+    frame.drawing.add(PathItem{{{x, top - half}, {x + half, top}, {x, top + half}, {x - half, top}},
+                               {Ink::Ground, 1},
+                               true,
+                               {Ink::Text},
+                               true},
+                      subject, dimmed);
+}
+
+/// Draws the request's text if the bar has room, beside the pin if possible. Returns whether the
+/// text covers the pin's position.
+bool labelBar(Frame& frame, const Bar& bar, const Rect& rect, std::optional<double> pin,
+              const Subject& subject, bool dimmed)
+{
+    const auto& request = frame.trace[bar.request];
+    const double room = rect.width - 10;
+    if (bar.count > 1 || rect.height < 11 || room < 24 || !request.payload) {
+        return false;
+    }
+    const auto text = frame.options.words.staging
+        ? operationWords(frame, bar.request)
+        : describe::brief(request.payload->describe(), frame.trace.about().names());
+    const double width = frame.measure.width(text, Typeface::Data, 10.5);
+    if (width > room) {
+        return false;
+    }
+    constexpr double clear = 5; ///< the radius of the pin's head
+    double x = rect.x + 5;
+    const auto meets = [&] { return pin && *pin > x - clear && *pin < x + width + clear; };
+    if (meets() && *pin + clear + width <= rect.x + rect.width - 5) {
+        x = *pin + clear + 1;
+    }
+    const double y = rect.y + rect.height / 2 + 3.7;
+    frame.drawing.add(TextItem{{x, y}, text, Ink::Text, 10.5, Typeface::Data}, subject, dimmed);
+    frame.labels.block(rect);
+    return meets();
+}
+
+void drawBar(Frame& frame, NodeId lane, double y, double height, const Bar& bar)
+{
+    const auto& scale = frame.scale;
+    const auto& request = frame.trace[bar.request];
+    const bool open = !bar.reply;
+    const auto& known = frame.options.linearization;
+    const bool judged = (!open || !frame.options.lesson)
+        && (frame.staging.shows("violations") || frame.staging.shows("order"));
+    const bool impossible =
+        judged && known && known->impossibleIn(bar.request, bar.lastRequest) != nullptr;
+    const auto ink = barInk(frame, bar, impossible);
+    const double from = std::max(bar.from, scale.gutter);
+    const double to = std::min(std::max(bar.to, from + 3), scale.width);
+    Subject subject{Subject::Kind::Operation, bar.request, request.node, request.peer};
+    if (bar.count > 1) {
+        subject.kind = Subject::Kind::Bundle;
+        subject.node = lane;
+        subject.count = bar.count;
+        subject.last = bar.reply;
+    }
+    const bool dimmed =
+        frame.dims() && !(frame.lit(bar.request) || (bar.reply && frame.lit(bar.reply)));
+    const Rect rect{from, y - height / 2, to - from, height};
+    if (frame.showsHistory()) { // the lane must not cross the words out
+        frame.drawing.add(RectItem{rect, 4, {Ink::Ground}}, subject);
+    }
+    frame.drawing.add(
+        RectItem{rect,
+                 std::min(4.0, height / 2),
+                 {ink, impossible ? 0.5 : 0.28},
+                 true,
+                 {ink, impossible ? 2.0 : 1.0, open ? Dash::Dashed : Dash::Solid, 0.9},
+                 rect.width > 6 && (impossible || !scale.steps || frame.showsHistory())},
+        subject, dimmed);
+    const auto pin = pinOf(frame, bar, rect);
+    const bool inWords = labelBar(frame, bar, rect, pin, subject, dimmed);
+    if (pin) {
+        drawPin(frame, *pin, rect, inWords, subject, dimmed);
+    }
+    if (impossible && bar.count == 1 && bar.to <= scale.width) {
+        const double size = std::min(13.0, frame.places.spacing);
+        frame.drawing.add(MarkItem{Mark::Violation, {to + size, y}, size, Ink::Bad}, subject);
+        frame.labels.block({to, y - size / 2, size * 1.6, size});
+    }
+}
+
+} // namespace
+
+namespace {
+
+void drawBars(Frame& frame, NodeId lane, const std::vector<Bar>& bars)
+{
+    const double y = frame.laneAt(lane);
+    int rows = 1;
+    for (const auto& bar : bars) {
+        rows = std::max(rows, bar.row + 1);
+    }
+    // In steps the arrows have the words.
+    const double room = frame.showsHistory() ? std::min(frame.places.spacing - 3, 26.0 * rows)
+        : frame.scale.steps                  ? std::min(frame.places.spacing / 2, 4.0 + 3 * rows)
+                                             : std::min(frame.places.spacing - 3, 16.0 * rows);
+    const double height = std::max(3.0, room / rows - 1);
+    for (const auto& bar : bars) {
+        const double middle = y - room / 2 + (bar.row + 0.5) * room / rows;
+        drawBar(frame, lane, middle, height, bar);
+    }
+}
+
+} // namespace
+
+void drawOperations(Frame& frame)
+{
+    if (!frame.last) {
+        return;
+    }
+    const auto inView = [&](NodeId lane) {
+        const auto y = frame.laneY.find(lane);
+        return y != frame.laneY.end() && y->second >= rulerHeight - 4
+            && y->second <= frame.scale.height;
+    };
+    for (const auto& [client, requests] : frame.index.requestsByClient()) {
+        if (inView(client)) {
+            drawBars(frame, client, barsOfClient(frame, requests));
+        }
+    }
+    const bool together = std::ranges::none_of(frame.options.lanes, isClient);
+    if (together && inView(clientsLane) && !(frame.scale.steps && frame.options.lesson)) {
+        drawBars(frame, clientsLane, barsOfCrowd(frame));
+    }
+}
+
+} // namespace lightcone::picture

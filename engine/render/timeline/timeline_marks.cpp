@@ -1,0 +1,392 @@
+#include "engine/render/drawing/absence.h"
+#include "engine/render/drawing/fitting.h"
+#include "engine/render/drawing/sentence.h"
+#include "engine/render/timeline/timeline_frame.h"
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+
+namespace lightcone::picture {
+
+namespace {
+
+using trace::Kind;
+
+constexpr double cell = 15; ///< marks that are closer than this are combined with a count
+
+/// Cuts a text to this many letters. An ideograph has the room of two.
+std::string shortened(const std::string& text, std::size_t most)
+{
+    std::size_t room = 0;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        const auto byte = static_cast<unsigned char>(text[at]);
+        const bool inside = (byte & 0xC0U) == 0x80U;
+        room += inside ? 0 : byte >= 0xE3U ? 2 : 1;
+        if (room > most) {
+            return text.substr(0, at) + "…";
+        }
+    }
+    return text;
+}
+
+std::string signText(const Frame& frame, const trace::Event& event)
+{
+    const auto& words = frame.options.words;
+    const auto& about = frame.about();
+    const auto name = about.nameOf(event.node);
+    switch (event.kind) {
+    case Kind::Crash:
+        return fill(absenceWords(about, event, words).sign, {name});
+    case Kind::Restart:
+        return fill(words.restarted, {name});
+    case Kind::Pause:
+        return fill(words.paused, {name});
+    case Kind::Resume:
+        return fill(words.resumed, {name});
+    case Kind::Cut:
+    case Kind::Heal:
+        if (event.detail != static_cast<std::uint8_t>(trace::Direction::OneWay)) {
+            return landmarkWords(about, event, 1, words);
+        }
+        return fill(event.kind == Kind::Cut ? words.cut : words.healed,
+                    {name, about.nameOf(event.peer)});
+    case Kind::Clock:
+    case Kind::Disk:
+    case Kind::Cpu:
+    case Kind::Link:
+        return conditionOf(event);
+    case Kind::Act:
+        return {};
+    default:
+        if (frame.options.lesson) {
+            return landmarkWords(about, event, 1, words);
+        }
+        const auto text = words.said(trace::textOf(event));
+        return shortened(text.substr(0, text.find('\n')), 60);
+    }
+}
+
+struct MarkSign
+{
+    EventId first{};
+    EventId last{};
+    EventId shown{};
+    SignLook look{};
+    std::uint64_t count = 0;
+    double x = 0;
+    double y = 0;
+};
+
+bool isOnLane(Kind kind)
+{
+    return kind == Kind::Crash || kind == Kind::Restart || kind == Kind::Pause
+        || kind == Kind::Resume || kind == Kind::Clock || kind == Kind::Disk || kind == Kind::Cpu
+        || kind == Kind::Gap || kind == Kind::Cut || kind == Kind::Heal || kind == Kind::Link;
+}
+
+/// The row of an event's mark; between two lanes if it concerns both.
+double rowOf(const Frame& frame, const trace::Event& event)
+{
+    const auto y = frame.yOf(event.node);
+    if (!isOnLane(event.kind) || !y) {
+        return flagRow;
+    }
+    const auto peer = frame.yOf(event.peer);
+    const bool between =
+        event.kind == Kind::Cut || event.kind == Kind::Heal || event.kind == Kind::Link;
+    return between && peer ? (*y + *peer) / 2 : *y;
+}
+
+std::vector<MarkSign> signsInView(const Frame& frame)
+{
+    const auto& landmarks = frame.index.landmarks();
+    const auto [low, high] = TimelineIndex::between(landmarks, frame.first, frame.last);
+    std::map<std::pair<int, int>, MarkSign> cells;
+    const bool crowded = high - low > 20'000;
+    for (auto i = low; i < high;) {
+        const EventId id(landmarks[i]);
+        const auto& event = frame.trace[id];
+        if ((frame.options.lesson && isNarration(event)) || !frame.shows(id)) {
+            ++i;
+            continue;
+        }
+        const double x = frame.scale.x(event.at);
+        const double y = crowded ? flagRow : rowOf(frame, event);
+        const auto column = static_cast<int>(std::floor(x / cell));
+        auto next = i + 1;
+        if (crowded) {
+            const auto beyond = frame.index.firstAtOrAfter(frame.scale.at((column + 1) * cell));
+            next = std::max(
+                next,
+                TimelineIndex::between(landmarks, EventId(1), EventId(beyond.value - 1)).second);
+        }
+        auto& sign = cells[{static_cast<int>(std::lround(y)), column}];
+        const auto look = signLookOf(event);
+        if (sign.count == 0 || look.weight > sign.look.weight) {
+            sign.look = look;
+            sign.shown = id;
+            sign.x = x;
+            sign.y = y;
+        }
+        sign.first = sign.count == 0 ? id : sign.first;
+        sign.last = EventId(landmarks[next - 1]);
+        sign.count += next - i;
+        i = next;
+    }
+    std::vector<MarkSign> signs;
+    for (const auto& [place, sign] : cells) {
+        if (sign.x >= frame.scale.gutter && (sign.y == flagRow || sign.y >= rulerHeight - 4)) {
+            signs.push_back(sign);
+        }
+    }
+    std::ranges::stable_sort(signs, std::ranges::greater{},
+                             [](const MarkSign& sign) { return sign.look.weight; });
+    return signs;
+}
+
+void drawSign(Frame& frame, const MarkSign& sign)
+{
+    const auto& event = frame.trace[sign.shown];
+    Subject subject{Subject::Kind::Fault, sign.shown, event.node, event.peer, 0, sign.last};
+    if (sign.count > 1) {
+        subject = {
+            Subject::Kind::Bundle, sign.first, event.node, event.peer, sign.count, sign.last};
+    }
+    const auto from = frame.yOf(event.node);
+    const auto to = frame.yOf(event.peer);
+    if ((event.kind == Kind::Cut || event.kind == Kind::Heal) && from && to) {
+        frame.drawing.add(
+            LineItem{
+                {sign.x, *from}, {sign.x, *to}, {sign.look.ink, 1.2, Dash::Dashed, 0.7}, false},
+            subject);
+    }
+    if (event.kind == Kind::Violation) {
+        frame.drawing.add(LineItem{{sign.x, flagRow},
+                                   {sign.x, frame.scale.height},
+                                   {Ink::Bad, 1.2, Dash::Dotted, 0.8},
+                                   false},
+                          subject);
+    }
+    const double size = std::min(event.kind == Kind::Crash ? 17.0 : 14.0, frame.places.spacing);
+    frame.drawing.add(MarkItem{sign.look.mark, {sign.x, sign.y}, size, sign.look.ink}, subject);
+    frame.labels.block({sign.x - size / 2, sign.y - size / 2, size, size});
+}
+
+/// The cuts or heals of one moment, as those of a partition, which have one label together.
+struct LinksAtOnce
+{
+    EventId first;
+    std::uint64_t count = 1;
+};
+
+LinksAtOnce linksAround(const Frame& frame, EventId id)
+{
+    constexpr std::uint64_t mostLinks = 1'000;
+    const auto& event = frame.trace[id];
+    const auto isAlike = [&](std::uint64_t other) {
+        return other >= 1 && other <= frame.index.size()
+            && frame.trace[EventId(other)].at == event.at
+            && (frame.trace[EventId(other)].kind == event.kind
+                || frame.trace[EventId(other)].kind == Kind::Act);
+    };
+    LinksAtOnce links{id};
+    for (const int step : {-1, 1}) {
+        for (auto other = id.value + static_cast<std::uint64_t>(step);
+             links.count < mostLinks && isAlike(other); other += static_cast<std::uint64_t>(step)) {
+            if (frame.trace[EventId(other)].kind == event.kind) {
+                ++links.count;
+                links.first = std::min(links.first, EventId(other));
+            }
+        }
+    }
+    return links;
+}
+
+void labelSign(Frame& frame, const MarkSign& sign, std::set<EventId>& labelled)
+{
+    const auto& event = frame.trace[sign.shown];
+    const Subject subject{Subject::Kind::Fault, sign.shown, event.node, event.peer};
+    auto text = signText(frame, event);
+    const auto links = event.kind == Kind::Cut || event.kind == Kind::Heal
+        ? linksAround(frame, sign.shown)
+        : LinksAtOnce{sign.shown};
+    if (labelled.contains(links.first)) {
+        return;
+    }
+    if (links.count > 1 && sign.count <= links.count) {
+        text = landmarkWords(frame.about(), event, links.count, frame.options.words);
+    } else if (sign.count > 1) {
+        // The weightiest of them is named.
+        const auto others = fill(frame.options.words.more, {grouped(sign.count - 1)});
+        text = sign.look.weight >= 5 ? text + " " + others
+                                     : fill(frame.options.words.times, {grouped(sign.count)});
+    }
+    if (text.empty()) {
+        return;
+    }
+    const bool strong = sign.look.weight >= 5;
+    const auto face = strong && sign.count == 1 ? Typeface::UiBold : Typeface::Ui;
+    const auto ink = sign.y == flagRow && !strong ? Ink::Muted : sign.look.ink;
+    const double width = frame.measure.width(text, face, 10.5);
+    const bool flag = sign.y == flagRow;
+    for (const auto at : {Point{sign.x + 11, sign.y + (flag ? 4 : -9)},
+                          Point{sign.x + 11, sign.y + (flag ? 4 : 17)},
+                          Point{sign.x - 11 - width, sign.y + (flag ? 4 : -9)}}) {
+        if (frame.label(at, text, ink, 10.5, face, subject)) {
+            labelled.insert(links.first);
+            return;
+        }
+    }
+}
+
+bool labelNote(Frame& frame, EventId id, double y, Ink ink, Typeface face, double size)
+{
+    const auto& event = frame.trace[id];
+    const auto note = trace::textOf(event);
+    if (note.empty() || !frame.shows(id)) {
+        return false;
+    }
+    const auto text =
+        noteOf(frame.about(), event.node, note, shortened(frame.options.words.said(note), 70));
+    const double x = frame.scale.x(event.at);
+    const double width = frame.measure.width(text, face, size);
+    const Subject subject{Subject::Kind::Event, id, event.node, event.peer};
+    const bool dimmed = frame.dims() && !frame.lit(id);
+    // Never left of its event, so that labels stand in the order of their events. Only the selected
+    // note must be read at the right edge too.
+    const double left =
+        ink == Ink::Cursor ? std::min(x + 10, frame.scale.width - width - 3) : x + 10;
+    for (const auto at : {Point{left, y + 20}, Point{left, y - 10}}) {
+        if (frame.label(at, text, ink, size, face, subject, dimmed)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// The selected step's note is emphasised and placed first. Returns that note.
+EventId labelSelected(Frame& frame)
+{
+    const auto selected = frame.options.selected;
+    if (!selected || selected.value > frame.index.size()) {
+        return {};
+    }
+    auto candidates = frame.index.index().effectsOf(selected);
+    candidates.insert(candidates.begin(), selected);
+    for (const auto id : candidates) {
+        const auto y = frame.yOf(frame.trace[id].node);
+        if (frame.trace[id].kind == Kind::Note && y
+            && labelNote(frame, id, *y, Ink::Cursor, Typeface::UiBold, 11.5)) {
+            return id;
+        }
+    }
+    return {};
+}
+
+void drawNotes(Frame& frame, EventId labelled)
+{
+    const auto& notes = frame.index.notes();
+    const auto [low, high] = TimelineIndex::between(notes, frame.first, frame.last);
+    constexpr double column = 4;
+    const auto columnOf = [&](EventId id) {
+        return static_cast<int>(std::floor(frame.xOf(id) / column));
+    };
+    std::map<std::pair<NodeId, int>, std::pair<EventId, std::uint64_t>> ticks;
+    // Beyond this number it searches column by column.
+    const bool crowded = high - low > 4'000;
+    for (auto i = low; i < high;) {
+        const EventId id(notes[i]);
+        auto next = i + 1;
+        if (crowded) {
+            const auto beyond =
+                frame.index.firstAtOrAfter(frame.scale.at((columnOf(id) + 1) * column));
+            next = std::max(
+                next, TimelineIndex::between(notes, EventId(1), EventId(beyond.value - 1)).second);
+        }
+        auto& tick = ticks[{frame.trace[id].node, columnOf(id)}];
+        tick.first = tick.second == 0 ? id : tick.first;
+        tick.second += next - i;
+        i = next;
+    }
+    int tries = 0;
+    for (const auto& [place, tick] : ticks) {
+        const auto& [id, count] = tick;
+        const auto& event = frame.trace[id];
+        const auto y = frame.yOf(event.node);
+        const double x = frame.xOf(id);
+        if (!y || *y < rulerHeight - 4 || x < frame.scale.gutter || !frame.shows(id)) {
+            continue;
+        }
+        Subject subject{Subject::Kind::Event, id, event.node, event.peer};
+        if (count > 1) {
+            subject = {Subject::Kind::Bundle, id, event.node, event.peer, count, id};
+        }
+        const bool dimmed = frame.dims() && !frame.lit(id);
+        const double half = std::min(8.0, frame.places.spacing / 2);
+        frame.drawing.add(RectItem{{x - 1, *y - half, 2, 2 * half}, 0, {Ink::Strong, 0.9}}, subject,
+                          dimmed);
+        if (id != labelled && frame.places.spacing >= 30 && ++tries <= 120
+            && !trace::isPollNote(frame.about(), event)) {
+            labelNote(frame, id, *y, Ink::Muted, Typeface::Ui, 10.5);
+        }
+    }
+}
+
+/// Says why steps refused or ignored something, while single steps can be seen.
+void labelReasons(Frame& frame)
+{
+    constexpr double size = 10.5;
+    if (frame.eventsInView() > 2'000 || !frame.staging.shows("reasons")) {
+        return;
+    }
+    for (const auto& range : frame.unfolded) {
+        for (auto number = range.begin.value; number < range.end.value; ++number) {
+            const EventId id(number);
+            const auto reason = reasonAt(frame.index, id, frame.known);
+            const auto y = reason ? frame.yOf(frame.trace[id].node) : std::nullopt;
+            if (!y) {
+                continue;
+            }
+            const auto text = textOf(*reason, frame.options.words);
+            const auto ink = reason->kind == node::Reason::Kind::Refuses ? Ink::Bad : Ink::Muted;
+            const Subject subject{Subject::Kind::Event, id, frame.trace[id].node};
+            const auto put = [&](const std::string& form, double down) {
+                return frame.label({frame.xOf(id) + 10, *y + down}, form, ink, size, Typeface::Ui,
+                                   subject, frame.dims() && !frame.lit(id));
+            };
+            if (!put(text, -7) && !put(text, 15) && !put(shortForm(text), -7)) {
+                put(shortForm(text), 15);
+            }
+        }
+    }
+}
+
+} // namespace
+
+void drawMarks(Frame& frame)
+{
+    const auto signs = frame.last ? signsInView(frame) : std::vector<MarkSign>{};
+    for (auto sign = signs.rbegin(); sign != signs.rend(); ++sign) {
+        drawSign(frame, *sign);
+    }
+    const auto labelSigns = [&](bool faults) {
+        int labels = 0;
+        std::set<EventId> labelled;
+        for (const auto& sign : signs) {
+            if ((sign.look.weight >= 4) == faults && ++labels <= 60) {
+                labelSign(frame, sign, labelled);
+            }
+        }
+    };
+    labelSigns(true);
+    labelRoles(frame);
+    const auto labelled = labelSelected(frame);
+    labelSigns(false);
+    if (frame.last) {
+        labelReasons(frame);
+        drawNotes(frame, labelled);
+    }
+}
+
+} // namespace lightcone::picture

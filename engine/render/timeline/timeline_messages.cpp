@@ -1,0 +1,528 @@
+#include "engine/render/timeline/guesses.h"
+#include "engine/render/timeline/timeline_frame.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/guessed_causes.h"
+#include "engine/trace/late_record.h"
+#include "engine/trace/logged.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <iterator>
+#include <tuple>
+
+namespace lightcone::picture {
+
+using trace::Kind;
+
+Ink messageInk(const trace::Event& event)
+{
+    auto tone = describe::Tone::Neutral;
+    if (event.payload) {
+        const auto& shape = *event.payload->shape();
+        tone = shape.tone;
+        if (shape.kind == describe::ShapeKind::Variant
+            && event.payload->tag() < shape.fields.size()) {
+            tone = shape.fields[event.payload->tag()].shape->tone;
+        }
+    }
+    if (tone == describe::Tone::Neutral) {
+        return static_cast<trace::Channel>(event.detail) == trace::Channel::Message ? Ink::Calm
+                                                                                    : Ink::Busy;
+    }
+    return inkOf(tone);
+}
+
+namespace {
+
+struct Arrow
+{
+    EventId begin{};
+    EventId end{}; ///< none while under way
+    NodeId from{};
+    NodeId to{};
+    double x1 = 0;
+    double x2 = 0;
+    bool dead = false;
+    bool arrives = false;
+    bool lit = true;
+};
+
+/// A log that lacks the arrival of a message does not say that it is still on its way.
+bool leavesTheLog(const Frame& frame, const Arrow& arrow)
+{
+    return arrow.end ? !arrow.dead && !arrow.arrives
+                     : trace::capabilitiesOf(frame.trace.about()).readsLines
+            && frame.known.value == frame.trace.size();
+}
+
+Arrow arrowOf(const Frame& frame, EventId id)
+{
+    const auto& event = frame.trace[id];
+    Arrow arrow{id, frame.endOf(id), event.node, event.peer};
+    arrow.x1 = frame.scale.x(id, event.at);
+    arrow.x2 = arrow.end    ? frame.xOf(arrow.end)
+        : frame.scale.steps ? std::max(frame.right + 14, arrow.x1 + 36)
+                            : std::max(frame.right, arrow.x1 + 8);
+    arrow.dead = arrow.end && trace::isLostMessage(frame.trace[arrow.end]);
+    arrow.arrives = arrow.end && frame.trace[arrow.end].kind != Kind::Drop;
+    arrow.x2 = leavesTheLog(frame, arrow) ? arrow.x1 + 24 : arrow.x2;
+    if (frame.dims()) {
+        arrow.lit = frame.lit(id) || (arrow.end && frame.lit(arrow.end));
+        if (frame.options.lightCone && arrow.lit) {
+            // An arrow belongs to the cone if both its ends do.
+            const auto& cone = frame.options.cone;
+            arrow.lit = cone.contains(frame.trace, id)
+                && (!arrow.arrives || cone.contains(frame.trace, arrow.end));
+        }
+    }
+    return arrow;
+}
+
+std::vector<Arrow> arrowsInView(const Frame& frame)
+{
+    std::vector<Arrow> arrows;
+    const auto take = [&](EventId id) {
+        const auto& event = frame.trace[id];
+        if (event.kind != Kind::Send && event.kind != Kind::Duplicate) {
+            return;
+        }
+        const auto from = frame.yOf(event.node);
+        const auto to = frame.yOf(event.peer);
+        // A message that crosses a fold is offered on both sides.
+        const bool known = !arrows.empty() && id <= arrows.back().begin;
+        if (!from || !to || known || (*from == *to && event.node != event.peer)) {
+            return;
+        }
+        const auto arrow = arrowOf(frame, id);
+        const auto selected = frame.options.selected;
+        if (!frame.hides(id) || (selected && (selected == id || selected == arrow.end))) {
+            arrows.push_back(arrow);
+        }
+    };
+    for (const auto& range : frame.unfolded) {
+        for (const auto id : frame.index.underWayAt(range.begin)) {
+            take(id);
+        }
+        for (auto number = range.begin.value; number < range.end.value; ++number) {
+            take(EventId(number));
+        }
+    }
+    return arrows;
+}
+
+/// The position of the arrowhead: short of the lane if the message was lost.
+Point headOf(const Frame& frame, const Arrow& arrow)
+{
+    const double y1 = frame.laneAt(arrow.from);
+    const double y2 = frame.laneAt(arrow.to);
+    if (leavesTheLog(frame, arrow)) {
+        return {arrow.x2,
+                y2 - (y2 - y1) / std::max(std::abs(y2 - y1), 1.0) * frame.places.spacing / 2};
+    }
+    if (!arrow.end) {
+        // In steps it points at its receiver, beyond the present.
+        return {arrow.x2, frame.scale.steps ? y2 : y1 + (y2 - y1) * 0.6};
+    }
+    if (!arrow.dead) {
+        return {arrow.x2, y2};
+    }
+    const auto reason = static_cast<trace::DropReason>(frame.trace[arrow.end].detail);
+    // The cross stands between the receiver's lane and the one before it.
+    const double gap = std::clamp(y2 - y1, -frame.places.spacing, frame.places.spacing);
+    if (reason == trace::DropReason::Down) {
+        return {arrow.x2, y2 - std::clamp(gap / 2, -7.0, 7.0)};
+    }
+    const bool atOnce = arrow.x2 - arrow.x1 < 6;
+    const double early = std::abs(y2 - y1) > std::abs(gap) + 1 ? 0.5 : 0.65;
+    return {atOnce ? arrow.x1 + 8 : arrow.x2, y2 - gap * (atOnce ? early : 0.15)};
+}
+
+/// Refusals are red, and heartbeats faint.
+ArrowLook voicedLook(const Frame& frame, EventId message, double width, double opacity)
+{
+    switch (voiceOf(frame.trace, message)) {
+    case node::Voice::Refusal:
+        return {Ink::Bad, width, 0.9};
+    case node::Voice::Routine:
+        return {Ink::Faint, 1, 0.4};
+    case node::Voice::Consent:
+        return {Ink::Good, width, opacity};
+    case node::Voice::Plain:
+        break;
+    }
+    return {messageInk(frame.trace[message]), width, opacity};
+}
+
+/// Whether a text is about the message, or it is the newest on a link that a text is about.
+bool isSpokenOf(const Frame& frame, const Arrow& arrow)
+{
+    const auto& lit = frame.options.lit;
+    return std::ranges::count(lit.messages, arrow.begin) > 0
+        || std::ranges::any_of(lit.links, [&](const auto& link) {
+               // A cone belongs to one message, so there the direction counts.
+               if (frame.staging.shows("cone")) {
+                   return frame.newestShown({link.first, link.second}) == arrow.begin;
+               }
+               return std::minmax(link.first, link.second) == std::minmax(arrow.from, arrow.to)
+                   && frame.newestShownBetween(arrow.from, arrow.to) == arrow.begin;
+           });
+}
+
+/// Whether the arrow is in the causal cone, and a guess links it to its cause. The cone of a
+/// request follows causes all the way, so there the guess may be an earlier one.
+bool isGuessedInCone(const Frame& frame, const Arrow& arrow)
+{
+    const auto apex = frame.options.cone.apex();
+    if (!frame.options.lightCone || !arrow.lit || !apex) {
+        return false;
+    }
+    return isClient(frame.trace[apex].node) ? trace::restsOnGuess(frame.trace, arrow.begin)
+                                            : trace::isCauseGuessed(frame.trace, arrow.begin);
+}
+
+void drawArrow(Frame& frame, const Arrow& arrow, ArrowLook style)
+{
+    const auto ink = style.ink;
+    const bool dimmed = frame.dims() && !arrow.lit;
+    const auto selected = frame.options.selected;
+    const bool chosen = selected && !hasWholeStage(frame.options)
+        && (selected == arrow.begin || selected == arrow.end);
+    const bool hasEnded = arrow.arrives || arrow.dead;
+    Stroke stroke{ink, style.width, hasEnded ? Dash::Solid : Dash::Dashed,
+                  hasEnded ? style.opacity : style.opacity * 0.75};
+    if (trace::isInferred(frame.trace, arrow.begin) || isGuessedInCone(frame, arrow)) {
+        stroke.dash = Dash::Dotted;
+    }
+    if (chosen || (frame.dims() && arrow.lit)) {
+        stroke.width = chosen ? 2.2 : style.width * 1.4;
+        stroke.opacity = 1;
+    }
+    const Subject subject{Subject::Kind::Message, arrow.begin, arrow.from, arrow.to, 0, arrow.end};
+    const Point tail{arrow.x1, frame.laneAt(arrow.from)};
+    const Point head = headOf(frame, arrow);
+    if (isSpokenOf(frame, arrow)) {
+        frame.line(tail, head, {Ink::Cursor, 7, Dash::Solid, 0.25}, false, subject, dimmed);
+        stroke = {ink == Ink::Faint ? Ink::Muted : ink, std::max(stroke.width, 1.8), stroke.dash};
+    }
+    const bool points = arrow.end ? arrow.arrives : frame.scale.steps != nullptr;
+    const bool seen = frame.line(tail, head, stroke, points, subject, dimmed);
+    if (seen && arrow.dead && head.x >= frame.scale.gutter && head.x <= frame.scale.width) {
+        frame.drawing.add(MarkItem{Mark::Death, head, 9, Ink::Bad}, subject, dimmed);
+    }
+    if (seen && tail.x >= frame.scale.gutter && trace::isCauseGuessed(frame.trace, arrow.begin)) {
+        frame.drawing.add(guessedCauseMark(tail, stroke.ink), subject, dimmed);
+    }
+}
+
+/// Labels each kind of message at some distance from the previous label.
+void labelArrows(Frame& frame, const std::vector<Arrow>& arrows)
+{
+    if (frame.places.spacing < 24) {
+        return;
+    }
+    constexpr double size = 10.5;
+    constexpr double apart = 300; ///< the distance between labels of one kind
+    std::map<std::string, double> labelled;
+    for (const auto& arrow : arrows) {
+        const auto& event = frame.trace[arrow.begin];
+        if (!event.payload || (frame.dims() && !arrow.lit)) {
+            continue;
+        }
+        const std::string type(event.payload->name());
+        const auto near = labelled.find(type);
+        if (type.empty() || (near != labelled.end() && arrow.x1 - near->second < apart)) {
+            continue;
+        }
+        const auto label = labelOf(frame.trace, arrow.begin, frame.options.words);
+        if (label.voice == node::Voice::Refusal && reasonOf(frame.trace, arrow.begin)) {
+            continue; // its step has the label
+        }
+        if (label.voice == node::Voice::Routine && event.cause
+            && frame.trace[event.cause].kind == Kind::Deliver) {
+            continue;
+        }
+        const auto text = wordsWithin(frame.measure, label, type, size, 160);
+        const Point tail{arrow.x1, frame.laneAt(arrow.from)};
+        const Point head = headOf(frame, arrow);
+        const double width = frame.measure.width(text, Typeface::Ui, size);
+        const double length = std::hypot(head.x - tail.x, head.y - tail.y);
+        if (length < 30 || (head.x - tail.x < width * 0.2 && length < width)) {
+            continue;
+        }
+        // Beside the arrow, between the first two lanes that it crosses.
+        const double down = head.y > tail.y ? 1 : -1;
+        const double drop = std::min(std::abs(head.y - tail.y), frame.places.spacing) * 0.5;
+        const double share = std::abs(head.y - tail.y) > 1 ? drop / std::abs(head.y - tail.y) : 0.5;
+        const Point at{tail.x + (head.x - tail.x) * share + 7, tail.y + down * drop + 4};
+        const Subject subject{
+            Subject::Kind::Message, arrow.begin, arrow.from, arrow.to, 0, arrow.end};
+        if (frame.label(at, text, label.ink, size, Typeface::Ui, subject)) {
+            labelled[type] = arrow.x1;
+        }
+    }
+}
+
+/// Arrows in one direction that begin in the same column and end in the same column.
+struct Bundle
+{
+    Arrow first{};
+    EventId last{};
+    std::uint64_t count = 0;
+    double x1 = 0;
+    double x2 = 0;
+    bool lit = false;
+};
+
+using Bundles = std::map<std::tuple<NodeId, NodeId, int, int, bool, bool>, Bundle>;
+
+Bundles bundlesOf(const Frame& frame, const std::vector<Arrow>& arrows, double column)
+{
+    Bundles bundles;
+    const auto columnOf = [&](double x) { return static_cast<int>(std::floor(x / column)); };
+    for (const auto& arrow : arrows) {
+        auto& bundle =
+            bundles[{frame.laneOf(arrow.from), frame.laneOf(arrow.to),
+                     columnOf(std::max(arrow.x1, -1e6)), columnOf(std::min(arrow.x2, 1e6)),
+                     arrow.dead, trace::isInferred(frame.trace, arrow.begin)}];
+        if (bundle.count == 0) {
+            bundle.first = arrow;
+        }
+        bundle.last = arrow.begin;
+        bundle.x1 += arrow.x1;
+        bundle.x2 += arrow.x2;
+        bundle.lit = bundle.lit || arrow.lit;
+        ++bundle.count;
+    }
+    return bundles;
+}
+
+void drawBundles(Frame& frame, const std::vector<Arrow>& arrows)
+{
+    auto bundles = bundlesOf(frame, arrows, 4);
+    for (double column = 8; bundles.size() > mostArrows && column <= 512; column *= 2) {
+        bundles = bundlesOf(frame, arrows, column);
+    }
+    for (const auto& [key, bundle] : bundles) {
+        auto middle = bundle.first;
+        const auto count = static_cast<double>(bundle.count);
+        if (bundle.count == 1) {
+            drawArrow(frame, middle, voicedLook(frame, middle.begin, 1, 0.6));
+            continue;
+        }
+        middle.x1 = bundle.x1 / count;
+        middle.x2 = bundle.x2 / count;
+        const Subject subject{
+            Subject::Kind::Bundle,   bundle.first.begin, frame.laneOf(middle.from),
+            frame.laneOf(middle.to), bundle.count,       bundle.last};
+        const bool dimmed = frame.dims() && !bundle.lit;
+        const Point tail{middle.x1, frame.laneAt(middle.from)};
+        const Point head = headOf(frame, middle);
+        // Thin lines are painted several times faster than thick ones, so the count changes the
+        // opacity.
+        const double opacity = std::min(0.4 + 0.12 * std::log2(count), 1.0);
+        const auto ink = voicedLook(frame, bundle.first.begin, 1, 1).ink;
+        const auto dash = trace::isInferred(frame.trace, middle.begin) ? Dash::Dotted : Dash::Solid;
+        if (!frame.line(tail, head, {ink, 1, dash, opacity}, !middle.dead, subject, dimmed)) {
+            continue;
+        }
+        if (middle.dead) {
+            frame.drawing.add(MarkItem{Mark::Death, head, 9, Ink::Bad}, subject, dimmed);
+        }
+        if (bundle.count >= 3 && frame.places.spacing >= 24 && !dimmed) {
+            const Point at{(tail.x + head.x) / 2 + 4, (tail.y + head.y) / 2 + 4};
+            frame.label(at, fill(frame.options.words.times, {grouped(bundle.count)}), ink, 10.5,
+                        Typeface::Data, subject);
+        }
+    }
+}
+
+/// Routes that are combined because there are too many.
+struct Direction
+{
+    NodeId from{};
+    NodeId to{}; ///< the most distant receiver
+    std::vector<const std::vector<std::uint32_t>*> messages;
+    std::vector<std::size_t> at; ///< how far each list has been counted
+    std::size_t routes = 0;
+};
+
+void addRoute(Direction& direction, const std::vector<std::uint32_t>& messages, std::size_t at)
+{
+    direction.messages.push_back(&messages);
+    direction.at.push_back(at);
+    ++direction.routes;
+}
+
+std::vector<Direction> valuesOf(auto& directions)
+{
+    std::vector<Direction> values;
+    for (auto& [key, direction] : directions) {
+        values.push_back(std::move(direction));
+    }
+    return values;
+}
+
+std::vector<Direction> directionsInView(const Frame& frame, std::size_t most)
+{
+    std::map<Route, Direction> single;
+    std::map<std::pair<NodeId, bool>, Direction> merged;
+    for (const auto& [route, messages] : frame.index.routes()) {
+        const auto from = frame.yOf(route.from);
+        const auto to = frame.yOf(route.to);
+        const auto [low, high] = TimelineIndex::between(messages, frame.first, frame.last);
+        if (!from || !to || low == high || (*from == *to && route.from != route.to)) {
+            continue;
+        }
+        const Route lanes{frame.laneOf(route.from), frame.laneOf(route.to)};
+        auto& own = single[lanes];
+        own.from = lanes.from;
+        own.to = lanes.to;
+        addRoute(own, messages, low);
+        auto& group = merged[{lanes.from, *to > *from}];
+        if (group.routes == 0 || std::abs(*to - *from) > std::abs(frame.laneAt(group.to) - *from)) {
+            group.to = lanes.to;
+        }
+        group.from = lanes.from;
+        addRoute(group, messages, low);
+    }
+    return single.size() <= most ? valuesOf(single) : valuesOf(merged);
+}
+
+struct Band
+{
+    Rect rect{};
+    Subject subject{};
+    Ink ink = Ink::Calm;
+    double mostOfAll = 0;
+};
+
+/// Counts the direction's messages that begin before `beyond`, continuing from the last call.
+Subject countUpTo(Direction& direction, EventId beyond)
+{
+    Subject subject{Subject::Kind::Bundle, {}, direction.from, direction.to};
+    for (std::size_t i = 0; i < direction.messages.size(); ++i) {
+        const auto& list = *direction.messages[i];
+        const auto begin = list.begin() + static_cast<std::ptrdiff_t>(direction.at[i]);
+        // The answer is usually near: search in growing steps, then halve.
+        auto step = std::ptrdiff_t{16};
+        auto high = begin;
+        while (high != list.end() && *high < beyond.value) {
+            high = list.end() - high > step ? high + step : list.end();
+            step *= 2;
+        }
+        const auto next = std::lower_bound(begin, high, beyond.value);
+        if (next == begin) {
+            continue;
+        }
+        const EventId first(*begin);
+        const EventId last(*std::prev(next));
+        subject.event = subject.event ? std::min(subject.event, first) : first;
+        subject.last = std::max(subject.last, last);
+        subject.count += static_cast<std::uint64_t>(next - begin);
+        direction.at[i] = static_cast<std::size_t>(next - list.begin());
+    }
+    return subject;
+}
+
+/// When there are too many messages for arrows: bands with a count for every few pixels and each
+/// direction.
+void drawBands(Frame& frame)
+{
+    const auto& scale = frame.scale;
+    auto directions = directionsInView(frame, 60);
+    if (directions.empty()) {
+        return;
+    }
+    const auto lanes = static_cast<double>(directions.size());
+    const double plot = std::max(1.0, scale.width - scale.gutter);
+    const double column =
+        std::ceil(std::max({4.0, lanes, plot * lanes / static_cast<double>(mostBundles)}));
+    const double part = std::max(1.0, std::floor(column / lanes));
+    std::vector<Band> bands;
+    std::uint64_t most = 2;
+    for (const double x : columnEdges(scale.gutter, scale.width, column)) {
+        const auto beyond = frame.index.firstAtOrAfter(scale.at(std::min(x + column, scale.width)));
+        for (std::size_t i = 0; i < directions.size(); ++i) {
+            const auto subject = countUpTo(directions[i], beyond);
+            if (subject.count == 0) {
+                continue;
+            }
+            const double y1 = frame.laneAt(subject.node);
+            const double y2 = frame.laneAt(subject.peer);
+            const double left = x + std::floor(column * static_cast<double>(i) / lanes);
+            const double width = std::min(std::max(1.0, part - 1), 4.0);
+            bands.push_back({{left, std::min(y1, y2), width, std::abs(y2 - y1)},
+                             subject,
+                             messageInk(frame.trace[subject.event])});
+            most = std::max(most, subject.count);
+        }
+    }
+    const double loudest = std::log1p(static_cast<double>(most));
+    for (const auto& band : bands) {
+        const double share = std::log1p(static_cast<double>(band.subject.count)) / loudest;
+        // Only eight opacities, so that a painter can draw many bands at once.
+        const double opacity = 0.12 + 0.6 * std::ceil(share * 8) / 8;
+        const bool dimmed =
+            frame.dims() && !(frame.lit(band.subject.event) || frame.lit(band.subject.last));
+        frame.drawing.add(RectItem{band.rect, 0, {band.ink, opacity}}, band.subject, dimmed);
+    }
+    std::ranges::stable_sort(bands, std::ranges::greater{},
+                             [](const Band& band) { return band.subject.count; });
+    const auto named = std::min<std::size_t>(bands.size(), 24);
+    for (std::size_t i = 0; i < named && frame.places.spacing >= 24; ++i) {
+        const auto& band = bands[i];
+        const double gap = frame.laneAt(band.subject.peer) > frame.laneAt(band.subject.node)
+            ? frame.places.spacing / 2
+            : -frame.places.spacing / 2;
+        frame.label({band.rect.x + 4, frame.laneAt(band.subject.node) + gap + 4},
+                    fill(frame.options.words.times, {grouped(band.subject.count)}), Ink::Muted,
+                    10.5, Typeface::Data, band.subject);
+    }
+}
+
+} // namespace
+
+void drawMessage(Frame& frame, EventId message, ArrowLook look)
+{
+    drawArrow(frame, arrowOf(frame, message), look);
+}
+
+bool isDimmed(const Frame& frame, EventId message)
+{
+    return frame.dims() && !arrowOf(frame, message).lit;
+}
+
+void drawMessages(Frame& frame)
+{
+    if (!frame.last) {
+        return;
+    }
+    if (frame.eventsInView() > mostEventsSingly) {
+        drawBands(frame);
+        drawEvents(frame);
+        drawMatches(frame);
+        return;
+    }
+    const auto arrows = arrowsInView(frame);
+    if (arrows.size() > mostArrows) {
+        drawBundles(frame, arrows);
+    } else {
+        const bool many = arrows.size() > 250;
+        for (const bool lit : {false, true}) {
+            for (const auto& arrow : arrows) {
+                if (arrow.lit == lit) {
+                    drawArrow(frame, arrow,
+                              voicedLook(frame, arrow.begin, many ? 1 : 1.3, many ? 0.6 : 0.7));
+                }
+            }
+        }
+    }
+    drawEvents(frame);
+    drawMatches(frame);
+    if (arrows.size() <= 250) {
+        labelArrows(frame, arrows);
+    }
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,161 @@
+#include "engine/render/timeline/timeline.h"
+
+#include <algorithm>
+#include <cmath>
+#include <iterator>
+
+namespace lightcone::picture {
+
+namespace {
+
+double inNanoseconds(Duration time)
+{
+    return static_cast<double>(time.count());
+}
+
+/// The share of its unfolded width that a fold takes.
+double foldedShare(const Scale& scale, const Fold& fold)
+{
+    return std::min(1.0,
+                    Fold::width * scale.nanosecondsPerPixel / inNanoseconds(fold.to - fold.from));
+}
+
+/// How much of the fold lies between the instants; negative if `to` is the earlier one.
+double foldedTime(const Fold& fold, Instant from, Instant to)
+{
+    return inNanoseconds(std::clamp(to, fold.from, fold.to) - std::clamp(from, fold.from, fold.to));
+}
+
+using AxisKnots = std::vector<StepAxis::Knot>;
+
+/// The place of an instant in front of the knot `next`. What no knot reaches is far outside.
+double placeBefore(const AxisKnots& knots, AxisKnots::const_iterator next, Instant instant)
+{
+    constexpr double outside = 400;
+    if (next == knots.begin()) {
+        return next->x - outside;
+    }
+    const auto& before = *std::prev(next);
+    if (instant <= before.at) {
+        return before.x;
+    }
+    if (next == knots.end()) {
+        return before.x + outside;
+    }
+    const double share =
+        inNanoseconds(instant - before.at) / std::max(1.0, inNanoseconds(next->at - before.at));
+    return before.x + (next->x - before.x) * std::min(share, 1.0);
+}
+
+Instant instantAmong(const AxisKnots& knots, double x)
+{
+    const auto next = std::ranges::upper_bound(knots, x, {}, &StepAxis::Knot::x);
+    if (next == knots.begin() || next == knots.end()) {
+        return next == knots.begin() ? next->at : knots.back().at;
+    }
+    const auto& before = *std::prev(next);
+    const double share = (x - before.x) / (next->x - before.x);
+    return before.at + Duration(std::llround(share * inNanoseconds(next->at - before.at)));
+}
+
+} // namespace
+
+const StepAxis::Knot& StepAxis::knotAt(double x) const
+{
+    const auto next = std::ranges::upper_bound(knots, x, {}, &Knot::x);
+    return next == knots.begin() ? *next : *std::prev(next);
+}
+
+bool StepAxis::isKnot(EventId id) const
+{
+    return std::ranges::binary_search(knots, id, {}, &Knot::event);
+}
+
+bool StepAxis::folds(EventId id) const
+{
+    return std::ranges::any_of(
+        idle, [id](const Idle& each) { return each.from.event < id && id < each.to.event; });
+}
+
+double Scale::x(EventId id, Instant instant) const
+{
+    if (!steps) {
+        return x(instant);
+    }
+    const auto& knots = steps->knots;
+    const auto next = std::ranges::upper_bound(knots, id, {}, &StepAxis::Knot::event);
+    return next == knots.begin() && !id && steps->showsBegin ? next->x
+                                                             : placeBefore(knots, next, instant);
+}
+
+double Scale::x(Instant instant) const
+{
+    if (steps) {
+        const auto& knots = steps->knots;
+        return placeBefore(knots, std::ranges::upper_bound(knots, instant, {}, &StepAxis::Knot::at),
+                           instant);
+    }
+    double away = inNanoseconds(instant - first);
+    for (const auto& fold : folds) {
+        away -= foldedTime(fold, first, instant) * (1 - foldedShare(*this, fold));
+    }
+    return gutter + away / nanosecondsPerPixel;
+}
+
+Instant Scale::at(double x) const
+{
+    if (steps) {
+        return instantAmong(steps->knots, x);
+    }
+    const bool forward = x >= gutter;
+    const double sign = forward ? 1 : -1;
+    double away = std::abs(x - gutter) * nanosecondsPerPixel;
+    // Each fold on the way, nearest first, adds the time that it hides.
+    for (std::size_t i = 0; i < folds.size(); ++i) {
+        const auto& fold = folds[forward ? i : folds.size() - 1 - i];
+        const double begin =
+            std::max(0.0, sign * inNanoseconds((forward ? fold.from : fold.to) - first));
+        const double end = sign * inNanoseconds((forward ? fold.to : fold.from) - first);
+        if (end > begin && away > begin) {
+            const double share = foldedShare(*this, fold);
+            away += std::min(end - begin, (away - begin) / share) * (1 - share);
+        }
+    }
+    const double limit = 4e18;
+    if (std::abs(inNanoseconds(first.time_since_epoch()) + sign * away) > limit) {
+        return Instant(Duration(static_cast<std::int64_t>(sign * limit)));
+    }
+    return first + Duration(std::llround(sign * away));
+}
+
+Scale Scale::zoomed(double x, double factor) const
+{
+    auto result = *this;
+    result.nanosecondsPerPixel = std::clamp(nanosecondsPerPixel * factor, finest, coarsest);
+    result.first = at(x);
+    return result.panned(gutter - x);
+}
+
+Scale Scale::panned(double pixels) const
+{
+    auto result = *this;
+    result.first = at(gutter + pixels);
+    return result;
+}
+
+Scale Scale::fitted(Instant from, Instant to) const
+{
+    const double margin = std::min(24.0, plotWidth() / 10);
+    const double room = std::max(1.0, plotWidth() - 2 * margin);
+    auto result = *this;
+    result.first = from;
+    auto& fits = result.nanosecondsPerPixel;
+    fits = std::clamp(std::max(1.0, inNanoseconds(to - from)) / room, finest, coarsest);
+    // Folds leave room, which each round gives to the rest.
+    for (int round = 0; round < 40 && !folds.empty() && to > from; ++round) {
+        fits = std::clamp(fits * (result.x(to) - gutter) / room, finest, coarsest);
+    }
+    return result.panned(-margin);
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,309 @@
+#include "engine/describe/text.h"
+#include "engine/node/effects.h"
+#include "engine/render/drawing/absence.h"
+#include "engine/render/drawing/fitting.h"
+#include "engine/render/drawing/meaning.h"
+#include "engine/render/drawing/sentence.h"
+#include "engine/render/timeline/timeline_frame.h"
+
+#include <algorithm>
+
+/// The words and signs that both axes share.
+namespace lightcone::picture {
+
+using trace::Kind;
+
+SignLook signLookOf(const trace::Event& event)
+{
+    switch (event.kind) {
+    case Kind::Violation:
+        return {Mark::Violation, Ink::Bad, 9};
+    case Kind::Crash:
+        return {Mark::Crash, Ink::Bad, 8};
+    case Kind::Expect:
+        if (event.detail == trace::notJudged) {
+            return {Mark::Ask, Ink::Muted, 3};
+        }
+        return event.detail != 0 ? SignLook{Mark::Held, Ink::Good, 3}
+                                 : SignLook{Mark::Failed, Ink::Bad, 8};
+    case Kind::Cut:
+        return {Mark::Cut, Ink::Bad, 7};
+    case Kind::Gap:
+        return {Mark::Gap, Ink::Bad, 7};
+    case Kind::Restart:
+        return {Mark::Restart, Ink::Good, 6};
+    case Kind::Heal:
+        return {Mark::Heal, Ink::Good, 6};
+    case Kind::Pause:
+        return {Mark::Pause, Ink::Strong, 5};
+    case Kind::Resume:
+        return {Mark::Resume, Ink::Good, 5};
+    case Kind::Ask:
+        return {Mark::Ask, Ink::Strong, 5};
+    case Kind::Rule:
+        return {Mark::Rule, Ink::Strong, 4};
+    case Kind::Link:
+        return {Mark::Link, Ink::Strong, 4};
+    case Kind::Cpu:
+    case Kind::Clock:
+        return {Mark::Clock, Ink::Strong, 4};
+    case Kind::Disk:
+        return {Mark::Disk, Ink::Strong, 4};
+    case Kind::Say:
+        return {Mark::Say, Ink::Calm, 2};
+    default:
+        return {Mark::Act, Ink::Muted, 1};
+    }
+}
+
+namespace {
+
+/// "messages are lost: n1→n2": what the rule of this event does, and to which messages.
+std::string ruleWords(const trace::About& about, const trace::Event& event, const Words& words)
+{
+    if (event.detail == 0) {
+        return words.said("messages pass again");
+    }
+    const auto rule = event.payload ? event.payload->describe() : describe::Value{};
+    const Scope scope(about, &rule);
+    if (!scope.holds("action=drop|hold|delay|duplicate")) {
+        return words.said("some messages are disturbed");
+    }
+    const bool some = scope.holds("message") || scope.holds("chance!=1") || scope.holds("limit");
+    const auto* fate = scope.holds("action=drop") ? "lost"
+        : scope.holds("action=hold")              ? "held back"
+        : scope.holds("action=delay")             ? "delayed"
+                                                  : "duplicated";
+    const auto text = words.said(std::string(some ? "some " : "") + "messages are " + fate);
+    const auto end = [&](const char* path) {
+        return scope.holds(path) ? scope.text(path, words) : words.said("any");
+    };
+    return scope.holds("from") || scope.holds("to") ? text + ": " + end("from") + "→" + end("to")
+                                                    : text;
+}
+
+std::string diskWords(const trace::About& about, const trace::Event& event, const Words& words)
+{
+    const auto disk = event.payload ? event.payload->describe() : describe::Value{};
+    return Scope(about, &disk).holds("kind=forgetful")
+        ? words.said("the disk will forget in a crash")
+        : words.said("disk") + ": " + conditionOf(event);
+}
+
+} // namespace
+
+std::string landmarkWords(const trace::About& about, const trace::Event& event, std::size_t count,
+                          const Words& words)
+{
+    const auto link = about.nameOf(event.node)
+        + (event.detail == static_cast<std::uint8_t>(trace::Direction::OneWay) ? "→" : "–")
+        + about.nameOf(event.peer);
+    switch (event.kind) {
+    case Kind::Crash:
+        return absenceWords(about, event, words).verb;
+    case Kind::Restart:
+        return words.said("restarts");
+    case Kind::Pause:
+        return words.said("pauses");
+    case Kind::Resume:
+        return words.said("resumes");
+    case Kind::Cut:
+        return count > 1 ? fill(words.said("{} links are cut"), {grouped(count)})
+                         : fill(words.said("the link {} is cut"), {link});
+    case Kind::Heal:
+        return count > 1 ? fill(words.said("{} links are healed"), {grouped(count)})
+                         : fill(words.said("the link {} is healed"), {link});
+    case Kind::Rule:
+        return ruleWords(about, event, words);
+    case Kind::Link:
+        return words.said("network") + ": " + conditionOf(event);
+    case Kind::Cpu:
+        return words.said("processor") + ": " + conditionOf(event);
+    case Kind::Clock:
+        return words.said("clock") + ": " + conditionOf(event);
+    case Kind::Disk:
+        return diskWords(about, event, words);
+    case Kind::Gap:
+        return words.said("events are missing");
+    case Kind::Violation:
+        return event.tag < about.card.invariants.size()
+            ? fill(words.said("broken: {}"), {words.said(about.card.invariants[event.tag].name)})
+            : words.said("a check is broken");
+    default:
+        return {};
+    }
+}
+
+std::optional<node::Reason> reasonAt(const TimelineIndex& index, EventId step, EventId known)
+{
+    const auto& trace = index.trace();
+    if (!trace::isStep(trace[step])) {
+        return std::nullopt;
+    }
+    if (auto reason = trace.reasons().of(step)) {
+        return reason;
+    }
+    const auto effects = index.index().effectsOf(step);
+    if (std::ranges::none_of(effects, [&](EventId id) { return trace[id].kind == Kind::Note; })) {
+        return std::nullopt;
+    }
+    for (const auto id : effects) {
+        if (auto reason =
+                id <= known && trace[id].kind == Kind::Send ? reasonOf(trace, id) : std::nullopt) {
+            return reason;
+        }
+    }
+    return std::nullopt;
+}
+
+bool standsOut(const trace::LaneChange& look)
+{
+    return (look.life == trace::Life::Up || look.life == trace::Life::Paused)
+        && look.tone != describe::Tone::Neutral && look.tone != describe::Tone::Calm;
+}
+
+Ink roleInk(const trace::About& about, const trace::LaneChange& look, const Words& words)
+{
+    if (!standsOut(look)) {
+        return Ink::Muted;
+    }
+    if (look.tone == describe::Tone::Bad
+        && isPassingRole(about, roleEnumerator(about, look.role))) {
+        return warningInk(words);
+    }
+    return look.epoch > 0 && look.tone != describe::Tone::Bad ? termInk(look.epoch)
+                                                              : inkOf(look.tone);
+}
+
+namespace {
+
+/// A timeline knows no states, so it can use only words that depend on none.
+bool needsNoState(const node::WordsCard& card)
+{
+    constexpr std::string_view joint = " and ";
+    for (std::string_view terms = card.when; !terms.empty();) {
+        terms.remove_prefix(terms.starts_with('!') ? 1 : 0);
+        if (!terms.starts_with("member=") && !terms.starts_with("member!=")
+            && !terms.starts_with("parameters.")) {
+            return false;
+        }
+        const auto next = terms.find(joint);
+        terms.remove_prefix(next == std::string_view::npos ? terms.size() : next + joint.size());
+    }
+    return card.words.find('{') == std::string::npos;
+}
+
+const node::WordsCard* statelessCard(const std::vector<node::WordsCard>& cards,
+                                     const std::string& name, const Scope& scope)
+{
+    const auto card = std::ranges::find_if(cards, [&](const node::WordsCard& each) {
+        return (each.name.empty() || each.name == name) && needsNoState(each)
+            && scope.holds(each.when);
+    });
+    return card != cards.end() ? &*card : nullptr;
+}
+
+std::string nameOnCard(const std::vector<node::WordsCard>& cards, const std::string& name,
+                       const Scope& scope, const Words& words)
+{
+    const auto* card = statelessCard(cards, name, scope);
+    return card != nullptr ? scope.say(card->words, words) : words.named(name);
+}
+
+/// See Staging::roleKey(). A lane in an alarming state is not drawn as its fixed role.
+std::string roleKeyOfLane(const trace::About& about, const trace::LaneChange& look,
+                          const Staging& staging)
+{
+    const auto own = roleEnumerator(about, look.role);
+    const auto* card =
+        statelessCard(about.card.pictures.roles, own, Scope(about, nullptr, look.node));
+    return card == nullptr || look.tone == describe::Tone::Bad ? own
+                                                               : staging.roleKey(own, card->words);
+}
+
+} // namespace
+
+bool showsRole(const trace::About& about, const trace::LaneChange& look, const Words& words)
+{
+    if (!words.staging) {
+        return true;
+    }
+    const auto key = roleKeyOfLane(about, look, *words.staging);
+    return words.staging->roles.has(key) || words.staging->roleNames.contains(key);
+}
+
+std::string roleEnumerator(const trace::About& about, std::uint16_t role)
+{
+    const auto& state = about.card.state;
+    const auto field = state ? state->fieldWith(describe::Facet::Role) : std::nullopt;
+    const auto shape = field ? state->fields[*field].shape : nullptr;
+    return shape && role < shape->enumerators.size() ? shape->enumerators[role].name
+                                                     : std::string();
+}
+
+std::string roleWords(const trace::About& about, const trace::LaneChange& look, const Words& words)
+{
+    const auto own = roleEnumerator(about, look.role);
+    if (own.empty() || !showsRole(about, look, words)) {
+        return {};
+    }
+    const auto& state = about.card.state;
+    const Scope scope(about, nullptr, look.node);
+    const auto& pictures = about.card.pictures;
+
+    auto text = nameOnCard(pictures.roles, own, scope, words);
+    // "participant" says nothing of a node that is in doubt.
+    if (look.tone == describe::Tone::Bad && text == nameOnCard(pictures.roles, {}, scope, words)) {
+        text = words.named(own);
+    }
+    const auto& staging = stagingOf(words);
+    if (const auto renamed = staging.roleNames.find(roleKeyOfLane(about, look, staging));
+        renamed != staging.roleNames.end()) {
+        text = renamed->second;
+    }
+    const auto epoch = state->fieldWith(describe::Facet::Epoch);
+    if (!text.empty() && epoch && look.epoch > 0
+        && staging.showsField(state->fields[*epoch].name)) {
+        const auto& field = state->fields[*epoch].name;
+        const auto renamed = staging.fieldNames.find(field);
+        const auto name = renamed != staging.fieldNames.end()
+            ? renamed->second
+            : nameOnCard(pictures.fields, field, scope, words);
+        text += name.empty() ? "" : ", " + name + " " + std::to_string(look.epoch);
+    }
+    return text;
+}
+
+std::string operationWords(const Frame& frame, EventId request)
+{
+    const auto& words = frame.options.words;
+    const auto reply = frame.index.replyOf(request);
+    const auto asked = labelOf(frame.trace, request, words).text;
+    return reply && reply <= frame.known ? asked + " → " + labelOf(frame.trace, reply, words).text
+                                         : asked;
+}
+
+std::string wordsWithin(const TextMeasure& measure, const Label& label, std::string_view type,
+                        double size, double width)
+{
+    if (label.text.empty()) {
+        return {};
+    }
+    // Leaves out one clause after the other, from the end.
+    for (auto text = label.text; !text.empty();) {
+        if (text.find("…") == std::string::npos
+            && measure.width(text, Typeface::UiBold, size) <= width) {
+            return text;
+        }
+        std::size_t end = 0;
+        for (const std::string_view mark : {", ", ": ", "; ", "，", "：", "；"}) {
+            const auto found = text.rfind(mark);
+            end = found == std::string::npos ? end : std::max(end, found);
+        }
+        text.resize(end);
+    }
+    const auto name = spoken(type);
+    return measure.width(name, Typeface::UiBold, size) <= width ? name : std::string();
+}
+
+} // namespace lightcone::picture

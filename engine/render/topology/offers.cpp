@@ -1,0 +1,73 @@
+#include "engine/render/topology/offers.h"
+
+#include "engine/render/drawing/meaning.h"
+
+#include <boost/algorithm/string/replace.hpp>
+
+#include <algorithm>
+
+namespace lightcone::picture {
+
+namespace {
+
+bool isRunning(const trace::NodeState& node)
+{
+    return node.life == trace::Life::Up && !isClient(node.id) && node.state.exists();
+}
+
+/// Returns the node with the highest epoch that meets the condition, because an old leader may not
+/// know yet that it was replaced.
+NodeId receiverOf(const trace::About& about, const trace::ClusterState& state,
+                  const std::string& condition, NodeId selected)
+{
+    std::pair<std::uint64_t, NodeId> best{};
+    for (const auto& node : state.nodes) {
+        if (isRunning(node) && Scope(about, node).holdsAbout(condition, selected)) {
+            const auto epoch = numberIn(node.state.findFacet(describe::Facet::Epoch)).value_or(0);
+            best = !best.second || epoch > best.first ? std::pair(epoch, node.id) : best;
+        }
+    }
+    return best.second;
+}
+
+/// The first other node that runs, and that no cut separates from this one.
+NodeId neighbourOf(const trace::ClusterState& state, NodeId selected)
+{
+    const auto found = std::ranges::find_if(state.nodes, [&](const trace::NodeState& node) {
+        return node.id != selected && isRunning(node)
+            && std::ranges::none_of(state.links, [&](const trace::LinkState& link) {
+                   return link.cut
+                       && std::minmax(link.from, link.to) == std::minmax(node.id, selected);
+               });
+    });
+    return found != state.nodes.end() ? found->id : NodeId();
+}
+
+} // namespace
+
+std::vector<NodeOffer> offersOf(const trace::About& about, const trace::ClusterState& state,
+                                NodeId selected)
+{
+    std::vector<NodeOffer> offers;
+    const auto* node = state.node(selected);
+    if (node == nullptr || !node->state.exists()) {
+        return offers;
+    }
+    const auto other = neighbourOf(state, selected);
+    for (const auto& card : about.card.pictures.offers) {
+        // Without a receiver of its own, the request goes to the selected node.
+        const auto receiver = !card.to.empty() ? receiverOf(about, state, card.to, selected)
+            : isRunning(*node)                 ? selected
+                                               : NodeId();
+        const bool lacksOther = !other && card.request.find("{other}") != std::string::npos;
+        if (receiver && !lacksOther && Scope(about, *node).holdsAbout(card.when, selected)) {
+            auto line = "request " + card.request + " to " + about.nameOf(receiver);
+            boost::replace_all(line, "{node}", about.nameOf(selected));
+            boost::replace_all(line, "{other}", other ? about.nameOf(other) : "");
+            offers.push_back({card.words, std::move(line)});
+        }
+    }
+    return offers;
+}
+
+} // namespace lightcone::picture

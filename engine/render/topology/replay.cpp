@@ -1,0 +1,33 @@
+#include "engine/render/topology/replay.h"
+
+#include <algorithm>
+
+namespace lightcone::picture {
+
+std::vector<trace::Flight> flightsAt(const Replay& replay, const trace::ClusterState& state,
+                                     const trace::Trace& trace)
+{
+    using trace::Kind;
+    std::vector<trace::Flight> flights;
+    for (auto id = replay.event.value + 1; id <= std::min(state.event.value, trace.size()); ++id) {
+        const auto& end = trace[EventId(id)];
+        if ((end.kind != Kind::Deliver && end.kind != Kind::Drop) || !end.cause
+            || end.cause > replay.event) {
+            continue;
+        }
+        const auto& sent = trace[end.cause];
+        // A lost message falls from the middle of its link, unless its receiver is down.
+        const bool arrives = end.kind == Kind::Deliver
+            || static_cast<trace::DropReason>(end.detail) == trace::DropReason::Down;
+        if (sent.kind == Kind::Send || sent.kind == Kind::Duplicate) {
+            flights.push_back({end.cause, sent.node, sent.peer,
+                               static_cast<trace::Channel>(sent.detail), sent.payload, sent.request,
+                               sent.at, arrives ? end.at : end.at + (end.at - sent.at)});
+        }
+    }
+    std::ranges::copy_if(state.flights, std::back_inserter(flights),
+                         [&](const trace::Flight& each) { return each.message <= replay.event; });
+    return flights;
+}
+
+} // namespace lightcone::picture

@@ -1,0 +1,175 @@
+#include "engine/render/topology/topology.h"
+
+#include "engine/render/topology/topology_fold.h"
+#include "engine/render/topology/topology_wires.h"
+
+#include <algorithm>
+#include <string>
+
+namespace lightcone::picture {
+
+namespace {
+
+void drawHeader(Drawing& drawing, const CardContext& context)
+{
+    const auto& options = context.options;
+    const double room = options.width - 36;
+    if (!options.title.empty()) {
+        drawing.add(TextItem{{18, 29},
+                             fitted(context.measure, options.title, Typeface::UiBold, 12.5, room),
+                             Ink::Text,
+                             12.5,
+                             Typeface::UiBold});
+    }
+    if (!options.subtitle.empty()) {
+        drawing.add(TextItem{{18, 46},
+                             fitted(context.measure, options.subtitle, Typeface::Ui, 11.5, room),
+                             Ink::Muted,
+                             11.5,
+                             Typeface::Ui});
+    }
+}
+
+/// A lesson's marks: a ring around a card, and a tag on its upper border.
+void drawMarks(Wiring& wiring)
+{
+    const auto& context = wiring.context;
+    std::map<NodeId, Gauge> marks;
+    for (const auto& gauge : context.options.gauges) {
+        if (gauge.kind == GaugeKind::Mark && wiring.layout.find(gauge.node) != nullptr) {
+            const auto [mark, isFirst] = marks.try_emplace(gauge.node, gauge);
+            mark->second.text += isFirst ? "" : " · " + gauge.text;
+        }
+    }
+    for (const auto& [node, mark] : marks) {
+        const auto& card = *wiring.layout.find(node);
+        const Subject subject{Subject::Kind::Node, {}, node};
+        // The dashed border and the cross of a crash stay visible.
+        const auto* known = context.state.node(node);
+        const bool isCrashed = known != nullptr && known->life == trace::Life::Crashed;
+        if (!isCrashed) {
+            wiring.drawing.add(
+                RectItem{card, isClient(node) ? 12.0 : 8.0, {}, false, {mark.ink, 2.4}, true},
+                subject);
+        }
+        if (mark.text.empty()) {
+            continue;
+        }
+        auto text =
+            fit(context.measure, {{}, mark.text, Ink::Panel, 10.5, Typeface::UiBold, Align::Centre},
+                card.width + 24, 8);
+        const double width = boxOf(context.measure, text).width + 14;
+        const double x = std::max(card.centre().x - width / 2, isCrashed ? card.x + 8 : 6.0);
+        const Rect tag{std::max(6.0, std::min(x, context.options.width - width - 6)), card.y - 11,
+                       width, 15};
+        text.at = {tag.centre().x, tag.centre().y + 0.35 * text.size};
+        wiring.drawing.add(RectItem{tag, 7.5, {mark.ink}}, subject);
+        wiring.drawing.add(std::move(text), subject);
+        wiring.obstacles.push_back(tag);
+    }
+}
+
+/// A frame around the cards of each region, unless other cards stand among them. Returns the names,
+/// which must lie above the links.
+Drawing drawRegions(Wiring& wiring, std::vector<Rect>& frames)
+{
+    const auto& context = wiring.context;
+    Drawing names;
+    for (std::size_t i = 0; i < context.about.regions.size(); ++i) {
+        const auto& region = context.about.regions[i];
+        const auto isOwn = [&](NodeId node) { return std::ranges::count(region.nodes, node) > 0; };
+        Point low{context.options.width, context.options.height};
+        Point high{};
+        for (const auto& [node, card] : wiring.layout.nodes) {
+            if (isOwn(node)) {
+                low = {std::min(low.x, card.x - 5), std::min(low.y, card.y - regionHeading)};
+                high = {std::max(high.x, card.x + card.width + 5),
+                        std::max(high.y, card.y + card.height + 5)};
+            }
+        }
+        const Rect frame{low.x, low.y, high.x - low.x, high.y - low.y};
+        if (frame.width <= 0 || std::ranges::any_of(wiring.layout.nodes, [&](const auto& each) {
+                return !isOwn(each.first) && frame.overlaps(each.second);
+            })) {
+            continue;
+        }
+        frames.push_back(frame);
+        const Subject subject{Subject::Kind::Region, {}, {}, {}, i};
+        const bool isHovered = context.options.hovered == subject;
+        wiring.drawing.add(RectItem{
+            frame, 10, {Ink::Calm, 0.05}, true, {isHovered ? Ink::Calm : Ink::Line, 1}, true});
+        auto name = fit(context.measure,
+                        {{frame.x + frame.width - 9, frame.y + 14},
+                         region.name + " ▾",
+                         Ink::Calm,
+                         11,
+                         Typeface::UiBold,
+                         Align::Right},
+                        frame.width - 14);
+        const auto plate = boxOf(context.measure, name).grown(3);
+        wiring.obstacles.push_back(plate);
+        names.add(RectItem{plate, 4, {isHovered ? Ink::Selected : Ink::Panel}}, subject);
+        names.add(std::move(name), subject);
+    }
+    return names;
+}
+
+/// The panel behind the nodes. Filling a round shape of this size would take longer than all else,
+/// so it is a plain rectangle, and a broad stroke rounds it.
+Drawing nodesPanel(double width, double height)
+{
+    Drawing panel{width, height, {}};
+    const auto rect = Rect{0, 0, width, height}.grown(-8.5);
+    panel.add(RectItem{rect.grown(-4), 0, {Ink::Panel}});
+    panel.add(RectItem{rect.grown(-2.5), 7.5, {}, false, {Ink::Panel, 5}, true});
+    panel.add(RectItem{rect, 10, {}, false, {Ink::Line, 1}, true});
+    return panel;
+}
+
+} // namespace
+
+Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
+                 const trace::Trace* trace, const TopologyOptions& options,
+                 const TextMeasure& measure)
+{
+    const ShownCluster shown(all, stateOfAll, options, trace);
+    const auto& about = shown.about();
+    const auto& state = shown.state();
+    // Everything is drawn with type at its normal size, and enlarged at the end.
+    auto placed = placeInUnits(about, state, options);
+    placed.layout.folded = shown.folded();
+    const auto& layout = placed.layout;
+    if (options.replay) {
+        placed.options.lit = {}; // it would dim the messages
+    }
+    Drawing drawing;
+    const CardContext context{
+        about, state, placed.options, measure, Light(placed.options.lit, state, trace, all.names()),
+        trace};
+    const auto exchanges = exchangesAt(trace, state.event, layout);
+    Wiring wiring(drawing, context, layout, trace);
+    std::vector<Rect> regions;
+    auto regionNames = drawRegions(wiring, regions);
+    auto badges = drawLimits(wiring);
+    drawLinks(wiring, exchanges);
+    drawWall(wiring, regions);
+    drawing.place(std::move(regionNames), {});
+    drawLost(wiring);
+    for (const auto& [node, rect] : layout.nodes) {
+        const auto* known = state.node(node);
+        const trace::NodeState unknown{node};
+        drawCard(drawing, context, known != nullptr ? *known : unknown, rect, layout.size,
+                 layout.folded.contains(node));
+    }
+    drawClients(drawing, context, layout, trace, exchanges, wiring.sides);
+    drawMarks(wiring);
+    drawFlights(wiring);
+    drawing.place(std::move(badges), {});
+    drawHeader(drawing, context);
+    drawing.enlarge(placed.factor, placed.offset);
+    auto whole = nodesPanel(options.width, options.height);
+    whole.place(std::move(drawing), {});
+    return whole;
+}
+
+} // namespace lightcone::picture

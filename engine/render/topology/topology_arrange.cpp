@@ -1,0 +1,297 @@
+#include "engine/render/topology/topology_arrange.h"
+
+#include <algorithm>
+#include <cmath>
+#include <numbers>
+
+namespace lightcone::picture {
+
+namespace {
+
+constexpr double cardGap = 12; ///< the smallest distance between cards on a ring
+constexpr double cardGapInRow = 7;
+constexpr std::size_t longestChainRow = 3;
+
+using Centres = std::vector<Point>;
+
+/// The room for the cards.
+struct CardArea
+{
+    Rect area{};
+    Extent card{};
+    std::size_t count = 0;
+
+    /// The area for the centres of the cards.
+    [[nodiscard]] Rect inner() const
+    {
+        return {area.x + card.width / 2, area.y + card.height / 2,
+                std::max(0.0, area.width - card.width), std::max(0.0, area.height - card.height)};
+    }
+};
+
+bool fits(const CardArea& space, const Centres& centres)
+{
+    const auto rectOf = [&](Point centre) {
+        return Rect{centre.x - space.card.width / 2, centre.y - space.card.height / 2,
+                    space.card.width, space.card.height};
+    };
+    for (std::size_t i = 0; i < centres.size(); ++i) {
+        const auto rect = rectOf(centres[i]).grown(cardGap / 2);
+        for (std::size_t j = i + 1; j < centres.size(); ++j) {
+            if (rect.overlaps(rectOf(centres[j]).grown(cardGap / 2))) {
+                return false;
+            }
+        }
+        const auto& area = space.area;
+        const auto card = rectOf(centres[i]);
+        if (card.x < area.x - 0.5 || card.y < area.y - 0.5
+            || card.x + card.width > area.x + area.width + 0.5
+            || card.y + card.height > area.y + area.height + 0.5) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/// A regular polygon, stretched to the area, but to at most this ratio of width to height.
+Centres onPolygon(const CardArea& space, double widest)
+{
+    const double step = 2 * std::numbers::pi / static_cast<double>(space.count);
+    const double first = space.count % 2 == 0 ? -step / 2 : 0;
+    Centres centres;
+    double right = 0.01;
+    double top = 1;
+    double bottom = -1;
+    for (std::size_t i = 0; i < space.count; ++i) {
+        const double angle = first + step * static_cast<double>(i);
+        const auto& corner = centres.emplace_back(Point{std::sin(angle), -std::cos(angle)});
+        right = std::max(right, corner.x);
+        top = std::min(top, corner.y);
+        bottom = std::max(bottom, corner.y);
+    }
+    const auto inner = space.inner();
+    const double width = std::min(inner.width, inner.height * widest);
+    for (auto& centre : centres) {
+        const double down = bottom - top > 0.01 ? (centre.y - top) / (bottom - top) : 0.5;
+        centre = {inner.centre().x + centre.x / right * width / 2, inner.y + inner.height * down};
+    }
+    return centres;
+}
+
+/// A closed curve between an ellipse (power 2) and a rectangle, measured in cards, so that cards do
+/// not touch.
+class Track
+{
+public:
+    Track(const Rect& inner, Extent card, double power)
+    {
+        const auto middle = inner.centre();
+        const auto bent = [&](double value) {
+            return std::copysign(std::pow(std::abs(value), 2 / power), value);
+        };
+        m_points.reserve(steps + 1);
+        for (int i = 0; i <= steps; ++i) {
+            const double angle = 2 * std::numbers::pi * i / steps;
+            m_points.push_back({middle.x + inner.width / 2 * bent(std::sin(angle)),
+                                middle.y - inner.height / 2 * bent(std::cos(angle))});
+            if (i > 0) {
+                const auto& a = m_points[m_points.size() - 2];
+                const auto& b = m_points.back();
+                m_cards += std::max(std::abs(b.x - a.x) / (card.width + cardGap + 1),
+                                    std::abs(b.y - a.y) / (card.height + cardGap + 1));
+            }
+            m_upTo.push_back(m_cards);
+        }
+    }
+
+    [[nodiscard]] double cards() const { return m_cards; }
+
+    /// A point on the curve; `share` goes from 0 to 1, clockwise from the top.
+    [[nodiscard]] Point at(double share) const
+    {
+        const auto place = std::ranges::lower_bound(m_upTo, share * m_cards);
+        return m_points[std::min(m_points.size() - 1,
+                                 static_cast<std::size_t>(place - m_upTo.begin()))];
+    }
+
+private:
+    static constexpr int steps = 2000;
+    Centres m_points;
+    std::vector<double> m_upTo;
+    double m_cards = 0;
+};
+
+std::optional<Centres> onTracks(const CardArea& space, double power)
+{
+    const auto count = static_cast<double>(space.count);
+    auto inner = space.inner();
+    const Track outer(inner, space.card, power);
+    if (outer.cards() < 4) {
+        return std::nullopt;
+    }
+    Centres centres;
+    if (outer.cards() >= count) {
+        for (int place = 0; place < static_cast<int>(count); ++place) {
+            const double i = place;
+            centres.push_back(outer.at(i / count));
+        }
+        return fits(space, centres) ? std::optional(centres) : std::nullopt;
+    }
+    // One ring within another, with the same distances.
+    const double awayX = space.card.width + 2 * cardGap;
+    const double awayY = space.card.height + 2 * cardGap;
+    inner = {inner.x + awayX, inner.y + awayY, inner.width - 2 * awayX, inner.height - 2 * awayY};
+    if (inner.width < 0 || inner.height < 0) {
+        return std::nullopt;
+    }
+    const Track within(inner, space.card, power);
+    const double outside =
+        std::min(count, std::ceil(count * outer.cards() / (outer.cards() + within.cards())));
+    for (int place = 0; place < static_cast<int>(outside); ++place) {
+        const double i = place;
+        centres.push_back(outer.at(i / outside));
+    }
+    for (int place = static_cast<int>(outside); place < static_cast<int>(count); ++place) {
+        const double i = place;
+        centres.push_back(within.at((i - outside) / (count - outside)));
+    }
+    return fits(space, centres) ? std::optional(centres) : std::nullopt;
+}
+
+/// Rows and columns, if no other layout has enough room.
+Centres inGrid(const CardArea& space)
+{
+    const auto count = static_cast<double>(space.count);
+    const auto inner = space.inner();
+    const double most =
+        std::max(1.0, std::floor((space.area.width + cardGap) / (space.card.width + cardGap)));
+    const double shape = std::sqrt(count * space.area.width * space.card.height
+                                   / std::max(1.0, space.area.height * space.card.width));
+    double columns = std::clamp(std::round(shape), 1.0, std::min(most, count));
+    const auto highEnough = [&] {
+        const double rows = std::ceil(count / columns);
+        return rows * (space.card.height + cardGap) - cardGap <= space.area.height;
+    };
+    while (columns < std::min(most, count) && !highEnough()) {
+        ++columns;
+    }
+    const double rows = std::ceil(count / columns);
+    Centres centres;
+    for (int place = 0; place < static_cast<int>(count); ++place) {
+        const double i = place;
+        const double row = std::floor(i / columns);
+        const double x = columns == 1 ? 0.5 : (i - row * columns) / (columns - 1);
+        const double y = rows == 1 ? 0.5 : row / (rows - 1);
+        centres.push_back({inner.x + inner.width * x, inner.y + inner.height * y});
+    }
+    return centres;
+}
+
+CardPlaces cardsAround(const Centres& centres, Extent card)
+{
+    CardPlaces places;
+    for (const auto& centre : centres) {
+        places.push_back(
+            {centre.x - card.width / 2, centre.y - card.height / 2, card.width, card.height});
+    }
+    return places;
+}
+
+Rect transposedRect(const Rect& rect)
+{
+    return {rect.y, rect.x, rect.height, rect.width};
+}
+
+/// A row, or a part of a long one.
+struct RowPart
+{
+    std::size_t count = 0;
+    bool isChain = false;
+    bool backwards = false; ///< a chain turns, so that neighbours stay neighbours
+};
+
+std::vector<RowPart> rowPartsOf(const std::vector<CardRow>& rows, double width)
+{
+    std::vector<RowPart> parts;
+    for (const auto& row : rows) {
+        auto most = static_cast<std::size_t>(
+            std::max(1.0, (width + cardGapInRow) / (row.narrowest + cardGapInRow)));
+        most = row.isChain ? std::min(most, std::max(longestChainRow, most / 2)) : most;
+        const auto number = (row.count + most - 1) / most;
+        for (std::size_t part = 0, left = row.count; part < number; ++part) {
+            const auto count = (left + number - part - 1) / (number - part);
+            parts.push_back({count, row.isChain, row.isChain && part % 2 == 1});
+            left -= count;
+        }
+    }
+    return parts;
+}
+
+} // namespace
+
+std::optional<CardPlaces> placeOnRing(const Rect& area, Extent card, std::size_t count)
+{
+    const CardArea space{area, card, count};
+    // Rounder layouts look better; wider ones have more room.
+    for (const double widest : {count == 4 ? 1.3 : 1.75, 2.4, 3.2, 8.0}) {
+        if (const auto centres = onPolygon(space, widest); fits(space, centres)) {
+            return cardsAround(centres, card);
+        }
+    }
+    for (const double power : {2.0, 3.0, 5.0, 12.0}) {
+        if (const auto centres = onTracks(space, power)) {
+            return cardsAround(*centres, card);
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<CardPlaces> placeInRows(const Rect& area, Extent card,
+                                      const std::vector<CardRow>& rows, double between,
+                                      bool asColumns)
+{
+    if (asColumns) {
+        auto columns = rows;
+        for (auto& column : columns) {
+            column.narrowest = card.height;
+        }
+        auto places =
+            placeInRows(transposedRect(area), {card.height, card.width}, columns, between, false);
+        if (places) {
+            std::ranges::transform(*places, places->begin(), transposedRect);
+        }
+        return places;
+    }
+    const auto parts = rowPartsOf(rows, area.width);
+    const auto number = static_cast<double>(parts.size());
+    const double gap = area.height / number - card.height;
+    const bool tooNarrow =
+        std::ranges::any_of(rows, [&](const auto& row) { return row.narrowest > area.width; });
+    if (gap < between || tooNarrow) {
+        return std::nullopt;
+    }
+    CardPlaces places;
+    double y = area.y + (parts.size() == 1 ? gap / 2 : gap);
+    for (const auto& part : parts) {
+        const auto count = static_cast<double>(part.count);
+        const auto widthWith = [&](double apart) { return (area.width + apart) / count - apart; };
+        const double most = std::min(card.width, widthWith(cardGapInRow));
+        const double width = part.isChain ? std::clamp(widthWith(60), 0.75 * most, most) : most;
+        const double pitch = std::min((area.width - width) / std::max(1.0, count - 1),
+                                      width + (part.isChain ? 160 : 56));
+        for (std::size_t i = 0; i < part.count; ++i) {
+            const double away = static_cast<double>(i) - (count - 1) / 2;
+            const double x = area.centre().x + (part.backwards ? -away : away) * pitch;
+            places.push_back({x - width / 2, y, width, card.height});
+        }
+        y += card.height + gap;
+    }
+    return places;
+}
+
+CardPlaces placeInGrid(const Rect& area, Extent card, std::size_t count)
+{
+    return cardsAround(inGrid({area, card, count}), card);
+}
+
+} // namespace lightcone::picture

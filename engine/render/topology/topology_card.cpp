@@ -1,0 +1,550 @@
+#include "engine/render/topology/topology_card.h"
+
+#include "engine/core/time.h"
+#include "engine/describe/text.h"
+#include "engine/render/drawing/absence.h"
+#include "engine/trace/capabilities.h"
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+
+namespace lightcone::picture {
+
+using describe::Facet;
+using describe::ShapeKind;
+using describe::Tone;
+using describe::Value;
+using trace::Life;
+
+namespace {
+
+constexpr double cardRadius = 8;
+constexpr double cardLine = 14.5;
+constexpr double cardType = 11.5;
+constexpr double factType = 11;
+constexpr double leastCardType = 9.5;
+
+/// Whether a word of a condition, or of words with values, fits.
+template <class Fits>
+bool namesAny(std::string_view paths, const Fits& fits)
+{
+    while (!paths.empty()) {
+        const auto end = std::min(paths.find_first_of(" .!=|{}"), paths.size());
+        if (fits(paths.substr(0, end))) {
+            return true;
+        }
+        paths.remove_prefix(std::min(end + 1, paths.size()));
+    }
+    return false;
+}
+
+bool hasClockFault(const trace::NodeState& node)
+{
+    return node.clockOffset != Duration{} || node.clockRate != 1.0;
+}
+
+/// "+100 ms", or "×1.1" for a clock that only drifts.
+std::string clockFaultOf(const trace::NodeState& node)
+{
+    if (node.clockOffset != Duration{}) {
+        const bool ahead = node.clockOffset > Duration{};
+        return (ahead ? "+" : "−") + toText(ahead ? node.clockOffset : -node.clockOffset);
+    }
+    auto rate = std::to_string(node.clockRate).substr(0, 5);
+    while (rate.find('.') != std::string::npos && (rate.back() == '0' || rate.back() == '.')) {
+        rate.pop_back();
+    }
+    return "×" + rate;
+}
+
+struct StoredKeys
+{
+    std::string text{};
+    std::vector<std::string> keys{};
+};
+
+/// The node's data: "a=90 b=110".
+StoredKeys storedIn(const Value& state, const describe::NodeNames& names)
+{
+    constexpr std::size_t most = 24; // more never fit
+    const auto* store = state.findFacet(Facet::Store);
+    if (store == nullptr || !store->held().exists() || store->held().kind() != ShapeKind::Map) {
+        return {};
+    }
+    const auto& pairs = elementsOf(store);
+    StoredKeys stored;
+    for (std::size_t i = 0; i + 1 < pairs.size() && i < 2 * most; i += 2) {
+        const auto& key = stored.keys.emplace_back(describe::brief(pairs[i], names));
+        stored.text += (i > 0 ? " " : "") + key + "=" + describe::brief(pairs[i + 1], names);
+    }
+    return stored;
+}
+
+/// A state whose fields have no meaning for pictures, as a program gives it: "last read 0-4, 7".
+std::string fieldsInWords(const Value& state, const CardContext& context)
+{
+    constexpr std::size_t most = 6; // more never fit
+    const auto& fields = state.shape()->fields;
+    const auto isPlain = [](const describe::FieldShape& field) {
+        return field.facet == Facet::None || field.facet == Facet::Content
+            || field.facet == Facet::Key || field.facet == Facet::Epoch;
+    };
+    if (!std::ranges::all_of(fields, isPlain)) {
+        return {};
+    }
+    std::string text;
+    for (std::size_t i = 0; i < std::min({fields.size(), state.children().size(), most}); ++i) {
+        const auto& value = state.children()[i].held();
+        if (!value.exists() || fields[i].facet == Facet::Epoch || context.covers(fields[i].name)
+            || !stagingOf(context.options.words).showsField(fields[i].name)) {
+            continue;
+        }
+        auto name = context.options.words.named(fields[i].name);
+        std::ranges::replace(name, '-', ' ');
+        const auto shown = value.kind() == ShapeKind::Text && value.asText().size() < 256
+            ? value.asText()
+            : describe::brief(value, context.about.names());
+        if (!shown.empty()) {
+            text.append(text.empty() ? "" : " · ").append(name).append(" ").append(shown);
+        }
+    }
+    return text;
+}
+
+/// Draws one member's card.
+class MemberCard
+{
+public:
+    MemberCard(Drawing& drawing, const CardContext& context, const trace::NodeState& node,
+               Rect rect, CardSize size)
+        : m_drawing(drawing)
+        , m_context(context)
+        , m_words(context.options.words)
+        , m_staging(stagingOf(m_words))
+        , m_node(node)
+        , m_scope(context.about, node)
+        , m_rect(rect)
+        , m_size(size)
+        , m_subject{Subject::Kind::Node, node.lastStep, node.id}
+        , m_role(roleOf(context.about, node, m_words))
+        , m_isCovered(context.covers(node.state, Facet::Role))
+        , m_isOld(node.life != Life::Crashed
+                  && std::ranges::count(context.options.unheard, node.id) > 0)
+        , m_down(node.life == Life::Crashed || node.life == Life::NotStarted || m_isOld)
+        , m_left(rect.x + (rect.width < 90 ? 6 : 9))
+        , m_right(rect.x + rect.width - (m_left - rect.x))
+        , m_bottom(rect.y + rect.height - gaugeRoomOf(context.options, size))
+    {
+        if (m_isCovered) {
+            m_role.tone = Tone::Neutral; // the border's colour would reveal the role
+        }
+    }
+
+    void draw(bool isShared)
+    {
+        const auto first = m_drawing.items.size();
+        if (isShared) {
+            stack();
+        }
+        drawCardHalo(m_drawing, m_context, m_node.id, m_rect, m_subject);
+        border();
+        double base = m_rect.y + (m_size == CardSize::Small ? 16.5 : 17.5);
+        const double nameEnd = line(m_context.about.nameOf(m_node.id), base, m_right, 13,
+                                    m_down ? Ink::Muted : Ink::Text, Typeface::UiBold);
+        if (m_size != CardSize::Small) {
+            const bool hasEpoch = epoch(base, nameEnd, m_right);
+            base += cardLine + 0.5;
+            const double right = isShared ? m_right : timer(base);
+            const double roleEnd = role(base, right);
+            const bool hasEpochBelow = !hasEpoch && epoch(base, roleEnd, right);
+            const bool isFree = roleEnd == m_left && !hasEpochBelow;
+            if (!isShared) {
+                fact(isFree ? base : base + cardLine, isFree ? right : m_right);
+            }
+        }
+        if (m_staging.shows("faults")) {
+            faults();
+        }
+        if (m_context.light.isOn() && !m_context.light.node(m_node.id)) {
+            dimFrom(m_drawing, first);
+        }
+        if (!isShared) {
+            gauges();
+        }
+    }
+
+private:
+    void add(Shape shape) { m_drawing.add(std::move(shape), m_subject); }
+
+    [[nodiscard]] bool plain() const
+    {
+        return m_role.tone == Tone::Neutral || m_role.tone == Tone::Calm;
+    }
+
+    [[nodiscard]] bool hasState() const
+    {
+        return m_node.state.exists() && m_node.state.kind() == ShapeKind::Record;
+    }
+
+    [[nodiscard]] bool isSilent() const { return m_context.about.card.pictures.facts.empty(); }
+
+    /// Whether the lesson hides a field that this condition or these words name.
+    [[nodiscard]] bool hides(std::string_view paths) const
+    {
+        const auto& shape = *m_node.state.shape();
+        return m_words.staging && namesAny(paths, [&](std::string_view word) {
+                   const auto field = shape.fieldIndex(word);
+                   return field
+                       && (shape.fields[*field].facet == Facet::Role ? m_role.name.empty()
+                                                                     : !m_staging.showsField(word));
+               });
+    }
+
+    [[nodiscard]] bool hides(Facet facet) const
+    {
+        const auto field = m_node.state.shape()->fieldWith(facet);
+        return field && hides(m_node.state.shape()->fields[*field].name);
+    }
+
+    /// They are the lesson's point, so only those of a node that is down are dimmed.
+    void gauges()
+    {
+        const auto first = m_drawing.items.size();
+        Rect row{m_left, m_bottom - 1, m_right - m_left, gaugeRow};
+        for (const auto& gauge : m_context.options.gauges) {
+            if (gauge.node == m_node.id && gauge.kind != GaugeKind::Mark
+                && row.y + gaugeRow <= m_rect.y + m_rect.height) {
+                drawGauge(m_drawing, gauge, row, m_subject, m_context.measure);
+                row.y += gaugeRow;
+            }
+        }
+        if (m_down) {
+            dimFrom(m_drawing, first);
+        }
+    }
+
+    /// Draws a text from the left edge. Returns where it ends.
+    double line(std::string text, double base, double right, double size, Ink ink,
+                Typeface face = Typeface::Ui)
+    {
+        auto item = fit(m_context.measure, {{m_left, base}, std::move(text), ink, size, face},
+                        right - m_left);
+        const double width = boxOf(m_context.measure, item).width;
+        if (!item.text.empty()) {
+            add(std::move(item));
+        }
+        return m_left + width;
+    }
+
+    void stack()
+    {
+        for (const double away : {5.0, 2.5}) {
+            add(RectItem{{m_rect.x + away, m_rect.y - away, m_rect.width, m_rect.height},
+                         cardRadius,
+                         {Ink::Panel},
+                         true,
+                         {Ink::Faint, 1, Dash::Solid, 0.6},
+                         true});
+        }
+    }
+
+    /// Authority has a thick border, so that it is visible without colours.
+    void border()
+    {
+        Stroke stroke{inkOf(m_role.tone), m_role.tone == Tone::Strong ? 2.6 : 1.6};
+        if (m_node.life == Life::Crashed) {
+            stroke = {Ink::Bad, 1.4, Dash::Dashed};
+        } else if (m_node.life == Life::NotStarted || m_isOld) {
+            stroke = {Ink::Faint, 1, Dash::Dashed, 0.6};
+        } else if (m_node.life == Life::Paused) {
+            stroke = {Ink::Muted, 1.6, Dash::Dotted};
+        } else if (plain()) {
+            stroke = {Ink::Faint, 1.1, Dash::Solid, 0.7};
+        }
+        add(RectItem{m_rect, cardRadius, {m_down ? Ink::Panel : Ink::Raised}, true, stroke, true});
+        if (m_node.life == Life::Crashed || (m_node.life == Life::Paused && !m_isOld)) {
+            add(MarkItem{m_down ? Mark::Crash : Mark::Pause,
+                         {m_rect.x, m_rect.y},
+                         14,
+                         m_down ? Ink::Bad : Ink::Strong});
+        }
+    }
+
+    /// "term 3"; empty if the node has no epoch, or if it means nothing now.
+    [[nodiscard]] TextItem epochText() const
+    {
+        const auto field =
+            hasState() ? m_node.state.shape()->fieldWith(Facet::Epoch) : std::nullopt;
+        const auto number = field ? numberIn(m_node.state.findFacet(Facet::Epoch)) : std::nullopt;
+        if (!number) {
+            return {};
+        }
+        const auto& path = m_node.state.shape()->fields[*field].name;
+        if (!m_staging.showsField(path)) {
+            return {};
+        }
+        const auto* card = m_scope.choose(m_context.about.card.pictures.fields, path);
+        const bool covered = m_context.covers(path);
+        const bool named = card != nullptr && !card->words.empty();
+        if (card != nullptr && !named && !covered) {
+            return {};
+        }
+        return {{},
+                (named && !m_staging.fieldNames.contains(path) ? m_words.said(card->words)
+                                                               : m_words.named(path))
+                    + " " + (covered ? "?" : std::to_string(*number)),
+                covered || m_down ? Ink::Faint : Ink::Muted,
+                10.5,
+                Typeface::Ui,
+                Align::Right};
+    }
+
+    /// Draws the epoch between those edges. Returns whether there was room.
+    bool epoch(double base, double left, double right)
+    {
+        auto item = epochText();
+        if (item.text.empty()) {
+            return true;
+        }
+        item.at = {right, base};
+        for (const double size : {item.size, leastCardType}) {
+            item.size = size;
+            if (boxOf(m_context.measure, item).width <= right - left - 5) {
+                add(std::move(item));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Draws the role, or why the node does nothing. Returns where it ends.
+    double role(double base, double right)
+    {
+        switch (m_isOld ? Life::Up : m_node.life) {
+        case Life::Crashed:
+            return line(absenceWords(m_context.about, m_context.trace, m_node.id,
+                                     m_context.state.event, m_words)
+                            .state,
+                        base, right, cardType, Ink::Bad);
+        case Life::Paused:
+            return line(m_words.isPaused, base, right, cardType, Ink::Strong);
+        case Life::NotStarted:
+            return line(unstartedWords(m_context.about, m_context.trace, m_node.id,
+                                       m_context.state.event, m_words),
+                        base, right, cardType, Ink::Faint);
+        case Life::Up:
+            break;
+        }
+        if (m_isOld) {
+            const bool isLog = trace::capabilitiesOf(m_context.about).readsLines;
+            return line(m_words.said(isLog ? "no later line" : "no answer"), base, right, cardType,
+                        Ink::Muted);
+        }
+        if (m_isCovered && !m_role.name.empty()) {
+            // The width is fixed, so that it does not reveal the role.
+            const double width = std::min(44.0, m_right - m_left - 16);
+            drawCover(m_drawing, {m_left, base - 10.5, width, 13.5}, cardType, m_subject);
+            return m_left + width;
+        }
+        if (m_role.name == m_context.about.nameOf(m_node.id)) {
+            return m_left;
+        }
+        return line(m_role.name, base, right, cardType, plain() ? Ink::Muted : inkOf(m_role.tone),
+                    m_role.tone == Tone::Strong ? Typeface::UiBold : Typeface::Ui);
+    }
+
+    /// A card with facts names the timers that tell something.
+    [[nodiscard]] bool tells(const trace::ArmedTimer& timer) const
+    {
+        const auto* card =
+            m_scope.choose(m_context.about.card.pictures.fields, "timer." + timer.name);
+        return card != nullptr ? !card->words.empty() : isSilent();
+    }
+
+    /// Draws the next timer that tells something. Returns the right edge for the rest of its line.
+    double timer(double base)
+    {
+        const trace::ArmedTimer* next = nullptr;
+        for (const auto& each : m_node.timers) {
+            next = (next == nullptr || each.due < next->due) && tells(each) ? &each : next;
+        }
+        if (next == nullptr || m_down || m_isCovered || m_rect.width < 90
+            || !m_staging.shows("timers")) {
+            return m_right;
+        }
+        const double whole = static_cast<double>((next->due - next->armed).count());
+        const double gone = static_cast<double>((m_context.options.now - next->armed).count());
+        const double left = whole > 0 ? std::clamp(1 - gone / whole, 0.0, 1.0) : 0;
+        const Point centre{m_right - 5, base - 4};
+        add(ArcItem{centre, 5, 0, 360, {Ink::Faint, 2.2, Dash::Solid, 0.25}});
+        add(ArcItem{centre, 5, 0, 360 * left, {Ink::Cursor, 2.2}});
+        m_drawing.name(m_drawing.items.size() - 1, "timer of " + std::to_string(m_node.id.value));
+        return m_right - 14;
+    }
+
+    /// What the facets tell of a node whose card has no facts: its votes, else its badges and data.
+    [[nodiscard]] std::string factByFacets() const
+    {
+        const auto& state = m_node.state;
+        const auto votes = elementsOf(state.findFacet(Facet::Votes)).size();
+        const auto needed = numberIn(state.findFacet(Facet::Quorum)).value_or(0);
+        if (votes > 0 && votes < needed && !m_isCovered && !m_context.covers(state, Facet::Votes)
+            && !m_context.covers(state, Facet::Quorum) && !hides(Facet::Votes)) {
+            return m_words.said(fill("{} of {} votes", {grouped(votes), grouped(needed)}));
+        }
+        const auto names = m_context.about.names();
+        const auto badges = stateInWords(state, names, m_words, m_context.options.covered);
+        const auto [data, keys] = hides(Facet::Store) ? StoredKeys{}
+            : m_context.covers(state, Facet::Store)   ? StoredKeys{"?"}
+                                                      : storedIn(state, names);
+        if (badges.empty() && data.empty()) {
+            return fieldsInWords(state, m_context);
+        }
+        // A badge that only names a key adds nothing to the key's value.
+        if (badges.empty() || std::ranges::count(keys, badges) > 0) {
+            return data;
+        }
+        return data.empty() ? badges : badges + " · " + data;
+    }
+
+    /// Draws the facets' words in the lines that are left.
+    void wrappedFact(double base, double right)
+    {
+        const auto lines =
+            wrapped(m_context.measure, factByFacets(), Typeface::Ui, factType, right - m_left);
+        for (std::size_t i = 0; i < lines.size(); ++i, base += cardLine) {
+            const bool last = base + cardLine > m_bottom - 5;
+            auto text = lines[i];
+            for (auto rest = i + 1; last && rest < std::min(lines.size(), i + 3); ++rest) {
+                text += " " + lines[rest];
+            }
+            line(std::move(text), base, right, factType, Ink::Text);
+            if (last) {
+                break;
+            }
+        }
+    }
+
+    void fact(double base, double right)
+    {
+        if (!hasState() || base > m_bottom - 5 || !m_staging.shows("facts")) {
+            return;
+        }
+        if (m_isOld) {
+            if (!plain()) {
+                line(m_words.said(fill("was {}", {m_role.name})), base, right, factType,
+                     Ink::Muted);
+            }
+            return;
+        }
+        if (isSilent()) {
+            return wrappedFact(base, right);
+        }
+        for (const auto& card : m_context.about.card.pictures.facts) {
+            if (m_down || m_context.covers(card.when) || m_context.covers(card.words)
+                || hides(card.when) || hides(card.words) || !m_scope.holds(card.when)) {
+                continue;
+            }
+            auto text = m_scope.say(card.words, m_words);
+            const auto alarm = m_role.tone == Tone::Busy ? warningInk(m_words) : Ink::Bad;
+            const auto ink = card.voice == node::Voice::Refusal ? alarm
+                : card.voice == node::Voice::Consent            ? Ink::Good
+                                                                : Ink::Text;
+            const auto named = inkNamedBy(text).value_or(ink);
+            line(std::move(text), base, right, factType, named);
+            return;
+        }
+    }
+
+    /// Disk and clock faults, on the lower border. Their words are left out where room is short.
+    void faults()
+    {
+        constexpr double bare = 17;
+        double x = m_rect.x + 4;
+        const auto pill = [&](Mark mark, const std::string& text, double kept) {
+            const double wide = m_context.measure.width(text, Typeface::Ui, leastCardType) + 23;
+            const bool fits = x + wide + kept <= m_rect.x + m_rect.width;
+            const Rect rect{x, m_rect.y + m_rect.height - 3, fits ? wide : bare, 15};
+            add(RectItem{rect, 7.5, {Ink::Panel}, true, {Ink::Bad, 1}, true});
+            add(MarkItem{mark, {x + 8.5, rect.y + 7.5}, 11, Ink::Bad});
+            if (fits) {
+                add(TextItem{{x + 17, rect.y + 11}, text, Ink::Bad, leastCardType});
+            }
+            x += rect.width + 3;
+        };
+        if (!m_node.disk.empty()) {
+            pill(Mark::Disk, m_words.said(m_node.disk), hasClockFault(m_node) ? bare + 3 : 0);
+        }
+        if (hasClockFault(m_node)) {
+            pill(Mark::Clock, clockFaultOf(m_node), 0);
+        }
+    }
+
+    Drawing& m_drawing;
+    const CardContext& m_context;
+    const Words& m_words;
+    const Staging& m_staging;
+    const trace::NodeState& m_node;
+    Scope m_scope;
+    Rect m_rect;
+    CardSize m_size;
+    Subject m_subject;
+    ShownRole m_role;
+    bool m_isCovered; ///< whether the role is hidden
+    bool m_isOld; ///< whether nothing is heard from it
+    bool m_down;
+    double m_left; ///< the edges of its texts
+    double m_right;
+    double m_bottom; ///< of its texts; gauges stand below
+};
+
+} // namespace
+
+bool CardContext::covers(std::string_view paths) const
+{
+    return !options.covered.empty() && namesAny(paths, [this](std::string_view word) {
+        return std::ranges::find(options.covered, word) != options.covered.end();
+    });
+}
+
+bool CardContext::covers(const Value& value, Facet facet) const
+{
+    const auto field = value.exists() ? value.shape()->fieldWith(facet) : std::nullopt;
+    return field && covers(value.shape()->fields[*field].name);
+}
+
+void drawCover(Drawing& drawing, const Rect& rect, double size, const Subject& subject)
+{
+    drawing.add(RectItem{rect, 3, {Ink::Line, 0.7}}, subject);
+    drawing.add(TextItem{{rect.x + rect.width / 2, rect.y + rect.height / 2 + size * 0.36},
+                         "?",
+                         Ink::Muted,
+                         size,
+                         Typeface::UiBold,
+                         Align::Centre},
+                subject);
+}
+
+void drawCardHalo(Drawing& drawing, const CardContext& context, NodeId node, const Rect& rect,
+                  const Subject& subject)
+{
+    const bool lit = context.light.node(node);
+    if (lit || context.options.selected == node) {
+        const Stroke halo{lit ? Ink::Cursor : Ink::Calm, lit ? 2.5 : 1.6};
+        drawing.add(RectItem{rect.grown(3), cardRadius + 3, {}, false, halo, true}, subject);
+    }
+}
+
+double faultsBelowCard(const trace::NodeState& node)
+{
+    return !node.disk.empty() || hasClockFault(node) ? 15 : 0;
+}
+
+void drawCard(Drawing& drawing, const CardContext& context, const trace::NodeState& node,
+              const Rect& rect, CardSize size, bool isShared)
+{
+    MemberCard(drawing, context, node, rect, size).draw(isShared);
+}
+
+} // namespace lightcone::picture

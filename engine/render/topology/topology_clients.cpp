@@ -1,0 +1,163 @@
+#include "engine/render/topology/topology_clients.h"
+
+#include "engine/render/drawing/label.h"
+#include "engine/render/topology/topology_load.h"
+
+#include <algorithm>
+
+namespace lightcone::picture {
+
+namespace {
+
+/// How many events are searched for operations: about a minute of an idle cluster.
+constexpr std::uint64_t mostSearchedForClients = 20'000;
+
+/// What the client was told, or whom it waits for.
+Label toldIn(const Exchange& exchange, const trace::Trace& trace, const Words& words)
+{
+    if (!exchange.reply) {
+        const auto& staging = stagingOf(words);
+        const auto renamed = staging.nodeNames.find(exchange.asked);
+        const auto name = renamed != staging.nodeNames.end() ? renamed->second
+                                                             : trace.about().nameOf(exchange.asked);
+        const bool named = exchange.asked && staging.shows(exchange.asked);
+        return {named ? fill(words.waitsFor, {name}) : "", Ink::Muted};
+    }
+    if (gotNoAnswer(trace, exchange.reply)) {
+        return {words.said("got no answer"), Ink::Bad};
+    }
+    auto label = labelOf(trace, exchange.reply, words);
+    // An answer may be bad news, such as "aborted": only the card can call it good.
+    const bool plain = label.voice == node::Voice::Plain && label.ink != Ink::Bad;
+    label.ink = plain ? inkNamedBy(label.text).value_or(Ink::Text) : label.ink;
+    return label;
+}
+
+void drawClientCard(Drawing& drawing, const CardContext& context, const Rect& rect,
+                    const Subject& subject, const std::string& name, const Label& asked,
+                    const Label& told)
+{
+    const double left = rect.x + 9;
+    const double right = rect.x + rect.width - 7;
+    const auto write = [&](TextItem item) {
+        item = fit(context.measure, item, right - item.at.x);
+        if (!item.text.empty()) {
+            drawing.add(item, subject);
+        }
+        return item.at.x + boxOf(context.measure, item).width;
+    };
+    drawing.add(RectItem{rect, 12, {Ink::Panel}, true, {Ink::Faint, 1.1, Dash::Solid, 0.7}, true},
+                subject);
+    const double end = write({{left, rect.y + 17}, name, Ink::Text, 12, Typeface::UiBold});
+    write({{end + 6, rect.y + 17}, asked.text, asked.ink, 11});
+    write({{left, rect.y + 32}, told.text, told.ink, 11});
+}
+
+void drawClientsSide(Drawing& drawing, const CardContext& context, const Rect& card,
+                     const Subject& subject, const Sides& sides)
+{
+    const auto side = sides.at(subject.node);
+    std::string names;
+    for (const auto& [node, other] : sides) {
+        if (other == side && !isClient(node)) {
+            names += (names.empty() ? "" : " ") + context.about.nameOf(node);
+        }
+    }
+    const auto& words = context.options.words;
+    TextItem text{{card.centre().x, card.y + card.height + 8},
+                  fill(words.said("reaches only {}"), {names}),
+                  Ink::Bad,
+                  9.5,
+                  Typeface::Ui,
+                  Align::Centre};
+    if (boxOf(context.measure, text).width > card.width - 12) {
+        text.text = words.said("reaches one side");
+    }
+    if (side > 0) {
+        drawing.add(RectItem{card, 12, tintOfSide(side)}, subject);
+    }
+    const double width = boxOf(context.measure, text).width + 12;
+    const Rect plate{text.at.x - width / 2, card.y + card.height - 3, width, 15};
+    drawing.add(RectItem{plate, 7.5, {Ink::Panel}, true, {Ink::Bad, 1}, true}, subject);
+    drawing.add(std::move(text), subject);
+}
+
+} // namespace
+
+Exchanges exchangesAt(const trace::Trace* trace, EventId at, const TopologyLayout& layout)
+{
+    using trace::Kind;
+    Exchanges found;
+    const auto last = trace != nullptr ? std::min(at.value, trace->size()) : 0;
+    auto missing = layout.crowdCount > 0 ? std::size_t{1} : layout.clients.size();
+    for (auto id = last; id > 0 && last - id < mostSearchedForClients && missing > 0; --id) {
+        const auto& event = (*trace)[EventId(id)];
+        if (!isClient(event.node) || !layout.clients.contains(event.node)
+            || (event.kind != Kind::Request && event.kind != Kind::Reply
+                && event.kind != Kind::Send)) {
+            continue;
+        }
+        const auto card = layout.crowdCount > 0 ? layout.clients.begin()->first : event.node;
+        auto& exchange = found.try_emplace(card, Exchange{event.node}).first->second;
+        if (exchange.client != event.node || exchange.request) {
+            continue;
+        }
+        if (event.kind == Kind::Reply) {
+            if (!exchange.reply) {
+                exchange.reply = EventId(id);
+                exchange.answered = event.payload ? event.peer : NodeId{};
+            }
+            continue;
+        }
+        exchange.asked = exchange.asked ? exchange.asked : event.peer;
+        if (event.kind == Kind::Request) {
+            exchange.request = EventId(id);
+            --missing;
+        }
+    }
+    // A client that only sets the nodes up sends messages, but no request that could end.
+    if (last <= mostSearchedForClients) {
+        std::erase_if(found,
+                      [](const auto& each) { return !each.second.request && !each.second.reply; });
+    }
+    return found;
+}
+
+void drawClients(Drawing& drawing, const CardContext& context, const TopologyLayout& layout,
+                 const trace::Trace* trace, const Exchanges& exchanges, const Sides& sides)
+{
+    const auto& words = context.options.words;
+    for (const auto& [client, rect] : layout.clients) {
+        Label asked;
+        const auto& staging = stagingOf(words);
+        Label told{staging.nodeNames.contains(client) ? "" : words.said("client"), Ink::Faint};
+        if (layout.crowdCount > 0
+            && RequestStatuses(context.about, trace, context.state.event, context.state.now)
+                   .isUnderLoad()) {
+            told = {words.said("send many requests"), Ink::Muted};
+        } else if (const auto found = exchanges.find(client); found != exchanges.end()
+                   && (!found->second.request
+                       || staging.showsMessage(*trace, found->second.request))) {
+            const auto& exchange = found->second;
+            asked = exchange.request ? labelOf(*trace, exchange.request, words) : Label{};
+            asked.ink = inkNamedBy(asked.text).value_or(Ink::Text);
+            told = toldIn(exchange, *trace, words);
+        } else if (layout.crowdCount > 0) {
+            told = {};
+        }
+        if (layout.crowdCount > 0) {
+            const Subject crowd{Subject::Kind::Bundle, {}, client, {}, layout.crowdCount};
+            drawClientCard(drawing, context, rect, crowd,
+                           fill(words.clients, {grouped(layout.crowdCount)}), asked, told);
+            return;
+        }
+        const Subject subject{Subject::Kind::Node, {}, client};
+        drawCardHalo(drawing, context, client, rect, subject);
+        drawClientCard(drawing, context, rect, subject, context.about.nameOf(client), asked, told);
+        if (sides.contains(client)) {
+            drawClientsSide(drawing, context, rect, subject, sides);
+        }
+    }
+}
+
+} // namespace lightcone::picture

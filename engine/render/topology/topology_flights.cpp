@@ -1,0 +1,472 @@
+#include "engine/render/topology/topology_labels.h"
+#include "engine/render/topology/topology_load.h"
+#include "engine/render/topology/topology_pill.h"
+#include "engine/render/topology/topology_wires.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/late_record.h"
+#include "engine/trace/logged.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <list>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace lightcone::picture {
+
+namespace {
+
+constexpr std::size_t mostNamed = 16; ///< with more messages than this, they are drawn as dots
+constexpr std::size_t mostNamedOnLink = 4; ///< the same for one link
+constexpr double farthest = 60; ///< from a label to its message
+constexpr double dotStep = 4; ///< dots that are nearer to each other than this become one
+constexpr std::size_t mostRead = 200; ///< with more messages, all of one type look alike
+constexpr std::size_t mostEnded = 6;
+
+/// Deliver or Drop; nothing if the next events up to `last` do not tell.
+std::optional<trace::Kind> endOfMessage(const trace::Trace& trace, EventId send, std::uint64_t last)
+{
+    constexpr std::uint64_t mostLater = 20'000;
+    for (auto id = send.value + 1; id <= std::min(last, send.value + mostLater); ++id) {
+        const auto& event = trace[EventId(id)];
+        if (event.cause == send
+            && (event.kind == trace::Kind::Deliver || trace::isLostMessage(event))) {
+            return event.kind;
+        }
+    }
+    return std::nullopt;
+}
+
+/// How far a message under way has come, from 0 to 1. Held ones wait in the middle.
+double shareOf(const trace::Flight& flight, Instant now)
+{
+    const auto whole = static_cast<double>((flight.due - flight.sent).count());
+    const auto gone = static_cast<double>((now - flight.sent).count());
+    return flight.held ? 0.5 : whole > 0 ? std::clamp(gone / whole, 0.0, 1.0) : 1.0;
+}
+
+/// Many messages from one node to another: dots that stream along the link. Dots at the same place
+/// become one, so that thousands cost no more than a few hundred.
+class Stream
+{
+public:
+    explicit Stream(Wire wire)
+        : m_wire(std::move(wire))
+        , m_length(m_wire.length())
+        , m_dots(rows * (static_cast<std::size_t>(m_length / dotStep) + 1))
+    {
+    }
+
+    void add(const trace::Flight& flight, double share, const RequestStatus& status)
+    {
+        const auto row = static_cast<std::size_t>(flight.message.value) % rows;
+        const auto place = static_cast<std::size_t>(share * m_length / dotStep) * rows + row;
+        auto& dot = m_dots[std::min(place, m_dots.size() - 1)];
+        ++m_messages;
+        // The worst of several requests is visible.
+        if (!dot.message || weight(status) > weight(dot.status)) {
+            dot = {flight.message, share, status};
+        }
+    }
+
+    void draw(Wiring& wiring, NodeId from, NodeId to) const
+    {
+        // Both directions keep to their right, so that requests and answers do not mix.
+        const Point side{-m_wire.direction().y, m_wire.direction().x};
+        for (std::size_t i = 0; i < m_dots.size(); ++i) {
+            const auto& [message, share, status] = m_dots[i];
+            if (!message) {
+                continue;
+            }
+            const double away = 3.5 + 4 * static_cast<double>(i % rows);
+            auto at = m_wire.at(share);
+            at = {at.x + side.x * away, at.y + side.y * away};
+            const Subject subject{Subject::Kind::Flight, message, from, to};
+            if (status.kind == RequestStatus::Kind::Refused) {
+                addFlightPart(wiring.drawing, MarkItem{Mark::Death, at, 9, Ink::Bad}, subject,
+                              FlightPart::Dot);
+                continue;
+            }
+            const double usual = status.ink == Ink::Bad ? 4.5
+                : status.ink == Ink::Cursor             ? 3.8
+                                                        : 3.2;
+            const double radius = m_messages <= mostNamedOnLink ? usual * 1.4 : usual;
+            addFlightPart(wiring.drawing, EllipseItem{at, radius, radius, {status.ink}}, subject,
+                          FlightPart::Dot);
+        }
+    }
+
+private:
+    static constexpr std::size_t rows = 3;
+
+    struct Dot
+    {
+        EventId message{};
+        double share = 0;
+        RequestStatus status{};
+    };
+
+    static int weight(const RequestStatus& status)
+    {
+        return status.kind == RequestStatus::Kind::Refused ? 3
+            : status.ink == Ink::Bad                       ? 2
+            : status.ink == Ink::Cursor                    ? 1
+                                                           : 0;
+    }
+
+    Wire m_wire;
+    double m_length;
+    std::vector<Dot> m_dots;
+    std::size_t m_messages = 0;
+};
+
+/// Draws all messages under way.
+class Flights
+{
+public:
+    explicit Flights(Wiring& wiring)
+        : m_wiring(wiring)
+        , m_options(wiring.context.options)
+        , m_light(wiring.context.light)
+        , m_moment(m_options.momentOfMessages(wiring.context.state))
+        , m_requestStatuses(wiring.context.about, wiring.trace, m_moment.event, m_moment.now)
+    {
+    }
+
+    void draw()
+    {
+        const auto first = m_wiring.drawing.items.size();
+        auto sights = sightsOutsideStreams();
+        addEnded(sights);
+        for (const auto& [ends, stream] : m_streams) {
+            stream.draw(m_wiring, ends.first, ends.second);
+        }
+        if (m_light.isOn()) {
+            dimFrom(m_wiring.drawing, first);
+        }
+        name(sights);
+        // All tails are drawn before all heads, so that no tail crosses a label.
+        for (const auto& sight : sights) {
+            drawTail(sight);
+        }
+        // And all dots before all labels.
+        const auto places = placesFor(sights);
+        std::vector<std::pair<const Sight*, Rect>> labels;
+        for (std::size_t i = 0; i < sights.size(); ++i) {
+            const auto& sight = sights[i];
+            if (const auto room = i < places.size() ? roomFor(sight, places[i]) : std::nullopt) {
+                labels.emplace_back(&sight, *room);
+            } else {
+                drawDot(sight);
+            }
+        }
+        for (const auto& [sight, room] : labels) {
+            drawLabel(*sight, room);
+        }
+    }
+
+private:
+    /// A message under way: its way, its position and its appearance.
+    struct Sight
+    {
+        const trace::Flight* flight;
+        Wire wire;
+        Label label;
+        double share = 0; ///< of its way
+        Point at{};
+        TextItem words{}; ///< empty for a dot
+        double width = 10;
+        bool hasEnded = false;
+
+        [[nodiscard]] bool isRoutine() const { return label.voice == node::Voice::Routine; }
+    };
+
+    /// Puts the messages of busy links into streams, and returns the others.
+    std::vector<Sight> sightsOutsideStreams()
+    {
+        const auto& flights = m_wiring.context.state.flights;
+        std::map<Pair, std::size_t> onLink;
+        for (const auto& flight : flights) {
+            ++onLink[linkOf(flight)];
+        }
+        const bool load = m_requestStatuses.isUnderLoad();
+        std::vector<Sight> sights;
+        const bool isLog = trace::capabilitiesOf(m_wiring.context.about).readsLines;
+        for (const auto& flight : flights) {
+            // A log that lacks an arrival does not say that the message is still on its way.
+            if (isLog && flight.due == Instant::max()
+                && flight.message != m_wiring.context.state.event) {
+                continue;
+            }
+            const bool busy = !flight.held && !isEmphasised(flight)
+                && (onLink[linkOf(flight)] > mostNamedOnLink
+                    || (load && m_requestStatuses.of(flight).has_value()));
+            if (busy) {
+                stream(flight);
+            } else if (auto wire = m_wiring.wire(flight.from, flight.to)) {
+                sights.push_back(
+                    {&flight, std::move(*wire), labelFor(flight), shareOf(flight, m_moment.now)});
+            }
+        }
+        return sights;
+    }
+
+    /// A message that a text is about stays: at its receiver's door, or where it was lost.
+    void addEnded(std::vector<Sight>& sights)
+    {
+        const auto* trace = m_wiring.trace;
+        const auto& state = m_wiring.context.state;
+        const auto last = trace != nullptr ? std::min(state.event.value, trace->size()) : 0;
+        for (const auto id : m_options.lit.messages) {
+            if (!id || id.value > last || (*trace)[id].kind != trace::Kind::Send
+                || m_ended.size() >= mostEnded
+                || !stagingOf(m_options.words).showsMessage(*trace, id)
+                || std::ranges::count(state.flights, id, &trace::Flight::message) > 0) {
+                continue;
+            }
+            const auto& sent = (*trace)[id];
+            const auto end = endOfMessage(*trace, id, last);
+            auto wire = m_wiring.wire(sent.node, sent.peer);
+            if (!end || !wire) {
+                continue;
+            }
+            const bool lost = *end == trace::Kind::Drop;
+            auto& flight = m_ended.emplace_back(trace::Flight{id, sent.node, sent.peer});
+            flight.held = lost; // it looks the same: dashed, and without a tail
+            auto label = labelOf(*trace, id, m_options.words);
+            sights.push_back({&flight, std::move(*wire),
+                              lost ? Label{"× " + label.text, Ink::Bad} : label, lost ? 0.5 : 1.0});
+            sights.back().hasEnded = true;
+        }
+    }
+
+    /// Heartbeats pile up on a link that holds them, so only one on each is named. None is, if so
+    /// many links hold some that their names would hide the other messages.
+    static std::set<Pair> stalledLinks(const std::vector<Sight>& sights)
+    {
+        constexpr std::size_t mostStalled = 3;
+        std::set<Pair> links;
+        for (const auto& sight : sights) {
+            if (sight.isRoutine() && sight.flight->held) {
+                links.insert({sight.flight->from, sight.flight->to});
+            }
+        }
+        return links.size() <= mostStalled ? links : std::set<Pair>();
+    }
+
+    /// Gives words to the messages that get some, and puts them first: emphasised ones before
+    /// others.
+    void name(std::vector<Sight>& sights) const
+    {
+        const auto telling = std::ranges::count(sights, false, &Sight::isRoutine);
+        const bool few = static_cast<std::size_t>(telling) <= mostNamed
+            && m_wiring.context.state.flights.size() <= mostRead
+            && m_wiring.layout.size != CardSize::Small;
+        const auto& measure = m_wiring.context.measure;
+        std::set<std::string> said;
+        auto stalled = stalledLinks(sights);
+        for (auto& sight : sights) {
+            const bool emphasised = isEmphasised(*sight.flight);
+            const bool tells = !sight.isRoutine()
+                || (sight.flight->held
+                    && stalled.erase({sight.flight->from, sight.flight->to}) > 0);
+            if (emphasised || (few && tells)) {
+                // Equal messages say their details once.
+                const bool whole = emphasised && said.insert(sight.label.text).second;
+                sight.words = pillText(measure, sight.label, whole);
+                sight.width = boxOf(measure, sight.words).width + 16;
+            }
+            // It begins and ends beside the cards, not on them.
+            const auto ahead = sight.wire.direction();
+            const double height = sight.words.text.empty() ? sight.width : pillHeight;
+            const double inset = std::min(sight.width / std::max(0.01, std::abs(ahead.x)),
+                                          height / std::max(0.01, std::abs(ahead.y)));
+            const double lost = std::min(1.0, inset / sight.wire.length());
+            sight.share = lost / 2 + sight.share * (1 - lost);
+            sight.at = sight.wire.at(sight.share);
+        }
+        std::ranges::stable_sort(sights, {}, [this](const Sight& sight) {
+            return sight.words.text.empty() ? 2 : isEmphasised(*sight.flight) ? 0 : 1;
+        });
+    }
+
+    [[nodiscard]] Pair linkOf(const trace::Flight& flight) const
+    {
+        return pairOf(m_wiring.standIn(flight.from), m_wiring.standIn(flight.to));
+    }
+
+    [[nodiscard]] bool isHovered(const trace::Flight& flight) const
+    {
+        return m_options.hovered.kind == Subject::Kind::Flight
+            && m_options.hovered.event == flight.message;
+    }
+
+    [[nodiscard]] bool isEmphasised(const trace::Flight& flight) const
+    {
+        return isHovered(flight) || m_light.message(flight.message);
+    }
+
+    [[nodiscard]] Label read(const trace::Flight& flight) const
+    {
+        const auto* trace = m_wiring.trace;
+        if (!flight.payload) {
+            return {"?", Ink::Muted};
+        }
+        const bool recorded = trace != nullptr && flight.message
+            && flight.message.value <= trace->size()
+            && ((*trace)[flight.message].kind == trace::Kind::Send
+                || (*trace)[flight.message].kind == trace::Kind::Duplicate);
+        return recorded
+            ? labelOf(*trace, flight.message, m_options.words)
+            : labelOf(m_wiring.context.about, *flight.payload, flight.channel, m_options.words);
+    }
+
+    Label labelFor(const trace::Flight& flight)
+    {
+        if (m_wiring.context.state.flights.size() <= mostRead || !flight.payload
+            || isEmphasised(flight)) {
+            return read(flight);
+        }
+        const auto [known, isNew] =
+            m_inks.try_emplace({flight.payload->shape().get(), flight.payload->tag()});
+        if (isNew) {
+            // One refusal must not make all messages of its type red.
+            const auto label = read(flight);
+            known->second = label.voice == node::Voice::Plain ? label.ink : Ink::Muted;
+        }
+        return {{}, known->second};
+    }
+
+    void stream(const trace::Flight& flight)
+    {
+        const std::pair ends(m_wiring.standIn(flight.from), m_wiring.standIn(flight.to));
+        auto known = m_streams.find(ends);
+        if (known == m_streams.end()) {
+            auto wire = m_wiring.wire(ends.first, ends.second);
+            if (!wire) {
+                return;
+            }
+            known = m_streams.emplace(ends, Stream(std::move(*wire))).first;
+        }
+        const auto status = m_requestStatuses.of(flight);
+        known->second.add(flight, shareOf(flight, m_moment.now),
+                          status ? *status
+                                 : RequestStatus{RequestStatus::Kind::Waits, labelFor(flight).ink});
+    }
+
+    [[nodiscard]] static Subject subjectOf(const Sight& sight)
+    {
+        const auto& flight = *sight.flight;
+        return {sight.hasEnded ? Subject::Kind::Message : Subject::Kind::Flight, flight.message,
+                flight.from, flight.to};
+    }
+
+    void add(const Sight& sight, Shape shape, FlightPart part)
+    {
+        addFlightPart(m_wiring.drawing, std::move(shape), subjectOf(sight), part);
+    }
+
+    void drawTail(const Sight& sight)
+    {
+        if (sight.flight->held || (sight.isRoutine() && sight.words.text.empty())) {
+            return;
+        }
+        const double behind = (sight.width / 2 + 26) / sight.wire.length();
+        const bool quiet = m_light.isOn() && !isEmphasised(*sight.flight);
+        add(sight,
+            LineItem{sight.wire.at(sight.share - behind),
+                     sight.at,
+                     {sight.label.ink, 3, Dash::Solid, quiet ? 0.3 : 0.55}},
+            FlightPart::Tail);
+    }
+
+    /// Positions for the labelled messages. These precede the dots in `sights`.
+    [[nodiscard]] std::vector<Rect> placesFor(const std::vector<Sight>& sights) const
+    {
+        std::vector<MovingLabel> labels;
+        for (const auto& sight : sights) {
+            if (!sight.words.text.empty()) {
+                labels.push_back({sight.at, sight.wire.points.back(), sight.width, pillHeight});
+            }
+        }
+        return pushedApart(labels, m_wiring.obstacles, m_options.width, m_options.height);
+    }
+
+    /// Finds a free place for a label: the wanted one if possible. Nothing if there is no room.
+    std::optional<Rect> roomFor(const Sight& sight, const Rect& place)
+    {
+        const double away =
+            std::hypot(place.centre().x - sight.at.x, place.centre().y - sight.at.y);
+        if (away < farthest && m_wiring.take(place)) {
+            return place;
+        }
+        return m_wiring.takeNear(sight.at, sight.width, pillHeight,
+                                 isEmphasised(*sight.flight) ? 3 * farthest : farthest);
+    }
+
+    void drawDot(const Sight& sight)
+    {
+        const bool held = sight.flight->held;
+        const auto ink = sight.label.ink;
+        const double radius = sight.isRoutine() ? 3 : 5;
+        const bool faint = sight.isRoutine() || (m_light.isOn() && !isEmphasised(*sight.flight));
+        add(sight,
+            EllipseItem{sight.at,
+                        radius,
+                        radius,
+                        {held ? Ink::Panel : ink, faint ? 0.55 : 1.0},
+                        true,
+                        {ink, 1.6},
+                        held},
+            FlightPart::Dot);
+    }
+
+    void drawLabel(const Sight& sight, const Rect& rect)
+    {
+        const auto& flight = *sight.flight;
+        const bool emphasised = isEmphasised(flight);
+        const auto ink = sight.label.ink;
+        const double radius = pillHeight / 2;
+        if (emphasised) {
+            const Stroke glow{Ink::Cursor, m_light.message(flight.message) ? 3 : 1.6, Dash::Solid,
+                              0.6};
+            add(sight, RectItem{rect.grown(1.5), radius + 1.5, {}, false, glow, true},
+                FlightPart::Glow);
+        }
+        // While other elements are highlighted, a message is only an outline.
+        const bool outlined = flight.held || (m_light.isOn() && !emphasised);
+        add(sight,
+            RectItem{rect,
+                     radius,
+                     {outlined ? Ink::Panel : ink},
+                     true,
+                     {ink, 1.2, flight.held ? Dash::Dashed : Dash::Solid},
+                     outlined},
+            FlightPart::Pill);
+        auto words = sight.words;
+        words.at = {rect.centre().x, rect.centre().y + 0.35 * words.size};
+        words.ink = outlined ? ink : Ink::Panel;
+        add(sight, std::move(words), FlightPart::Text);
+    }
+
+    Wiring& m_wiring;
+    const TopologyOptions& m_options;
+    const Light& m_light;
+    Replay m_moment;
+    RequestStatuses m_requestStatuses;
+    std::list<trace::Flight> m_ended{};
+    std::map<std::pair<const describe::Shape*, std::uint16_t>, Ink> m_inks{};
+    std::map<std::pair<NodeId, NodeId>, Stream> m_streams{};
+};
+
+} // namespace
+
+void drawFlights(Wiring& wiring)
+{
+    Flights(wiring).draw();
+}
+
+} // namespace lightcone::picture

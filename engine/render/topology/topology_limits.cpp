@@ -1,0 +1,75 @@
+#include "engine/render/drawing/utilisation.h"
+#include "engine/render/topology/topology_card.h"
+#include "engine/render/topology/topology_wires.h"
+
+#include <set>
+
+namespace lightcone::picture {
+namespace {
+
+/// Above or below the node's card. A bar at its lower edge shows `share`.
+void addLimitBadge(Drawing& badges, Wiring& wiring, NodeId node, std::string text, Ink ink,
+                   double share)
+{
+    constexpr double type = 10;
+    constexpr double height = 15;
+    const auto* card = wiring.layout.find(wiring.standIn(node));
+    if (card == nullptr) {
+        return;
+    }
+    if (wiring.layout.folded.contains(node)) {
+        text = fill(wiring.context.options.words.said("one of them: {}"), {text});
+    }
+    const double width = wiring.context.measure.width(text, Typeface::UiBold, type) + 12;
+    const double x = card->x + card->width / 2;
+    auto rect = wiring.takeNear({x, card->y - height + 2}, width, height, 10);
+    rect =
+        rect ? rect : wiring.takeNear({x, card->y + card->height + height - 2}, width, height, 60);
+    if (!rect) {
+        return;
+    }
+    const Subject subject{Subject::Kind::Node, {}, node};
+    badges.add(RectItem{*rect, 4, {Ink::Panel}, true, {ink, 1}, true}, subject);
+    badges.add(RectItem{{rect->x + 2, rect->y + height - 2, (width - 4) * share, 2}, 0, {ink}},
+               subject);
+    badges.add(TextItem{{rect->x + 6, rect->y + 11}, std::move(text), ink, type, Typeface::UiBold},
+               subject);
+}
+
+} // namespace
+
+Drawing drawLimits(Wiring& wiring)
+{
+    Drawing badges;
+    const auto& context = wiring.context;
+    const auto& words = context.options.words;
+    if (wiring.trace == nullptr || !stagingOf(words).shows("faults")) {
+        return badges;
+    }
+    auto slowed = slowedNodesAt(*wiring.trace, context.state.event);
+    std::set<NodeId> labelled; // A card names only its busiest resource.
+    for (const auto& busy : trace::utilisationAt(*wiring.trace, context.state.event)) {
+        const auto* state = context.state.node(busy.node);
+        if (state != nullptr && state->life != trace::Life::Up) {
+            continue;
+        }
+        const double share = busy.percent / 100.0;
+        const auto wire = busy.peer ? wiring.wire(busy.node, busy.peer) : std::nullopt;
+        for (std::size_t i = 1; wire && i < wire->points.size(); ++i) {
+            wiring.drawing.add(LineItem{
+                wire->points[i - 1], wire->points[i], {Ink::Cursor, 7 * share, Dash::Solid, 0.35}});
+        }
+        if (!isClient(busy.node) && labelled.insert(wiring.standIn(busy.node)).second) {
+            const bool isSlowed =
+                busy.resource == trace::Resource::Cpu && slowed.erase(busy.node) > 0;
+            addLimitBadge(badges, wiring, busy.node, utilisationText(context.about, busy, words),
+                          isSlowed ? Ink::Bad : Ink::Cursor, share);
+        }
+    }
+    for (const auto node : slowed) {
+        addLimitBadge(badges, wiring, node, words.said("slow processor"), Ink::Bad, 0);
+    }
+    return badges;
+}
+
+} // namespace lightcone::picture

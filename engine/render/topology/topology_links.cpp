@@ -1,0 +1,385 @@
+#include "engine/render/topology/topology_wires.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <vector>
+
+namespace lightcone::picture {
+
+namespace {
+
+constexpr std::size_t mostMeshNodes = 9; ///< up to this number of nodes, all links are drawn
+constexpr std::size_t mostLinedNodes = 40; ///< and up to this number the ways of data
+constexpr std::size_t manyLinks = 16; ///< more are drawn lighter
+constexpr std::size_t mostLabelledLinks = 5; ///< of more, only the one under the pointer has words
+
+/// What is known of the link between two nodes. Index 0 is the direction from the first of its
+/// Pair.
+struct LinkFacts
+{
+    std::array<const trace::LinkState*, 2> states{};
+    std::array<bool, 2> carries{}; ///< data takes this way
+
+    [[nodiscard]] bool isCut(std::size_t way) const
+    {
+        return states[way] != nullptr && states[way]->cut;
+    }
+    [[nodiscard]] bool isChanged() const
+    {
+        return std::ranges::any_of(
+            states, [](const auto* state) { return state != nullptr && !state->model.empty(); });
+    }
+};
+
+/// Collects the links that are drawn.
+class LinkFinder
+{
+public:
+    explicit LinkFinder(const Wiring& wiring)
+        : m_wiring(wiring)
+        , m_context(wiring.context)
+        , m_members(wiring.context.about.members)
+        , m_inTiers(layoutOf(wiring.context.about) == node::Layout::Tiers)
+    {
+    }
+
+    std::map<Pair, LinkFacts> find(const Exchanges& exchanges)
+    {
+        const bool showsLinks = stagingOf(m_context.options.words).shows("links");
+        if (showsLinks && m_members.size() <= mostLinedNodes && !byCard() && m_inTiers
+            && !byOrder()) {
+            byTiers();
+        }
+        if (showsLinks && m_members.size() <= mostMeshNodes) {
+            quietLinks();
+        }
+        ofClients(exchanges);
+        for (const auto& link : m_context.state.links) {
+            const auto pair = pairOf(link.from, link.to);
+            if (!isClient(pair.first) && m_wiring.standIn(pair.second) == pair.second) {
+                m_links[pair].states[link.from == pair.first ? 0 : 1] = &link;
+            }
+        }
+        for (const auto& [a, b] : m_context.light.links()) {
+            m_links[pairOf(m_wiring.standIn(a), m_wiring.standIn(b))];
+        }
+        return std::move(m_links);
+    }
+
+private:
+    void way(NodeId from, NodeId to)
+    {
+        if (from != to && hasStarted(from) && hasStarted(to)) {
+            m_links[pairOf(from, to)].carries[from < to ? 0 : 1] = true;
+        }
+    }
+
+    [[nodiscard]] bool hasStarted(NodeId id) const
+    {
+        const auto member = std::ranges::find(m_members, id, &node::Member::id);
+        const auto* node =
+            member != m_members.end() && member->spare ? m_context.state.node(id) : nullptr;
+        return member == m_members.end() || !member->spare
+            || (node != nullptr && node->life != trace::Life::NotStarted);
+    }
+
+    [[nodiscard]] std::vector<NodeId> membersWhere(const std::string& condition,
+                                                   NodeId other = {}) const
+    {
+        std::vector<NodeId> nodes;
+        for (const auto& member : m_members) {
+            const auto* node = m_context.state.node(member.id);
+            if (Scope(m_context.about, node != nullptr ? &node->state : nullptr, member.id)
+                    .holdsAbout(condition, other)) {
+                nodes.push_back(member.id);
+            }
+        }
+        return nodes;
+    }
+
+    /// Adds the ways that the card names. Returns whether it names any for these parameters.
+    bool byCard()
+    {
+        const Scope parameters(m_context.about, &m_context.about.parameters);
+        bool named = false;
+        for (const auto& line : m_context.about.card.pictures.lines) {
+            if (!parameters.holds(line.when)) {
+                continue;
+            }
+            named = true;
+            if (m_context.covers(line.from) || m_context.covers(line.to)) {
+                continue;
+            }
+            for (const auto from : membersWhere(line.from)) {
+                for (const auto to : membersWhere(line.to, from)) {
+                    way(from, to);
+                }
+            }
+        }
+        return named;
+    }
+
+    /// Adds the chain that the node with the newest epoch knows. Returns whether any knows one.
+    bool byOrder()
+    {
+        using describe::Facet;
+        const describe::Value* newest = nullptr;
+        std::uint64_t newestEpoch = 0;
+        for (const auto& node : m_context.state.nodes) {
+            if (!node.state.exists() || elementsOf(node.state.findFacet(Facet::Order)).empty()) {
+                continue;
+            }
+            const auto epoch = numberIn(node.state.findFacet(Facet::Epoch)).value_or(0);
+            if (newest == nullptr || epoch > newestEpoch) {
+                newest = &node.state;
+                newestEpoch = epoch;
+            }
+        }
+        if (newest == nullptr || m_context.covers(*newest, Facet::Order)
+            || m_context.covers(*newest, Facet::Role)) {
+            return newest != nullptr;
+        }
+        NodeId before{};
+        for (const auto& each : elementsOf(newest->findFacet(Facet::Order))) {
+            if (each.exists() && each.kind() == describe::ShapeKind::Node) {
+                way(before ? before : each.asNode(), each.asNode());
+                before = each.asNode();
+            }
+        }
+        return true;
+    }
+
+    void byTiers()
+    {
+        for (const auto& from : m_members) {
+            for (const auto& to : m_members) {
+                if (from.tier + 1 == to.tier) {
+                    way(from.id, to.id);
+                }
+            }
+        }
+    }
+
+    /// All links of a ring. In tiers, those of a node beside the way of data to other roles.
+    void quietLinks()
+    {
+        std::set<NodeId> onAWay;
+        for (const auto& [pair, facts] : m_links) {
+            onAWay.insert({pair.first, pair.second});
+        }
+        for (const auto& a : m_members) {
+            for (const auto& b : m_members) {
+                const bool wanted =
+                    m_inTiers ? !onAWay.contains(a.id) && a.role != b.role : a.id < b.id;
+                if (wanted && hasStarted(a.id) && hasStarted(b.id)) {
+                    m_links[pairOf(a.id, b.id)];
+                }
+            }
+        }
+    }
+
+    void ofClients(const Exchanges& exchanges)
+    {
+        for (const auto& [client, exchange] : exchanges) {
+            if (exchange.asked) {
+                way(client, exchange.asked);
+            }
+            if (exchange.answered) {
+                way(exchange.answered, client);
+            }
+        }
+        if (m_wiring.layout.crowdCount == 0 || m_members.size() > mostLinedNodes) {
+            return;
+        }
+        std::set<NodeId> asked;
+        for (const auto& flight : m_context.state.flights) {
+            if (isClient(flight.from)) {
+                asked.insert(flight.to);
+            }
+        }
+        for (const auto& member : m_members) {
+            if (asked.contains(member.id)
+                || (m_inTiers && member.tier == 0 && member.takesRequests)) {
+                way(m_wiring.layout.clients.begin()->first, member.id);
+            }
+        }
+    }
+
+    const Wiring& m_wiring;
+    const CardContext& m_context;
+    const std::vector<node::Member>& m_members;
+    bool m_inTiers;
+    std::map<Pair, LinkFacts> m_links{};
+};
+
+/// Draws the link between two nodes.
+class DrawnLink
+{
+public:
+    DrawnLink(Wiring& wiring, const Pair& pair, const LinkFacts& facts, Wire wire)
+        : m_wiring(wiring)
+        , m_facts(facts)
+        , m_wire(std::move(wire))
+        , m_subject{Subject::Kind::Link, {}, pair.first, pair.second}
+        , m_isDead(isDown(pair.first) || isDown(pair.second))
+    {
+    }
+
+    void draw(bool amongMany)
+    {
+        const auto& hovered = m_wiring.context.options.hovered;
+        const bool lit = m_wiring.context.light.link(m_subject.node, m_subject.peer);
+        if (lit || hovered == m_subject) {
+            line(m_wire, {Ink::Cursor, 5, Dash::Solid, 0.3});
+        }
+        const Stroke cut{Ink::Bad, 1.5, Dash::Dashed, m_isDead ? 0.5 : 1.0};
+        const Stroke way{Ink::Faint, amongMany ? 1.1 : 1.4, Dash::Solid, amongMany ? 0.55 : 0.7};
+        if (m_facts.isCut(0) && m_facts.isCut(1)) {
+            line(m_wire, cut);
+            scissors();
+        } else if (m_facts.isCut(0) || m_facts.isCut(1)) {
+            line(shifted(3.5), m_facts.isCut(0) ? cut : way, {true, false});
+            line(shifted(-3.5), m_facts.isCut(1) ? cut : way, {false, true});
+            scissors();
+        } else if (m_isDead) {
+            line(m_wire, {Ink::Faint, 1, Dash::Dashed, 0.3});
+        } else if (m_facts.isChanged()) {
+            line(m_wire, {Ink::Strong, 1.1, Dash::Dotted, amongMany ? 0.5 : 1.0},
+                 amongMany ? std::array<bool, 2>{} : m_facts.carries);
+        } else if (m_facts.carries[0] || m_facts.carries[1]) {
+            line(m_wire, way, m_facts.carries);
+        } else {
+            line(m_wire, {Ink::Faint, 1, Dash::Solid, amongMany ? 0.16 : 0.25});
+        }
+    }
+
+    /// Labels a changed link if there is room; otherwise only marks it.
+    void label(bool amongMany)
+    {
+        const auto& options = m_wiring.context.options;
+        if ((amongMany && options.hovered != m_subject)
+            || !stagingOf(options.words).shows("faults")) {
+            return;
+        }
+        std::string text;
+        for (const auto* state : m_facts.states) {
+            const auto model = state != nullptr ? m_wiring.context.options.words.said(state->model)
+                                                : std::string();
+            if (!model.empty() && model != text) {
+                text += (text.empty() ? "" : " / ") + model;
+            }
+        }
+        if (text.empty()) {
+            return;
+        }
+        const double width = m_wiring.context.measure.width(text, Typeface::Ui, 10);
+        if (m_facts.isCut(0) && m_facts.isCut(1)) { // the scissors are its mark
+            if (const auto plate = takePlace(width + 14, 16)) {
+                add(RectItem{*plate, 8, {Ink::Panel}, true, {Ink::Bad, 1}, true});
+                add(TextItem{{plate->x + 7, plate->y + 11.5}, text, Ink::Bad, 10});
+            }
+        } else if (const auto plate = takePlace(width + 27, 16)) {
+            add(RectItem{*plate, 8, {Ink::Panel}, true, {Ink::Strong, 1}, true});
+            add(MarkItem{Mark::Link, {plate->x + 10, plate->y + 8}, 12, Ink::Strong});
+            add(TextItem{{plate->x + 20, plate->y + 11.5}, text, Ink::Strong, 10});
+        } else if (const auto spot = takePlace(14, 14)) {
+            add(MarkItem{Mark::Link, spot->centre(), 13, Ink::Strong});
+        }
+    }
+
+private:
+    void add(Shape shape) { m_wiring.drawing.add(std::move(shape), m_subject); }
+
+    /// `arrows`: at its end, and at its start.
+    void line(const Wire& wire, const Stroke& stroke, std::array<bool, 2> arrows = {})
+    {
+        auto points = wire.points;
+        if (points.size() == 2 && !(arrows[0] && arrows[1])) {
+            return add(LineItem{points[arrows[1] ? 1 : 0], points[arrows[1] ? 0 : 1], stroke,
+                                arrows[0] || arrows[1]});
+        }
+        if (points.size() == 2) {
+            add(LineItem{wire.at(0.5), points[1], stroke, true});
+            return add(LineItem{wire.at(0.5), points[0], stroke, true});
+        }
+        if (arrows[0]) {
+            add(LineItem{points[points.size() - 3], points.back(), stroke, true});
+            points.resize(points.size() - 2);
+        }
+        if (arrows[1]) {
+            add(LineItem{points[2], points[0], stroke, true});
+            points.erase(points.begin(), points.begin() + 2);
+        }
+        add(PathItem{std::move(points), stroke});
+    }
+
+    [[nodiscard]] Wire shifted(double aside) const
+    {
+        auto wire = m_wire;
+        const auto ahead = wire.direction();
+        for (auto& point : wire.points) {
+            point = {point.x - ahead.y * aside, point.y + ahead.x * aside};
+        }
+        return wire;
+    }
+
+    [[nodiscard]] bool isDown(NodeId id) const
+    {
+        const auto* node = m_wiring.context.state.node(id);
+        return node != nullptr && node->life == trace::Life::Crashed;
+    }
+
+    /// A free place on the link, so that the marks of links that cross do not hide each other.
+    std::optional<Rect> takePlace(double width, double height)
+    {
+        for (const double share : {0.5, 0.38, 0.62, 0.26, 0.74}) {
+            const auto at = m_wire.at(share);
+            const Rect rect{at.x - width / 2, at.y - height / 2, width, height};
+            if (m_wiring.take(rect)) {
+                return rect;
+            }
+        }
+        return std::nullopt;
+    }
+
+    void scissors()
+    {
+        const auto place = takePlace(18, 18);
+        add(MarkItem{Mark::Cut, place ? place->centre() : m_wire.at(0.5), 18, Ink::Bad});
+    }
+
+    Wiring& m_wiring;
+    LinkFacts m_facts;
+    Wire m_wire;
+    Subject m_subject;
+    bool m_isDead;
+};
+
+} // namespace
+
+void drawLinks(Wiring& wiring, const Exchanges& exchanges)
+{
+    const auto& sides = wiring.sides;
+    std::vector<DrawnLink> links;
+    std::size_t changed = 0;
+    for (const auto& [pair, facts] : LinkFinder(wiring).find(exchanges)) {
+        changed += facts.isChanged() ? 1 : 0;
+        // The wall stands for the links that it cuts.
+        const auto one = sides.find(pair.first);
+        const auto other = sides.find(pair.second);
+        const bool walled = !sides.empty() && facts.isCut(0) && facts.isCut(1)
+            && (one == sides.end() || other == sides.end() || one->second != other->second);
+        if (auto wire = walled ? std::nullopt : wiring.wire(pair.first, pair.second)) {
+            links.emplace_back(wiring, pair, facts, std::move(*wire));
+        }
+    }
+    for (auto& link : links) {
+        link.draw(links.size() > manyLinks);
+    }
+    for (auto& link : links) {
+        link.label(changed > mostLabelledLinks);
+    }
+}
+
+} // namespace lightcone::picture

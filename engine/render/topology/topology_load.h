@@ -1,0 +1,66 @@
+#pragma once
+
+#include "engine/core/time.h"
+#include "engine/render/drawing/drawing.h"
+#include "engine/trace/state.h"
+#include "engine/trace/trace.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <utility>
+
+namespace lightcone::picture {
+
+/// How long a request can wait before somebody gives up: the protocol's parameter `timeout`, or a
+/// quarter of a second.
+Duration patienceOf(const trace::About&);
+
+/// The colour of a request that has waited that long: the longer, the warmer.
+Ink waitInk(Duration waited, Duration patience);
+
+/// The status of the request that a message belongs to.
+struct RequestStatus
+{
+    enum class Kind : std::uint8_t { Waits, Served, Refused };
+    Kind kind = Kind::Waits;
+    Ink ink = Ink::Calm; ///< while it waits: the longer, the warmer
+};
+
+/// Finds the status of the request of each message in flight.
+class RequestStatuses
+{
+public:
+    /// trace: finds out when requests began; may be nullptr.
+    RequestStatuses(const trace::About&, const trace::Trace*, EventId event, Instant now);
+
+    /// Nothing for messages that belong to no request.
+    [[nodiscard]] std::optional<RequestStatus> of(const trace::Flight&);
+
+    /// Whether clients have sent so many requests lately that nobody can read their names.
+    [[nodiscard]] bool isUnderLoad() const;
+
+private:
+    /// The fields of a kind of message that name its outcome and its request.
+    struct Fields
+    {
+        std::optional<std::size_t> outcome{};
+        std::optional<std::size_t> request{};
+    };
+    const Fields& fieldsOf(const node::Payload&);
+
+    [[nodiscard]] RequestId requestIn(const node::PayloadPtr&);
+    [[nodiscard]] RequestId requestBehind(EventId message);
+    void findBeginnings();
+
+    const trace::Trace* m_trace;
+    EventId m_event;
+    Instant m_now;
+    Duration m_patience;
+    bool m_searched = false;
+    std::map<RequestId, Instant> m_begun{};
+    std::map<std::pair<const describe::Shape*, std::uint16_t>, Fields> m_fields{};
+};
+
+} // namespace lightcone::picture

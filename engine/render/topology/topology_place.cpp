@@ -1,0 +1,433 @@
+#include "engine/render/topology/topology_arrange.h"
+#include "engine/render/topology/topology_card.h"
+#include "engine/render/topology/topology_fold.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <optional>
+#include <set>
+#include <utility>
+#include <vector>
+
+namespace lightcone::picture {
+
+namespace {
+
+constexpr Extent usualStage{460, 340}; ///< type has its normal size in this room
+constexpr double mostScale = 2.5;
+constexpr double clientHeight = 40;
+constexpr double narrowestClient = 116;
+constexpr double widestClient = 190;
+constexpr double clientGap = 8;
+constexpr double stageCorner = 26; ///< stays free for the window's buttons
+
+/// The members in the order of their places, and the rows that they form; none on a ring.
+struct MemberRows
+{
+    std::vector<const node::Member*> members{};
+    std::vector<CardRow> rows{};
+    bool isSilent = false; ///< its card has no facts, so cards need room for badges and data
+    std::vector<std::vector<std::size_t>> regions{}; ///< the places of their members
+};
+
+/// Whether data goes past that tier, from an earlier one to a later one.
+bool isBypassed(const trace::About& about, std::uint32_t tier)
+{
+    const Scope parameters(about, &about.parameters);
+    return std::ranges::any_of(about.card.pictures.lines, [&](const node::LineCard& line) {
+        const auto has = [&](const std::string& condition, bool later) {
+            return std::ranges::any_of(about.members, [&](const node::Member& member) {
+                return (later ? member.tier > tier : member.tier < tier)
+                    && Scope(about, nullptr, member.id).holds(condition);
+            });
+        };
+        return parameters.holds(line.when) && has(line.from, false) && has(line.to, true);
+    });
+}
+
+/// A row for each tier. But tiers of one node with the same role form a chain, and a node that data
+/// bypasses stands beside the tier before it.
+MemberRows castOf(const trace::About& about)
+{
+    MemberRows cast{{}, {}, about.card.pictures.facts.empty()};
+    for (const auto& member : about.members) {
+        cast.members.push_back(&member);
+    }
+    std::ranges::stable_sort(cast.members, {}, &node::Member::tier);
+    for (const auto& region : about.regions) {
+        std::vector<std::size_t> places;
+        for (std::size_t i = 0; i < cast.members.size(); ++i) {
+            if (std::ranges::count(region.nodes, cast.members[i]->id) > 0) {
+                places.push_back(i);
+            }
+        }
+        if (!places.empty()) {
+            cast.regions.push_back(std::move(places));
+        }
+    }
+    if (layoutOf(about) != node::Layout::Tiers) {
+        return cast;
+    }
+    const auto isAlone = [&](const node::Member& member) {
+        return std::ranges::count(about.members, member.tier, &node::Member::tier) == 1;
+    };
+    const node::Member* before = nullptr;
+    for (const auto* member : cast.members) {
+        const bool alone = before != nullptr && isAlone(*member);
+        const bool chained = alone && isAlone(*before) && before->role == member->role;
+        const bool joins = before != nullptr
+            && (before->tier == member->tier || chained
+                || (alone && isBypassed(about, member->tier)));
+        auto& row = joins ? cast.rows.back() : cast.rows.emplace_back();
+        ++row.count;
+        row.isChain = row.isChain || chained;
+        row.narrowest = std::max(row.narrowest, 16 + 7 * static_cast<double>(member->name.size()));
+        before = member;
+    }
+    return cast;
+}
+
+/// The planned clients, and those that have come.
+std::vector<NodeId> clientsIn(const trace::About& about, const trace::ClusterState& state,
+                              const Staging& staging)
+{
+    std::set<NodeId> all;
+    for (std::uint32_t number = 1; number <= about.clients.size(); ++number) {
+        all.insert(all.end(), clientId(number));
+    }
+    for (const auto& node : state.nodes) {
+        if (isClient(node.id)) {
+            all.insert(node.id);
+        }
+    }
+    for (const auto& flight : state.flights) {
+        for (const auto end : {flight.from, flight.to}) {
+            if (isClient(end)) {
+                all.insert(end);
+            }
+        }
+    }
+    std::vector<NodeId> clients(all.begin(), all.end());
+    std::erase_if(clients, [&](NodeId client) {
+        return !staging.shows("clients") || !staging.shows(client);
+    });
+    std::ranges::sort(clients, [&about](NodeId a, NodeId b) { return about.precedes(a, b); });
+    return clients;
+}
+
+/// Clients have their strip whether there are any or not: left in a wide picture, otherwise above
+/// tiers and below a ring.
+struct StageGround
+{
+    Rect members;
+    Rect clients;
+    bool isWide = false;
+};
+
+StageGround groundOf(const MemberRows& cast, const TopologyOptions& options)
+{
+    const double top = options.title.empty() ? 16 : options.subtitle.empty() ? 40 : 56;
+    const Rect all{16, top, std::max(40.0, options.width - 32),
+                   std::max(40.0, options.height - top - 16)};
+    const bool isRing = cast.rows.empty();
+    if (!stagingOf(options.words).shows("clients")) {
+        return {all.grown(-8), {}, isWideStage(options)};
+    }
+    if (isWideStage(options)) {
+        const double strip = std::min(140.0, all.width / 4);
+        const double taken = stageCorner + strip + (isRing ? 30 : 0);
+        return {{all.x + taken, all.y, std::max(40.0, all.width - taken), all.height},
+                {all.x + stageCorner, all.y, strip, all.height},
+                true};
+    }
+    // Alone on the stage, there is room for an answer on its way.
+    const double apart = stagingOf(options.words).isAlone() && all.height > 320 ? 40 : 16;
+    const double rest = std::max(40.0, all.height - clientHeight - (isRing ? apart : 0));
+    return {{all.x, isRing ? all.y : all.y + clientHeight, all.width, rest},
+            {all.x + stageCorner, isRing ? all.y + all.height - clientHeight : all.y,
+             std::max(40.0, all.width - 2 * stageCorner), clientHeight}};
+}
+
+void placeClients(TopologyLayout& layout, const StageGround& ground,
+                  const std::vector<NodeId>& clients)
+{
+    const auto& strip = ground.clients;
+    const double most = ground.isWide ? (strip.height + clientGap) / (clientHeight + clientGap)
+                                      : (strip.width + clientGap) / (narrowestClient + clientGap);
+    const bool crowded = static_cast<double>(clients.size()) > std::clamp(most, 1.0, 6.0);
+    const double count = crowded ? 1 : static_cast<double>(clients.size());
+    const double room = ((ground.isWide ? strip.height : strip.width) + clientGap) / count;
+    const double width = ground.isWide ? strip.width : std::min(widestClient, room - clientGap);
+    const double pitch = std::min(room, ground.isWide ? 2 * clientHeight : width + 40);
+    double away = -pitch * (count - 1) / 2;
+    for (const auto client : clients) {
+        layout.clients[client] = {
+            std::round(strip.centre().x - width / 2 + (ground.isWide ? 0 : away)),
+            std::round(strip.centre().y - clientHeight / 2 + (ground.isWide ? away : 0)),
+            std::floor(width), clientHeight};
+        away += crowded ? 0 : pitch;
+    }
+    if (crowded) {
+        layout.crowd = layout.clients.begin()->second;
+        layout.crowdCount = clients.size();
+    }
+}
+
+struct CardChoice
+{
+    CardSize size;
+    Extent extent;
+    double narrowest; ///< in a row
+    double between; ///< rows
+};
+
+/// The cards to try, largest first. Only cards without facts take the first.
+constexpr std::array cardChoices{
+    CardChoice{CardSize::Large, {150, 68}, 120, 30}, CardChoice{CardSize::Large, {132, 54}, 62, 24},
+    CardChoice{CardSize::Large, {112, 54}, 62, 20},  CardChoice{CardSize::Large, {100, 54}, 62, 16},
+    CardChoice{CardSize::Medium, {100, 40}, 62, 14}, CardChoice{CardSize::Small, {60, 24}, 36, 7}};
+
+struct Arrangement
+{
+    CardSize size = CardSize::Small;
+    CardPlaces places{};
+};
+
+/// A lesson's card has no line for facts that it hides, and has room for its gauges.
+CardChoice staged(CardChoice choice, const TopologyOptions& options)
+{
+    constexpr double withoutFacts = 40;
+    if (choice.size == CardSize::Large && !stagingOf(options.words).shows("facts")) {
+        choice.extent.height = withoutFacts;
+    }
+    if (const double room = gaugeRoomOf(options, choice.size); room > 0) {
+        choice.extent.height += room;
+        choice.narrowest = std::max(choice.narrowest, 100.0);
+    }
+    return choice;
+}
+
+/// A column for each region, below its name. The members of a tier stand at the same height in all.
+std::optional<CardPlaces> placeInRegions(const MemberRows& cast, const Rect& area,
+                                         const CardChoice& choice)
+{
+    constexpr double margin = 9;
+    const double pitch = (area.width + margin) / static_cast<double>(cast.regions.size());
+    const double room = pitch - 2 * margin;
+    const double width = std::min(choice.extent.width, room);
+    const auto abreast = static_cast<std::size_t>(std::max(1.0, (room + 4) / (width + 4)));
+    CardPlaces places(cast.members.size());
+    std::size_t first = 0;
+    std::size_t lines = 0;
+    for (const auto& row : cast.rows.empty() ? std::vector{CardRow{places.size()}} : cast.rows) {
+        const auto top = lines;
+        for (std::size_t region = 0; region < cast.regions.size(); ++region) {
+            auto own = cast.regions[region];
+            std::erase_if(own, [&](std::size_t i) { return i < first || i >= first + row.count; });
+            const double left = area.x - margin / 2 + pitch * (static_cast<double>(region) + 0.5)
+                - (width + 4) * static_cast<double>(std::min(abreast, own.size())) / 2 + 2;
+            for (std::size_t i = 0; i < own.size(); ++i) {
+                const auto line = top + i / abreast;
+                places[own[i]] = {left + (width + 4) * static_cast<double>(i % abreast),
+                                  static_cast<double>(line), width, choice.extent.height};
+                lines = std::max(lines, line + 1);
+            }
+        }
+        first += row.count;
+    }
+    const double above =
+        regionHeading + (cast.rows.empty() ? 26 : 6); // the window's buttons, or the clients
+    const double spare = area.height - above - 2 - choice.extent.height;
+    const double step = spare / static_cast<double>(std::max<std::size_t>(lines, 2) - 1);
+    const bool isWhole = std::ranges::count(places, 0.0, &Rect::width) == 0;
+    if (!isWhole || width < choice.narrowest
+        || step < (lines > 1 ? choice.extent.height + choice.between : 0)) {
+        return std::nullopt;
+    }
+    for (auto& place : places) {
+        place.y = area.y + above + (lines > 1 ? place.y * step : spare / 2);
+    }
+    return places;
+}
+
+Arrangement seat(const MemberRows& cast, const StageGround& ground, const TopologyOptions& options)
+{
+    // On a ring, wide cards would leave no room for the messages between them.
+    const std::size_t onRing = cast.members.size() > 5 && ground.members.width < 500 ? 3 : 2;
+    const bool isSpacious = !cast.rows.empty() || stagingOf(options.words).gaugesOnCards > 0;
+    const std::size_t first = cast.isSilent ? 0 : isSpacious ? 1 : onRing;
+    for (auto i = std::max<std::size_t>(first, 2); i < cardChoices.size() && !cast.regions.empty();
+         ++i) {
+        if (auto places = placeInRegions(cast, ground.members, staged(cardChoices[i], options))) {
+            return {cardChoices[i].size, std::move(*places)};
+        }
+    }
+    for (auto i = first; i < cardChoices.size(); ++i) {
+        const auto choice = staged(cardChoices[i], options);
+        auto rows = cast.rows;
+        for (auto& row : rows) {
+            row.narrowest = std::clamp(row.narrowest, choice.narrowest, choice.extent.width);
+        }
+        auto places = rows.empty()
+            ? placeOnRing(ground.members, choice.extent, cast.members.size())
+            : placeInRows(ground.members, choice.extent, rows, choice.between, ground.isWide);
+        if (places) {
+            return {choice.size, std::move(*places)};
+        }
+    }
+    return {CardSize::Small,
+            placeInGrid(ground.members, cardChoices.back().extent, cast.members.size())};
+}
+
+TopologyOptions inUnits(TopologyOptions options, double scale)
+{
+    options.width /= scale;
+    options.height /= scale;
+    return options;
+}
+
+/// The scales to try, largest first.
+std::vector<double> scalesFor(const TopologyOptions& options, std::size_t members)
+{
+    if (options.scale > 0) {
+        return {std::clamp(options.scale, 0.25, 8.0)};
+    }
+    // Cards with gauges are higher, and messages still need room between them.
+    const double more = gaugeRoomOf(options, CardSize::Large) * (members > 3 ? 3 : 1);
+    const double room = std::min({options.width / (usualStage.width + more),
+                                  options.height / (usualStage.height + more), mostScale});
+    const double most = std::floor(room * 10) / 10;
+    return most > 1 ? std::vector{most, (most + 1) / 2, 1.0} : std::vector{1.0};
+}
+
+void movePerson(TopologyLayout& layout, const TopologyOptions& options)
+{
+    const auto move = [&](Rect& rect, Point share) {
+        const double x = share.x * options.width - rect.width / 2;
+        const double y = share.y * options.height - rect.height / 2;
+        rect.x = std::clamp(x, 4.0, std::max(4.0, options.width - rect.width - 4));
+        rect.y = std::clamp(y, 4.0, std::max(4.0, options.height - rect.height - 4));
+    };
+    for (const auto& [node, share] : options.positions) {
+        if (const auto member = layout.nodes.find(node); member != layout.nodes.end()) {
+            move(member->second, share);
+        }
+        const auto client = layout.clients.find(node);
+        if (client != layout.clients.end() && layout.crowdCount == 0) {
+            move(client->second, share);
+        }
+    }
+}
+
+/// Clamps the zoom so that the visible area stays inside the picture.
+Zoom within(double factor, Point centre)
+{
+    const double kept = std::clamp(factor, 1.0, Zoom::most);
+    const double least = 0.5 / kept;
+    return {kept, {std::clamp(centre.x, least, 1 - least), std::clamp(centre.y, least, 1 - least)}};
+}
+
+} // namespace
+
+node::Layout layoutOf(const trace::About& about)
+{
+    const bool tiers =
+        std::ranges::any_of(about.members, [](const auto& member) { return member.tier != 0; });
+    return tiers ? node::Layout::Tiers : about.card.layout;
+}
+
+const Rect* TopologyLayout::find(NodeId node) const
+{
+    const auto& all = isClient(node) ? clients : nodes;
+    const auto shared = folded.find(node);
+    const auto found = all.find(shared != folded.end() ? shared->second : node);
+    return found != all.end() ? &found->second : nullptr;
+}
+
+Point Zoom::seen(Point whole, double width, double height) const
+{
+    return {(whole.x - centre.x * width) * factor + width / 2,
+            (whole.y - centre.y * height) * factor + height / 2};
+}
+
+Point Zoom::whole(Point seen, double width, double height) const
+{
+    return {(seen.x - width / 2) / factor + centre.x * width,
+            (seen.y - height / 2) / factor + centre.y * height};
+}
+
+Zoom Zoom::around(Point seen, double newFactor, double width, double height) const
+{
+    const double kept = std::clamp(newFactor, 1.0, most);
+    const auto still = whole(seen, width, height);
+    return within(kept,
+                  {(still.x - (seen.x - width / 2) / kept) / std::max(1.0, width),
+                   (still.y - (seen.y - height / 2) / kept) / std::max(1.0, height)});
+}
+
+Zoom Zoom::moved(Point by, double width, double height) const
+{
+    return within(factor,
+                  {centre.x - by.x / factor / std::max(1.0, width),
+                   centre.y - by.y / factor / std::max(1.0, height)});
+}
+
+UnitLayout placeInUnits(const trace::About& about, const trace::ClusterState& state,
+                        const TopologyOptions& options)
+{
+    UnitLayout placed;
+    const auto cast = castOf(about);
+    StageGround ground;
+    Arrangement arrangement;
+    double scale = 1;
+    for (const double tried : scalesFor(options, cast.members.size())) {
+        scale = tried;
+        placed.options = inUnits(options, scale);
+        ground = groundOf(cast, placed.options);
+        arrangement =
+            cast.members.empty() ? Arrangement{CardSize::Large} : seat(cast, ground, options);
+        if (arrangement.size == CardSize::Large) {
+            break;
+        }
+    }
+    placed.layout.size = arrangement.size;
+    // Whole pixels keep borders sharp.
+    const auto whole = [scale](double place) { return std::round(place * scale) / scale; };
+    for (std::size_t i = 0; i < cast.members.size(); ++i) {
+        const auto& rect = arrangement.places[i];
+        placed.layout.nodes[cast.members[i]->id] = {whole(rect.x), whole(rect.y), whole(rect.width),
+                                                    rect.height};
+    }
+    if (const auto clients = clientsIn(about, state, stagingOf(options.words)); !clients.empty()) {
+        placeClients(placed.layout, ground, clients);
+    }
+    movePerson(placed.layout, placed.options);
+    const auto zoom = within(options.zoom.factor, options.zoom.centre);
+    placed.factor = scale * zoom.factor;
+    placed.offset = zoom.seen({}, options.width, options.height);
+    return placed;
+}
+
+TopologyLayout placeNodes(const trace::About& about, const trace::ClusterState& state,
+                          const TopologyOptions& options)
+{
+    const ShownCluster shown(about, state, options);
+    auto placed = placeInUnits(shown.about(), shown.state(), options);
+    placed.layout.folded = shown.folded();
+    const auto enlarge = [&](Rect& rect) {
+        rect = {rect.x * placed.factor + placed.offset.x, rect.y * placed.factor + placed.offset.y,
+                rect.width * placed.factor, rect.height * placed.factor};
+    };
+    auto& layout = placed.layout;
+    for (auto* rects : {&layout.nodes, &layout.clients}) {
+        for (auto& [node, rect] : *rects) {
+            enlarge(rect);
+        }
+    }
+    enlarge(layout.crowd);
+    layout.scale = placed.factor;
+    return layout;
+}
+
+} // namespace lightcone::picture

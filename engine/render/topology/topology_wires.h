@@ -1,0 +1,71 @@
+#pragma once
+
+#include "engine/render/topology/topology_clients.h"
+
+#include <map>
+#include <optional>
+#include <vector>
+
+namespace lightcone::picture {
+
+/// The way from the border of one card to that of another.
+struct Wire
+{
+    std::vector<Point> points; ///< two if it is straight
+
+    /// The point at that share of the way, from 0 to 1.
+    [[nodiscard]] Point at(double share) const;
+    [[nodiscard]] double length() const; ///< at least 1
+    [[nodiscard]] Point direction() const; ///< from its start to its end, with length 1
+};
+
+/// The point at that share of the way, from 0 to 1.
+Point along(Point from, Point to, double share);
+
+/// Whether the line between two points touches the rectangle.
+bool passesThrough(Point from, Point to, const Rect&);
+
+/// The context for drawing links and messages between the cards.
+struct Wiring
+{
+    Drawing& drawing;
+    const CardContext& context;
+    const TopologyLayout& layout;
+    const trace::Trace* trace; ///< may be nullptr
+    Sides sides;
+    std::vector<Rect> obstacles{}; ///< cards, and the labels that have a place
+
+    Wiring(Drawing&, const CardContext&, const TopologyLayout&, const trace::Trace*);
+
+    /// Nodes that share a card also share their links: the first one stands for all.
+    [[nodiscard]] NodeId standIn(NodeId) const;
+
+    /// It bends around cards that are in its way. Nothing if the cards touch, or one is missing.
+    [[nodiscard]] std::optional<Wire> wire(NodeId from, NodeId to) const;
+
+    /// Reserves the rectangle if it is inside the picture and overlaps no card or label. Returns
+    /// whether it did.
+    bool take(const Rect&);
+
+    /// Reserves a free place of that size, as near to the point as it finds one.
+    std::optional<Rect> takeNear(Point, double width, double height, double farthest);
+};
+
+/// Draws the wall between the sides, and tints all sides but the largest. It runs along the frames
+/// of regions, if those are the smaller sides.
+void drawWall(Wiring&, const std::vector<Rect>& regions);
+
+/// Draws the links, the ways of data, and how they are cut or changed.
+void drawLinks(Wiring&, const Exchanges&);
+
+/// Thickens the links that are busy. Returns a badge for each node that is busy or slowed, to be
+/// drawn over the messages.
+Drawing drawLimits(Wiring&);
+
+/// Draws the messages that were lost a moment ago: they fall out of the picture.
+void drawLost(Wiring&);
+
+/// Draws the messages under way: with their words if there are few, otherwise as dots.
+void drawFlights(Wiring&);
+
+} // namespace lightcone::picture

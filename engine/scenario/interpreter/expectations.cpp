@@ -1,0 +1,303 @@
+/// The lines that are judged: expect, until, and questions that an event decides.
+#include "engine/scenario/interpreter/script.h"
+
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::script {
+
+using judge::Verdict;
+using When = scenario::Expect::When;
+
+LineQuery& Script::queryOf(std::size_t line)
+{
+    return m_queries.try_emplace(line, m_lines[line]).first->second;
+}
+
+/// In real time a query may get its answer later, so a problem counts only when its line ends.
+QueryResult Script::ask(std::size_t line, Port& port, std::optional<bool> explained)
+{
+    auto truth = queryOf(line).ask(port, explained);
+    if (m_options.realTime) {
+        truth.problem.clear();
+    }
+    return truth;
+}
+
+/// Why a line that waits has not ended.
+Script::Reason Script::whyNotYet(std::size_t line, std::string what, Port& port)
+{
+    if (const auto* until = statementOf<scenario::Until>(m_lines[line]);
+        until != nullptr && !until->query) {
+        const auto open = port.openRequests();
+        return {std::move(what),
+                fmt::format("{} {} no answer", open, open == 1 ? "request has" : "requests have")};
+    }
+    auto& query = queryOf(line);
+    return {std::move(what), query.whyNotYet(m_states[line].at, port), query.problem()};
+}
+
+void Script::startExpectation(std::size_t line, const scenario::Expect& expect, Port& port)
+{
+    pass(LineState::Is::Waiting, port);
+    const auto last = port.last();
+    if (expect.when == When::NoWriteLost) {
+        conclude(line, port.judgeWrites(), port);
+    } else if (expect.when == When::NoWriteErased) {
+        conclude(line, port.judgeErasures(), port);
+    } else if (expect.when == When::Broken) {
+        if (!m_options.realTime) {
+            conclude(line, port.isBroken(m_lines[line]), {"does not hold"}, port);
+        }
+    } else if (expect.when == When::Now) {
+        auto& query = queryOf(line);
+        query.begin(EventId(last.value - (last ? 1 : 0)));
+        auto truth = query.ask(port, false);
+        if (query.asksEvents(port)) {
+            truth.values = "it asks about events, and sees only the newest; 'expect eventually', "
+                           "'always' and 'never' see the later ones";
+        }
+        conclude(line, truth.any, {"does not hold", truth.values, truth.problem}, port);
+    } else {
+        queryOf(line).begin(last);
+        m_watches.push_back({line});
+        if (expect.when == When::Eventually) {
+            m_watches.back().deadline = endOfWait(port.now(), expect.within);
+        }
+    }
+}
+
+void Script::judgeWatches(Port& port)
+{
+    for (std::size_t i = 0; i < m_watches.size();) {
+        const auto line = m_watches[i].line;
+        if (statementOf<scenario::Act>(m_lines[line]) != nullptr) {
+            ++i; // a fault that waits for its end
+            continue;
+        }
+        const auto* expect = statementOf<scenario::Expect>(m_lines[line]);
+        const auto when = expect != nullptr ? expect->when : When::Eventually;
+        const auto truth =
+            when == When::Eventually ? ask(line, port) : ask(line, port, when == When::Never);
+        const bool broken =
+            (when == When::Always && !truth.all) || (when == When::Never && truth.any);
+        const bool kept = when == When::Eventually && truth.any;
+        if (!broken && !kept && truth.problem.empty()) {
+            ++i;
+            continue;
+        }
+        m_watches.erase(m_watches.begin() + static_cast<std::ptrdiff_t>(i));
+        if (expect == nullptr) {
+            decide(line, truth.first ? truth.first : port.newestChange(),
+                   {.problem = truth.problem}, port);
+        } else {
+            conclude(line, kept, {"was broken", truth.values, truth.problem}, port);
+        }
+    }
+}
+
+void Script::passDeadline(std::size_t line, Port& port)
+{
+    if (const auto* until = statementOf<scenario::Until>(m_lines[line]);
+        until != nullptr && until->mayMiss) {
+        m_queries.erase(line);
+        pass(LineState::Is::NotJudged, port);
+        return;
+    }
+    auto reason = whyNotYet(line, "was not true in time", port);
+    if (std::erase_if(m_watches, [line](const Watch& each) { return each.line == line; }) == 0) {
+        if (!port.canGoOn()) {
+            reason.what = "can never become true: no further events are possible";
+        }
+        conclude(line, false, reason, port);
+        skipRest();
+    } else if (statementOf<scenario::Ask>(m_lines[line]) != nullptr) {
+        decide(line, {}, reason, port);
+    } else {
+        conclude(line, false, reason, port);
+    }
+}
+
+/// Records an expectation that has not failed. It has held only if something was examined.
+void Script::concludeUnbroken(std::size_t line, std::uint64_t examined, Port& port)
+{
+    const std::uint8_t detail = examined > 0 ? 1 : trace::notJudged;
+    m_states[line] = {LineState::Is::Held,
+                      port.record(trace::Kind::Expect, m_lines[line].text, detail, {})};
+    m_states[line].examined = examined;
+}
+
+/// Records the result of an expectation. One that could not be judged fails the run too.
+void Script::conclude(std::size_t line, bool held, const Reason& reason, Port& port)
+{
+    const auto& planned = m_lines[line];
+    const auto query = m_queries.extract(line);
+    if (held && reason.problem.empty()) {
+        concludeUnbroken(line, query ? query.mapped().examined() : 1, port);
+        return;
+    }
+    auto verdict = reason.problem.empty()
+        ? Verdict::broken(fmt::format("'{}' {}{}", planned.text, reason.what, port.when()))
+        : Verdict::notJudged(
+            fmt::format("'{}' cannot be judged{}: {}", planned.text, port.when(), reason.problem));
+    verdict.values = reason.problem.empty() ? reason.values : "";
+    // A simulation finds the reason again when it is repeated.
+    verdict.event = port.record(trace::Kind::Expect,
+                                m_options.realTime ? verdict.sentence() : planned.text, 0, {});
+    m_states[line] = {LineState::Is::Failed, verdict.event};
+    fail(planned, std::move(verdict));
+}
+
+/// The same for a line that asks another judge. A suspect verdict, and one that had nothing to
+/// examine, fail nothing.
+void Script::conclude(std::size_t line, const Verdict& verdict, Port& port)
+{
+    if (verdict.isBroken()) {
+        conclude(line, false, {"does not hold (" + verdict.text + ")"}, port);
+        return;
+    }
+    if (verdict.standing() == judge::Standing::NotJudged && !verdict.isVacuous()) {
+        conclude(line, false, {.problem = verdict.text}, port);
+        return;
+    }
+    m_queries.erase(line);
+    concludeUnbroken(line, verdict.examined(), port);
+    if (verdict.standing() != judge::Standing::Holds) {
+        remark({m_lines[line].line.place.line, m_states[line].at,
+                fmt::format("'{}' is {}: {}", m_lines[line].text, nameOf(verdict.standing()),
+                            verdict.text)});
+    }
+}
+
+void Script::startQuestion(std::size_t line, const scenario::Ask& question, Port& port)
+{
+    auto about = port.focusOf(m_lines[line], m_stop.at);
+    m_stop = {port.record(trace::Kind::Ask, question.text, 0, {})};
+    pass(LineState::Is::Done, port);
+    m_states[line].about = std::move(about);
+    m_asked = line;
+    if (!question.when) {
+        return;
+    }
+    queryOf(line).begin(port.last());
+    if (!m_options.realTime && !queryOf(line).asksEvents(port)) {
+        if (const auto truth = ask(line, port, true); truth.any || !truth.problem.empty()) {
+            decide(line, {},
+                   {"holds already when the question is asked,", truth.values, truth.problem},
+                   port);
+            return;
+        }
+    }
+    m_watches.push_back({line, endOfWait(port.now(), question.within)});
+}
+
+/// Records which event decided a question, or why none did.
+void Script::decide(std::size_t line, EventId by, const Reason& failed, Port& port)
+{
+    const auto& [why, values, problem] = failed;
+    m_queries.erase(line);
+    const auto& question = std::get<scenario::Ask>(m_lines[line].line.statement);
+    const bool decided = by && problem.empty();
+    const auto event = port.record(trace::Kind::Expect, question.when->text, decided ? 1 : 0, by);
+    auto& state = m_states[line];
+    state.is = decided ? LineState::Is::Held : LineState::Is::Failed;
+    state.decidedAt = decided ? by : EventId{};
+    state.judgedAt = event;
+    if (decided) {
+        state.examined = 1;
+        m_stop = {event, line};
+        return;
+    }
+    auto text = fmt::format("nothing decides the question \"{}\": '{}' {}", question.text,
+                            question.when->text,
+                            problem.empty() ? why + port.when() : "cannot be judged: " + problem);
+    auto verdict = problem.empty() ? Verdict::broken(std::move(text), event)
+                                   : Verdict::notJudged(std::move(text), event);
+    verdict.values = values;
+    fail(m_lines[line], std::move(verdict));
+}
+
+/// Ends the wait for the events that decide questions, and returns the questions' lines.
+std::vector<std::size_t> Script::takeQuestions()
+{
+    std::vector<std::size_t> lines;
+    std::erase_if(m_watches, [&](const Watch& watch) {
+        const bool isQuestion = statementOf<scenario::Ask>(m_lines[watch.line]) != nullptr;
+        if (isQuestion) {
+            lines.push_back(watch.line);
+        }
+        return isQuestion;
+    });
+    return lines;
+}
+
+void Script::failQuestions(Port& port)
+{
+    for (const auto line : takeQuestions()) {
+        decide(line, {}, whyNotYet(line, "was not true when the run stopped", port), port);
+    }
+}
+
+void Script::finish(Port& port)
+{
+    judgeWatches(port);
+    failQuestions(port);
+    for (const auto& [line, deadline] : std::exchange(m_watches, {})) {
+        if (!deadline) {
+            conclude(line, true, {.problem = queryOf(line).problem()}, port);
+        } else if (!m_stopped && statementOf<scenario::Act>(m_lines[line]) == nullptr) {
+            conclude(line, false, whyNotYet(line, "was not true when the run ended", port), port);
+        }
+    }
+    for (std::size_t line = 0; m_options.realTime && line < m_lines.size(); ++line) {
+        const auto* expect = statementOf<scenario::Expect>(m_lines[line]);
+        if (expect != nullptr && expect->when == When::Broken) {
+            conclude(line, port.isBroken(m_lines[line]), {"does not hold"}, port);
+        }
+    }
+    m_next = m_lines.size();
+}
+
+bool Script::expectsBroken(std::string_view invariant) const
+{
+    return std::ranges::any_of(m_lines, [&](const scenario::PlannedLine& line) {
+        const auto* expect = statementOf<scenario::Expect>(line);
+        return expect != nullptr && expect->when == When::Broken
+            && (expect->query.text.empty() || expect->query.text == invariant);
+    });
+}
+
+std::vector<LineReport> Script::report(bool over) const
+{
+    using Is = LineReport::Is;
+    std::map<std::size_t, const Verdict*> failed;
+    for (const auto& failure : m_failures) {
+        failed.emplace(failure.line, &failure);
+    }
+    std::vector<LineReport> all;
+    all.reserve(m_lines.size());
+    for (std::size_t i = 0; i < m_lines.size(); ++i) {
+        const auto& state = m_states[i];
+        const auto* expect = statementOf<scenario::Expect>(m_lines[i]);
+        all.push_back(
+            {m_lines[i].line.place.line, m_lines[i].text, expect != nullptr, state.is, state.at});
+        auto& line = all.back();
+        if (const auto length = m_lines[i].line.length) {
+            line.text += " for " + toScenarioText(*length);
+        }
+        if (state.is == Is::Failed) {
+            line.verdict = *failed.at(line.line);
+        } else if (state.is == Is::Held || (state.is == Is::Waiting && over)) {
+            const auto query = m_queries.find(i);
+            const bool watches =
+                query != m_queries.end() && expect != nullptr && expect->when != When::Eventually;
+            line.verdict = state.is == Is::Held ? Verdict::holds(state.examined)
+                : watches                       ? Verdict::holds(query->second.examined())
+                          : Verdict::holds(0, "the run stopped before it was decided");
+            line.is = line.verdict.isVacuous() ? Is::NotJudged : Is::Held;
+        }
+    }
+    return all;
+}
+
+} // namespace lightcone::script

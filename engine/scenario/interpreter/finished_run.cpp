@@ -1,0 +1,141 @@
+#include "engine/scenario/interpreter/finished_run.h"
+
+#include "engine/analysis/query/cluster.h"
+#include "engine/scenario/interpreter/script.h"
+#include "engine/trace/capabilities.h"
+
+#include <array>
+
+namespace lightcone::script {
+namespace {
+
+/// Stands at one event of a run that is over.
+class FinishedRun final : public Port
+{
+public:
+    explicit FinishedRun(const query::Past& past)
+        : m_past(past)
+    {
+    }
+
+    /// nodes: nullptr to look them up when they are needed.
+    void moveTo(EventId event, Instant now, const query::Cluster* nodes = nullptr)
+    {
+        m_last = event;
+        m_now = now;
+        m_nodes = nodes;
+    }
+
+    [[nodiscard]] Instant now() const override { return m_now; }
+    [[nodiscard]] EventId last() const override { return m_last; }
+    trace::TracePtr trace() override { return m_past.trace; }
+
+    const query::Cluster& nodes() override
+    {
+        if (m_nodes == nullptr) {
+            m_state = m_past.states != nullptr ? m_past.states->at(m_last) : trace::ClusterState();
+            m_nodes = &m_recorded.emplace(m_state);
+        }
+        return *m_nodes;
+    }
+
+    [[nodiscard]] std::string when() const override
+    {
+        return trace::capabilitiesOf(m_past.trace->about()).seesTimes ? Port::when() : "";
+    }
+
+private:
+    const query::Past& m_past;
+    EventId m_last{};
+    Instant m_now{};
+    const query::Cluster* m_nodes = nullptr;
+    trace::ClusterState m_state;
+    std::optional<query::RecordedCluster> m_recorded;
+};
+
+/// A log need not mention a fault, so its silence shows nothing. Returns the first kind of fault
+/// that the query asks about and the log never mentions; empty if there is none.
+std::string_view unloggedFault(const query::Query& query, const query::Past& past)
+{
+    using trace::Kind;
+    struct Fault
+    {
+        Kind kind;
+        std::string_view name;
+        std::string_view state{};
+    };
+    constexpr std::array faults{Fault{Kind::Crash, "crash", "crashed"},
+                                Fault{Kind::Crash, "crash", "up"},
+                                Fault{Kind::Pause, "pause", "paused"},
+                                Fault{Kind::Cut, "cut"},
+                                Fault{Kind::Drop, "drop"},
+                                Fault{Kind::Duplicate, "duplicate"}};
+    if (!trace::capabilitiesOf(past.trace->about()).readsLines) {
+        return {};
+    }
+    for (const auto& fault : faults) {
+        bool lacks = query.names(fault.name) || (!fault.state.empty() && query.names(fault.state));
+        for (EventId id(1); lacks && id <= past.last; ++id.value) {
+            lacks = (*past.trace)[id].kind != fault.kind;
+        }
+        if (lacks) {
+            return fault.name;
+        }
+    }
+    return {};
+}
+
+} // namespace
+
+Result<LineReport> judgeFinishedRun(scenario::Expect expect, const query::Past& past)
+{
+    using When = scenario::Expect::When;
+    const auto& trace = *past.trace;
+    auto query = query::Query::parse(expect.query.text,
+                                     query::Context::of(trace.about(), query::Scope::Both));
+    if (!query) {
+        return query.error();
+    }
+    auto text = toText(scenario::Statement(expect));
+    expect.when = expect.when == When::Now && query->asksEvents() ? When::Eventually : expect.when;
+    const std::array lines{scenario::PlannedLine{{.statement = expect}, std::move(text), *query}};
+    Script script(lines, {.longestWait = Duration::max()});
+    FinishedRun run(past);
+    const auto isOpen = [&] { return script.lines().front().is == LineState::Is::Waiting; };
+    const auto end = past.last ? trace[past.last].at : Instant{};
+    if (expect.when == When::Now) {
+        run.moveTo(past.last, end);
+    }
+    script.performLine(run);
+    if (isOpen()) {
+        query::forEachEvent(*query, past,
+                            [&](EventId id, const query::Cluster& nodes, bool changed) {
+                                if (const auto deadline = script.deadline(run.now());
+                                    deadline && deadline->at < trace[id].at) {
+                                    run.moveTo(run.last(), deadline->at);
+                                    script.passDeadline(deadline->line, run);
+                                    return false;
+                                }
+                                run.moveTo(id, trace[id].at, &nodes);
+                                if (changed || query->asksEvents()) {
+                                    script.observe(run);
+                                }
+                                return isOpen();
+                            });
+    }
+    if (isOpen()) {
+        run.moveTo(past.last, end);
+        script.finish(run);
+    }
+    auto report = std::move(script.report(true).front());
+    const bool claimsAbsence = report.is == LineReport::Is::Held
+        && (expect.when == When::Always || expect.when == When::Never);
+    if (const auto fault = claimsAbsence ? unloggedFault(*query, past) : ""; !fault.empty()) {
+        report.is = LineReport::Is::NotJudged;
+        report.verdict = judge::Verdict::holds(
+            0, fmt::format("the files mention no {}, but a log need not mention one", fault));
+    }
+    return report;
+}
+
+} // namespace lightcone::script

@@ -1,0 +1,135 @@
+#include "engine/scenario/interpreter/line_query.h"
+
+#include "engine/core/check.h"
+#include "engine/scenario/interpreter/naming_port.h"
+#include "engine/scenario/interpreter/statement.h"
+#include "engine/scenario/parser/named_nodes.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::script {
+namespace {
+
+const std::string& queryTextOf(const scenario::PlannedLine& line)
+{
+    if (const auto* until = statementOf<scenario::Until>(line)) {
+        return until->query.value().text;
+    }
+    const auto* question = statementOf<scenario::Ask>(line);
+    return question != nullptr ? question->when.value().text
+                               : std::get<scenario::Expect>(line.line.statement).query.text;
+}
+
+/// A plan has checked the query with other nodes in place of the names.
+query::Query withNamedNodes(const query::Query& planned, const Port& port)
+{
+    const auto* naming = dynamic_cast<const NamingPort*>(&port);
+    if (naming == nullptr || naming->namedNodes().empty()) {
+        return planned;
+    }
+    const auto read = scenario::queryWithNames(planned.text(), naming->namedNodes(),
+                                               naming->about(), query::Scope::Both);
+    return read ? *read : planned;
+}
+
+} // namespace
+
+LineQuery::LineQuery(const LineQuery& other)
+    : m_line(other.m_line)
+    , m_read(m_line->query ? other.m_read : std::nullopt)
+    , m_filter(m_line->query && m_line->query->asksPastStates() ? other.m_filter : std::nullopt)
+    , m_judged(other.m_judged)
+    , m_examined(other.m_examined)
+    , m_problem(other.m_problem)
+{
+}
+
+const query::Query* LineQuery::bound(Port& port)
+{
+    if (m_line->query) {
+        // The names of `let` lines keep the nodes that they mean when this line begins.
+        if (!m_read) {
+            m_read = withNamedNodes(*m_line->query, port);
+        }
+        return &*m_read;
+    }
+    if (auto trace = port.trace(); trace != m_readFor) {
+        const auto parsed = query::Query::parse(
+            queryTextOf(*m_line), query::Context::of(trace->about(), query::Scope::Both));
+        m_readFor = std::move(trace);
+        m_read = parsed ? std::optional(*parsed) : std::nullopt;
+        m_problem = parsed ? "" : parsed.error().message;
+        m_filter.reset();
+    }
+    return m_read ? &*m_read : nullptr;
+}
+
+query::EventFilter& LineQuery::filter(const query::Query& query, Port& port)
+{
+    auto trace = port.trace();
+    check(trace != nullptr, "a query about events is asked where there is a trace");
+    if (!m_filter) {
+        return m_filter.emplace(query, std::move(trace));
+    }
+    m_filter->readFrom(std::move(trace)); // a copy continues in its own trace
+    return *m_filter;
+}
+
+void LineQuery::remember(Port& port)
+{
+    filter(*m_line->query, port).pass(port.last(), &port.nodes());
+}
+
+QueryResult LineQuery::ask(Port& port, std::optional<bool> explained)
+{
+    const auto* query = bound(port);
+    if (query == nullptr) {
+        return {.problem = m_problem};
+    }
+    if (!query->asksEvents()) {
+        const auto& nodes = port.nodes();
+        const auto holds = query->answer(nodes);
+        if (!holds) {
+            m_problem = holds.error().message;
+            return {.problem = m_problem};
+        }
+        ++m_examined;
+        return {*holds, *holds, {}, {}, *holds == explained ? query->explain(nodes) : ""};
+    }
+    const auto last = port.last();
+    if (m_judged >= last) {
+        return {};
+    }
+    auto& events = filter(*query, port);
+    const auto* nodes = query->asksCluster() ? &port.nodes() : nullptr;
+    events.pass(m_judged, nodes);
+    QueryResult truth;
+    while (events.judged() < last.value) {
+        const bool holds = events.next(nodes);
+        ++m_examined;
+        truth.first = holds && !truth.any ? EventId(events.judged()) : truth.first;
+        truth.any = truth.any || holds;
+        truth.all = truth.all && holds;
+        if (holds == explained && truth.values.empty()) {
+            truth.values = fmt::format("at event #{} {}", events.judged(), events.explain(nodes));
+        }
+    }
+    m_judged = last;
+    if (events.problem()) {
+        truth.problem = m_problem = events.problem()->message;
+    }
+    return truth;
+}
+
+std::string LineQuery::whyNotYet(EventId since, Port& port)
+{
+    const auto* query = bound(port);
+    if (query == nullptr) {
+        return {};
+    }
+    return query->asksEvents()
+        ? query->explainAbsence(port.trace(), since, port.last(), port.nodes())
+        : query->explain(port.nodes());
+}
+
+} // namespace lightcone::script

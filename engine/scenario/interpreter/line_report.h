@@ -1,0 +1,27 @@
+#pragma once
+
+#include "engine/analysis/checkers/verdict.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace lightcone::script {
+
+/// What has become of a line.
+struct LineReport
+{
+    enum class Is : std::uint8_t { Ahead, Waiting, Done, Held, Failed, NotJudged };
+    std::size_t line = 0; ///< in the scenario's text
+    std::string text{};
+    bool expects = false;
+    Is is = Is::Ahead;
+    EventId at{};
+    judge::Verdict verdict{}; ///< of a line that expects, waits or has failed
+};
+
+/// "not reached", "waiting", "done", "held", "failed", "not judged".
+std::string_view nameOf(LineReport::Is);
+
+} // namespace lightcone::script

@@ -1,0 +1,16 @@
+#pragma once
+
+#include "engine/scenario/interpreter/port.h"
+
+namespace lightcone::script {
+
+/// The port of a run in which `let` lines give nodes further names.
+class NamingPort : public Port
+{
+public:
+    /// What nameNode() has named so far.
+    [[nodiscard]] virtual const scenario::NamedNodes& namedNodes() const = 0;
+    [[nodiscard]] virtual const trace::About& about() const = 0;
+};
+
+} // namespace lightcone::script

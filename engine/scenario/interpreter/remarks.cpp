@@ -1,0 +1,118 @@
+/// What a run says besides its failures: idle rules, late lines and marks in words.
+#include "engine/scenario/interpreter/late_line.h"
+#include "engine/scenario/interpreter/repairs.h"
+#include "engine/scenario/interpreter/script.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::script {
+namespace {
+
+using ActiveRule = faults::Network::ActiveRule;
+
+/// Lines and acts can cause any number of remarks. Only the first ones are kept.
+constexpr std::size_t mostRemarks = 100;
+
+/// In real time every line is a little late.
+constexpr Duration usualDelay = std::chrono::milliseconds(250);
+
+} // namespace
+
+std::string lateLineText(const scenario::PlannedLine& line, Instant wanted, Instant began)
+{
+    return fmt::format("'{}' came late: it was wanted at {}, and ran at {}", line.text,
+                       toText(wanted), toText(began));
+}
+
+void Script::remark(Remark added)
+{
+    if (m_remarks.size() < mostRemarks) {
+        m_remarks.push_back(std::move(added));
+    } else {
+        ++m_moreRemarks;
+    }
+}
+
+void Script::remarkIfLate(std::size_t line, Instant wanted, Instant earliest, Instant began,
+                          EventId at)
+{
+    const auto& planned = m_lines[line];
+    const bool late =
+        m_options.realTime ? wanted < earliest || began - wanted > usualDelay : began > wanted;
+    if (planned.line.when && late) {
+        remark({planned.line.place.line, at, lateLineText(planned, wanted, began)});
+    }
+}
+
+Result<void> Script::act(const scenario::PlannedLine& line, Port& port)
+{
+    if (const auto* let = statementOf<scenario::Let>(line)) {
+        return port.nameNode(*let);
+    }
+    if (line.line.length) {
+        if (auto kept = rememberTargets(line, m_next, port); !kept) {
+            return kept;
+        }
+    }
+    const auto* what = statementOf<scenario::Act>(line);
+    const auto* network = port.network();
+    const bool removes = network != nullptr && std::get_if<scenario::RemoveRule>(what) != nullptr;
+    const auto before = removes ? network->rules() : std::vector<ActiveRule>();
+    const EventId event(port.last().value + 1);
+    if (auto done = port.perform(line); !done) {
+        return done;
+    }
+    const auto number = line.line.place.line;
+    if (!line.warning.empty()) {
+        remark({number, event, line.warning});
+    }
+    if (const auto* added = std::get_if<scenario::AddRule>(what);
+        added != nullptr && network != nullptr && !network->rules().empty()) {
+        const auto* why = added->chance.value_or(1) < 1
+            ? "it never met a message, or its chance never came up"
+            : "it never met a message";
+        m_rules.push_back({network->rules().back().id,
+                           {number, event, fmt::format("'{}' did nothing: {}", line.text, why)}});
+    }
+    if (removes) {
+        rulesRemoved(before, *network);
+    }
+    return {};
+}
+
+void Script::rulesRemoved(const std::vector<ActiveRule>& before, const faults::Network& network)
+{
+    for (const auto& old : before) {
+        const auto rule = std::ranges::find(m_rules, old.id, &AddedRule::id);
+        if (rule == m_rules.end()
+            || std::ranges::count(network.rules(), old.id, &ActiveRule::id) > 0) {
+            continue;
+        }
+        if (old.decided == 0) {
+            remark(std::move(rule->ifIdle));
+        }
+        m_rules.erase(rule);
+    }
+}
+
+std::vector<Remark> Script::remarks(bool over, const faults::Network* network, EventId last) const
+{
+    auto all = m_remarks;
+    for (const auto& rule : m_rules) {
+        // The scenario's end says nothing about a rule that somebody has just added by hand.
+        if (rule.ifIdle.line == 0 || !over || network == nullptr) {
+            continue;
+        }
+        const auto found = std::ranges::find(network->rules(), rule.id, &ActiveRule::id);
+        if (found != network->rules().end() && found->decided == 0) {
+            all.push_back(rule.ifIdle);
+        }
+    }
+    std::ranges::stable_sort(all, {}, &Remark::at);
+    if (m_moreRemarks != 0) {
+        all.push_back({0, last, fmt::format("remarks that are left out: {}", m_moreRemarks)});
+    }
+    return all;
+}
+
+} // namespace lightcone::script

@@ -1,0 +1,195 @@
+#include "engine/scenario/interpreter/repairs.h"
+
+#include "engine/faults/network/links.h"
+#include "engine/scenario/interpreter/naming_port.h"
+#include "engine/scenario/parser/named_nodes.h"
+#include "engine/scenario/parser/reading/lasting.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <set>
+
+namespace lightcone::script {
+namespace {
+
+using LinkSet = std::set<std::pair<NodeId, NodeId>>; ///< from, to
+
+/// No `let` line can have a name with a blank.
+std::string nameOfTarget(std::size_t line, std::size_t place)
+{
+    return fmt::format("{} {}", line, place);
+}
+
+/// The act of a line, with the names of the nodes that it has hit as far as they are known.
+scenario::Act faultAsHit(const scenario::PlannedLine& line, std::size_t index, const Port& port)
+{
+    auto fault = std::get<scenario::Act>(line.line.statement);
+    if (const auto* naming = dynamic_cast<const NamingPort*>(&port)) {
+        const auto& named = naming->namedNodes();
+        std::size_t place = 0;
+        for (auto* who : scenario::referencesIn(fault)) {
+            if (const auto found = named.find(nameOfTarget(index, place++)); found != named.end()) {
+                *who = {{found->second}};
+            }
+        }
+    }
+    return fault;
+}
+
+/// Empty for other faults, and for a cut that names a region, a role or a query.
+LinkSet linksCutBy(const scenario::Act& act, const trace::About& about)
+{
+    std::vector<NodeId> members;
+    std::vector<NodeId> clients;
+    for (const auto& member : about.members) {
+        members.push_back(member.id);
+    }
+    bool isKnown = true;
+    const auto idOf = [&](const acts::NodeReference& who) {
+        const auto node = about.names().find(who.words.text);
+        isKnown = isKnown && node && !who.query;
+        if (node && isClient(*node)) {
+            clients.push_back(*node);
+        }
+        return node.value_or(NodeId{});
+    };
+    std::vector<faults::LinkCut> links;
+    if (const auto* partition = std::get_if<acts::Partition>(&act)) {
+        faults::Partition fault;
+        for (const auto& group : partition->groups) {
+            auto& nodes = fault.groups.emplace_back();
+            std::ranges::transform(group, std::inserter(nodes, nodes.end()), idOf);
+        }
+        links = faults::linksOf(fault, {members, clients});
+    } else if (acts::verbOf(act) == acts::Verb::Isolate) {
+        links =
+            faults::linksOf(faults::Isolate{idOf(std::get<acts::NodeAction>(act).node)}, {members});
+    } else if (const auto* cut = std::get_if<acts::LinkAction>(&act);
+               cut != nullptr && cut->verb == acts::Verb::Cut && cut->from && cut->to) {
+        links.push_back({idOf(*cut->from), idOf(*cut->to), true,
+                         cut->oneWay ? trace::Direction::OneWay : trace::Direction::Both});
+    }
+    LinkSet all;
+    for (const auto& link : links) {
+        if (isKnown && link.cut) {
+            all.emplace(link.from, link.to);
+            if (link.direction == trace::Direction::Both) {
+                all.emplace(link.to, link.from);
+            }
+        }
+    }
+    return all;
+}
+
+LinkSet linksHealedBy(const acts::LinkAction& heal, LinkSet cuts, const trace::About& about)
+{
+    const auto from = heal.from ? about.names().find(heal.from->words.text) : std::nullopt;
+    const auto to = heal.to ? about.names().find(heal.to->words.text) : std::nullopt;
+    const auto fits = [&](NodeId a, NodeId b) {
+        return from.value_or(a) == a && to.value_or(b) == b;
+    };
+    std::erase_if(cuts, [&](const auto& link) {
+        return !fits(link.first, link.second) && (heal.oneWay || !fits(link.second, link.first));
+    });
+    return cuts;
+}
+
+/// The plain repair, and then ever narrower acts that heal the first of the links.
+std::vector<acts::LinkAction> healsToTry(const acts::LinkAction& plain, const LinkSet& links,
+                                         const trace::About& about)
+{
+    if (links.empty()) {
+        return {plain};
+    }
+    const acts::NodeReference from{{about.nameOf(links.begin()->first)}};
+    const acts::NodeReference to{{about.nameOf(links.begin()->second)}};
+    constexpr auto heal = acts::Verb::Heal;
+    std::vector<acts::LinkAction> heals{plain};
+    for (const auto node : {links.begin()->first, links.begin()->second}) {
+        if (!isClient(node)) {
+            heals.push_back({heal, acts::NodeReference{{about.nameOf(node)}}});
+        }
+    }
+    heals.push_back({heal, from, to});
+    heals.push_back({heal, from, to, true});
+    return heals;
+}
+
+} // namespace
+
+Result<void> rememberTargets(const scenario::PlannedLine& line, std::size_t index, Port& port)
+{
+    const bool canName = dynamic_cast<const NamingPort*>(&port) != nullptr;
+    auto fault = std::get<scenario::Act>(line.line.statement);
+    auto repair = scenario::repairOf(fault).value();
+    std::size_t place = 0;
+    for (const auto* who : scenario::referencesIn(canName ? fault : repair)) {
+        if (canName) {
+            // A region gets no name and needs none. For any other failure, the fault fails too.
+            std::ignore = port.nameNode({{nameOfTarget(index, place++)}, *who});
+        } else if (who->query || !port.trace()->about().names().find(who->words.text)) {
+            return fail("outside a simulation, 'for' needs the name of a node");
+        }
+    }
+    return {};
+}
+
+RepairStep nextRepairStep(std::span<const scenario::PlannedLine> done, std::size_t index,
+                          const std::map<std::size_t, Instant>& ends, Port& port)
+{
+    const auto& written = done[index].line;
+    const auto lineOf = [&](const scenario::Act& act) -> scenario::PlannedLine {
+        return {{written.place, written.lastLine, std::nullopt, act}, acts::toText(act)};
+    };
+    const auto repair = scenario::repairOf(faultAsHit(done[index], index, port)).value();
+    if (port.network() == nullptr || !std::holds_alternative<acts::LinkAction>(repair)) {
+        return {lineOf(repair)};
+    }
+    const auto* naming = dynamic_cast<const NamingPort*>(&port);
+    const auto& about = naming != nullptr ? naming->about() : port.trace()->about();
+    const auto linksAt = [&](std::size_t i) {
+        return linksCutBy(faultAsHit(done[i], i, port), about);
+    };
+    auto wanted = linksAt(index);
+    if (wanted.empty()) {
+        return {lineOf(repair)};
+    }
+    LinkSet cuts;
+    for (const auto& link : port.network()->links()) {
+        if (link.cut) {
+            cuts.emplace(link.from, link.to);
+        }
+    }
+    auto explained = wanted;
+    std::erase_if(wanted, [&](const auto& link) { return !cuts.contains(link); });
+    const auto keepIfWhole = [&](const LinkSet& other) {
+        if (std::ranges::includes(cuts, other)) {
+            std::erase_if(wanted, [&](const auto& link) { return other.contains(link); });
+        }
+    };
+    for (const auto& [i, end] : ends) {
+        auto other = linksAt(i);
+        if (end > port.now()) {
+            keepIfWhole(other);
+        }
+        explained.merge(other);
+    }
+    // A cut without `for` may have been healed. It still stands if nothing else explains its links.
+    const bool hasOthers = !std::ranges::includes(explained, cuts);
+    for (std::size_t i = 0; hasOthers && i < done.size(); ++i) {
+        if (std::holds_alternative<scenario::Act>(done[i].line.statement) && !done[i].line.length) {
+            if (const auto other = linksAt(i); !std::ranges::includes(explained, other)) {
+                keepIfWhole(other);
+            }
+        }
+    }
+    for (const auto& heal : healsToTry(std::get<acts::LinkAction>(repair), wanted, about)) {
+        const auto healed = linksHealedBy(heal, cuts, about);
+        if (std::ranges::includes(wanted, healed)) {
+            return {lineOf(heal), healed == wanted || healed.empty()};
+        }
+    }
+    return {};
+}
+
+} // namespace lightcone::script

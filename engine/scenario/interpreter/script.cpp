@@ -1,0 +1,380 @@
+/// The order and the times of a scenario's lines.
+#include "engine/scenario/interpreter/script.h"
+
+#include "engine/scenario/interpreter/repairs.h"
+
+#include <array>
+#include <fmt/format.h>
+
+namespace lightcone::script {
+namespace {
+
+/// Without an overflow.
+Instant laterBy(Instant from, Duration time)
+{
+    return from + std::min(time, Instant::max() - from);
+}
+
+/// A watch on an act has no query. Its deadline is the time at which the fault ends.
+auto awaitsRepair(std::span<const scenario::PlannedLine> lines)
+{
+    return [lines](const auto& watch) {
+        return statementOf<scenario::Act>(lines[watch.line]) != nullptr;
+    };
+}
+
+/// The watch of the fault that ends first, or nullptr.
+template <class Watch>
+const Watch* nextRepair(const std::vector<Watch>& watches,
+                        std::span<const scenario::PlannedLine> lines)
+{
+    const Watch* first = nullptr;
+    for (const auto& watch : watches) {
+        if (awaitsRepair(lines)(watch) && (first == nullptr || watch.deadline < first->deadline)) {
+            first = &watch;
+        }
+    }
+    return first;
+}
+
+template <class Watch>
+RepairStep stepOfRepair(const Watch& due, const std::vector<Watch>& watches,
+                        std::span<const scenario::PlannedLine> done, Port& port)
+{
+    std::map<std::size_t, Instant> ends;
+    for (const auto& watch : watches) {
+        if (watch.line < done.size() && awaitsRepair(done)(watch)) {
+            ends.emplace(watch.line, watch.deadline.value());
+        }
+    }
+    return nextRepairStep(done, due.line, ends, port);
+}
+
+} // namespace
+
+std::string_view nameOf(LineReport::Is is)
+{
+    constexpr std::array<std::string_view, 6> names{"not reached", "waiting", "done",
+                                                    "held",        "failed",  "not judged"};
+    return names.at(static_cast<std::size_t>(is));
+}
+
+std::vector<scenario::PlannedLine> unboundLines(const std::vector<scenario::Line>& lines)
+{
+    std::vector<scenario::PlannedLine> planned;
+    planned.reserve(lines.size());
+    for (const auto& line : lines) {
+        planned.push_back({line, toText(line.statement)});
+    }
+    return planned;
+}
+
+Script::Script(std::span<const scenario::PlannedLine> lines, Options options)
+    : m_lines(lines)
+    , m_options(options)
+    , m_states(lines.size())
+{
+    for (std::size_t line = 0; line < lines.size(); ++line) {
+        if (const auto& query = lines[line].query; query && query->asksPastStates()) {
+            m_askPastStates.push_back(line);
+        }
+    }
+}
+
+/// The time that the next line asks for. It may be past.
+Instant Script::wantedAt() const
+{
+    const auto& when = m_lines[m_next].line.when;
+    if (!when) {
+        return m_arrived;
+    }
+    return when->kind == scenario::When::Kind::After ? laterBy(m_arrived, when->time)
+                                                     : Instant(when->time);
+}
+
+bool Script::isReady(Instant now) const
+{
+    return m_next < m_lines.size() && wantedAt() <= now;
+}
+
+Instant Script::endOfWait(Instant from, const std::optional<Duration>& within) const
+{
+    return laterBy(from, within.value_or(m_options.longestWait));
+}
+
+std::optional<Instant> Script::waitEnds(Instant now) const
+{
+    std::optional<Instant> end;
+    if (!isReady(now)) {
+        end = m_next < m_lines.size() ? std::optional(wantedAt()) : std::nullopt;
+    } else if (const auto* run = statementOf<scenario::RunFor>(m_lines[m_next])) {
+        end = laterBy(m_began, run->time);
+    }
+    const auto* repair = nextRepair(m_watches, m_lines);
+    return repair != nullptr && repair->deadline > now && (!end || repair->deadline < end)
+        ? repair->deadline
+        : end;
+}
+
+const scenario::PlannedLine* Script::dueLine(Instant now) const
+{
+    if (const auto* repair = nextRepair(m_watches, m_lines);
+        repair != nullptr && repair->deadline <= now) {
+        return &m_lines[repair->line];
+    }
+    const bool isDue = isReady(now) && statementOf<scenario::Until>(m_lines[m_next]) == nullptr
+        && statementOf<scenario::RunFor>(m_lines[m_next]) == nullptr;
+    return isDue ? &m_lines[m_next] : nullptr;
+}
+
+std::optional<Script::Deadline> Script::deadline(Instant now) const
+{
+    std::optional<Deadline> first;
+    if (const auto* until =
+            isReady(now) ? statementOf<scenario::Until>(m_lines[m_next]) : nullptr) {
+        first = {std::max(endOfWait(m_began, until->within), now), m_next};
+    }
+    for (const auto& watch : m_watches) {
+        if (watch.deadline && !awaitsRepair(m_lines)(watch)
+            && (!first || std::max(*watch.deadline, now) < first->at)) {
+            first = {std::max(*watch.deadline, now), watch.line};
+        }
+    }
+    return first;
+}
+
+bool Script::isDone() const
+{
+    return m_next >= m_lines.size()
+        && std::ranges::none_of(m_watches, [](const Watch& each) { return bool(each.deadline); });
+}
+
+void Script::observe(Port& port)
+{
+    judgeWatches(port);
+    settle(port);
+    // These states are no longer available when those lines run.
+    for (const auto line : m_askPastStates) {
+        if (line >= m_next && m_states[line].is == LineState::Is::Ahead) {
+            queryOf(line).remember(port);
+        }
+    }
+}
+
+void Script::settle(Port& port)
+{
+    for (const auto now = port.now(); isReady(now);) {
+        const auto* run = statementOf<scenario::RunFor>(m_lines[m_next]);
+        const auto* until = statementOf<scenario::Until>(m_lines[m_next]);
+        if (run == nullptr && until == nullptr) {
+            return;
+        }
+        const bool hasQuery = until != nullptr && until->query;
+        if (m_states[m_next].is == LineState::Is::Ahead) {
+            m_states[m_next] = {LineState::Is::Waiting, port.last()};
+            m_began = now;
+            remarkIfLate(m_next, wantedAt(), m_earliest, now, port.last());
+            if (hasQuery) {
+                queryOf(m_next).begin(port.last());
+            }
+        }
+        if (hasQuery) {
+            const auto truth = ask(m_next, port);
+            if (!truth.problem.empty()) {
+                conclude(m_next, false, {.problem = truth.problem}, port);
+                skipRest();
+                return;
+            }
+            if (!truth.any) {
+                return;
+            }
+            m_queries.erase(m_next);
+        } else if (run != nullptr ? now < laterBy(m_began, run->time) : port.openRequests() != 0) {
+            return;
+        }
+        pass(LineState::Is::Held, port);
+        m_states[m_next - 1].examined = 1;
+    }
+}
+
+void Script::pass(LineState::Is is, Port& port)
+{
+    const auto& line = m_lines[m_next];
+    if (const auto& when = line.line.when) {
+        m_earliest = when->kind == scenario::When::Kind::After
+            ? laterBy(m_earliest, when->time)
+            : std::max(m_earliest, Instant(when->time));
+    }
+    if (const auto* run = statementOf<scenario::RunFor>(line)) {
+        m_earliest = laterBy(m_earliest, run->time);
+    }
+    m_states[m_next++] = {is, port.last()};
+    m_arrived = port.now();
+}
+
+/// Skips the lines after one that has failed, because they rely on its result.
+void Script::skipRest()
+{
+    m_next = m_lines.size();
+    std::erase_if(m_watches, awaitsRepair(m_lines));
+    takeQuestions();
+}
+
+bool Script::performLine(Port& port)
+{
+    if (const auto* repair = nextRepair(m_watches, m_lines);
+        repair != nullptr && repair->deadline <= port.now()) {
+        const auto fault = repair->line;
+        const auto [ending, isLast] = stepOfRepair(*repair, m_watches, m_lines.first(m_next), port);
+        const auto done = ending ? act(*ending, port) : Result<void>();
+        if (!done) {
+            remark(
+                {ending->line.place.line, port.last(),
+                 fmt::format("'{}' had nothing to end: {}", ending->text, done.error().message)});
+        } else if (isLast) {
+            m_states[fault].decidedAt = port.last();
+        }
+        if (!done || isLast) {
+            m_watches.erase(m_watches.begin() + (repair - m_watches.data()));
+        }
+        return true;
+    }
+    m_asked.reset();
+    const auto index = m_next;
+    const auto& line = m_lines[index];
+    const auto before = port.last();
+    const auto wanted = wantedAt();
+    const auto earliest = m_earliest;
+    const auto began = m_judging ? m_began : port.now();
+    const auto* expect = statementOf<scenario::Expect>(line);
+    if (expect != nullptr && expect->when == scenario::Expect::When::Linearizable) {
+        m_began = began;
+        m_judging = m_judging.value_or(before);
+        const auto verdict = port.judgeHistory(*m_judging);
+        if (!verdict) {
+            return false;
+        }
+        m_judging.reset();
+        pass(LineState::Is::Waiting, port);
+        conclude(index, *verdict, port);
+    } else if (expect != nullptr) {
+        startExpectation(index, *expect, port);
+    } else if (const auto* say = statementOf<scenario::Say>(line)) {
+        auto about = port.focusOf(line, m_stop.at);
+        tell(*say, port);
+        pass(LineState::Is::Done, port);
+        m_states[index].about = std::move(about);
+    } else if (const auto* question = statementOf<scenario::Ask>(line)) {
+        startQuestion(index, *question, port);
+    } else if (statementOf<scenario::Stop>(line) != nullptr) {
+        pass(LineState::Is::Done, port);
+        m_next = m_lines.size();
+        m_stopped = true;
+        std::erase_if(m_watches, awaitsRepair(m_lines));
+        failQuestions(port);
+        port.stop();
+    } else if (const auto done = act(line, port); done) {
+        pass(LineState::Is::Done, port);
+        if (const auto length = line.line.length) {
+            m_watches.push_back({index, laterBy(port.now(), *length)});
+        }
+    } else {
+        auto why = "cannot " + line.text + ": " + done.error().message;
+        const auto at = m_options.realTime ? port.record(trace::Kind::Expect, why, 0, {}) : before;
+        m_states[index] = {LineState::Is::Failed, at};
+        fail(line, judge::Verdict::broken(std::move(why), at));
+        skipRest();
+    }
+    remarkIfLate(index, wanted, earliest, began, std::min(EventId(before.value + 1), port.last()));
+    return true;
+}
+
+void Script::tell(const scenario::Say& say, Port& port)
+{
+    m_stop = {port.record(trace::Kind::Say, say.text, 0, {})};
+}
+
+void Script::serve(Port& port)
+{
+    while (true) {
+        observe(port);
+        const auto now = port.now();
+        if (dueLine(now) != nullptr && performLine(port)) {
+            continue;
+        }
+        const auto first = deadline(now);
+        if (!first || first->at > now) {
+            return;
+        }
+        passDeadline(first->line, port);
+    }
+}
+
+Instant Script::due(Instant now) const
+{
+    const bool begins = isReady(now) && m_states[m_next].is == LineState::Is::Ahead && !m_judging;
+    const auto first = deadline(now);
+    const auto* repair = nextRepair(m_watches, m_lines);
+    return begins || (repair != nullptr && repair->deadline <= now)
+        ? now
+        : std::min(waitEnds(now).value_or(Instant::max()), first ? first->at : Instant::max());
+}
+
+void Script::fail(const scenario::PlannedLine& line, judge::Verdict verdict)
+{
+    verdict.line = line.line.place.line;
+    m_failures.push_back(std::move(verdict).on(line.text));
+}
+
+bool Script::canAdopt(std::span<const scenario::PlannedLine> lines, Instant now) const
+{
+    const auto looksBack = [](const auto& line) {
+        return line.query && line.query->asksPastStates();
+    };
+    const auto same = static_cast<std::size_t>(std::ranges::mismatch(m_lines, lines, {},
+                                                                     &scenario::PlannedLine::line,
+                                                                     &scenario::PlannedLine::line)
+                                                   .in1
+                                               - m_lines.begin());
+    if (m_stopped || m_end || same < m_next || !m_askPastStates.empty()
+        || std::ranges::any_of(lines, looksBack)) {
+        return false;
+    }
+    if (same > m_next || m_next == lines.size()) {
+        return true;
+    }
+    const auto& when = lines[m_next].line.when;
+    return when && when->kind == scenario::When::Kind::At && Instant(when->time) > now;
+}
+
+void Script::adopt(std::span<const scenario::PlannedLine> lines)
+{
+    if (m_next >= std::min(m_lines.size(), lines.size())
+        || m_lines[m_next].line != lines[m_next].line) {
+        m_states.resize(m_next);
+        m_queries.erase(m_next);
+    }
+    m_lines = lines;
+    m_states.resize(lines.size());
+    for (auto& [index, query] : m_queries) {
+        query.rebind(lines[index]);
+    }
+}
+
+void Script::leave(EventId at)
+{
+    m_asked.reset();
+    if (m_next < m_lines.size() || nextRepair(m_watches, m_lines) != nullptr) {
+        leave(ScriptEnd{at, m_next});
+    }
+}
+
+void Script::leave(const ScriptEnd& end)
+{
+    m_end = end;
+    std::erase_if(m_watches, awaitsRepair(m_lines));
+    m_next = m_lines.size();
+    m_asked.reset();
+}
+
+} // namespace lightcone::script

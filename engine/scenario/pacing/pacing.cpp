@@ -1,0 +1,516 @@
+#include "engine/scenario/pacing/pacing.h"
+
+#include "engine/render/drawing/label.h"
+#include "engine/trace/index.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <map>
+#include <utility>
+
+namespace lightcone::lesson {
+namespace {
+
+using std::chrono::milliseconds;
+using trace::Kind;
+
+constexpr double second = 1e9; ///< in nanoseconds, like all figures here
+constexpr double newFlight = 1.0 * second; ///< a message of a kind that the viewer has not seen
+constexpr double shortestNew = 0.3 * second; ///< if it arrives long before concurrent messages
+constexpr double quickFlight = 0.15 * second; ///< a message of a kind that was seen often
+constexpr double longestIdle = 0.8 * second;
+constexpr double shortestIdle = 0.1 * second; ///< the minimum for a long pause
+constexpr double shortestShown = 0.2 * second; ///< long enough to notice how much time is skipped
+constexpr double most = 12 * second; ///< for everything between two texts
+constexpr double mostForPauses = 3 * second; ///< of that, for pauses and some repeated messages
+constexpr double mostForStream = 8 * second; ///< of that, for a stream of messages
+constexpr double wholeStream = 60 * second; ///< what a stream takes if each message can be seen
+constexpr std::uint32_t followedSteps = 6; ///< how many sending steps of each kind are followed
+constexpr std::size_t mostFollowed = 128; ///< messages
+/// A message counts as held if it takes this many times as long as others.
+constexpr double held = 50;
+
+// For a run whose future is not known:
+constexpr double knownFlight = 0.5 * second; ///< a message of a kind that was seen before
+constexpr double overdue = 4; ///< as `held`, for a message that has not arrived
+constexpr std::uint64_t eventsLookedAt = 1000;
+constexpr std::size_t fewestInStream = 12; ///< requests within streamWindow
+constexpr Duration streamWindow = milliseconds(500);
+constexpr double streamedPerSecond = 15; ///< requests, for each second of the wall clock
+constexpr double fastestStream = 0.25; ///< of real time
+
+double count(Duration time)
+{
+    return static_cast<double>(time.count());
+}
+
+Duration rounded(double nanoseconds)
+{
+    return Duration(static_cast<std::int64_t>(nanoseconds));
+}
+
+/// The factor at which queues are seen to grow and shrink; 0 if requests do not stream at `now`.
+double streamFactor(const trace::Trace& trace, EventId last, Instant now)
+{
+    std::size_t requests = 0;
+    auto oldest = now;
+    for (auto id = last.value;
+         id > 0 && last.value - id < eventsLookedAt && now - trace[EventId(id)].at <= streamWindow;
+         --id) {
+        if (trace[EventId(id)].kind == Kind::Request) {
+            ++requests;
+            oldest = trace[EventId(id)].at;
+        }
+    }
+    const double between =
+        count(now - oldest) / second / static_cast<double>(std::max<std::size_t>(requests, 1));
+    return requests < fewestInStream ? 0 : std::min(between * streamedPerSecond, fastestStream);
+}
+
+/// The time in which a message is on its way.
+struct Flight
+{
+    Instant begin{};
+    Instant end{};
+    double slowness = 0; ///< wall-clock time for each nanosecond of the run
+};
+
+/// All messages between two events.
+struct Traffic
+{
+    std::vector<Flight> busy{}; ///< when any message is on its way; in order and apart
+    std::vector<Flight> followed{}; ///< messages that the viewer follows, by their beginning
+    double typical = 0; ///< the median time of a message on its way
+    Instant lastFollowed{}; ///< when the newest message left that was no routine
+    bool hasNew = false; ///< a message of a new kind is on its way after the last event
+};
+
+/// Collects the messages that are on their way between two events.
+class TrafficReader
+{
+public:
+    /// next: for a run that goes on, when its next event comes. Then only the messages are followed
+    /// that are on their way until then.
+    TrafficReader(const trace::Trace& trace, EventId from, EventId to,
+                  std::optional<Instant> next = {})
+        : m_trace(trace)
+        , m_from(from)
+        , m_to(to)
+        , m_begin(from ? trace[from].at : Instant{})
+        , m_end(trace[to].at)
+        , m_next(next)
+        , m_arrivals(to.value - from.value, notArrived)
+    {
+    }
+
+    Traffic read(const Pacing::IsSeen& isSeen = {})
+    {
+        const auto counts = [&isSeen](EventId message) { return !isSeen || isSeen(message); };
+        trace::forEach(m_trace, EventId(m_from.value + 1), m_to,
+                       [this](EventId, const trace::Event& event) {
+                           if (event.kind == Kind::Deliver || event.kind == Kind::Drop) {
+                               arrived(event);
+                           }
+                       });
+        if (!m_times.empty()) {
+            const auto middle = m_times.begin() + static_cast<std::ptrdiff_t>(m_times.size() / 2);
+            std::nth_element(m_times.begin(), middle, m_times.end());
+            m_traffic.typical = count(*middle);
+        }
+        // Messages that were sent before the first text come first: all begin at the same moment.
+        for (const auto& [message, end] : m_carried) {
+            if (const auto begin = m_trace[message].at; !isHeld(end - begin) && counts(message)) {
+                add(m_begin, end);
+                follow({m_begin, end, slownessOf(end - begin, newFlight)});
+            }
+        }
+        trace::forEach(
+            m_trace, EventId(m_from.value + 1), m_to, [&](EventId id, const trace::Event& event) {
+                if (event.kind == Kind::Act && m_next && streamFactor(m_trace, id, event.at) == 0) {
+                    m_seen.clear(); // what follows an act is worth following again
+                } else if ((event.kind == Kind::Send || event.kind == Kind::Duplicate)
+                           && counts(id)) {
+                    m_next ? leftBeforeNext(id, event) : left(id, event);
+                }
+            });
+        return std::move(m_traffic);
+    }
+
+private:
+    static constexpr Instant notArrived = Instant::min();
+
+    /// Messages of one kind, counted by the steps that sent them: a broadcast counts once.
+    struct Seen
+    {
+        std::uint32_t steps = 0;
+        EventId last{};
+    };
+
+    void arrived(const trace::Event& event)
+    {
+        if (!event.cause) {
+            return;
+        }
+        m_times.push_back(event.at - m_trace[event.cause].at);
+        if (event.cause > m_from) {
+            m_arrivals[event.cause.value - m_from.value - 1] = event.at;
+        } else if (m_carried.size() < mostFollowed) {
+            m_carried.emplace_back(event.cause, event.at);
+        }
+    }
+
+    void left(EventId id, const trace::Event& event)
+    {
+        auto end = m_arrivals[id.value - m_from.value - 1];
+        if (end == notArrived) {
+            // The message arrives later or never, so the viewer does not wait for it.
+            end = std::min(m_end, event.at + rounded(m_traffic.typical));
+        }
+        if (isHeld(end - event.at)) {
+            return;
+        }
+        add(event.at, end);
+        if (const double times = timesSeen(event); times <= followedSteps) {
+            const double wanted = std::max(newFlight / (times * times), quickFlight);
+            follow({event.at, end, slownessOf(end - event.at, wanted)});
+        }
+    }
+
+    /// A message that is on its way is expected to take as long as most.
+    void leftBeforeNext(EventId id, const trace::Event& event)
+    {
+        const bool isRoutine = picture::voiceOf(m_trace, id) == node::Voice::Routine;
+        const bool isNew = !isRoutine && timesSeen(event) == 1;
+        m_traffic.lastFollowed = isRoutine ? m_traffic.lastFollowed : event.at;
+        const auto end = m_arrivals[id.value - m_from.value - 1];
+        const double time = std::max(count(*m_next - event.at), 1.0);
+        m_traffic.typical = m_traffic.typical > 0 ? m_traffic.typical : time;
+        if (end != notArrived) {
+            add(event.at, end);
+        } else if (time <= overdue * m_traffic.typical) {
+            add(event.at, *m_next);
+            const double wanted = isNew ? newFlight : isRoutine ? quickFlight : knownFlight;
+            follow({event.at, *m_next, wanted / m_traffic.typical});
+            m_traffic.hasNew = m_traffic.hasNew || isNew;
+        }
+    }
+
+    std::uint32_t timesSeen(const trace::Event& event)
+    {
+        auto& seen = m_seen[{event.detail, event.tag}];
+        seen.steps += seen.last != event.cause || seen.steps == 0 ? 1 : 0;
+        seen.last = event.cause;
+        return seen.steps;
+    }
+
+    [[nodiscard]] bool isHeld(Duration time) const
+    {
+        return count(time) > held * m_traffic.typical;
+    }
+
+    /// All messages of a broadcast have one speed, so that the slower ones can be seen to be
+    /// slower.
+    [[nodiscard]] double slownessOf(Duration time, double wanted) const
+    {
+        const double own = std::max(count(time), 1.0);
+        return std::max(wanted / std::max(own, m_traffic.typical),
+                        std::min(wanted, shortestNew) / own);
+    }
+
+    void add(Instant begin, Instant end)
+    {
+        if (end <= begin) {
+            return;
+        }
+        auto& busy = m_traffic.busy;
+        if (busy.empty() || busy.back().end < begin) {
+            busy.push_back({begin, end});
+        } else {
+            busy.back().end = std::max(busy.back().end, end);
+        }
+    }
+
+    void follow(const Flight& flight)
+    {
+        if (flight.begin < flight.end && m_traffic.followed.size() < mostFollowed) {
+            m_traffic.followed.push_back(flight);
+        }
+    }
+
+    const trace::Trace& m_trace;
+    EventId m_from;
+    EventId m_to;
+    Instant m_begin;
+    Instant m_end;
+    std::optional<Instant> m_next;
+    std::vector<Instant> m_arrivals; ///< by Send event
+    std::vector<std::pair<EventId, Instant>> m_carried{}; ///< sent before m_from, and their ends
+    std::map<std::pair<std::uint8_t, std::uint16_t>, Seen> m_seen{};
+    std::vector<Duration> m_times{}; ///< how long each message was on its way
+    Traffic m_traffic{};
+};
+
+/// A part of the way, before its length is final.
+struct Piece
+{
+    enum class What : std::uint8_t { Followed, Busy, Idle };
+    What what = What::Idle;
+    Instant from{};
+    Instant to{};
+    double length = 0; ///< wall clock
+};
+
+/// Cuts the run's time where the speed changes.
+class Segmenter
+{
+public:
+    explicit Segmenter(Traffic traffic)
+        : m_traffic(std::move(traffic))
+        , m_quick(quickFlight / std::max(m_traffic.typical, 1.0))
+    {
+        for (const auto& flight : m_traffic.followed) {
+            m_edges.push_back(flight.begin);
+            m_edges.push_back(flight.end);
+        }
+        std::ranges::sort(m_edges);
+    }
+
+    std::vector<Piece> cut(Instant from, Instant to)
+    {
+        for (const auto& busy : m_traffic.busy) {
+            idle(from, std::min(busy.begin, to));
+            from = std::max(from, busy.begin);
+            while (from < std::min(busy.end, to)) {
+                const auto edge = std::ranges::upper_bound(m_edges, from);
+                auto end = std::min(busy.end, to);
+                end = edge == m_edges.end() ? end : std::min(end, *edge);
+                moving(from, end);
+                from = end;
+            }
+        }
+        idle(from, to);
+        return std::exchange(m_pieces, {});
+    }
+
+private:
+    void idle(Instant from, Instant to)
+    {
+        if (from >= to) {
+            return;
+        }
+        // A short pause between two messages plays at the speed of these messages. Long pauses are
+        // fast-forwarded. The more long pauses there are, the faster each one passes.
+        const double same = count(to - from) * m_quick;
+        const bool isLong = same > shortestIdle;
+        m_longIdles += isLong ? 1 : 0;
+        const double allowed = isLong ? std::max(longestIdle / m_longIdles, shortestIdle) : same;
+        m_pieces.push_back({Piece::What::Idle, from, to, std::min(same, allowed)});
+    }
+
+    void moving(Instant from, Instant to)
+    {
+        double slowness = 0;
+        for (const auto& flight : m_traffic.followed) {
+            if (flight.begin <= from && to <= flight.end) {
+                slowness = std::max(slowness, flight.slowness);
+            }
+        }
+        const auto what = slowness > 0 ? Piece::What::Followed : Piece::What::Busy;
+        slowness = slowness > 0 ? slowness : m_quick;
+        if (!m_pieces.empty() && m_pieces.back().what == what && what == Piece::What::Busy
+            && m_pieces.back().to == from) {
+            m_pieces.back().to = to;
+            m_pieces.back().length += slowness * count(to - from);
+            return;
+        }
+        m_pieces.push_back({what, from, to, slowness * count(to - from)});
+    }
+
+    Traffic m_traffic;
+    double m_quick; ///< the slowness of messages that nobody follows
+    std::vector<Instant> m_edges{};
+    std::vector<Piece> m_pieces{};
+    double m_longIdles = 0;
+};
+
+/// Shortens all pieces to fit the viewing time. A stream of messages reduces the time that is left
+/// for new messages.
+void shorten(std::vector<Piece>& pieces)
+{
+    double forNew = 0;
+    double forRest = 0;
+    double streaming = 0;
+    for (const auto& piece : pieces) {
+        (piece.what == Piece::What::Followed ? forNew : forRest) += piece.length;
+        streaming += piece.what == Piece::What::Busy ? piece.length : 0;
+    }
+    const double stream = std::min(streaming / wholeStream, 1.0);
+    const double mostForRest = mostForPauses + (mostForStream - mostForPauses) * stream;
+    const double rest = std::min(forRest, mostForRest);
+    const double scaleNew = forNew > most - rest ? (most - rest) / forNew : 1;
+    const double scaleRest = forRest > rest ? rest / forRest : 1;
+    for (auto& piece : pieces) {
+        piece.length *= piece.what == Piece::What::Followed ? scaleNew : scaleRest;
+    }
+}
+
+/// The instant at this part of the way between two others.
+Instant between(Instant from, Instant to, double part)
+{
+    return std::clamp(from + rounded(count(to - from) * part), from, to);
+}
+
+} // namespace
+
+Pacing::Pacing(trace::TracePtr trace, EventId from, EventId to)
+    : Pacing(std::move(trace), from, to, {})
+{
+}
+
+Pacing::Pacing(trace::TracePtr trace, EventId from, EventId to, const IsSeen& isSeen)
+    : m_trace(std::move(trace))
+    , m_from(from)
+    , m_to(std::max(from, to))
+    , m_start(from ? (*m_trace)[from].at : Instant{})
+{
+    if (m_to == m_from) {
+        return;
+    }
+    auto pieces = Segmenter(TrafficReader(*m_trace, m_from, m_to).read(isSeen))
+                      .cut(m_start, (*m_trace)[m_to].at);
+    shorten(pieces);
+    Duration elapsed{};
+    Duration still{};
+    for (const auto& piece : pieces) {
+        const auto length = std::max(rounded(piece.length), Duration(1));
+        const bool idle = piece.what == Piece::What::Idle;
+        m_stretches.push_back({elapsed, length, piece.from, piece.to, idle});
+        elapsed += length;
+        still = idle ? still + length : Duration::zero();
+        m_longestStill = std::max(m_longestStill, still);
+    }
+}
+
+double factorAt(const trace::Trace& trace, EventId last, Instant next)
+{
+    const auto begin = last ? trace[last].at : Instant{};
+    next = std::max(next, begin + Duration(1));
+    const EventId from(last.value - std::min(last.value, eventsLookedAt));
+    auto traffic = last ? TrafficReader(trace, from, last, next).read() : Traffic();
+    const auto since = std::min(traffic.lastFollowed, begin);
+    // A new kind of message is followed even within a stream.
+    const double least = traffic.hasNew ? 0 : streamFactor(trace, last, next);
+    Segmenter segmenter(std::move(traffic));
+    segmenter.cut(since, begin); // the pauses so far shorten this one
+    double length = 0;
+    for (const auto& piece : segmenter.cut(begin, next)) {
+        length += piece.length;
+    }
+    return std::max(count(next - begin) / std::clamp(length, 1.0, 1.5 * newFlight), least);
+}
+
+Instant replayedUntil(const std::vector<trace::TracePtr>& traces, Instant now, Instant end,
+                      Duration wall)
+{
+    constexpr int mostGaps = 200; // of one frame
+    double left = count(wall);
+    for (int gap = 0; gap < mostGaps && now < end; ++gap) {
+        auto until = end;
+        double factor = std::numeric_limits<double>::max();
+        for (const auto& trace : traces) {
+            const auto last = trace::eventAt(*trace, now);
+            const auto next =
+                last.value < trace->size() ? (*trace)[EventId(last.value + 1)].at : end;
+            // The clocks of real nodes differ, so an event may be older than the one before it.
+            until = std::min(until, std::max(next, now + Duration(1)));
+            factor = std::min(factor, factorAt(*trace, last, next));
+        }
+        const double needed = count(until - now) / factor;
+        if (needed > left) {
+            return std::min(until, now + rounded(std::ceil(left * factor)));
+        }
+        left -= needed;
+        now = until;
+    }
+    return now;
+}
+
+Duration Pacing::length() const
+{
+    return m_stretches.empty() ? Duration::zero()
+                               : m_stretches.back().begin + m_stretches.back().length;
+}
+
+const Pacing::Stretch* Pacing::stretchAt(Duration elapsed) const
+{
+    if (m_stretches.empty() || elapsed >= length()) {
+        return nullptr;
+    }
+    const auto next = std::ranges::upper_bound(m_stretches, elapsed, {}, &Stretch::begin);
+    return next == m_stretches.begin() ? &*next : &*std::prev(next);
+}
+
+Instant Pacing::instantAt(Duration elapsed) const
+{
+    const auto* stretch = stretchAt(elapsed);
+    if (stretch == nullptr) {
+        return m_stretches.empty() ? m_start : m_stretches.back().to;
+    }
+    const auto inside = std::max(elapsed - stretch->begin, Duration::zero());
+    return between(stretch->from, stretch->to, count(inside) / count(stretch->length));
+}
+
+EventId Pacing::eventAt(Duration elapsed) const
+{
+    if (elapsed >= length()) {
+        return m_to;
+    }
+    if (elapsed <= Duration::zero()) {
+        return m_from;
+    }
+    const auto now = instantAt(elapsed);
+    auto first = m_from.value; // the newest known event that is not later
+    auto last = m_to.value;
+    while (first < last) {
+        const auto middle = first + (last - first + 1) / 2;
+        if ((*m_trace)[EventId(middle)].at <= now) {
+            first = middle;
+        } else {
+            last = middle - 1;
+        }
+    }
+    return EventId(first);
+}
+
+std::optional<Duration> Pacing::skippedAt(Duration elapsed) const
+{
+    const auto* stretch = stretchAt(elapsed);
+    if (stretch == nullptr || !stretch->idle || stretch->length < rounded(shortestShown)) {
+        return std::nullopt;
+    }
+    return stretch->to - stretch->from;
+}
+
+Duration Pacing::longestStill() const
+{
+    return m_longestStill;
+}
+
+Duration Pacing::elapsedAt(Instant at) const
+{
+    const auto next = std::ranges::upper_bound(m_stretches, at, {}, &Stretch::from);
+    if (next == m_stretches.begin()) {
+        return Duration::zero();
+    }
+    const auto& stretch = *std::prev(next);
+    const auto inside = std::min(at, stretch.to) - stretch.from;
+    return stretch.begin
+        + rounded(count(inside) / std::max(count(stretch.to - stretch.from), 1.0)
+                  * count(stretch.length));
+}
+
+} // namespace lightcone::lesson

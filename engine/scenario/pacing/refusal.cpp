@@ -1,0 +1,50 @@
+#include "engine/scenario/pacing/refusal.h"
+
+#include "engine/render/drawing/label.h"
+
+#include <algorithm>
+
+namespace lightcone::lesson {
+
+EventId refusalOf(const trace::Trace& trace, EventId after, EventId text, const Focus& focus)
+{
+    constexpr std::uint64_t furthest = 2000; // events before the text
+    const auto lit = [&](NodeId node) {
+        return std::ranges::count(focus.nodes, node) > 0
+            || std::ranges::any_of(focus.links, [&](const auto& link) {
+                   return link.first == node || link.second == node;
+               });
+    };
+    // The type of the message that a step, or a message of that step, answers.
+    const auto typeAsked = [&](EventId id) {
+        const auto step = trace[id].kind == trace::Kind::Send ? trace[id].cause : id;
+        return step && trace[step].payload ? std::string(trace[step].payload->name()) : "";
+    };
+    EventId best;
+    int bestRank = 0;
+    const auto first = std::max(after.value, text.value - std::min(text.value, furthest)) + 1;
+    for (auto id = first; id <= text.value; ++id) {
+        const auto& event = trace[EventId(id)];
+        const bool sends = event.kind == trace::Kind::Send;
+        // The two have come to terms since, so the text is about that.
+        if (bestRank > 0 && bestRank < 3 && sends && event.node == trace[best].node
+            && event.peer == trace[best].peer
+            && picture::voiceOf(trace, EventId(id)) == node::Voice::Consent
+            && typeAsked(EventId(id)) == typeAsked(best)) {
+            best = {};
+            bestRank = 0;
+        }
+        const int rank = std::ranges::count(focus.messages, EventId(id)) > 0 ? 3
+            : lit(event.node)                                                ? 2
+            : sends && lit(event.peer)                                       ? 1
+                                                                             : 0;
+        const auto reason = rank > bestRank ? picture::reasonOf(trace, EventId(id)) : std::nullopt;
+        if (reason && reason->kind == node::Reason::Kind::Refuses) {
+            best = EventId(id);
+            bestRank = rank;
+        }
+    }
+    return best;
+}
+
+} // namespace lightcone::lesson

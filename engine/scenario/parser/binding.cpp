@@ -1,0 +1,546 @@
+#include "engine/scenario/parser/binding.h"
+
+#include "engine/core/check.h"
+#include "engine/describe/naming.h"
+#include "engine/describe/text.h"
+#include "engine/scenario/parser/load.h"
+#include "engine/scenario/parser/suggestion.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::scenario {
+namespace {
+
+using acts::Verb;
+
+/// The condition that a node must meet for a verb. A role or query selects the first node that
+/// meets it.
+enum class Fit : std::uint8_t { Up, Crashed, NotStarted, Paused };
+
+enum class Allowed : std::uint8_t { Members, Clients, All };
+
+bool fits(trace::Life life, Fit fit)
+{
+    switch (fit) {
+    case Fit::Up:
+        return life == trace::Life::Up || life == trace::Life::Paused;
+    case Fit::Crashed:
+        return life == trace::Life::Crashed;
+    case Fit::NotStarted:
+        return life == trace::Life::NotStarted;
+    case Fit::Paused:
+        return life == trace::Life::Paused;
+    }
+    return false;
+}
+
+/// The action of that verb that has these members.
+template <std::size_t Index = 0, class... Members>
+sim::Action plainAction([[maybe_unused]] Verb verb, [[maybe_unused]] Members... members)
+{
+    if constexpr (Index < std::variant_size_v<sim::Action>) {
+        using Each = std::variant_alternative_t<Index, sim::Action>;
+        constexpr bool hasNode = requires(Each each)
+        {
+            each.node;
+        };
+        if constexpr (sim::plainVerb<Each> != Verb::Other && hasNode == (sizeof...(Members) == 1)) {
+            if (verb == sim::plainVerb<Each>) {
+                return Each{members...};
+            }
+        }
+        return plainAction<Index + 1>(verb, members...);
+    } else {
+        check(false, "a verb that has an action");
+        return {};
+    }
+}
+
+/// Binds one act. Errors are thrown and caught in actionOf().
+class Binder
+{
+public:
+    explicit Binder(const BindingContext& bearings)
+        : m_plan(*bearings.plan)
+        , m_card(m_plan.protocol != nullptr ? m_plan.protocol->card() : m_plan.about.card)
+        , m_members(m_plan.setup ? m_plan.setup->members : m_plan.about.members)
+        , m_cluster(bearings.cluster)
+        , m_world(bearings.world)
+        , m_except(bearings.except)
+    {
+    }
+
+    sim::Action operator()(const NodeAction& act) const
+    {
+        if (regionOf(act.node) != nullptr && act.verb != Verb::Start) {
+            return sim::OnRegion{act.verb, act.node.words.text};
+        }
+        const auto fit = act.verb == Verb::Restart ? Fit::Crashed
+            : act.verb == Verb::Start              ? Fit::NotStarted
+            : act.verb == Verb::Resume             ? Fit::Paused
+                                                   : Fit::Up;
+        return plainAction(act.verb, member(act.node, fit));
+    }
+
+    sim::Action operator()(const LinkAction& act) const
+    {
+        const auto* one = regionOf(act.from);
+        const auto* other = regionOf(act.to);
+        if (one != nullptr && act.verb != Verb::Close && (!act.to || other != nullptr)) {
+            return sim::OnRegion{act.verb, one->name, other != nullptr ? other->name : "",
+                                 direction(act.oneWay)};
+        }
+        if (act.verb == Verb::Heal && !act.to) {
+            return act.from ? sim::Action(sim::Rejoin{member(*act.from)}) : sim::HealAll{};
+        }
+        const auto from = any(act.from.value());
+        const auto to = act.to ? any(*act.to) : NodeId{};
+        return plainAction(act.verb, from, to, direction(act.oneWay));
+    }
+
+    sim::Action operator()(const Partition& act) const
+    {
+        sim::Partition partition;
+        for (const auto& group : act.groups) {
+            partition.groups.emplace_back();
+            for (const auto& who : group) {
+                const auto* region = regionOf(who);
+                std::ranges::copy(region != nullptr ? region->nodes : std::vector{any(who)},
+                                  std::back_inserter(partition.groups.back()));
+            }
+        }
+        return partition;
+    }
+
+    sim::Action operator()(const Link& act) const
+    {
+        if (!act.from || !act.to) {
+            return act.settings.empty() ? sim::Action(sim::ResetNetwork{})
+                                        : sim::ChangeNetwork{change(act)};
+        }
+        const auto from = any(*act.from);
+        const auto to = any(*act.to);
+        if (act.settings.empty()) {
+            return sim::ResetLink{from, to, direction(act.oneWay)};
+        }
+        return sim::ChangeLink{from, to, direction(act.oneWay), change(act)};
+    }
+
+    sim::Action operator()(const MessageAction& act) const
+    {
+        const auto message = act.name ? messageOf(*act.name) : act.message;
+        switch (act.verb) {
+        case Verb::DeliverMessage:
+            return sim::DeliverMessage{message, sim::When::Now};
+        case Verb::Pick:
+            return sim::DeliverMessage{message, sim::When::Due};
+        case Verb::DropMessage:
+            return sim::DropMessage{message};
+        case Verb::DuplicateMessage:
+            return sim::DuplicateMessage{message};
+        default:
+            check(act.verb == Verb::DelayMessage, "a verb for a message");
+            return sim::DelayMessage{message, act.by};
+        }
+    }
+
+    sim::Action operator()(const Fire& act) const
+    {
+        const auto node = any(act.node);
+        const auto when = act.picked ? sim::When::Due : sim::When::Now;
+        const auto found = std::ranges::find(m_card.timers, act.timer);
+        if (isClient(node)) {
+            if (act.timer == "arrival") {
+                return sim::Arrive{node, when};
+            }
+            if (act.timer != "retry") {
+                wrong(act.timerPlace,
+                      "a client has no timer but 'retry' and 'arrival', found '" + act.timer + "'");
+            }
+            return sim::WakeClient{node, when};
+        }
+        if (found == m_card.timers.end() && act.timer == "disk") {
+            return sim::FinishSync{node, when};
+        }
+        if (found == m_card.timers.end() && !(act.timer == "retry" && !node)) {
+            auto known = m_card.timers;
+            known.emplace_back("disk");
+            wrong(act.timerPlace,
+                  "'" + act.timer + "' is not a timer of " + m_card.id + ": "
+                      + suggestion(act.timer, known));
+        }
+        const auto kind = static_cast<std::uint16_t>(found - m_card.timers.begin());
+        return sim::FireTimer{node, {kind, act.about}, when};
+    }
+
+    sim::Action operator()(const AddRule& act) const
+    {
+        sim::Rule rule;
+        rule.action = act.verb;
+        rule.delay = act.by;
+        rule.chance = act.chance.value_or(1);
+        rule.limit = act.times.value_or(0);
+        if (act.from) {
+            rule.from = any(*act.from);
+        }
+        if (act.to) {
+            rule.to = any(*act.to);
+        }
+        if (act.type != "any") {
+            rule.message = messageType(act);
+        }
+        return sim::AddRule{rule, act.name};
+    }
+
+    sim::Action operator()(const RemoveRule& act) const
+    {
+        if (act.name.empty()) {
+            return sim::ClearRules{};
+        }
+        return sim::RemoveRule{act.name};
+    }
+
+    sim::Action operator()(const SetClock& act) const
+    {
+        return sim::SetClock{member(act.node), act.skew, act.drift};
+    }
+
+    sim::Action operator()(const acts::SetCpu& act) const
+    {
+        return sim::SetCpu{member(act.node), act.condition};
+    }
+
+    sim::Action operator()(const SetDisk& act) const
+    {
+        sim::DiskCondition condition;
+        switch (act.state) {
+        case DiskState::Ok:
+            break;
+        case DiskState::Full:
+            condition.kind = sim::DiskKind::Full;
+            break;
+        case DiskState::Slow:
+            condition.kind = sim::DiskKind::Slow;
+            condition.factor = act.factor;
+            condition.latency = act.latency;
+            break;
+        case DiskState::Forgets:
+            condition.kind = sim::DiskKind::Forgetful;
+            condition.writes = act.writes;
+            break;
+        case DiskState::Replaced:
+            return sim::ReplaceDisk{member(act.node)};
+        case DiskState::Saved:
+            return sim::SaveDisk{member(act.node)};
+        case DiskState::Restored:
+            return sim::RestoreDisk{member(act.node)};
+        }
+        return sim::SetDisk{member(act.node), condition};
+    }
+
+    sim::Action operator()(const Request& act) const
+    {
+        auto body = requestOf(act.words, m_plan);
+        if (!body) {
+            throw body.error();
+        }
+        const auto client = act.from ? resolve(*act.from, Fit::Up, Allowed::Clients) : clientId(1);
+        return sim::Request{client, *body, act.to ? member(*act.to) : NodeId{}};
+    }
+
+    sim::Action operator()(const Load& act) const
+    {
+        auto action = loadOf(act, m_plan);
+        if (!action) {
+            throw action.error();
+        }
+        return std::move(*action);
+    }
+
+    sim::Action operator()(const acts::Reseed& act) const { return sim::Reseed{act.seed}; }
+
+    [[nodiscard]] NodeId any(const NodeReference& who) const
+    {
+        return resolve(who, Fit::Up, Allowed::All);
+    }
+
+private:
+    [[noreturn]] static void wrong(SourcePosition place, std::string message)
+    {
+        throw fail(std::move(message), place.line, place.column);
+    }
+
+    static trace::Direction direction(bool oneWay)
+    {
+        return oneWay ? trace::Direction::OneWay : trace::Direction::Both;
+    }
+
+    [[nodiscard]] const trace::Region* regionOf(const std::optional<NodeReference>& who) const
+    {
+        return who && !who->query ? findRegion(m_plan.about.regions, who->words.text) : nullptr;
+    }
+
+    [[nodiscard]] NodeId member(const NodeReference& who, Fit fit = Fit::Up) const
+    {
+        return resolve(who, fit, Allowed::Members);
+    }
+    [[nodiscard]] NodeId resolve(const NodeReference& who, Fit fit, Allowed allowed) const
+    {
+        if (who.query) {
+            return byQuery(who, fit);
+        }
+        if (const auto named = m_plan.about.names().find(who.words.text)) {
+            if (allowed == Allowed::Members && isClient(*named)) {
+                wrong(who.words.place(), "'" + who.words.text + "' is a client: expected a node");
+            }
+            if (allowed == Allowed::Clients && !isClient(*named)) {
+                wrong(who.words.place(), "'" + who.words.text + "' is a node: expected a client");
+            }
+            return *named;
+        }
+        if (regionOf(who) != nullptr) {
+            wrong(who.words.place(), "'" + who.words.text + "' is a region: expected a node");
+        }
+        return byRole(who, fit, allowed);
+    }
+
+    [[nodiscard]] bool isEligible(std::size_t node, Fit fit) const
+    {
+        return fits(m_cluster->life(node), fit)
+            && std::ranges::count(m_except, m_cluster->id(node)) == 0;
+    }
+
+    [[nodiscard]] NodeId byQuery(const NodeReference& who, Fit fit) const
+    {
+        const auto query = query::Query::parse(
+            who.words.text, query::Context::of(m_plan.about, query::Scope::Node));
+        if (!query) {
+            const auto column = query.error().column;
+            wrong(who.words.placeOf(column == 0 ? 0 : column - 1), query.error().message);
+        }
+        if (m_cluster == nullptr) {
+            return {};
+        }
+        for (std::size_t i = 0; i < m_cluster->size(); ++i) {
+            if (!isEligible(i, fit)) {
+                continue;
+            }
+            const auto chosen = query->answerFor(*m_cluster, i);
+            if (!chosen) {
+                wrong(who.words.place(), chosen.error().message);
+            }
+            if (*chosen) {
+                return m_cluster->id(i);
+            }
+        }
+        wrong(who.words.place(), "no node matches (" + who.words.text + ") now");
+    }
+
+    [[nodiscard]] NodeId byRole(const NodeReference& who, Fit fit, Allowed allowed) const
+    {
+        const auto& word = who.words.text;
+        const auto* role = stateField(describe::Facet::Role);
+        std::vector<std::string> known;
+        if (allowed != Allowed::Clients) {
+            for (const auto& member : m_members) {
+                known.push_back(member.name);
+            }
+        }
+        if (allowed != Allowed::Members) {
+            known.insert(known.end(), m_plan.about.clients.begin(), m_plan.about.clients.end());
+        }
+        bool isRole = false;
+        if (role != nullptr && allowed != Allowed::Clients) {
+            for (const auto& each : role->shape->enumerators) {
+                known.push_back(each.name);
+                isRole = isRole || each.name == word;
+            }
+        }
+        for (const auto& member : m_members) {
+            isRole = isRole || (!member.role.empty() && member.role == word);
+        }
+        if (!isRole) {
+            wrong(who.words.place(), "unknown node '" + word + "': " + suggestion(word, known));
+        }
+        return m_cluster == nullptr ? NodeId{} : withRole(who, role, fit);
+    }
+
+    /// nullptr where the protocol's state has no such field.
+    [[nodiscard]] const describe::FieldShape* stateField(describe::Facet facet) const
+    {
+        const auto index = m_card.state ? m_card.state->fieldWith(facet) : std::nullopt;
+        return index ? &m_card.state->fields[*index] : nullptr;
+    }
+
+    [[nodiscard]] NodeId withRole(const NodeReference& who, const describe::FieldShape* role,
+                                  Fit fit) const
+    {
+        const auto& word = who.words.text;
+        const auto* epoch = stateField(describe::Facet::Epoch);
+        std::optional<std::size_t> best;
+        std::uint64_t bestEpoch = 0;
+        for (std::size_t i = 0; i < m_cluster->size(); ++i) {
+            const auto given = std::ranges::find(m_members, m_cluster->id(i), &node::Member::id);
+            bool plays = given != m_members.end() && given->role == word;
+            if (role != nullptr) {
+                const auto& value = m_cluster->field(i, role->name);
+                plays = plays || (value.exists() && value.name() == word);
+            }
+            if (!plays || !isEligible(i, fit)) {
+                continue;
+            }
+            const auto& value =
+                epoch != nullptr ? m_cluster->field(i, epoch->name) : describe::Value{};
+            const auto number = value.exists() && value.kind() == describe::ShapeKind::UInt
+                ? value.asUInt()
+                : std::uint64_t{0};
+            if (!best || number > bestEpoch) {
+                best = i;
+                bestEpoch = number;
+            }
+        }
+        if (!best) {
+            wrong(who.words.place(), "there is no node that is " + word + " now");
+        }
+        return m_cluster->id(*best);
+    }
+
+    [[nodiscard]] EventId messageOf(const MessageName& name) const
+    {
+        const auto from = any(name.from);
+        const auto to = any(name.to);
+        if (m_cluster == nullptr) {
+            return {};
+        }
+        if (m_world == nullptr) {
+            wrong({},
+                  "only a simulation names a message by its type: expected a number such as #812");
+        }
+        const auto everyone = m_world->everyone();
+        auto left = name.number;
+        for (const auto& packet : m_world->packets()) {
+            if (everyone[packet.from] == from && everyone[packet.to] == to
+                && packet.payload->name() == name.type && --left == 0) {
+                return packet.name;
+            }
+        }
+        wrong({}, "no such message is under way");
+    }
+
+    [[nodiscard]] std::string messageType(const AddRule& act) const
+    {
+        if (m_plan.protocol == nullptr) {
+            return act.type; // programs do not declare their types
+        }
+        std::vector<std::string> known;
+        for (const auto& shape : {m_card.message, m_card.request, m_card.reply}) {
+            if (!shape) {
+                continue;
+            }
+            if (shape->kind != describe::ShapeKind::Variant) {
+                known.push_back(shape->name);
+                continue;
+            }
+            for (const auto& field : shape->fields) {
+                known.push_back(field.name);
+            }
+        }
+        if (std::ranges::find(known, act.type) == known.end()) {
+            known.emplace_back("any");
+            wrong(act.typePlace,
+                  "'" + act.type + "' is not a message of " + m_card.id + ": "
+                      + suggestion(act.type, known));
+        }
+        return act.type;
+    }
+
+    static sim::LinkChange change(const Link& act)
+    {
+        const auto read = acts::changeOf(act);
+        if (!read) {
+            throw read.error();
+        }
+        return *read;
+    }
+
+    const Plan& m_plan;
+    const node::Card& m_card;
+    const std::vector<node::Member>& m_members;
+    const query::Cluster* m_cluster;
+    const sim::World* m_world;
+    std::span<const NodeId> m_except;
+};
+
+} // namespace
+
+Result<sim::Action> actionOf(const Act& act, const BindingContext& bearings)
+{
+    try {
+        return std::visit(Binder(bearings), act);
+    } catch (const Error& error) {
+        return error;
+    }
+}
+
+Result<NodeId> nodeOf(const NodeReference& who, const BindingContext& bearings)
+{
+    try {
+        return Binder(bearings).any(who);
+    } catch (const Error& error) {
+        return error;
+    }
+}
+
+Result<node::PayloadPtr> requestOf(const SourceText& words, const Plan& plan)
+{
+    return requestOf(words, *plan.protocol, plan.about.names());
+}
+
+Result<node::PayloadPtr> requestOf(const SourceText& words, const node::Protocol& protocol,
+                                   const describe::NodeNames& names)
+{
+    const auto& card = protocol.card();
+    const auto end = words.text.find(' ');
+    const auto name = words.text.substr(0, end);
+    const auto request = std::ranges::find(card.requests, name, &node::RequestCard::name);
+    const auto place = words.place();
+    if (request == card.requests.end()) {
+        std::vector<std::string> known;
+        for (const auto& each : card.requests) {
+            known.push_back(each.name);
+        }
+        return fail("'" + name + "' is not a request of " + card.id + ": "
+                        + suggestion(name, known),
+                    place.line, place.column);
+    }
+    const auto from = end == std::string::npos ? words.text.size() : end + 1;
+    const auto rest = std::string_view(words.text).substr(from);
+    auto allowed = names;
+    if (request->byDefault.find("context") != nullptr) {
+        // A context comes from an answer, and can name writers that are no members.
+        allowed.find = [&names](std::string_view word) {
+            const auto member = names.find(word);
+            return member ? member : describe::plainNames().find(word);
+        };
+    }
+    const auto fields = describe::parseFields(request->byDefault, rest, allowed);
+    if (!fields) {
+        const auto column = fields.error().column;
+        const auto where = words.placeOf(from + (column == 0 ? 0 : column - 1));
+        return fail(fields.error().message, where.line, where.column);
+    }
+    const auto& alternatives = card.request->fields;
+    const auto alternative = std::ranges::find_if(alternatives, [&](const auto& each) {
+        return describe::enumeratorName(each.name) == name;
+    });
+    const auto index = static_cast<std::size_t>(alternative - alternatives.begin());
+    auto payload = protocol.payload(node::PayloadRole::Request,
+                                    describe::Value::alternative(card.request, index, *fields));
+    if (!payload) {
+        return fail(payload.error().message, place.line, place.column);
+    }
+    return payload;
+}
+
+} // namespace lightcone::scenario

@@ -1,0 +1,287 @@
+#include "engine/scenario/parser/load.h"
+
+#include "engine/core/dice.h"
+#include "engine/scenario/parser/plan.h"
+#include "engine/scenario/parser/workload.h"
+
+#include <algorithm>
+#include <charconv>
+#include <optional>
+
+namespace lightcone::scenario {
+namespace {
+
+/// The settings of a load line.
+struct LoadModel
+{
+    std::uint32_t clients = 16;
+    bool open = false;
+    std::optional<double> rate{}; ///< requests per second of all clients together
+    bool unbounded = false; ///< rate=max
+    std::optional<sim::Loop> arrivals{};
+    std::optional<sim::LatencyModel> think{};
+    Duration duration{}; ///< zero: until `load stop`
+    node::WorkloadPlan workload{};
+    std::uint64_t seed = 0; ///< for its own dice, in addition to the run's seed
+};
+
+template <class T>
+std::optional<T> numberOf(std::string_view text, T least, T most)
+{
+    T value{};
+    const auto* end = text.data() + text.size();
+    const auto [last, error] = std::from_chars(text.data(), end, value);
+    const bool good = error == std::errc{} && last == end && value >= least && value <= most;
+    return good ? std::optional(value) : std::nullopt;
+}
+
+/// What the settings refer to.
+struct LoadContext
+{
+    const node::Protocol& protocol;
+    const describe::NodeNames& names;
+    std::optional<std::uint32_t> clients{}; ///< the number of clients in a simulated cluster
+};
+
+/// Reads the settings of one line. Errors are thrown; the caller catches them.
+class Reader
+{
+public:
+    Reader(const LoadContext& context, const std::vector<Setting>& settings)
+        : m_context(context)
+        , m_settings(settings)
+    {
+        m_model.clients = context.clients.value_or(m_model.clients);
+        for (const auto& setting : settings) {
+            read(setting);
+        }
+        judge();
+        if (m_model.workload.mix.empty()) {
+            auto mix = plainMix(context.protocol, context.names);
+            if (!mix) {
+                throw mix.error();
+            }
+            m_model.workload.mix = std::move(*mix);
+        }
+    }
+
+    [[nodiscard]] const LoadModel& model() const { return m_model; }
+
+    [[nodiscard]] node::WorkloadPtr workload(const Dice& dice, const std::string& keyPrefix) const
+    {
+        auto plan = m_model.workload;
+        plan.dice = dice;
+        plan.keyPrefix = keyPrefix;
+        auto made = node::Workload::make(m_context.protocol, std::move(plan));
+        if (!made) {
+            throw made.error();
+        }
+        return std::move(*made);
+    }
+
+    [[nodiscard]] node::Loop loop() const
+    {
+        return m_model.open ? m_model.arrivals.value_or(node::Loop::Poisson) : node::Loop::Closed;
+    }
+
+    /// For one client of a closed loop, or for all together in an open one.
+    [[nodiscard]] Duration interval(double rate) const
+    {
+        const auto sharers = m_model.open ? 1.0 : static_cast<double>(m_model.clients);
+        return std::max(Duration(static_cast<std::int64_t>(1e9 * sharers / rate)), Duration(1));
+    }
+
+private:
+    void read(const Setting& setting)
+    {
+        if (setting.key == "clients") {
+            constexpr std::uint32_t mostReal = 100'000;
+            const auto most = m_context.clients.value_or(mostReal);
+            m_model.clients = number<std::uint32_t>(
+                setting, 1, most,
+                "a number of clients from 1 to " + std::to_string(most)
+                    + (m_context.clients ? " (the cluster line's clients=)" : ""));
+        } else if (setting.key == "loop") {
+            m_model.open = setting.value == "open";
+            if (!m_model.open && setting.value != "closed") {
+                wrong(setting, "open or closed");
+            }
+        } else if (setting.key == "rate") {
+            readRate(setting);
+        } else if (setting.key == "arrivals") {
+            m_model.arrivals = setting.value == "even" ? sim::Loop::Even : sim::Loop::Poisson;
+            if (setting.value != "even" && setting.value != "poisson") {
+                wrong(setting, "poisson or even");
+            }
+        } else if (setting.key == "duration") {
+            const auto time = parseDuration(setting.value);
+            if (!time || *time <= Duration::zero()) {
+                wrong(setting, "a duration such as 2s");
+            }
+            m_model.duration = *time;
+        } else {
+            readWhat(setting);
+        }
+    }
+
+    [[noreturn]] static void wrong(const Setting& setting, const std::string& expected)
+    {
+        throw failAt(setting.valuePlace,
+                     "expected " + expected + " for '" + setting.key + "', found '"
+                         + setting.value.substr(0, 40) + "'");
+    }
+
+    template <class T>
+    static T number(const Setting& setting, T least, T most, const std::string& expected)
+    {
+        const auto value = numberOf<T>(setting.value, least, most);
+        if (!value) {
+            wrong(setting, expected);
+        }
+        return *value;
+    }
+
+    void readRate(const Setting& setting)
+    {
+        m_model.unbounded = setting.value == "max";
+        m_model.rate.reset();
+        if (m_model.unbounded) {
+            return;
+        }
+        const auto rate = parseRate(setting.value);
+        if (!rate) {
+            wrong(setting, "a rate such as 200/s, or max");
+        }
+        m_model.rate = *rate;
+    }
+
+    /// Reads the mix of requests and the choice of keys.
+    void readWhat(const Setting& setting)
+    {
+        auto& workload = m_model.workload;
+        const auto take = [&](auto parsed, auto& into) {
+            if (!parsed) {
+                throw failAt(setting.valuePlace, setting.key + ": " + parsed.error().message);
+            }
+            into = std::move(*parsed);
+        };
+        if (setting.key == "mix") {
+            auto mix = parseMix(setting.value, m_context.protocol, m_context.names);
+            if (!mix) {
+                throw failAt(setting.valuePlace, mix.error().message);
+            }
+            workload.mix = std::move(*mix);
+        } else if (setting.key == "think") {
+            m_model.think.emplace();
+            take(sim::parseLatency(setting.value), *m_model.think);
+        } else if (setting.key == "distribution") {
+            take(parseKeyChoice(setting.value), workload.choice);
+        } else if (setting.key == "keys" && setting.value == "written" && m_context.clients) {
+            workload.keys = 0;
+        } else if (setting.key == "keys") {
+            workload.keys =
+                number<std::uint64_t>(setting, 1, 1'000'000'000,
+                                      std::string("a number of keys from 1 to 1000000000")
+                                          + (m_context.clients ? ", or written" : ""));
+        } else if (setting.key == "length") {
+            workload.length =
+                number<std::size_t>(setting, 0, 1U << 20, "a number of characters up to 1048576");
+        } else {
+            m_model.seed = number<std::uint64_t>(setting, 0, UINT64_MAX, "a number");
+        }
+    }
+
+    /// Rejects settings that contradict each other.
+    void judge() const
+    {
+        if (m_model.open && m_model.unbounded) {
+            throw failAt(placeOf("rate"),
+                         "an open loop needs a rate such as rate=200/s; use loop=closed to send as "
+                         "fast as answers come");
+        }
+        if (m_model.open && m_model.think) {
+            throw failAt(placeOf("think"), "think= is only possible with loop=closed");
+        }
+        if (!m_model.open && m_model.arrivals) {
+            throw failAt(placeOf("arrivals"), "arrivals= is only possible with loop=open");
+        }
+    }
+
+    [[nodiscard]] SourcePosition placeOf(std::string_view key) const
+    {
+        return std::ranges::find(m_settings, key, &Setting::key)->place;
+    }
+
+    const LoadContext& m_context;
+    const std::vector<Setting>& m_settings;
+    LoadModel m_model;
+};
+
+sim::Load simulated(const Reader& reader, const Dice& dice)
+{
+    const auto& model = reader.model();
+    sim::Load load;
+    for (std::uint32_t i = 1; i <= model.clients; ++i) {
+        load.clients.push_back(clientId(i));
+    }
+    load.workload = reader.workload(dice.fork(0x10AD + model.seed), "k");
+    load.lasts = model.duration;
+    load.loop = reader.loop();
+    load.think = model.think.value_or(sim::LatencyModel{});
+    // With a think time there is no default rate.
+    constexpr double usual = 100;
+    const bool paced = !model.unbounded && (!model.think || model.rate);
+    load.interval = paced ? reader.interval(model.rate.value_or(usual)) : Duration::zero();
+    load.dice = dice.fork(0x7A11 + model.seed);
+    return load;
+}
+
+node::LoadPlan real(const Reader& reader, const std::string& keyPrefix)
+{
+    const auto& model = reader.model();
+    if (model.open && !model.rate) {
+        throw fail("an open loop needs a rate, such as 200/s");
+    }
+    const Dice dice(model.seed);
+    node::LoadPlan load;
+    load.clients = model.clients;
+    load.workload = reader.workload(dice.fork(1), keyPrefix);
+    load.lasts = model.duration;
+    load.loop = reader.loop();
+    load.interval = model.rate ? reader.interval(*model.rate) : Duration::zero();
+    if (model.think) {
+        load.think = [think = *model.think](Dice& own) { return think.draw(own); };
+    }
+    load.dice = dice.fork(2);
+    return load;
+}
+
+} // namespace
+
+Result<sim::Action> loadOf(const Load& load, const Plan& plan)
+{
+    if (load.stop) {
+        return sim::Action(sim::StopLoad{});
+    }
+    try {
+        const auto names = plan.about.names();
+        const LoadContext context{*plan.protocol, names, plan.settings.clients};
+        return sim::Action(simulated(Reader(context, load.settings), Dice(plan.settings.seed)));
+    } catch (const Error& error) {
+        return error;
+    }
+}
+
+Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>& settings,
+                                  const node::Protocol& protocol, const describe::NodeNames& names,
+                                  const std::string& keyPrefix)
+{
+    try {
+        const LoadContext context{protocol, names, {}};
+        return real(Reader(context, settings), keyPrefix);
+    } catch (const Error& error) {
+        return fail(error.message);
+    }
+}
+
+} // namespace lightcone::scenario

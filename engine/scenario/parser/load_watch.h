@@ -1,0 +1,40 @@
+#pragma once
+
+#include "engine/faults/actions/act.h"
+#include "engine/trace/trace.h"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lightcone::scenario {
+
+/// Follows the `load` acts of one trace, and reads each event once.
+class LoadWatch
+{
+public:
+    /// An earlier event than before begins again.
+    void grow(const trace::Trace&, EventId last);
+
+    /// When the newest load ends; nothing without one.
+    [[nodiscard]] std::optional<Instant> end() const { return m_end; }
+
+    /// The requests a second of the newest load, if it is endless and has a rate.
+    [[nodiscard]] std::optional<double> rate() const;
+
+    /// The line of that load with another rate.
+    [[nodiscard]] std::string lineWithRate(int requestsASecond) const;
+
+private:
+    EventId m_read{};
+    std::optional<Instant> m_end;
+    acts::Load m_load;
+};
+
+/// The lines that switch the traffic, best first. Not every run takes keys or a mix.
+std::vector<std::string> trafficSwitchLines(bool hasTraffic);
+
+/// The line of the endless load with which the run began, as a new run does.
+std::optional<std::string> openingLoadOf(const trace::Trace&);
+
+} // namespace lightcone::scenario

@@ -1,0 +1,170 @@
+#include "engine/scenario/parser/named_nodes.h"
+
+#include "engine/analysis/query/lexer.h"
+#include "engine/analysis/query/vocabulary.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace lightcone::scenario {
+namespace {
+
+template <class Form>
+concept NamesOneNode = std::is_same_v<decltype(Form::node), NodeReference>;
+
+template <class Form>
+concept NamesTwoEnds = std::is_same_v<decltype(Form::from), std::optional<NodeReference>>;
+
+/// Without the names that a query takes for something else.
+NamedNodes usableIn(const query::Context& context, NamedNodes named)
+{
+    const auto words = query::vocabulary(context);
+    std::erase_if(named, [&](const auto& each) {
+        return std::ranges::binary_search(words, each.first)
+            || std::ranges::binary_search(words, "msg." + each.first);
+    });
+    return named;
+}
+
+bool isRoleOf(const node::Card& card, const std::string& word)
+{
+    const auto field = card.state ? card.state->fieldWith(describe::Facet::Role) : std::nullopt;
+    return field
+        && std::ranges::any_of(card.state->fields[*field].shape->enumerators,
+                               [&](const auto& each) { return each.name == word; });
+}
+
+/// In `leader != old`, people mean the node that leads. A query would read a field of the newest
+/// message, if one has that name.
+std::optional<Error> roleComparedIn(const std::vector<query::Token>& tokens,
+                                    const NamedNodes& named, const node::Card& card)
+{
+    using Kind = query::Token::Kind;
+    std::vector<bool> open; // for each parenthesis: whether a function has it
+    for (std::size_t i = 0; i + 2 < tokens.size(); ++i) {
+        if (tokens[i].kind == Kind::Symbol && tokens[i].text == "(") {
+            const auto before = i > 0 && tokens[i - 1].kind == Kind::Word ? tokens[i - 1].text : "";
+            open.push_back(before == "any" || before == "all" || before == "count");
+        } else if (tokens[i].kind == Kind::Symbol && tokens[i].text == ")" && !open.empty()) {
+            open.pop_back();
+        }
+        const auto& sign = tokens[i + 1].text;
+        const bool isNameFirst = named.contains(tokens[i].text);
+        const auto& name = tokens[isNameFirst ? i : i + 2];
+        const auto& role = tokens[isNameFirst ? i + 2 : i];
+        if ((sign == "==" || sign == "!=" || sign == "=" || sign == "is") && name.kind == Kind::Word
+            && role.kind == Kind::Word && named.contains(name.text) && isRoleOf(card, role.text)
+            && std::ranges::count(open, true) == 0) {
+            const auto& field = card.state->fields[*card.state->fieldWith(describe::Facet::Role)];
+            return fail(fmt::format("'{0}' is a role, which several nodes can have: did you mean "
+                                    "'any({1} == {0} and id {2} {3})'?",
+                                    role.text, field.name, sign, name.text),
+                        0, role.column);
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+Result<query::Query> queryWithNames(std::string_view text, const NamedNodes& named,
+                                    const trace::About& about, query::Scope scope)
+{
+    auto context = query::Context::of(about, scope);
+    auto plain = query::Query::parse(text, context);
+    if (plain || named.empty()) {
+        return plain;
+    }
+    const auto usable = usableIn(context, named);
+    if (const auto tokens = query::tokenize(text); tokens && scope == query::Scope::Both) {
+        if (auto doubt = roleComparedIn(*tokens, usable, about.card)) {
+            return std::move(*doubt);
+        }
+    }
+    context.names.find = [&usable, find = context.names.find](std::string_view word) {
+        const auto found = usable.find(std::string(word));
+        return find(found != usable.end() ? std::string_view(found->second) : word);
+    };
+    auto read = query::Query::parse(text, context);
+    if (read && read->asksPastStates()) {
+        // Those states are judged from the start of the run, when no node has a name yet.
+        return fail("expected no name of a 'let' line in a query about states after 'preceded by'",
+                    0, 1);
+    }
+    return read;
+}
+
+NodeReference withNode(NodeReference who, const NamedNodes& named, const trace::About& about)
+{
+    auto& text = who.words.text;
+    if (!who.query || named.empty()) {
+        const auto found = named.find(text);
+        text = found != named.end() ? found->second : text;
+        return who;
+    }
+    const auto context = query::Context::of(about, query::Scope::Node);
+    const auto tokens = query::tokenize(text);
+    if (!tokens || query::Query::parse(text, context)) {
+        return who;
+    }
+    const auto usable = usableIn(context, named);
+    for (auto token = tokens->rbegin(); token != tokens->rend(); ++token) {
+        const auto found = usable.find(token->text.substr(0, token->text.find('.')));
+        if (token->kind == query::Token::Kind::Word && found != usable.end()) {
+            text.replace(token->column - 1, found->first.size(), found->second);
+        }
+    }
+    return who;
+}
+
+std::vector<NodeReference*> referencesIn(Act& act)
+{
+    std::vector<NodeReference*> all;
+    std::visit(
+        [&all]<class Form>([[maybe_unused]] Form& form) {
+            if constexpr (NamesOneNode<Form>) {
+                all.push_back(&form.node);
+            } else if constexpr (NamesTwoEnds<Form>) {
+                all.push_back(form.from ? &*form.from : nullptr);
+                all.push_back(form.to ? &*form.to : nullptr);
+            }
+        },
+        act);
+    if (auto* partition = std::get_if<Partition>(&act)) {
+        for (auto& group : partition->groups) {
+            for (auto& who : group) {
+                all.push_back(&who);
+            }
+        }
+    } else if (auto* message = std::get_if<MessageAction>(&act);
+               message != nullptr && message->name) {
+        all.push_back(&message->name->from);
+        all.push_back(&message->name->to);
+    }
+    std::erase(all, nullptr);
+    return all;
+}
+
+Act withNodes(Act act, const NamedNodes& named, const trace::About& about)
+{
+    for (auto* who : referencesIn(act)) {
+        *who = withNode(*who, named, about);
+    }
+    return act;
+}
+
+Result<NodeId> nodeToName(const Let& let, const NamedNodes& named, BindingContext context)
+{
+    std::vector<NodeId> except;
+    for (const auto& who : let.except) {
+        const auto other = nodeOf(withNode(who, named, context.plan->about), context);
+        if (!other) {
+            return other.error();
+        }
+        except.push_back(*other);
+    }
+    context.except = except;
+    return nodeOf(withNode(let.node, named, context.plan->about), context);
+}
+
+} // namespace lightcone::scenario

@@ -1,0 +1,162 @@
+#include "engine/scenario/parser/new_run.h"
+
+#include "engine/scenario/parser/plan.h"
+#include "engine/trace/card_scope.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <map>
+
+namespace lightcone::scenario {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Without the settings that it cannot have yet, such as a strategy that needs what is proposed.
+PlanPtr draftOf(const Cluster& cluster)
+{
+    Scenario draft;
+    draft.cluster = cluster;
+    auto plan = prepare(draft);
+    if (!plan) {
+        draft.cluster.settings.clear();
+        for (const auto& setting : cluster.settings) {
+            if (prepare(draft, {setting})) {
+                draft.cluster.settings.push_back(setting);
+            }
+        }
+        plan = prepare(draft);
+    }
+    return plan ? *plan : nullptr;
+}
+
+/// The board that draws regions says which parameters hold them, and whose they are.
+std::vector<Setting> regionParameters(const trace::About& about, const node::BoardCard& board)
+{
+    std::map<std::string, std::string_view> paths;
+    for (const auto& field : board.fields) {
+        paths[field.meaning] = field.path;
+    }
+    std::vector<std::string> homes;
+    for (const auto& member : about.members) {
+        for (const auto& region : about.regions) {
+            if (std::ranges::count(region.nodes, member.id) > 0
+                && trace::CardScope(about, nullptr, member.id).holds(paths["rows"])) {
+                homes.push_back(region.name);
+            }
+        }
+    }
+    std::vector<std::string> distances;
+    const auto& regions = about.regions;
+    for (std::size_t a = 0; a < regions.size(); ++a) {
+        for (auto b = a + 1; b < regions.size(); ++b) {
+            if (std::ranges::count(homes, regions[a].name) > 0
+                && std::ranges::count(homes, regions[b].name) > 0) {
+                distances.push_back(fmt::format("{} {} {}", regions[a].name, regions[b].name,
+                                                toScenarioText(regions[a].latencies[b])));
+            }
+        }
+    }
+    std::vector<Setting> settings;
+    const auto add = [&](std::string_view path, std::string value) {
+        if (trace::takeUpTo(path, ".") == "parameters" && !value.empty()) {
+            settings.push_back({std::string(path), std::move(value)});
+        }
+    };
+    add(paths["regions"], fmt::to_string(fmt::join(homes, " ")));
+    add(paths["distances"], fmt::to_string(fmt::join(distances, ", ")));
+    return settings;
+}
+
+std::vector<Setting> proposedParameters(const trace::About& about, bool isFar)
+{
+    const auto& pictures = about.card.pictures;
+    std::vector<Setting> settings;
+    for (const auto& parameter : about.card.parameters) {
+        const auto rowOf = [&](const char* prefix) {
+            return std::ranges::find(pictures.fields, prefix + parameter.name,
+                                     &node::WordsCard::name);
+        };
+        auto row = rowOf("newRun.far.");
+        row = isFar && row != pictures.fields.end() ? row : rowOf("newRun.");
+        if (row != pictures.fields.end()) {
+            settings.push_back({parameter.name, row->words});
+        }
+    }
+    if (!pictures.boards.empty()) {
+        std::ranges::move(regionParameters(about, pictures.boards.front()),
+                          std::back_inserter(settings));
+    }
+    return settings;
+}
+
+} // namespace
+
+std::uint32_t Proposal::clientsFor(std::uint32_t requestsASecond) const
+{
+    const double hanging = requestsASecond * std::chrono::duration<double>(patience).count();
+    return static_cast<std::uint32_t>(std::clamp(hanging + 2, 1.0, 1000.0));
+}
+
+std::string Proposal::loadLine(std::uint32_t requestsASecond) const
+{
+    return fmt::format("load loop=open rate={}/s {}", requestsASecond, load);
+}
+
+std::vector<Setting> measuredLimitsFor(const node::Card& card)
+{
+    if (std::ranges::count(card.pictures.boards, "queues", &node::BoardCard::kind) > 0) {
+        return {};
+    }
+    std::vector<Setting> limits{{"cpuTime", "10us"}, {"nodeBandwidth", "80MB/s"}};
+    // A protocol's own parameter of that name would take the value.
+    std::erase_if(limits, [&](const Setting& each) {
+        return std::ranges::count(card.parameters, each.key, &node::ParameterCard::name) > 0;
+    });
+    return limits;
+}
+
+Proposal proposalFor(const Cluster& cluster)
+{
+    const auto plan = draftOf(cluster);
+    if (!plan) {
+        return {};
+    }
+    const auto& about = plan->about;
+    const bool isFar = std::ranges::any_of(about.regions, [](const trace::Region& region) {
+        return std::ranges::max(region.latencies) >= 20ms;
+    });
+    Proposal proposal{.parameters = proposedParameters(about, isFar),
+                      .patience = plan->settings.clientPatience};
+    const auto& rows = about.card.pictures.traffic;
+    const auto row = std::ranges::find_if(rows, [&](const node::TrafficCard& each) {
+        return trace::CardScope(about, &about.parameters).holds(each.when);
+    });
+    if (row != rows.end()) {
+        proposal.words = row->words;
+        proposal.load = row->load;
+        proposal.rate = isFar ? std::max(row->rate / 4, 5U) : row->rate;
+        if (const auto parsed = parseScenario("cluster any " + row->settings)) {
+            proposal.world = parsed->cluster.settings;
+        }
+    }
+    std::ranges::move(measuredLimitsFor(about.card), std::back_inserter(proposal.world));
+    for (auto* settings : {&proposal.parameters, &proposal.world}) {
+        std::erase_if(*settings, [&](const Setting& each) {
+            return std::ranges::count(cluster.settings, each.key, &Setting::key) > 0;
+        });
+    }
+    for (auto& setting : proposal.world) {
+        const bool isPatience = setting.key == "clientPatience";
+        if (const auto near = parseDuration(setting.value);
+            near && (isPatience || setting.key == "clientTimeout")) {
+            const auto time = *near + (!isFar ? 0ms : isPatience ? 3000ms : 700ms);
+            setting = {setting.key, toScenarioText(time)};
+            proposal.patience = isPatience ? time : proposal.patience;
+        }
+    }
+    return proposal;
+}
+
+} // namespace lightcone::scenario

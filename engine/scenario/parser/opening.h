@@ -1,0 +1,30 @@
+#pragma once
+
+#include "engine/faults/actions/logical_line.h"
+#include "engine/scenario/parser/offers.h"
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::scenario {
+
+using acts::OpeningLine;
+
+/// What the comment lines at the beginning of a scenario say.
+struct Opening
+{
+    std::string title; ///< the first line
+    std::string summary; ///< the lines below it
+    std::vector<std::string> learned; ///< the lines "learned: …"
+    std::vector<std::string> toTry; ///< the lines "try: …"
+    std::vector<std::string> topics; ///< the line "topics: …; …"
+    Offers offers;
+};
+
+/// A line that is indented deeper than "learned:", "try:" or such a word above it continues that
+/// text, or is one of its parts. An offer among the `later` comments counts only as a typo.
+Opening readOpening(const std::vector<OpeningLine>&, const std::vector<OpeningLine>& later = {});
+
+} // namespace lightcone::scenario

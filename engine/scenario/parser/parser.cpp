@@ -1,0 +1,632 @@
+#include "engine/scenario/parser/parser.h"
+
+#include "engine/describe/text_source.h"
+#include "engine/describe/utf8.h"
+#include "engine/faults/actions/logical_line.h"
+#include "engine/faults/actions/regions.h"
+#include "engine/faults/actions/verbs.h"
+#include "engine/faults/actions/word_reader.h"
+#include "engine/node/catalog.h"
+#include "engine/scenario/parser/opening.h"
+#include "engine/scenario/parser/reading/hints.h"
+#include "engine/scenario/parser/reading/lasting.h"
+#include "engine/scenario/parser/stage_lines.h"
+#include "engine/scenario/parser/suggestion.h"
+
+#include <algorithm>
+#include <charconv>
+#include <span>
+#include <utility>
+
+namespace lightcone::scenario {
+namespace {
+
+/// Reads "within D" at the end of the line, if it is there.
+std::optional<Duration> within(WordReader& words)
+{
+    const auto count = words.count();
+    for (auto i = words.position(); i < count; ++i) {
+        if (words.at(i) != "within") {
+            continue;
+        }
+        const auto& bounds = words.sentence().words[std::min(i + 1, count - 1)];
+        const auto where =
+            words.sentence().piece.placeOf(i + 1 < count ? bounds.begin : bounds.end);
+        if (i + 1 >= count) {
+            words.wrong("expected a duration such as 2s after 'within'", where);
+        }
+        std::string written(words.at(i + 1));
+        auto next = i + 2;
+        if (acts::isNumber(written) && next < count && acts::isTimeUnit(words.at(next))) {
+            written += words.at(next++);
+        }
+        const auto time = words.durationOf(written, where);
+        if (next < count) {
+            words.wrong("expected the end of the line after 'within " + written + "', found '"
+                            + std::string(words.at(next).substr(0, 40)) + "'",
+                        words.sentence().piece.placeOf(words.sentence().words[next].begin));
+        }
+        if (time <= Duration::zero()) {
+            words.wrong("expected a time above 0", where);
+        }
+        words.endAt(i);
+        return time;
+    }
+    return std::nullopt;
+}
+
+/// The words of a choice, joined by blanks.
+void addWord(std::string& choice, WordReader& words)
+{
+    const auto where = words.place();
+    const auto word = words.take("a choice");
+    choice += (choice.empty() ? "" : " ")
+        + (word.starts_with('"') ? words.unquoted(word, where) : std::string(word));
+}
+
+/// Reads the right answer. A choice may contain the word "when", so the answer is the longest one
+/// that is a choice and ends before a "when" or the end of the line.
+std::string answer(WordReader& words, const std::vector<std::string>& choices)
+{
+    const auto first = words.position();
+    const auto where = words.place();
+    std::string written;
+    std::optional<std::string> shortest; ///< up to the first "when"
+    std::optional<std::string> found;
+    std::size_t end = first;
+    const auto finish = [&] {
+        shortest = shortest ? shortest : written;
+        if (std::ranges::find(choices, written) != choices.end()) {
+            found = written;
+            end = words.position();
+        }
+    };
+    while (!words.atEnd()) {
+        if (words.position() > first && words.peek() == "when") {
+            finish();
+        }
+        addWord(written, words);
+    }
+    finish();
+    if (written.empty()) {
+        words.expect("a choice");
+    }
+    if (!found) {
+        words.wrong("the answer '" + *shortest + "' is not one of the choices", where);
+    }
+    words.goTo(end);
+    return std::move(*found);
+}
+
+/// Reads "when QUERY within D because TEXT" after a question's answer.
+void readDecision(WordReader& words, Ask& ask)
+{
+    words.take("when");
+    const auto all = words.count();
+    auto end = words.position();
+    while (end < all && words.at(end) != "because") {
+        ++end;
+    }
+    words.endAt(end);
+    ask.within = within(words);
+    ask.when = words.upTo(words.count(), "a query");
+    words.restoreEnd();
+    words.goTo(end);
+    if (words.takeIf("because")) {
+        ask.because = words.text("a text");
+    }
+    words.end();
+}
+
+/// Reads one thing that a text is about: nodes, events, or the link between two nodes.
+Subject subject(WordReader& words)
+{
+    const bool isLink = words.peek() == "link" && words.left() > 1;
+    if (isLink) {
+        words.take("link");
+    }
+    Subject subject{words.who()};
+    if (words.takeIf("->") || isLink) {
+        subject.to = words.who();
+    }
+    return subject;
+}
+
+/// Reads what follows "about", up to this word or the end of the line.
+std::vector<Subject> subjects(WordReader& words, std::string_view end)
+{
+    std::vector<Subject> all;
+    do {
+        all.push_back(subject(words));
+    } while (!words.atEnd() && words.peek() != end);
+    return all;
+}
+
+Ask ask(WordReader& words)
+{
+    Ask ask;
+    ask.text = words.text("a question");
+    if (words.takeIf("about")) {
+        ask.about = subjects(words, "choices");
+    }
+    if (!words.takeIf("choices")) {
+        words.expect("choices");
+    }
+    std::string choice;
+    const auto finish = [&] {
+        if (choice.empty()) {
+            words.expect("a choice");
+        }
+        ask.choices.push_back(std::exchange(choice, {}));
+    };
+    bool answered = false;
+    while (!words.atEnd() && !answered) {
+        if (words.takeIf("|")) {
+            finish();
+        } else if (words.peek() == "answer" && !choice.empty()) {
+            words.take("answer");
+            answered = true;
+        } else {
+            addWord(choice, words);
+        }
+    }
+    finish();
+    if (answered) {
+        ask.answer = answer(words, ask.choices);
+    }
+    if (ask.choices.size() < 2) {
+        words.expect("'|' and another choice");
+    }
+    if (!words.atEnd()) {
+        readDecision(words, ask);
+    }
+    return ask;
+}
+
+Say say(WordReader& words)
+{
+    Say say{words.text("a text")};
+    if (words.takeIf("about")) {
+        say.about = subjects(words, {});
+    }
+    words.end("'about'");
+    return say;
+}
+
+Statement until(WordReader& words)
+{
+    Until until;
+    until.within = within(words);
+    until.mayMiss = words.left() > 1 && words.takeIf("perhaps");
+    if (words.left() == 1 && words.peek() == "replied") {
+        return until;
+    }
+    until.query = words.upTo(words.count(), "a query, or replied");
+    return until;
+}
+
+Statement expect(WordReader& words)
+{
+    Expect expect;
+    const auto where = words.place();
+    if (words.takeIf("always")) {
+        expect.when = Expect::When::Always;
+    } else if (words.takeIf("never")) {
+        expect.when = Expect::When::Never;
+    } else if (words.takeIf("eventually")) {
+        expect.when = Expect::When::Eventually;
+    } else if (words.peek(1) == "linearizable" && words.takeIf("history")) {
+        words.take("linearizable");
+        words.end();
+        return Expect{Expect::When::Linearizable};
+    } else if (words.peek(1) == "write" && words.peek(2) == "lost" && words.takeIf("no")) {
+        words.take("write");
+        words.take("lost");
+        words.end();
+        return Expect{Expect::When::NoWriteLost};
+    } else if (words.peek(1) == "write" && words.peek(2) == "erased" && words.takeIf("no")) {
+        words.take("write");
+        words.take("erased");
+        words.end();
+        return Expect{Expect::When::NoWriteErased};
+    } else if (words.takeIf("broken")) {
+        expect.when = Expect::When::Broken;
+        if (!words.atEnd()) {
+            expect.query.marks = {{0, words.place()}};
+            expect.query.text = words.text("a check's name");
+        }
+        words.end();
+        return expect;
+    }
+    if (expect.when == Expect::When::Eventually) {
+        expect.within = within(words);
+    }
+    expect.query = words.upTo(words.count(), "a query");
+    if (expect.when == Expect::When::Eventually && !expect.within) {
+        words.wrong("expected 'within' and a duration at the end of 'expect eventually'", where);
+    }
+    return expect;
+}
+
+Let readLet(WordReader& words)
+{
+    if (!acts::isName(words.peek())) {
+        words.expect("a name, as in: let old = leader");
+    }
+    auto name = words.who().words;
+    if (!words.takeIf("=")) {
+        words.expect("'='");
+    }
+    Let let{std::move(name), words.who()};
+    for (bool more = words.takeIf("except"); more; more = !words.atEnd()) {
+        let.except.push_back(words.who());
+    }
+    words.end("'except'");
+    return let;
+}
+
+/// A query may begin with a field that is called "result", but never with two words.
+bool isOfExperiment(const WordReader& words)
+{
+    const auto verb = words.peek();
+    const auto third = words.peek(2);
+    return verb == "vary" || verb == "seeds" || verb == "measure" || verb == "published"
+        || (verb == "if" && words.peek(1).find('=') != std::string_view::npos)
+        || (verb == "expect" && words.peek(1) == "result" && acts::isName(third) && third != "is"
+            && third != "and" && third != "or" && third != "preceded");
+}
+
+When readWhen(WordReader& words)
+{
+    const auto word = words.peek();
+    When when;
+    if (word.starts_with('#')) {
+        when.kind = When::Kind::Event;
+        when.event = words.number("an event's number such as #812");
+        if (words.peek().starts_with('+')) {
+            when.time = words.duration("a duration");
+        }
+    } else {
+        when.kind = word.starts_with('+') ? When::Kind::After : When::Kind::At;
+        const auto where = words.place();
+        when.time = words.duration("a time such as 1.5s, +20ms or #812");
+        if (when.time < Duration::zero()) {
+            words.wrong("a run begins at 0s: there is no time before", where);
+        }
+    }
+    return when;
+}
+
+/// The hint for a statement that begins with a request of the protocol; otherwise empty.
+std::string asRequest(const WordReader& words, std::string_view protocol)
+{
+    const auto* known = node::findProtocol(protocol);
+    if (known == nullptr || words.atEnd()) {
+        return {};
+    }
+    const auto& sentence = words.sentence();
+    return requestSuggestion(
+        std::string_view(sentence.piece.text).substr(sentence.words[words.position()].begin),
+        known->card());
+}
+
+/// `request`: the hint for a line that may be a request without its verb.
+Statement readStatement(WordReader& words, const std::string& request)
+{
+    const auto where = words.place();
+    const auto verb = words.take("a verb");
+    if (const auto* card = acts::findVerb(verb)) {
+        try {
+            return card->read(words, card->verb);
+        } catch (Error& error) {
+            error.message += request.empty() ? "" : "; " + request;
+            throw;
+        }
+    }
+    if (verb == "say") {
+        return say(words);
+    }
+    if (verb == "ask") {
+        return ask(words);
+    }
+    if (verb == "until") {
+        return until(words);
+    }
+    if (verb == "expect") {
+        return expect(words);
+    }
+    if (verb == "let") {
+        return readLet(words);
+    }
+    if (verb == "run"
+        || (verb == "wait" && !words.atEnd() && acts::isDigit(words.peek().front()))) {
+        RunFor run{words.duration("a duration such as 500ms")};
+        words.end();
+        return run;
+    }
+    if (verb == "stop") {
+        words.end();
+        return Stop{};
+    }
+    if (verb == "cluster") {
+        words.wrong("the cluster line must be the first line of a scenario, and the only one",
+                    where);
+    }
+    if (verb == "regions") {
+        words.wrong("expected one regions line, right after the cluster line", where);
+    }
+    if (isStageVerb(verb) && request.empty()) {
+        words.wrong("'" + std::string(verb)
+                        + "' is a stage line: expected it in a scenario's file, without 'at'",
+                    where);
+    }
+    if (verb == "at") {
+        words.wrong("expected a verb, found another 'at'", where);
+    }
+    words.wrong("'" + std::string(describe::utf8Prefix(verb, 40))
+                    + "' is not a verb: " + (request.empty() ? verbSuggestion(words) : request),
+                where);
+}
+
+/// "n1->n2" may have no blanks around the arrow. The choices of a question stay as they are.
+void separateArrows(acts::LogicalLine& sentence)
+{
+    std::vector<acts::LogicalLine::Word> words;
+    bool inChoices = false;
+    for (const auto& word : sentence.words) {
+        const std::string_view text(sentence.piece.text);
+        const auto arrow = text.substr(word.begin, word.end - word.begin).find("->");
+        const char first = text[word.begin];
+        inChoices = inChoices || text.substr(word.begin, word.end - word.begin) == "choices";
+        if (arrow == std::string_view::npos || first == '(' || first == '"' || inChoices) {
+            words.push_back(word);
+            continue;
+        }
+        const auto at = word.begin + arrow;
+        for (const auto& part :
+             {acts::LogicalLine::Word{word.begin, at}, acts::LogicalLine::Word{at, at + 2},
+              acts::LogicalLine::Word{at + 2, word.end}}) {
+            if (part.begin < part.end) {
+                words.push_back(part);
+            }
+        }
+    }
+    sentence.words = std::move(words);
+}
+
+/// Reads "for D" at the end of an act, if it is there. A request's words may end like that.
+std::optional<Duration> readLength(WordReader& words)
+{
+    const auto* card = acts::findVerb(words.peek());
+    const auto count = words.count();
+    const std::size_t taken = acts::isTimeUnit(words.at(count - 1)) ? 3 : 2;
+    if (card == nullptr || card->verb == acts::Verb::Request || words.left() <= taken
+        || words.at(count - taken) != "for" || acts::isName(words.at(count - taken + 1))) {
+        return std::nullopt;
+    }
+    auto end = words;
+    end.goTo(count - taken + 1);
+    const auto where = end.place();
+    const auto length = end.duration("a duration such as 1s");
+    end.end();
+    if (length <= Duration::zero()) {
+        words.wrong("expected a time above 0", where);
+    }
+    words.endAt(count - taken);
+    return length;
+}
+
+/// where: of the word "for".
+void addLength(Line& line, Duration length, SourcePosition where)
+{
+    auto& act = std::get<Act>(line.statement);
+    if (auto* load = std::get_if<Load>(&act); load != nullptr && !load->stop) {
+        if (std::ranges::count(load->settings, "duration", &Setting::key) > 0) {
+            throw failAt(where, "expected 'for' or the setting 'duration', not both");
+        }
+        load->settings.push_back({"duration", toScenarioText(length), where, where});
+    } else if (line.when && line.when->kind == When::Kind::Event) {
+        throw failAt(where, "expected 'for' only in a line without 'at #'");
+    } else if (repairOf(act)) {
+        line.length = length;
+    } else {
+        throw failAt(
+            where,
+            std::holds_alternative<AddRule>(act)
+                ? "a rule that ends needs a name: expected 'as NAME' before 'for'"
+                : "expected 'for' only after a load or a fault that can end, such as crash, "
+                  "pause, isolate, cut or partition");
+    }
+}
+
+Line readLine(acts::LogicalLine& sentence, std::string_view protocol)
+{
+    Line line;
+    line.place = sentence.piece.place();
+    const auto isAt = sentence.word(0) == "at";
+    const auto verbAt = isAt ? std::size_t{2} : std::size_t{0};
+    for (auto i = verbAt; i < std::min(verbAt + 2, sentence.words.size()); ++i) {
+        const auto verb = sentence.word(i);
+        if (verb == "cut" || verb == "heal" || verb == "close" || verb == "link" || verb == "say"
+            || verb == "ask") {
+            separateArrows(sentence);
+            break;
+        }
+    }
+    WordReader words(sentence);
+    if (isAt) {
+        words.take("at");
+        line.when = readWhen(words);
+    }
+    const auto length = readLength(words);
+    line.statement = readStatement(words, asRequest(words, protocol));
+    if (length) {
+        addLength(line, *length, sentence.piece.placeOf(sentence.words[words.count()].begin));
+    }
+    line.lastLine = sentence.piece.marks.back().place.line;
+    return line;
+}
+
+Cluster readCluster(const acts::LogicalLine& sentence)
+{
+    WordReader words(sentence);
+    if (words.peek() != "cluster") {
+        words.expect("the cluster line first, such as: cluster raft nodes=5 seed=1");
+    }
+    words.take("cluster");
+    Cluster cluster;
+    cluster.firstLine = sentence.piece.place().line;
+    cluster.lastLine = sentence.piece.marks.back().place.line;
+    cluster.place = words.place();
+    cluster.protocol = fullProtocolName(words.take("a protocol's name"));
+    if (!acts::isName(cluster.protocol)) {
+        words.wrong("expected a protocol's name, found '" + cluster.protocol.substr(0, 40) + "'",
+                    cluster.place);
+    }
+    cluster.settings = words.settings("a setting such as nodes=5");
+    return cluster;
+}
+
+/// The line becomes a setting of the cluster, so that it can be overridden and varied.
+void readRegions(const acts::LogicalLine& sentence, Cluster& cluster)
+{
+    WordReader words(sentence);
+    const auto where = words.place();
+    if (std::ranges::count(cluster.settings, acts::geographySetting, &Setting::key) > 0) {
+        words.wrong("expected a regions line or the setting 'geography', not both", where);
+    }
+    words.take("regions");
+    const auto rest = words.upTo(words.count(), "regions such as: eu us eu-us=40ms");
+    cluster.settings.push_back(
+        {std::string(acts::geographySetting), rest.text, where, rest.place(), rest});
+    cluster.lastLine = sentence.piece.marks.back().place.line;
+}
+
+/// "latency eu us 80ms" below the regions line is one more of its words: eu-us=80ms.
+void readDistance(const acts::LogicalLine& sentence, Cluster& cluster)
+{
+    WordReader words(sentence);
+    const auto where = words.place();
+    words.take("latency");
+    const std::string one(words.take("a region"));
+    const std::string other(words.take("another region"));
+    const auto time = words.duration("a duration such as 40ms");
+    words.end();
+    auto& regions = cluster.settings.back();
+    regions.written.marks.push_back({regions.value.size() + 1, where});
+    regions.value += " " + one + "-" + other + "=" + toScenarioText(time);
+    regions.written.text = regions.value;
+    cluster.lastLine = sentence.piece.marks.back().place.line;
+}
+
+void readBody(std::span<acts::LogicalLine> sentences, Scenario& scenario)
+{
+    if (!sentences.empty() && sentences.front().word(0) == "regions") {
+        readRegions(sentences.front(), scenario.cluster);
+        sentences = sentences.subspan(1);
+        for (; !sentences.empty() && sentences.front().word(0) == "latency";
+             sentences = sentences.subspan(1)) {
+            readDistance(sentences.front(), scenario.cluster);
+        }
+    }
+    std::vector<StageLine> stage;
+    for (auto& sentence : sentences) {
+        if (isStageVerb(sentence.word(0))) {
+            WordReader words(sentence);
+            stage.push_back(readStageLine(words));
+        } else if (isOfExperiment(WordReader(sentence))) {
+            scenario.experiment.push_back(sentence);
+        } else {
+            scenario.lines.push_back(readLine(sentence, scenario.cluster.protocol));
+        }
+    }
+    if (!stage.empty()) {
+        scenario.stage =
+            std::make_shared<const StageLines>(placedAmong(std::move(stage), scenario.lines));
+    }
+}
+
+/// The text of a file in UTF-8. Windows programs save UTF-16 too.
+Result<std::string> textOf(std::string_view bytes)
+{
+    if (bytes.size() > 2 * acts::longestText) {
+        return acts::tooLong();
+    }
+    std::string text;
+    auto source = describe::TextSource::of(bytes);
+    for (;;) {
+        const auto more = source.read(text);
+        if (!more) {
+            return more.error();
+        }
+        if (!*more) {
+            return Result<std::string>(boost::system::in_place_value, std::move(text));
+        }
+    }
+}
+
+Error in(const std::string& file, Error error)
+{
+    error.file = file;
+    return error;
+}
+
+} // namespace
+
+Result<Scenario> parseScenario(std::string_view bytes, std::string file)
+{
+    const auto text = textOf(bytes);
+    if (!text) {
+        return in(file, text.error());
+    }
+    auto read = acts::readText(*text);
+    if (!read) {
+        return in(file, read.error());
+    }
+    if (read->sentences.empty()) {
+        return in(
+            file,
+            fail("the scenario is empty: expected a line such as: cluster raft nodes=5", 1, 1));
+    }
+    try {
+        Scenario scenario;
+        scenario.text = *text;
+        auto opening = readOpening(read->opening, read->laterComments);
+        scenario.title = std::move(opening.title);
+        scenario.summary = std::move(opening.summary);
+        scenario.learned = std::move(opening.learned);
+        scenario.toTry = std::move(opening.toTry);
+        scenario.offers = std::move(opening.offers);
+        scenario.cluster = readCluster(read->sentences.front());
+        readBody(std::span(read->sentences).subspan(1), scenario);
+        scenario.file = std::move(file);
+        return scenario;
+    } catch (const Error& error) {
+        return in(file, error);
+    }
+}
+
+Line parseWords(acts::LogicalLine sentence, std::string_view protocol)
+{
+    return readLine(sentence, protocol);
+}
+
+Result<Line> parseLine(std::string_view text, std::string_view protocol)
+{
+    auto read = acts::readText(text);
+    if (!read) {
+        return read.error();
+    }
+    if (read->sentences.size() != 1) {
+        return fail(read->sentences.empty() ? "expected a line, found nothing"
+                                            : "expected one line, found several",
+                    1, 1);
+    }
+    try {
+        return readLine(read->sentences.front(), protocol);
+    } catch (const Error& error) {
+        return error;
+    }
+}
+
+} // namespace lightcone::scenario

@@ -1,0 +1,10 @@
+#pragma once
+
+#include "engine/scenario/parser/scenario.h"
+
+namespace lightcone::scenario {
+
+/// As parseLine(), for words that keep their places in a file. It throws its Error.
+Line parseWords(acts::LogicalLine, std::string_view protocol);
+
+} // namespace lightcone::scenario

@@ -1,0 +1,468 @@
+#include "engine/scenario/parser/plan.h"
+
+#include "engine/describe/text.h"
+#include "engine/faults/actions/regions.h"
+#include "engine/modules/modules.h"
+#include "engine/node/loss.h"
+#include "engine/node/parameters.h"
+#include "engine/scenario/parser/binding.h"
+#include "engine/scenario/parser/marks.h"
+#include "engine/scenario/parser/named_nodes.h"
+#include "engine/scenario/parser/reading/hints.h"
+#include "engine/scenario/parser/real_systems.h"
+#include "engine/scenario/parser/stage_director.h"
+#include "engine/scenario/parser/suggestion.h"
+#include "engine/sim/world.h"
+#include "engine/trace/origins.h"
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace lightcone::scenario {
+namespace {
+
+const node::ParameterCard* findParameter(const node::Card& card, const std::string& name)
+{
+    const auto found = std::ranges::find(card.parameters, name, &node::ParameterCard::name);
+    return found == card.parameters.end() ? nullptr : &*found;
+}
+
+std::vector<std::string> namesOfCards(const std::vector<node::ParameterCard>& cards,
+                                      const std::vector<std::string>& more = {})
+{
+    std::vector<std::string> names;
+    names.reserve(cards.size() + more.size());
+    for (const auto& each : cards) {
+        if (!each.forOldSteps) {
+            names.push_back(each.name);
+        }
+    }
+    names.insert(names.end(), more.begin(), more.end());
+    return names;
+}
+
+/// Settings from the command line have no position in the file.
+void override(Cluster& cluster, const std::vector<Setting>& overrides)
+{
+    for (const auto& setting : overrides) {
+        const auto given = std::ranges::find(cluster.settings, setting.key, &Setting::key);
+        auto& into = given == cluster.settings.end() ? cluster.settings.emplace_back() : *given;
+        into = {setting.key, setting.value, SourcePosition{0, 0}, SourcePosition{0, 0}, {}};
+    }
+}
+
+/// An error in a setting from the command line has no position in the file.
+Error settingError(const Setting& setting, const std::string& message, const std::string& file)
+{
+    auto error = setting.valuePlace.line == 0 ? fail(message) : failAt(setting.valuePlace, message);
+    if (error.line != 0) {
+        error.file = file;
+    }
+    return error;
+}
+
+/// A protocol's error begins with the name of the wrong parameter; its column counts bytes of that
+/// parameter's text.
+Error setupError(const Cluster& cluster, const Error& error, const std::string& file)
+{
+    const std::string_view message = error.message;
+    const auto name = message.substr(0, std::min(message.find(','), message.find(':')));
+    const auto setting = std::ranges::find(cluster.settings, name, &Setting::key);
+    if (setting == cluster.settings.end()) {
+        return failAt(cluster.place, error.message);
+    }
+    if (setting->valuePlace.line != 0) {
+        return failAt(error.column == 0 ? setting->valuePlace : setting->placeOf(error.column - 1),
+                      error.message);
+    }
+    const auto column =
+        error.column == 0 ? std::string() : " (column " + std::to_string(error.column) + ")";
+    return settingError(*setting, error.message + column, file);
+}
+
+Result<void> findProtocolOf(Plan& plan, Protocols protocols)
+{
+    const auto& cluster = plan.scenario.cluster;
+    if (cluster.protocol == programCluster) {
+        return failAt(cluster.place,
+                      "this scenario starts a program, which needs your consent: open it in the "
+                      "window, or use lightcone-cli run --allow-program");
+    }
+    std::vector<std::string> known;
+    for (const auto* each : protocols) {
+        known.push_back(each->card().id);
+        plan.protocol = known.back() == cluster.protocol ? each : plan.protocol;
+    }
+    if (plan.protocol == nullptr && isRealSystem(plan.scenario)) {
+        return failAt(cluster.place,
+                      "this scenario starts " + cluster.protocol
+                          + ", which needs your consent: open it in the window, or use "
+                            "lightcone-cli run --allow-program");
+    }
+    if (plan.protocol == nullptr) {
+        if (const auto module = "protocol_" + cluster.protocol;
+            std::ranges::count(modules::missing(), module) > 0) {
+            return failAt(cluster.place, modules::notBuilt(module).message);
+        }
+        known.insert(known.end(), realSystems.begin(), realSystems.end());
+        return failAt(cluster.place,
+                      "'" + cluster.protocol
+                          + "' is not a protocol: " + suggestion(cluster.protocol, known));
+    }
+    return {};
+}
+
+/// others: the settings besides the protocol's parameters.
+Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
+{
+    const auto& cluster = plan.scenario.cluster;
+    const auto& card = plan.protocol->card();
+    node::Parameters parameters(card);
+    for (const auto& setting : cluster.settings) {
+        if (findParameter(card, setting.key) != nullptr) {
+            if (const auto set = parameters.set(setting.key, setting.value); !set) {
+                return settingError(setting, set.error().message, plan.scenario.file);
+            }
+        } else if (std::ranges::find(others, setting.key) != others.end()) {
+            const auto done = sim::isSetting(setting.key)
+                ? sim::assign(plan.settings, setting.key, setting.value)
+                : Result<void>();
+            if (!done) {
+                return settingError(setting, done.error().message, plan.scenario.file);
+            }
+        } else {
+            auto unknown = setting;
+            unknown.valuePlace = setting.place;
+            return settingError(
+                unknown,
+                "'" + setting.key + "' is not a setting of " + card.id + ": "
+                    + settingSuggestion(setting, card, namesOfCards(card.parameters, others)),
+                plan.scenario.file);
+        }
+    }
+    auto setup = plan.protocol->setup(parameters.value());
+    if (!setup) {
+        return setupError(cluster, setup.error(), plan.scenario.file);
+    }
+    plan.setup = std::move(*setup);
+    const auto regions =
+        acts::regionsOf(plan.settings.geography, plan.setup->members, plan.settings.clients);
+    if (!regions) {
+        auto setting = *std::ranges::find(cluster.settings, acts::geographySetting, &Setting::key);
+        if (setting.valuePlace.line != 0) {
+            setting.valuePlace = setting.placeOf(regions.error().column - 1);
+        }
+        return settingError(setting, regions.error().message, plan.scenario.file);
+    }
+    return {};
+}
+
+Result<query::Query> readQuery(const SourceText& piece, const Plan& plan,
+                               query::Scope scope = query::Scope::Both)
+{
+    auto query = queryWithNames(piece.text, plan.standIns, plan.about, scope);
+    if (query) {
+        return *query;
+    }
+    if (piece.text == "replied" || piece.text == "linearizable") {
+        return failAt(
+            piece.place(),
+            "'" + piece.text + "' is not a query: did you mean '"
+                + (piece.text == "replied" ? "until replied'?" : "expect history linearizable'?"));
+    }
+    const auto column = query.error().column;
+    return failAt(piece.placeOf(column == 0 ? 0 : column - 1), query.error().message);
+}
+
+Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine& line)
+{
+    if (expect.when == Expect::When::Linearizable || expect.when == Expect::When::NoWriteErased) {
+        return {};
+    }
+    if (expect.when == Expect::When::NoWriteLost) {
+        const auto watched = checkWatchesWrites(plan);
+        return watched ? watched : failAt(line.line.place, watched.error().message);
+    }
+    if (expect.when != Expect::When::Broken) {
+        auto query = readQuery(expect.query, plan);
+        if (!query) {
+            return query.error();
+        }
+        line.query = std::move(*query);
+        return {};
+    }
+    if (expect.query.text.empty()) {
+        return {};
+    }
+    const auto& invariants = plan.protocol->card().invariants;
+    const auto found = std::ranges::find(invariants, expect.query.text, &node::InvariantCard::name);
+    if (found == invariants.end()) {
+        std::vector<std::string> names;
+        for (const auto& each : invariants) {
+            names.push_back(each.name);
+        }
+        return failAt(expect.query.place(),
+                      "'" + expect.query.text + "' is not a check of " + plan.protocol->card().id
+                          + ": " + suggestion(expect.query.text, names));
+    }
+    line.invariant = static_cast<std::size_t>(found - invariants.begin());
+    return {};
+}
+
+/// A query in parentheses selects nodes as in other lines or, if it cannot, events. Nothing for
+/// names and links.
+Result<std::optional<query::Query>> readSubject(const Plan& plan, const Subject& subject)
+{
+    if (!subject.what.query || subject.to) {
+        const BindingContext context{&plan};
+        auto found = nodeOf(withNode(subject.what, plan.standIns, plan.about), context);
+        if (found && subject.to) {
+            found = nodeOf(withNode(*subject.to, plan.standIns, plan.about), context);
+        }
+        return found ? Result<std::optional<query::Query>>(std::nullopt) : found.error();
+    }
+    auto nodes = readQuery(subject.what.words, plan, query::Scope::Node);
+    auto events = nodes ? nodes : readQuery(subject.what.words, plan, query::Scope::Events);
+    if (!events) {
+        // Report the error that lies further into the text: that parse is probably the intended
+        // one.
+        const auto place = [](const Error& error) { return std::pair(error.line, error.column); };
+        return place(events.error()) > place(nodes.error()) ? events.error() : nodes.error();
+    }
+    return std::optional(std::move(*events));
+}
+
+Result<void> readSubjects(const Plan& plan, const std::vector<Subject>& subjects, PlannedLine& line)
+{
+    for (const auto& subject : subjects) {
+        auto query = readSubject(plan, subject);
+        if (!query) {
+            return query.error();
+        }
+        line.about.push_back(std::move(*query));
+    }
+    return {};
+}
+
+Result<void> readQuestion(const Plan& plan, const Ask& ask, PlannedLine& line)
+{
+    if (ask.when) {
+        auto query = readQuery(*ask.when, plan);
+        if (!query) {
+            return query.error();
+        }
+        line.query = std::move(*query);
+    }
+    return readSubjects(plan, ask.about, line);
+}
+
+Error inFileOf(const Plan& plan, Error error)
+{
+    if (error.line != 0) {
+        error.file = plan.scenario.file;
+    }
+    return error;
+}
+
+Result<void> addStandIn(Plan& plan, const Line& line, const Let& let)
+{
+    const BindingContext context{&plan};
+    if (isRealSystem(plan.scenario) || (line.when && line.when->kind == When::Kind::Event)) {
+        return failAt(line.place, "expected 'let' only in a simulation, and without 'at #'");
+    }
+    if (nodeOf(NodeReference{let.name}, context)) {
+        return failAt(let.name.place(),
+                      "'" + let.name.text + "' is a node or a role: expected a new name");
+    }
+    if (findRegion(plan.about.regions, let.name.text) != nullptr) {
+        return failAt(let.name.place(), "'" + let.name.text + "' is a region: expected a new name");
+    }
+    const auto named = nodeToName(let, plan.standIns, context);
+    if (!named) {
+        return named.error();
+    }
+    plan.standIns[let.name.text] =
+        plan.about.nameOf(*named ? *named : plan.about.members.front().id);
+    return {};
+}
+
+Result<PlanPtr> withPlannedLines(std::shared_ptr<Plan> plan)
+{
+    for (const auto& line : plan->scenario.lines) {
+        auto planned = planLine(*plan, line);
+        if (!planned) {
+            return inFileOf(*plan, planned.error());
+        }
+        if (const auto* let = std::get_if<Let>(&line.statement)) {
+            if (const auto added = addStandIn(*plan, line, *let); !added) {
+                return inFileOf(*plan, added.error());
+            }
+        }
+        const bool intervention = line.when && line.when->kind == When::Kind::Event;
+        (intervention ? plan->interventions : plan->lines).push_back(std::move(*planned));
+    }
+    if (const auto staged = checkStageLines(plan->scenario, plan->about); !staged) {
+        return inFileOf(*plan, staged.error());
+    }
+    std::ranges::stable_sort(plan->interventions, {}, [](const PlannedLine& each) {
+        return std::pair(each.line.when->event, each.line.when->time);
+    });
+    return PlanPtr(std::move(plan));
+}
+
+} // namespace
+
+Result<PlannedLine> planLine(const Plan& plan, Line line)
+{
+    PlannedLine planned{std::move(line)};
+    planned.text = toText(planned.line.statement);
+    const auto& statement = planned.line.statement;
+    if (const auto* act = std::get_if<Act>(&statement)) {
+        if (auto bound =
+                actionOf(withNodes(*act, plan.standIns, plan.about), BindingContext{&plan});
+            !bound) {
+            // A request can have the name of a verb.
+            const auto request = requestSuggestion(planned.text, plan.about.card);
+            auto error = bound.error();
+            error.message += request.empty() ? "" : "; " + request;
+            return error;
+        }
+        planned.warning = strayMarkIn(*act, plan);
+    } else if (const auto* until = std::get_if<Until>(&statement)) {
+        if (until->query) {
+            auto query = readQuery(*until->query, plan);
+            if (!query) {
+                auto error = query.error();
+                error.message +=
+                    until->query->text == "reply" ? " 'until replied' waits for all answers" : "";
+                return error;
+            }
+            planned.query = std::move(*query);
+        }
+    } else if (const auto* say = std::get_if<Say>(&statement)) {
+        if (auto done = readSubjects(plan, say->about, planned); !done) {
+            return done.error();
+        }
+    } else if (const auto* ask = std::get_if<Ask>(&statement)) {
+        if (auto done = readQuestion(plan, *ask, planned); !done) {
+            return done.error();
+        }
+    } else if (const auto* expect = std::get_if<Expect>(&statement)) {
+        if (auto done = readExpectation(plan, *expect, planned); !done) {
+            return done.error();
+        }
+    }
+    return planned;
+}
+
+Result<PlanPtr> prepare(Scenario scenario, const std::vector<Setting>& overrides, Protocols known)
+{
+    auto plan = std::make_shared<Plan>();
+    plan->scenario = std::move(scenario);
+    override(plan->scenario.cluster, overrides);
+    auto done = findProtocolOf(*plan, known);
+    if (done) {
+        done = readCluster(*plan, namesOfCards(sim::settingCards()));
+    }
+    if (!done) {
+        return inFileOf(*plan, done.error());
+    }
+    plan->about = sim::World(*plan->protocol, plan->setup, plan->settings).about();
+    plan->about.scenario = overrides.empty() ? plan->scenario.text : textOf(plan->scenario, true);
+    plan->about.origin = "simulated";
+    return withPlannedLines(std::move(plan));
+}
+
+Result<PlanPtr> prepareReal(Scenario scenario, const std::vector<Setting>& overrides,
+                            const node::Protocol& system, const std::vector<std::string>& settings)
+{
+    auto plan = std::make_shared<Plan>();
+    plan->scenario = std::move(scenario);
+    override(plan->scenario.cluster, overrides);
+    plan->protocol = &system;
+    plan->settings.latency = {};
+    if (const auto done = readCluster(*plan, settings); !done) {
+        return inFileOf(*plan, done.error());
+    }
+    auto& about = plan->about;
+    about.card = system.card();
+    about.members = plan->setup->members;
+    for (std::uint32_t i = 1; i <= plan->settings.clients; ++i) {
+        about.clients.push_back("c" + std::to_string(i));
+    }
+    about.parameters = plan->setup->parameters;
+    about.seed = plan->settings.seed;
+    about.scenario = overrides.empty() ? plan->scenario.text : textOf(plan->scenario, true);
+    about.origin = trace::realSystemOrigin;
+    return withPlannedLines(std::move(plan));
+}
+
+Result<PlannedLine> readAct(const Plan& plan, std::string_view text)
+{
+    auto line = parseLine(text, plan.scenario.cluster.protocol);
+    if (!line) {
+        return line.error();
+    }
+    if (line->length) {
+        return fail("a manual action lasts until you end it; remove 'for'", 1, 1);
+    }
+    if (line->when) {
+        return fail("manual actions run at once; remove 'at'", 1, 1);
+    }
+    if (!std::holds_alternative<Act>(line->statement)) {
+        return fail("only actions on the cluster can be done by hand, not '"
+                        + toText(line->statement) + "'",
+                    1, 1);
+    }
+    return planLine(plan, std::move(*line));
+}
+
+std::string textOf(const Scenario& scenario, bool withInterventions)
+{
+    std::set<std::size_t> gone;
+    const auto remove = [&gone](std::size_t first, std::size_t last) {
+        for (auto line = first; line <= last; ++line) {
+            gone.insert(line);
+        }
+    };
+    const auto written = parseScenario(scenario.text);
+    const bool keepsCluster = !withInterventions && written && written->cluster == scenario.cluster;
+    if (!keepsCluster) {
+        remove(scenario.cluster.firstLine, scenario.cluster.lastLine);
+    }
+    for (const auto& line : scenario.lines) {
+        if (!withInterventions && line.when && line.when->kind == When::Kind::Event) {
+            remove(line.place.line, line.lastLine);
+        }
+    }
+    std::string text;
+    std::string_view rest = scenario.text;
+    for (std::size_t number = 1; !rest.empty(); ++number) {
+        const auto end = std::min(rest.find('\n'), rest.size());
+        if (number == scenario.cluster.firstLine && !keepsCluster) {
+            text += toText(scenario.cluster) + "\n";
+        }
+        if (!gone.contains(number)) {
+            text += std::string(rest.substr(0, end)) + "\n";
+        }
+        rest.remove_prefix(std::min(end + 1, rest.size()));
+    }
+    return text;
+}
+
+Result<void> checkWatchesWrites(const Plan& plan)
+{
+    const auto isWitness = [](const auto& invariant) {
+        return dynamic_cast<const node::LossWitness*>(invariant.get()) != nullptr;
+    };
+    if (plan.protocol != nullptr && plan.setup
+        && std::ranges::any_of(plan.protocol->invariants(plan.setup), isWitness)) {
+        return {};
+    }
+    return fail(plan.scenario.cluster.protocol
+                + " does not report lost writes: a loss shows as a broken check, or as a "
+                  "history that is not linearizable");
+}
+
+} // namespace lightcone::scenario

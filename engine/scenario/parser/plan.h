@@ -1,0 +1,76 @@
+#pragma once
+
+#include "engine/analysis/query/query.h"
+#include "engine/core/error.h"
+#include "engine/node/catalog.h"
+#include "engine/node/protocol.h"
+#include "engine/scenario/parser/scenario.h"
+#include "engine/sim/settings.h"
+#include "engine/trace/trace.h"
+
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::scenario {
+
+/// A line whose names and queries were checked for the plan's protocol.
+struct PlannedLine
+{
+    Line line;
+    std::string text{}; ///< in canonical form, without its `at`
+    std::optional<query::Query> query{}; ///< for until, expect and a question's `when`
+    std::vector<std::optional<query::Query>> about{}; ///< for say and ask: the queries of their
+                                                      ///< subjects, about events or about each node
+    std::optional<std::size_t> invariant{}; ///< for `expect broken` with a name
+    std::string warning{}; ///< about a word that is allowed, but hardly meant
+};
+
+/// For each name of a `let` line, the name of its node.
+using NamedNodes = std::map<std::string, std::string>;
+
+/// A scenario bound to its protocol, completely checked and ready to run.
+struct Plan
+{
+    Scenario scenario; ///< after overrides of the cluster line
+    const node::Protocol* protocol = nullptr; ///< nullptr, as `setup`, if programs are the nodes
+    node::SetupPtr setup{};
+    sim::Settings settings{};
+    trace::About about{};
+    std::vector<PlannedLine> lines{}; ///< in order
+    std::vector<PlannedLine> interventions{}; ///< the interventions (`at #N` lines), by event
+    NamedNodes standIns{}; ///< with these, lines are checked before the run
+    std::string notice{}; ///< a sentence for the user if a saved session no longer repeats exactly
+};
+
+/// Stands in the cluster line instead of a protocol if programs are the nodes. prepare() refuses
+/// it.
+constexpr std::string_view programCluster = "program";
+
+using Protocols = std::span<const node::Protocol* const>;
+using PlanPtr = std::shared_ptr<const Plan>;
+
+/// Looks up the protocol, its parameters, and the nodes, requests, messages and queries of every
+/// line. Overrides replace or add settings of the cluster line (--seed, --set). The error names
+/// file, line and column, and the allowed names.
+Result<PlanPtr> prepare(Scenario, const std::vector<Setting>& overrides = {},
+                        Protocols known = node::catalog());
+
+/// Checks one more line against a plan, for example one that a user enters while the plan runs.
+Result<PlannedLine> planLine(const Plan&, Line);
+
+/// The same for a line that must be an act.
+Result<PlannedLine> readAct(const Plan&, std::string_view text);
+
+/// The scenario's text with the overridden cluster line.
+std::string textOf(const Scenario&, bool withInterventions);
+
+/// An error unless the protocol reports the acknowledged writes that it loses.
+Result<void> checkWatchesWrites(const Plan&);
+
+} // namespace lightcone::scenario

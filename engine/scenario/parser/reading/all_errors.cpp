@@ -1,0 +1,103 @@
+#include "engine/scenario/parser/reading/all_errors.h"
+
+#include "engine/scenario/parser/plan.h"
+#include "engine/scenario/parser/real_systems.h"
+
+#include <algorithm>
+
+namespace lightcone::scenario {
+namespace {
+
+constexpr std::size_t mostErrorsTold = 20;
+
+/// Empties the statement at that line, and returns its words. Nothing for the cluster line, and if
+/// the statements cannot be told apart.
+std::optional<acts::LogicalLine> takeStatementAt(std::size_t line, std::string& text)
+{
+    const auto read = acts::readText(text);
+    for (std::size_t i = 1; read && i < read->sentences.size(); ++i) {
+        const auto first = read->sentences[i].piece.place().line;
+        const auto last = read->sentences[i].piece.marks.back().place.line;
+        if (first <= line && line <= last) {
+            std::string rest;
+            std::size_t number = 1;
+            for (const char c : text) {
+                if (c == '\n' || number < first || number > last) {
+                    rest += c;
+                }
+                number += c == '\n' ? 1 : 0;
+            }
+            text = std::move(rest);
+            return read->sentences[i];
+        }
+    }
+    return std::nullopt;
+}
+
+bool givesNames(const acts::LogicalLine& sentence)
+{
+    for (std::size_t i = 0; i < sentence.words.size(); ++i) {
+        if (sentence.word(i) == "let" || sentence.word(i) == "regions") {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// Removes what the error is about, and what relies on that. False if nothing is left to check.
+bool removeCauseOf(const Error& error, Scenario& scenario)
+{
+    auto& lines = scenario.lines;
+    const auto line = std::ranges::find_if(lines, [&](const Line& each) {
+        return each.place.line <= error.line && error.line <= each.lastLine;
+    });
+    if (line != lines.end()) {
+        lines.erase(line, std::holds_alternative<Let>(line->statement) ? lines.end() : line + 1);
+        return true;
+    }
+    // The nodes depend on the settings, and so may the other settings, unless it is unknown.
+    lines.clear();
+    return std::erase_if(scenario.cluster.settings,
+                         [&](const Setting& each) {
+                             return each.place == SourcePosition{error.line, error.column};
+                         })
+        > 0;
+}
+
+} // namespace
+
+std::vector<Error> allErrorsIn(std::string text, const std::string& file,
+                               const std::vector<Setting>& overrides)
+{
+    std::vector<Error> errors;
+    bool knowsNames = true;
+    auto parsed = parseScenario(text, file);
+    while (!parsed && errors.size() < mostErrorsTold) {
+        errors.push_back(parsed.error());
+        const auto taken = takeStatementAt(errors.back().line, text);
+        if (!taken) {
+            break;
+        }
+        knowsNames = knowsNames && !givesNames(*taken);
+        parsed = parseScenario(text, file);
+    }
+    if (parsed && parsed->cluster.protocol != programCluster && !isRealSystem(*parsed)) {
+        if (!knowsNames) {
+            parsed->lines.clear();
+        }
+        for (bool goesOn = true; goesOn && errors.size() < mostErrorsTold;) {
+            if (!errors.empty()) {
+                parsed->stage = nullptr;
+            }
+            const auto plan = prepare(*parsed, overrides);
+            if (!plan) {
+                errors.push_back(plan.error());
+            }
+            goesOn = !plan && plan.error().line != 0 && removeCauseOf(plan.error(), *parsed);
+        }
+    }
+    std::ranges::stable_sort(errors, {}, &Error::line);
+    return errors;
+}
+
+} // namespace lightcone::scenario

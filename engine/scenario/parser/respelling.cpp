@@ -1,0 +1,110 @@
+#include "engine/scenario/parser/respelling.h"
+
+#include "engine/faults/actions/word_reader.h"
+#include "engine/scenario/parser/named_nodes.h"
+
+namespace lightcone::scenario {
+namespace {
+
+/// Columns count code points.
+std::size_t byteOffsetOf(SourcePosition position, std::string_view text)
+{
+    std::size_t offset = 0;
+    for (std::size_t line = 1; line < position.line; ++line) {
+        offset = text.find('\n', offset) + 1;
+    }
+    for (std::size_t column = 1; column < position.column && offset < text.size(); ++column) {
+        do {
+            ++offset;
+        } while (offset < text.size() && (static_cast<unsigned char>(text[offset]) & 0xC0) == 0x80);
+    }
+    return offset;
+}
+
+/// `body` is the text of `old`.
+std::string respelledBody(std::string body, Statement old, Statement wanted)
+{
+    auto* oldAct = std::get_if<Act>(&old);
+    auto* newAct = std::get_if<Act>(&wanted);
+    if (oldAct != nullptr && newAct != nullptr) {
+        const auto from = referencesIn(*oldAct);
+        const auto to = referencesIn(*newAct);
+        auto offset = body.size();
+        for (auto i = from.size() == to.size() ? from.size() : 0; i-- > 0;) {
+            const auto name = toText(*from[i]);
+            offset = body.rfind(name, offset - 1);
+            if (offset == std::string::npos) {
+                break;
+            }
+            body.replace(offset, name.size(), toText(*to[i]));
+        }
+    }
+    return body;
+}
+
+} // namespace
+
+std::string respelled(const std::string& text, const Line& wanted)
+{
+    const auto old = parseLine(text);
+    if (!old) {
+        return toText(wanted) + "\n";
+    }
+    const auto words = acts::readText(text).value().sentences.front();
+    const auto offsetOf = [&](std::size_t at) {
+        return byteOffsetOf(words.piece.placeOf(at), text);
+    };
+    std::size_t verb = words.word(0) == "at" ? 2 : 0;
+    while (!acts::isName(words.word(verb)) || acts::isTimeUnit(words.word(verb))) {
+        ++verb;
+    }
+    auto count = words.words.size();
+    while (old->length && words.word(--count) != "for") { }
+    const auto begin = offsetOf(words.words[verb].begin);
+    const auto bodyEnd = offsetOf(words.words[count - 1].end);
+    const auto end = offsetOf(words.words.back().end);
+
+    const auto timeOf = [](Line line) {
+        line.length.reset();
+        const auto whole = toText(line);
+        return whole.substr(0, whole.size() - toText(line.statement).size());
+    };
+    const bool keepsTime = timeOf(*old) == timeOf(wanted);
+    const auto head = keepsTime ? text.substr(0, begin) : timeOf(wanted);
+    const auto length = wanted.length;
+    const auto tail = length == old->length
+        ? text.substr(bodyEnd)
+        : (length ? " for " + toScenarioText(*length) : "") + text.substr(end);
+    const auto body = text.substr(begin, bodyEnd - begin);
+    // Comments between the words of a part that is replaced move above the line.
+    const auto above = (keepsTime ? "" : commentsOf(text.substr(0, begin)))
+        + (length == old->length ? "" : commentsOf("for" + text.substr(bodyEnd, end - bodyEnd)));
+    auto patched = above + head + respelledBody(body, old->statement, wanted.statement) + tail;
+    if (const auto read = parseLine(patched); read && *read == wanted) {
+        return patched;
+    }
+    return above + commentsOf(body) + head + toText(wanted.statement) + tail;
+}
+
+std::string commentsOf(const std::string& text)
+{
+    const auto read = acts::readText(text);
+    if (!read || read->sentences.empty()) {
+        return text;
+    }
+    const auto& piece = read->sentences.front().piece;
+    std::string comments;
+    for (std::size_t i = 0; i < piece.marks.size(); ++i) {
+        const bool isLast = i + 1 == piece.marks.size();
+        const auto end = isLast ? piece.text.size() : piece.marks[i + 1].offset - 1;
+        const auto next = isLast ? text.size() : byteOffsetOf(piece.marks[i + 1].place, text);
+        if (const auto sign = text.find('#', byteOffsetOf(piece.placeOf(end), text)); sign < next) {
+            comments +=
+                text.substr(sign, text.find_last_not_of(" \t\n", next - 1) + 1 - sign) + "\n";
+        }
+    }
+    return (read->opening.empty() ? "" : text.substr(0, byteOffsetOf(piece.place(), text)))
+        + comments;
+}
+
+} // namespace lightcone::scenario

@@ -1,0 +1,196 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/core/ids.h"
+#include "engine/core/time.h"
+#include "engine/faults/actions/act.h"
+#include "engine/faults/actions/logical_line.h"
+#include "engine/scenario/parser/offers.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+/// The scenario language: one statement per line. resources/manual/reference/scenarios.md is its
+/// manual. These types hold the parsed text. Names of nodes, parameters and messages are looked up
+/// later, when a run is prepared.
+namespace lightcone::scenario {
+
+using acts::Act;
+using acts::AddRule;
+using acts::DiskState;
+using acts::failAt;
+using acts::Fire;
+using acts::Link;
+using acts::LinkAction;
+using acts::Load;
+using acts::MessageAction;
+using acts::MessageName;
+using acts::NodeAction;
+using acts::NodeReference;
+using acts::Partition;
+using acts::RemoveRule;
+using acts::Request;
+using acts::SetClock;
+using acts::SetDisk;
+using acts::Setting;
+using acts::SourcePosition;
+using acts::SourceText;
+using acts::toText;
+
+/// A thing that a text is about: nodes ("n3", "leader", a query in parentheses), events (a query),
+/// or with another end the link between two nodes.
+struct Subject
+{
+    NodeReference what;
+    std::optional<NodeReference> to{};
+    friend bool operator==(const Subject&, const Subject&) = default;
+};
+
+struct Say
+{
+    std::string text;
+    std::vector<Subject> about{};
+    friend bool operator==(const Say&, const Say&) = default;
+};
+
+struct Ask
+{
+    std::string text;
+    std::vector<std::string> choices;
+    std::optional<std::string> answer{};
+    std::optional<SourceText> when{}; ///< a query: the first event after the question where it
+                                      ///< holds decides it
+    std::optional<Duration> within{}; ///< for `when`; by default until the end of the run
+    std::optional<std::string> because{}; ///< why the answer is right
+    std::vector<Subject> about{};
+    friend bool operator==(const Ask&, const Ask&) = default;
+};
+
+/// Runs until the query holds after a step; without a query, until all requests have been answered.
+struct Until
+{
+    std::optional<SourceText> query{};
+    std::optional<Duration> within{};
+    bool mayMiss = false; ///< "until perhaps": the scenario goes on if it is not true in time
+    friend bool operator==(const Until&, const Until&) = default;
+};
+
+struct RunFor
+{
+    Duration time;
+    friend bool operator==(const RunFor&, const RunFor&) = default;
+};
+
+struct Expect
+{
+    enum class When : std::uint8_t {
+        Now,
+        Always,
+        Never,
+        Eventually,
+        Broken,
+        Linearizable,
+        NoWriteLost,
+        NoWriteErased
+    };
+    When when = When::Now;
+    SourceText query{}; ///< for Broken: the invariant's name
+    std::optional<Duration> within{};
+    friend bool operator==(const Expect&, const Expect&) = default;
+};
+
+/// Names the node that a role or a query means now, so that later acts hit the same one.
+struct Let
+{
+    SourceText name;
+    NodeReference node;
+    std::vector<NodeReference> except{};
+    friend bool operator==(const Let&, const Let&) = default;
+};
+
+/// Ends the run; later lines are ignored.
+struct Stop
+{
+    friend bool operator==(const Stop&, const Stop&) = default;
+};
+
+/// When a line is executed, if not right after the previous one.
+struct When
+{
+    enum class Kind : std::uint8_t {
+        At, ///< time since the run began
+        After, ///< time since the previous line was done
+        Event, ///< when the trace has exactly that many events, plus the time
+    };
+    Kind kind = Kind::At;
+    Duration time{};
+    EventId event{};
+    friend bool operator==(const When&, const When&) = default;
+};
+
+using Statement = std::variant<Act, Say, Ask, Until, RunFor, Expect, Stop, Let>;
+
+struct Line
+{
+    SourcePosition place{};
+    std::size_t lastLine = 1; ///< the last physical line, which differs with continuation lines
+    std::optional<When> when{};
+    Statement statement{};
+    std::optional<Duration> length{}; ///< of a fault with `for`; never in a line with `at #`
+    friend bool operator==(const Line& a, const Line& b)
+    {
+        return a.when == b.when && a.statement == b.statement && a.length == b.length;
+    }
+};
+
+/// The cluster line: protocol and settings as written.
+struct Cluster
+{
+    std::string protocol;
+    SourcePosition place{}; ///< position of the protocol's name
+    std::size_t firstLine = 1;
+    std::size_t lastLine = 1;
+    std::vector<Setting> settings{};
+    friend bool operator==(const Cluster& a, const Cluster& b)
+    {
+        return a.protocol == b.protocol && a.settings == b.settings;
+    }
+};
+
+struct StageLines;
+
+struct Scenario
+{
+    std::string file; ///< for errors
+    std::string text; ///< the complete text
+    std::string title; ///< the first comment line: a question or a sentence
+    std::string summary; ///< the comment lines right below it
+    std::vector<std::string> learned; ///< the comments "learned: …" below the summary
+    std::vector<std::string> toTry; ///< the comments "try: …" there
+    Cluster cluster{};
+    std::vector<Line> lines{};
+    Offers offers{}; ///< the tries with their buttons, the tasks and the controls
+    /// What the pictures show, step by step; nullptr without such lines. They are not in `lines`.
+    std::shared_ptr<const StageLines> stage{};
+    /// The lines that only engine/search/experiment reads, such as `vary`. They are not in `lines`.
+    std::vector<acts::LogicalLine> experiment{};
+};
+
+/// Parses a whole scenario. Any input is safe; the error is one sentence with line and column.
+Result<Scenario> parseScenario(std::string_view text, std::string file = {});
+
+/// Parses one line. Errors propose the requests of the protocol, if it is named.
+Result<Line> parseLine(std::string_view text, std::string_view protocol = {});
+
+/// The canonical text: parse(toText(x)) == x.
+std::string toText(const Line&);
+std::string toText(const Statement&);
+std::string toText(const Cluster&);
+
+} // namespace lightcone::scenario

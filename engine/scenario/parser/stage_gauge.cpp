@@ -1,0 +1,312 @@
+#include "engine/scenario/parser/stage_gauge.h"
+
+#include "engine/analysis/query/evaluate.h"
+#include "engine/analysis/query/parser.h"
+#include "engine/render/drawing/meaning.h"
+#include "engine/scenario/parser/suggestion.h"
+
+#include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
+
+namespace lightcone::scenario {
+
+using picture::Gauge;
+using picture::GaugeKind;
+using picture::Ink;
+using query::Datum;
+
+namespace {
+
+Error placedIn(const SourceText& source, const Error& error)
+{
+    return failAt(source.placeOf(error.column == 0 ? 0 : error.column - 1), error.message);
+}
+
+/// A stored text counts if it is a decimal number.
+std::optional<double> gaugeNumber(const Datum& datum)
+{
+    const auto number = datum.kind == Datum::Kind::Number ? std::optional(datum.number)
+        : datum.kind == Datum::Kind::Word                 ? query::decimalOf(query::wordOf(datum))
+                                                          : std::nullopt;
+    return number && std::isfinite(*number) ? number : std::nullopt;
+}
+
+/// Whole milliseconds, because the digits after them only flicker.
+std::string gaugeTime(double nanoseconds)
+{
+    constexpr double millisecond = 1e6;
+    constexpr double longest = 1e18;
+    const double kept = std::abs(nanoseconds) < millisecond
+        ? nanoseconds
+        : std::round(nanoseconds / millisecond) * millisecond;
+    return std::abs(kept) < 1 ? "0 ms"
+                              : lightcone::toText(Duration(
+                                  static_cast<std::int64_t>(std::clamp(kept, -longest, longest))));
+}
+
+const describe::FieldShape* roleFieldOf(const trace::About& about)
+{
+    const auto& state = about.card.state;
+    const auto index = state ? state->fieldWith(describe::Facet::Role) : std::nullopt;
+    return index ? &state->fields[*index] : nullptr;
+}
+
+} // namespace
+
+std::string withValues(std::string_view pattern, const std::vector<std::string>& values)
+{
+    std::string text;
+    std::size_t next = 0;
+    while (!pattern.empty()) {
+        const bool numbered = pattern.size() > 2 && pattern[0] == '{' && pattern[1] >= '1'
+            && pattern[1] <= '9' && pattern[2] == '}';
+        const auto index = numbered ? static_cast<std::size_t>(pattern[1] - '1') : next;
+        if ((numbered || pattern.starts_with("{}")) && index < values.size()) {
+            text += values[index];
+            next = index + 1;
+            pattern.remove_prefix(numbered ? 3 : 2);
+        } else {
+            text += pattern.front();
+            pattern.remove_prefix(1);
+        }
+    }
+    return text;
+}
+
+std::vector<std::string> roleNamesOf(const trace::About& about)
+{
+    std::vector<std::string> names;
+    if (const auto* field = roleFieldOf(about)) {
+        for (const auto& each : field->shape->enumerators) {
+            names.push_back(each.name);
+        }
+    }
+    for (const auto& member : about.members) {
+        if (!member.role.empty() && std::ranges::count(names, member.role) == 0) {
+            names.push_back(member.role);
+        }
+    }
+    return names;
+}
+
+BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace::About& about,
+                       StageDirector::Translate translate)
+    : m_blank{.kind = draw.kind, .key = draw.key ? draw.key->text : "", .line = line.place.line}
+    , m_moment(line.moment)
+    , m_translate(std::move(translate))
+    , m_context(query::Context::of(about, query::Scope::Node))
+    , m_text(TextWithValues::of(draw.text))
+    , m_translation(m_translate(m_text.pattern))
+    , m_measuresTime(draw.since.has_value())
+{
+    if (draw.on) {
+        bindNodes(*draw.on, about);
+    }
+    m_context.scope = m_onMembers ? query::Scope::Node : query::Scope::Cluster;
+    m_value = formulaOf(draw.value, false);
+    m_of = formulaOf(draw.of, false);
+    m_needs = formulaOf(draw.needs, false);
+    m_when = formulaOf(draw.when, true);
+    m_good = formulaOf(draw.good, true);
+    m_bad = formulaOf(draw.bad, true);
+    if (const auto& events = draw.since ? draw.since : draw.events) {
+        auto parsed =
+            query::Query::parse(events->text, query::Context::of(about, query::Scope::Events));
+        if (!parsed) {
+            throw placedIn(*events, parsed.error());
+        }
+        m_events = std::move(*parsed);
+    }
+    for (const auto& value : m_text.values) {
+        const bool isPart = (value.text == "value" && (m_value || m_events))
+            || (value.text == "of" && m_of) || (value.text == "needs" && m_needs);
+        m_textValues.push_back(isPart ? std::nullopt : formulaOf(value, false));
+    }
+    m_context.card = nullptr; // the run's description may move; only the names are kept
+}
+
+void BoundGauge::bindNodes(const NodeReference& on, const trace::About& about)
+{
+    const auto& word = on.words.text;
+    const auto named = on.query ? std::nullopt : about.names().find(word);
+    if (named && isClient(*named)) {
+        if (!isMark()) {
+            throw failAt(on.words.place(), "'" + word + "' is a client: it can only have a mark");
+        }
+        m_client = *named;
+        return;
+    }
+    m_onMembers = true;
+    if (on.query) {
+        m_chosen = formulaOf(on.words, true);
+        return;
+    }
+    auto known = roleNamesOf(about);
+    const bool isRole = std::ranges::count(known, word) > 0;
+    for (const auto& member : about.members) {
+        known.push_back(member.name);
+        if (member.name == word || member.role == word) {
+            m_members.push_back(member.id);
+        }
+    }
+    if (!m_members.empty() || word == "all") {
+        return;
+    }
+    if (!isRole) {
+        known.emplace_back("all");
+        throw failAt(on.words.place(), "unknown node '" + word + "': " + suggestion(word, known));
+    }
+    m_chosen = formulaOf(
+        SourceText{"up and " + roleFieldOf(about)->name + " == " + word, on.words.marks}, true);
+}
+
+BoundGauge::Formula BoundGauge::formulaOf(const std::optional<SourceText>& source,
+                                          bool isCondition) const
+{
+    if (!source) {
+        return std::nullopt;
+    }
+    auto tokens = query::tokenize(source->text);
+    if (!tokens) {
+        throw placedIn(*source, tokens.error());
+    }
+    try {
+        query::Parser parser(std::move(*tokens), m_context);
+        return isCondition ? parser.whole() : parser.wholeValue();
+    } catch (const Error& error) {
+        throw placedIn(*source, error);
+    }
+}
+
+bool BoundGauge::mayBeOn(const node::Member& member) const
+{
+    return m_onMembers && (m_members.empty() || std::ranges::count(m_members, member.id) > 0);
+}
+
+Datum BoundGauge::valueOf(const Formula& formula, const query::Cluster& cluster,
+                          std::optional<std::size_t> node) const
+{
+    if (!formula) {
+        return {};
+    }
+    query::EvaluationProblem problem;
+    const auto value = query::evaluate(
+        *formula,
+        {.names = &m_context.names, .problem = &problem, .cluster = &cluster, .node = node});
+    return problem.first ? Datum{} : value;
+}
+
+bool BoundGauge::isOn(const query::Cluster& cluster, std::size_t index) const
+{
+    return (m_members.empty() || std::ranges::count(m_members, cluster.id(index)) > 0)
+        && (!m_chosen || valueOf(m_chosen, cluster, index).truth);
+}
+
+/// On a node's card, only that node's events count.
+Datum BoundGauge::fromEvents(const GaugeMoment& moment, NodeId node) const
+{
+    const auto& trace = *moment.trace;
+    double count = 0;
+    EventId newest{};
+    for (const auto id : m_matches) {
+        if (id <= moment.event && (m_measuresTime || id > moment.begun)
+            && (!node || trace[id].node == node)) {
+            ++count;
+            newest = id;
+        }
+    }
+    if (!m_measuresTime) {
+        return query::numberDatum(count, Datum::Unit::Number);
+    }
+    return newest
+        ? query::numberDatum(static_cast<double>((moment.cluster.now() - trace[newest].at).count()),
+                             Datum::Unit::Time)
+        : Datum{};
+}
+
+std::optional<std::string> BoundGauge::textOf(const Datum& datum, const GaugeMoment& moment) const
+{
+    switch (datum.kind) {
+    case Datum::Kind::Missing:
+    case Datum::Kind::None:
+        return std::nullopt;
+    case Datum::Kind::Number:
+        return datum.unit == Datum::Unit::Time
+            ? gaugeTime(datum.number)
+            : fmt::format("{}", std::round(datum.number * 100) / 100 + 0.0);
+    case Datum::Kind::Word: {
+        const std::string word(query::wordOf(datum));
+        const bool isStored = datum.kept.exists() && datum.kept.kind() == describe::ShapeKind::Text;
+        return isStored ? word : m_translate(word);
+    }
+    case Datum::Kind::Compound:
+        return picture::shownText(datum.kept, moment.shown, {});
+    default:
+        return query::shown(datum, moment.shown.names());
+    }
+}
+
+std::optional<Gauge> BoundGauge::readOne(const GaugeMoment& moment,
+                                         std::optional<std::size_t> node) const
+{
+    const auto get = [&](const Formula& formula) { return valueOf(formula, moment.cluster, node); };
+    if (m_when && !get(m_when).truth) {
+        return std::nullopt;
+    }
+    auto gauge = m_blank;
+    gauge.node = node ? moment.cluster.id(*node) : m_client;
+    auto value = m_events ? fromEvents(moment, gauge.node) : get(m_value);
+    const auto whole = get(m_of);
+    const auto needs = get(m_needs);
+    if (gauge.kind == GaugeKind::Tally || gauge.kind == GaugeKind::Bar) {
+        if (!gaugeNumber(value) || !gaugeNumber(whole)) {
+            return std::nullopt;
+        }
+        gauge.value = value.number = std::max(0.0, *gaugeNumber(value));
+        gauge.whole = *gaugeNumber(whole);
+        gauge.needs = gaugeNumber(needs);
+    }
+    std::vector<std::string> values;
+    for (std::size_t i = 0; i < m_textValues.size(); ++i) {
+        const auto& name = m_text.values[i].text;
+        const auto& part = name == "value" ? value : name == "of" ? whole : needs;
+        auto text = textOf(m_textValues[i] ? get(m_textValues[i]) : part, moment);
+        if (!text) {
+            return std::nullopt;
+        }
+        values.push_back(std::move(*text));
+    }
+    gauge.text = withValues(m_translation, values);
+    const bool reached =
+        gauge.kind == GaugeKind::Tally && gauge.needs && gauge.value >= *gauge.needs;
+    gauge.ink = get(m_bad).truth       ? Ink::Bad
+        : get(m_good).truth || reached ? Ink::Good
+        : isMark()                     ? Ink::Bad
+                   : picture::inkNamedBy(withValues(m_text.pattern, values)).value_or(Ink::Calm);
+    return gauge;
+}
+
+std::vector<Gauge> BoundGauge::read(const GaugeMoment& moment)
+{
+    if (m_events && !m_filter) {
+        m_filter.emplace(*m_events, moment.trace);
+    }
+    while (m_filter && m_filter->judged() < moment.event.value) {
+        if (m_filter->next()) {
+            m_matches.emplace_back(m_filter->judged());
+        }
+    }
+    std::vector<Gauge> gauges;
+    for (std::size_t i = 0; i < (m_onMembers ? moment.cluster.size() : 1); ++i) {
+        if (m_onMembers && !isOn(moment.cluster, i)) {
+            continue;
+        }
+        if (auto gauge = readOne(moment, m_onMembers ? std::optional(i) : std::nullopt)) {
+            gauges.push_back(std::move(*gauge));
+        }
+    }
+    return gauges;
+}
+
+} // namespace lightcone::scenario

@@ -1,0 +1,19 @@
+#pragma once
+
+#include "engine/faults/actions/suggestion.h"
+#include "engine/node/card.h"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::scenario {
+
+using acts::nearestTo;
+using acts::suggestion;
+
+/// "did you mean 'request put x 1'?" for a statement that begins with a request's name; otherwise
+/// empty.
+std::string requestSuggestion(std::string_view statement, const node::Card&);
+
+} // namespace lightcone::scenario

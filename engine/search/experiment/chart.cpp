@@ -1,0 +1,342 @@
+#include "engine/search/experiment/chart.h"
+
+#include "engine/core/ascii.h"
+#include "engine/render/drawing/fitting.h"
+
+#include <cmath>
+
+namespace lightcone::experiment {
+namespace {
+
+using picture::Align;
+using picture::Ink;
+using picture::Point;
+using picture::Typeface;
+
+constexpr double labelSize = 11.5;
+constexpr double labelRow = 18;
+
+/// Red is kept for broken checks.
+Ink seriesInk(std::size_t place)
+{
+    constexpr std::array inks{Ink::Calm,   Ink::Cursor, Ink::Good,   Ink::Owner3,
+                              Ink::Owner4, Ink::Muted,  Ink::Owner5, Ink::Text};
+    return inks.at(place % inks.size());
+}
+
+double shareOf(std::size_t part, std::size_t whole)
+{
+    return static_cast<double>(part) / static_cast<double>(whole);
+}
+
+/// The axis of the figures. It is logarithmic where they differ a lot, and may end in "never".
+class FigureAxis
+{
+public:
+    explicit FigureAxis(const Study& study)
+        : m_unit(study.experiment.measure.unit)
+    {
+        Interval all{never, 0};
+        const auto cover = [&](double figure) {
+            m_room = figure == never ? 0.9 : m_room;
+            all = {std::min(all.low, figure), std::max(all.high, figure == never ? 0 : figure)};
+        };
+        for (const auto& sample : study.samples) {
+            if (sample.isMeasured()) {
+                cover(sample.figure);
+            }
+        }
+        for (const auto& each : study.experiment.cases) {
+            if (each.published) {
+                cover(*each.published);
+            }
+        }
+        m_isLogarithmic = all.low > 0 && all.high > 100 * all.low;
+        if (m_isLogarithmic) {
+            m_first = std::floor(std::log10(all.low));
+            m_steps = static_cast<int>(std::ceil(std::log10(all.high)) - m_first);
+            return;
+        }
+        const auto top = all.high > 0 ? all.high : m_unit == measure::Unit::Time ? 1e9 : 1;
+        const auto power = std::pow(10, std::floor(std::log10(top / 6)));
+        m_step = power * (top <= 12 * power ? 2 : top <= 30 * power ? 5 : 10);
+        m_steps = static_cast<int>(std::ceil(top / m_step));
+    }
+
+    [[nodiscard]] double at(double figure) const
+    {
+        return figure == never
+            ? 1
+            : m_room / m_steps * (m_isLogarithmic ? std::log10(figure) - m_first : figure / m_step);
+    }
+
+    [[nodiscard]] std::vector<Chart::Tick> ticks(const Language& say) const
+    {
+        std::vector<Chart::Tick> all;
+        for (int i = 0; i <= m_steps + (m_room < 1 ? 1 : 0); ++i) {
+            const auto figure = i > m_steps ? never
+                : m_isLogarithmic           ? std::pow(10, m_first + i)
+                                            : i * m_step;
+            all.push_back({at(figure), figureText(figure, m_unit, say)});
+        }
+        return all;
+    }
+
+private:
+    measure::Unit m_unit;
+    bool m_isLogarithmic = false;
+    double m_room = 1; ///< for the finite figures
+    double m_first = 0; ///< the lowest exponent
+    double m_step = 1;
+    int m_steps = 1;
+};
+
+/// The ranks that get a dot: both ends, evenly spaced ones between them, and some broken runs.
+std::vector<std::size_t> drawnRanks(const Study& study, const CaseOutcome& own)
+{
+    constexpr std::size_t mostDots = 3000;
+    const auto count = own.ranked.size();
+    const auto stride = 1 + count * study.outcome.cases.size() / mostDots;
+    std::vector<std::size_t> ranks;
+    for (std::size_t rank = 0, broken = 0; rank < count; ++rank) {
+        const auto run = own.ranked[rank];
+        if (rank % stride == 0 || rank + 1 == count || run == study.outcome.worst
+            || (study.samples[run].isBroken() && ++broken <= 20)) {
+            ranks.push_back(rank);
+        }
+    }
+    return ranks;
+}
+
+void addValueTicks(Chart& chart, const Study& study, std::size_t columns, const Language& say)
+{
+    const auto& experiment = study.experiment;
+    for (std::size_t i = 0; i < columns && !experiment.variables.empty(); ++i) {
+        const auto& value = experiment.cases[i].values.front();
+        const bool runs =
+            std::ranges::any_of(casesWith(experiment, {value}), [&](std::size_t place) {
+                return experiment.cases[place].plan != nullptr;
+            });
+        chart.across.push_back({shareOf(2 * i + 1, 2 * columns), valueText(value.value, say),
+                                !runs ? say("cannot run")
+                                    : value.value == experiment.variables.front().own ? say("yours")
+                                                                                      : ""});
+    }
+}
+
+void addCurves(Chart& chart, const Study& study, const FigureAxis& axis, const Language& say)
+{
+    const auto& experiment = study.experiment;
+    const auto& varied = experiment.design.variations;
+    const auto columns = varied.empty() ? 1 : varied.front().values.size();
+    const auto curves = experiment.cases.size() / columns;
+    // No line leads from one name to the next.
+    const bool isScale = columns > 1
+        && std::ranges::all_of(varied.front().values,
+                               [](const auto& value) { return ascii::isDigit(value.front()); });
+    const auto slot = 0.5 / static_cast<double>(std::max<std::size_t>(columns, 3) * curves);
+    addValueTicks(chart, study, columns, say);
+    for (std::size_t i = 0; i < experiment.cases.size(); ++i) {
+        const auto& own = study.outcome.cases[i];
+        const auto curve = i / columns;
+        if (i % columns == 0 || !isScale || own.ranked.empty()) {
+            chart.series.push_back({varied.size() > 1 && i % columns == 0
+                                        ? settingText(experiment, 1, varied[1].values[curve], say)
+                                        : "",
+                                    seriesInk(curve)});
+        }
+        const auto x = shareOf(2 * (i % columns) + 1, 2 * columns)
+            + slot * (static_cast<double>(curve) - shareOf(curves - 1, 2));
+        if (const auto& figure = experiment.cases[i].published) {
+            chart.published.emplace_back(
+                Point{x, axis.at(*figure)},
+                say("published: {a}", {figureText(*figure, experiment.measure.unit, say)}));
+        }
+        if (own.ranked.empty()) {
+            continue;
+        }
+        auto& series = chart.series.back();
+        const auto band =
+            experiment.takesMean() ? own.interval.value_or(Interval{own.mean, own.mean}) : own.band;
+        for (const auto side : {-1, 1}) {
+            const auto edge = x + side * slot * (isScale ? 0.005 : 0.45);
+            series.line.push_back({edge, axis.at(own.centre)});
+            series.low.push_back({edge, std::max(axis.at(band.low), 0.0)});
+            series.high.push_back({edge, std::min(axis.at(band.high), 1.0)});
+        }
+        for (const auto rank : drawnRanks(study, own)) {
+            const auto run = own.ranked[rank];
+            const auto aside = shareOf(run / experiment.cases.size() * 61 % 101, 100) - 0.5;
+            chart.dots.push_back(
+                {{x + aside * slot * 0.6, axis.at(study.samples[run].figure)}, series.ink, run});
+        }
+    }
+}
+
+void addDistributions(Chart& chart, const Study& study, const FigureAxis& axis, const Language& say)
+{
+    for (const auto share : {0.0, 0.25, 0.5, 0.75, 1.0}) {
+        chart.up.push_back({share, figureText(share, measure::Unit::Share, say)});
+    }
+    for (std::size_t i = 0; i < study.outcome.cases.size(); ++i) {
+        const auto& own = study.outcome.cases[i];
+        Chart::Series series{caseText(study.experiment, study.experiment.cases[i], say),
+                             seriesInk(i)};
+        for (const auto rank : drawnRanks(study, own)) {
+            const Point at{axis.at(study.samples[own.ranked[rank]].figure),
+                           shareOf(rank + 1, own.ranked.size())};
+            series.line.push_back({at.x, series.line.empty() ? 0 : series.line.back().y});
+            series.line.push_back(at);
+            chart.dots.push_back({at, series.ink, own.ranked[rank]});
+        }
+        chart.series.push_back(std::move(series));
+    }
+}
+
+/// The title and the names of the series, in rows from the top.
+std::vector<picture::TextItem> legendOf(const Chart& chart, double width,
+                                        const picture::TextMeasure& measure)
+{
+    constexpr double left = 12;
+    std::vector<picture::TextItem> items;
+    Point next{left, labelRow};
+    const auto add = [&](const std::string& whole, Ink ink) {
+        const auto text =
+            picture::fitted(measure, whole, Typeface::UiBold, labelSize, width - left);
+        const auto needed = measure.width(text, Typeface::UiBold, labelSize);
+        next = next.x + needed > width ? Point{left, next.y + labelRow} : next;
+        items.push_back({next, text, ink, labelSize, Typeface::UiBold});
+        next.x += needed + labelRow;
+    };
+    add(chart.title, Ink::Text);
+    for (const auto& series : chart.series) {
+        if (!series.name.empty()) {
+            add("● " + series.name, series.ink);
+        }
+    }
+    return items;
+}
+
+} // namespace
+
+Chart chartOf(const Study& study, ChartKind kind, const Language& say)
+{
+    const FigureAxis axis(study);
+    const auto& experiment = study.experiment;
+    Chart chart{measureText(experiment, say)};
+    if (kind == ChartKind::Curve) {
+        if (const auto* act = lineInQuestion(experiment.design)) {
+            chart.title = say("{a}, with and without “{b}”",
+                              {chart.title, scenario::toText(act->line.statement)});
+        } else if (!experiment.variables.empty()) {
+            const auto& card = experiment.variables.front().card;
+            chart.title =
+                say("{a}, by {b}", {chart.title, say(card.words.empty() ? card.name : card.words)});
+        }
+        chart.key = experiment.takesMean()
+            ? say("dot: one run · line: the mean · band: its 95 % interval")
+            : say("dot: one run · line: the median · band: 9 of 10 runs");
+        chart.up = axis.ticks(say);
+        addCurves(chart, study, axis, say);
+    } else {
+        chart.key = say("dot: one run · line: the share of runs with at most that figure");
+        chart.across = axis.ticks(say);
+        addDistributions(chart, study, axis, say);
+    }
+    for (auto& dot : chart.dots) {
+        dot.ink = study.samples[dot.run].isBroken() ? Ink::Bad : dot.ink;
+    }
+    return chart;
+}
+
+picture::Rect plotOf(const Chart& chart, double width, double height,
+                     const picture::TextMeasure& measure)
+{
+    constexpr double left = 72;
+    const auto right = std::max(width - 28, left + 1);
+    const auto top = legendOf(chart, right, measure).back().at.y + labelRow;
+    return {left, top, right - left, std::max(height - top - 2.4 * labelRow, 1.0)};
+}
+
+picture::Drawing dotsAndLabels(const Chart& chart, const picture::Rect& plot,
+                               const picture::TextMeasure& measure)
+{
+    picture::Drawing drawing;
+    for (const auto& item : legendOf(chart, plot.x + plot.width, measure)) {
+        drawing.add(item);
+    }
+    for (const auto& tick : chart.up) {
+        drawing.add(picture::TextItem{{plot.x - 10, placeIn(plot, {0, tick.at}).y + 4},
+                                      tick.text,
+                                      Ink::Muted,
+                                      labelSize,
+                                      Typeface::Ui,
+                                      Align::Right});
+    }
+    const auto stride = 1 + chart.across.size() / 17;
+    for (std::size_t i = 0; i < chart.across.size(); i += stride) {
+        const auto& tick = chart.across[i];
+        const auto at = placeIn(plot, {tick.at, 0});
+        const auto text = picture::fitted(measure, tick.text, Typeface::Ui, labelSize,
+                                          plot.width * shareOf(stride, chart.across.size()) - 4);
+        drawing.add(picture::TextItem{
+            {at.x, at.y + labelRow + 2}, text, Ink::Muted, labelSize, Typeface::Ui, Align::Centre});
+        drawing.add(picture::TextItem{{at.x, at.y + 2 * labelRow},
+                                      tick.below,
+                                      Ink::Text,
+                                      labelSize,
+                                      Typeface::UiBold,
+                                      Align::Centre});
+    }
+    for (const auto& dot : chart.dots) {
+        const bool isBroken = dot.ink == Ink::Bad;
+        const auto radius = isBroken ? 3.0 : 2.0;
+        drawing.add(picture::EllipseItem{
+            placeIn(plot, dot.at), radius, radius, {dot.ink, isBroken ? 1 : 0.4}});
+    }
+    for (const auto& [point, text] : chart.published) {
+        const auto at = placeIn(plot, point);
+        drawing.add(picture::LineItem{
+            {at.x - 48, at.y}, {at.x + 48, at.y}, {Ink::Text, 1.5, picture::Dash::Dashed}});
+        drawing.add(picture::TextItem{{at.x + 52, at.y + 12}, text, Ink::Text, labelSize});
+    }
+    return drawing;
+}
+
+picture::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& captions,
+                           const picture::TextMeasure& measure)
+{
+    picture::Drawing drawing{920, 500, {}};
+    const auto plot = plotOf(chart, drawing.width, drawing.height, measure);
+    const auto placed = [&](std::vector<Point> points) {
+        for (auto& point : points) {
+            point = placeIn(plot, point);
+        }
+        return points;
+    };
+    for (const auto& tick : chart.up) {
+        drawing.add(picture::LineItem{placeIn(plot, {0, tick.at}), placeIn(plot, {1, tick.at})});
+    }
+    for (const auto& series : chart.series) {
+        auto band = series.low;
+        band.insert(band.end(), series.high.rbegin(), series.high.rend());
+        if (!band.empty()) {
+            drawing.add(
+                picture::PathItem{placed(band), {series.ink, 0}, true, {series.ink, 0.12}, true});
+        }
+        if (!series.line.empty()) {
+            drawing.add(picture::PathItem{placed(series.line), {series.ink, 2}});
+        }
+    }
+    drawing.place(dotsAndLabels(chart, plot, measure), {});
+    for (std::size_t i = 0; i <= captions.size(); ++i) {
+        for (const auto& line : picture::wrapped(measure, i == 0 ? chart.key : captions[i - 1],
+                                                 Typeface::Ui, labelSize, drawing.width - 24)) {
+            drawing.height += labelRow;
+            drawing.add(picture::TextItem{{12, drawing.height - 8}, line, Ink::Muted, labelSize});
+        }
+    }
+    return drawing;
+}
+
+} // namespace lightcone::experiment

@@ -1,0 +1,293 @@
+#include "engine/search/experiment/design.h"
+
+#include "engine/core/ascii.h"
+#include "engine/describe/words.h"
+#include "engine/faults/actions/word_reader.h"
+#include "engine/faults/network/link_model.h"
+#include "engine/scenario/parser/parser.h"
+
+#include <charconv>
+#include <fmt/format.h>
+#include <set>
+
+namespace lightcone::experiment {
+namespace {
+
+using acts::WordReader;
+
+constexpr std::string_view leftOutComment = "not transferable:";
+constexpr std::string_view delayedComment = "delayed by 2 s, so that slower settings have started";
+
+/// Takes one value and its comma from the front. Empty if there is none.
+std::string takeValue(std::string_view& list)
+{
+    list = faults::trimmed(list);
+    std::string value;
+    std::size_t wrongAt = 0;
+    const bool isQuoted = list.starts_with('"');
+    list.remove_prefix(isQuoted ? describe::readQuoted(list, value, wrongAt) : 0);
+    const auto end = std::min(list.find(','), list.size());
+    const auto bare = faults::trimmed(list.substr(0, end));
+    list.remove_prefix(std::min(end + 1, list.size()));
+    return !isQuoted ? std::string(bare) : bare.empty() ? value : std::string();
+}
+
+/// "75, 150 ms" stands for 75ms and 150ms.
+void shareUnit(std::vector<std::string>& values)
+{
+    std::string unit;
+    for (auto value = values.rbegin(); value != values.rend(); ++value) {
+        const auto digits = std::min(value->find_first_not_of("0123456789."), value->size());
+        const std::string own(faults::trimmed(std::string_view(*value).substr(digits)));
+        if (digits > 0 && (own.empty() || acts::isTimeUnit(own))) {
+            unit = own.empty() ? unit : own;
+            *value = value->substr(0, digits) + unit;
+        }
+    }
+}
+
+void readVariation(WordReader& words, Design& design)
+{
+    const auto rest = words.upTo(words.count(), "a setting and its values, such as nodes=3,5");
+    std::string_view list = rest.text;
+    const auto equals = list.find('=');
+    Variation variation{std::string(faults::trimmed(list.substr(0, equals))), {}, rest.place()};
+    if (equals == std::string_view::npos || !acts::isName(variation.key)) {
+        words.wrong("expected a setting and its values, such as nodes=3,5", rest.place());
+    }
+    auto& values = variation.values;
+    for (list.remove_prefix(equals + 1); values.empty() || !list.empty();) {
+        const auto where = rest.placeOf(rest.text.size() - list.size());
+        if (values.emplace_back(takeValue(list)).empty()) {
+            words.wrong("expected values with commas between them", where);
+        }
+    }
+    shareUnit(values);
+    if (std::set(values.begin(), values.end()).size() < values.size()) {
+        words.wrong("expected each value once", rest.place());
+    }
+    if (design.variations.size() == mostVariations
+        || std::ranges::count(design.variations, variation.key, &Variation::key) > 0) {
+        words.wrong("expected one or two different settings to vary", rest.place());
+    }
+    design.variations.push_back(std::move(variation));
+}
+
+void readSeeds(WordReader& words, Design& design)
+{
+    design.seedsPlace = words.place();
+    const auto word = words.peek();
+    const auto read = std::from_chars(word.data(), word.data() + word.size(), design.seeds);
+    if (read.ec != std::errc() || read.ptr != word.data() + word.size() || design.seeds == 0
+        || design.seeds > mostRuns) {
+        words.expect(fmt::format("a number of seeds from 1 to {}", mostRuns));
+    }
+    words.take("a number");
+}
+
+void readMeasure(WordReader& words, Design& design)
+{
+    if (words.takeIf("from")) {
+        design.from = words.duration("a time such as 2s");
+        if (design.from < Duration::zero()) {
+            words.wrong("expected a time from 0s on", words.place(1));
+        }
+        return;
+    }
+    auto& chosen = design.measure;
+    if (!chosen.name.empty()) {
+        words.wrong("expected one measure, found a second", words.place());
+    }
+    chosen.takesMean = words.takeIf("mean");
+    chosen.place = words.place();
+    chosen.name = words.take("a measure such as p99");
+    if (!words.atEnd()) {
+        chosen.query = words.upTo(words.count(), "a query");
+    }
+}
+
+/// "nodes=3 preVote=true"
+std::vector<Setting> readCase(WordReader& words)
+{
+    std::vector<Setting> settings;
+    do {
+        settings.push_back(words.setting("a varied value such as nodes=3"));
+    } while (!words.atEnd() && words.peek() != "than");
+    return settings;
+}
+
+Expectation readExpectation(WordReader& words)
+{
+    Expectation expectation{words.sentence().piece.text, words.sentence().piece.place()};
+    const auto oneOf = [&](std::initializer_list<std::string_view> known, const char* expected) {
+        if (std::ranges::count(known, words.peek()) == 0) {
+            words.expect(expected);
+        }
+        return words.take(expected);
+    };
+    words.take("result");
+    expectation.what =
+        oneOf({"median", "mean", "worst", "better"}, "median, mean, worst or better");
+    if (expectation.what == "better") {
+        expectation.with = readCase(words);
+        words.take("'than'");
+        expectation.than = readCase(words);
+        return expectation;
+    }
+    expectation.relation = oneOf({"<", "<=", "==", ">=", ">"}, "<, <=, ==, >= or >");
+    expectation.figure = words.take("a figure such as 500ms");
+    if (words.takeIf("with")) {
+        expectation.with = readCase(words);
+    }
+    return expectation;
+}
+
+void readDesignLine(acts::LogicalLine sentence, Design& design)
+{
+    WordReader words(sentence);
+    const auto verb = words.take("a verb");
+    if (verb == "if") {
+        const auto only = words.setting("a varied value such as down=2");
+        const auto taken = static_cast<std::ptrdiff_t>(words.position());
+        words.take("a line");
+        sentence.words.erase(sentence.words.begin(), sentence.words.begin() + taken);
+        design.lines.push_back({scenario::parseWords(sentence, design.cluster.protocol), only});
+        return;
+    }
+    if (verb == "vary") {
+        readVariation(words, design);
+    } else if (verb == "seeds") {
+        readSeeds(words, design);
+    } else if (verb == "measure") {
+        readMeasure(words, design);
+    } else if (verb == "published") {
+        design.published.push_back({std::string(words.take("a figure such as 475ms")),
+                                    words.text("its source"),
+                                    words.takeIf("with") ? readCase(words) : std::vector<Setting>(),
+                                    sentence.piece.place()});
+    } else {
+        design.expectations.push_back(readExpectation(words));
+    }
+    words.end();
+}
+
+} // namespace
+
+Result<Design> parseDesign(std::string_view text, const std::string& file)
+{
+    const auto parsed = scenario::parseScenario(text, file);
+    const auto all = parsed ? acts::readText(parsed->text) : parsed.error();
+    if (!all) {
+        return all.error();
+    }
+    Design design{file, parsed->title, parsed->summary, parsed->cluster};
+    for (const auto& line : parsed->lines) {
+        design.lines.push_back({line});
+    }
+    for (const auto& comment : all->laterComments) {
+        design.isDelayed = design.isDelayed || comment.text == delayedComment;
+        if (const std::string_view words = comment.text; words.starts_with(leftOutComment)) {
+            design.leftOut.emplace_back(faults::trimmed(words.substr(leftOutComment.size())));
+        }
+    }
+    try {
+        for (const auto& sentence : parsed->experiment) {
+            readDesignLine(sentence, design);
+        }
+    } catch (Error& error) {
+        error.file = file;
+        return error;
+    }
+    std::ranges::stable_sort(design.lines, {},
+                             [](const RunLine& each) { return each.line.place.line; });
+    return design;
+}
+
+Result<void> addLine(Design& design, const std::string& line)
+{
+    auto read = acts::readText(line);
+    if (!read || read->sentences.size() != 1) {
+        return fail(read ? "expected one line" : read.error().message);
+    }
+    try {
+        read->sentences.front().piece.marks = {{0, nowhere}};
+        readDesignLine(read->sentences.front(), design);
+        return {};
+    } catch (const Error& error) {
+        return fail(error.message);
+    }
+}
+
+std::string valuesText(const std::vector<std::string>& values)
+{
+    const auto isPlain = [](unsigned char c) {
+        return ascii::isAlnum(c) || c == '.' || c == '%' || c == '/';
+    };
+    std::string text;
+    for (const auto& value : values) {
+        text += (text.empty() ? "" : ", ")
+            + (std::ranges::all_of(value, isPlain) ? value : describe::quoted(value));
+    }
+    return text;
+}
+
+std::string textOf(const Design& design)
+{
+    std::string text;
+    for (const auto& comment : {design.title, design.summary}) {
+        text += comment.empty() ? "" : "# " + comment + "\n";
+    }
+    text += toText(design.cluster) + "\n";
+    for (const auto& each : design.lines) {
+        if (!each.isProposed || design.takesProposal) {
+            text += (each.only ? "if " + acts::toText(std::vector{*each.only}) + " " : "")
+                + toText(each.line) + "\n";
+        }
+    }
+    for (const auto& act : design.leftOut) {
+        text += fmt::format("# {} {}\n", leftOutComment, act);
+    }
+    text += design.isDelayed ? fmt::format("# {}\n\n", delayedComment) : "\n";
+    for (const auto& variation : design.variations) {
+        text += fmt::format("vary {}={}\n", variation.key, valuesText(variation.values));
+    }
+    const auto& chosen = design.measure;
+    text += fmt::format("seeds {}\nmeasure {}{}{}\n", design.seeds, chosen.takesMean ? "mean " : "",
+                        chosen.name, chosen.query.text.empty() ? "" : " " + chosen.query.text);
+    if (design.from > Duration::zero()) {
+        text += "measure from " + toScenarioText(design.from) + "\n";
+    }
+    for (const auto& each : design.published) {
+        text += fmt::format("published {} {}{}\n", each.figure, describe::quoted(each.source),
+                            each.with.empty() ? "" : " with " + acts::toText(each.with));
+    }
+    for (const auto& each : design.expectations) {
+        text += each.text + "\n";
+    }
+    return text;
+}
+
+bool mends(const acts::Act& act)
+{
+    using acts::Verb;
+    const auto verb = acts::verbOf(act);
+    const auto* disk = std::get_if<acts::SetDisk>(&act);
+    const auto* cpu = std::get_if<acts::SetCpu>(&act);
+    return verb == Verb::Restart || verb == Verb::Resume || verb == Verb::Heal
+        || verb == Verb::ResetLink || (disk != nullptr && disk->state == acts::DiskState::Ok)
+        || (cpu != nullptr && cpu->condition == faults::CpuCondition{});
+}
+
+void assign(std::vector<Setting>& settings, const std::string& key, const std::string& value)
+{
+    const auto given = std::ranges::find(settings, key, &Setting::key);
+    (given == settings.end() ? settings.emplace_back() : *given) = {key, value, nowhere, nowhere};
+}
+
+std::string valueOf(const std::vector<Setting>& settings, std::string_view key)
+{
+    const auto given = std::ranges::find(settings, key, &Setting::key);
+    return given == settings.end() ? std::string() : given->value;
+}
+
+} // namespace lightcone::experiment

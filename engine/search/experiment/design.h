@@ -1,0 +1,135 @@
+#pragma once
+
+#include "engine/scenario/parser/scenario.h"
+
+#include <algorithm>
+
+namespace lightcone::experiment {
+
+using acts::Setting;
+using acts::SourcePosition;
+
+constexpr std::size_t mostVariations = 2;
+constexpr std::size_t mostCases = 64;
+constexpr std::size_t mostRuns = 1'000'000;
+
+/// The place of what does not come from a file.
+constexpr SourcePosition nowhere{0, 0};
+
+struct Variation
+{
+    std::string key;
+    std::vector<std::string> values;
+    SourcePosition place = nowhere;
+    std::string withoutPercent{}; ///< the first value that was written without the % of others
+};
+
+struct MeasureLine
+{
+    std::string name{};
+    acts::SourceText query{};
+    bool takesMean = false;
+    SourcePosition place = nowhere;
+};
+
+struct RunLine
+{
+    scenario::Line line;
+    std::optional<Setting> only{}; ///< of an `if` line
+    bool isProposed = false; ///< a fault for a run that had none; see Design::takesProposal
+};
+
+/// A figure from the literature.
+struct Published
+{
+    std::string figure;
+    std::string source;
+    std::vector<Setting> with;
+    SourcePosition place;
+};
+
+/// An `expect result` line.
+struct Expectation
+{
+    std::string text;
+    SourcePosition place;
+    std::string what{}; ///< "median", "mean", "worst" or "better"
+    std::string relation{}; ///< "<="
+    std::string figure{};
+    std::vector<Setting> with{};
+    std::vector<Setting> than{};
+};
+
+/// An experiment as it is written. resources/manual/reference/experiments.md has its lines.
+struct Design
+{
+    std::string file{};
+    std::string title{};
+    std::string summary{};
+    scenario::Cluster cluster{};
+    std::vector<RunLine> lines{};
+    std::vector<Variation> variations{};
+    std::size_t seeds = 100;
+    SourcePosition seedsPlace = nowhere;
+    MeasureLine measure{};
+    Duration from{}; ///< nothing before it is measured
+    std::vector<Published> published{};
+    std::vector<Expectation> expectations{};
+    std::vector<std::string> leftOut{}; ///< acts of the original run that no other run can have
+    bool takesProposal = false;
+    bool isDelayed = false; ///< its faults come 2 s later than in the original run
+};
+
+/// Any input is safe. Names are looked up by prepare().
+Result<Design> parseDesign(std::string_view text, const std::string& file);
+
+/// Reads one more line, such as "seeds 200". The error has no place.
+Result<void> addLine(Design&, const std::string& line);
+
+/// The text of its file.
+std::string textOf(const Design&);
+
+/// "75ms, 150ms", as a `vary` line reads them.
+std::string valuesText(const std::vector<std::string>&);
+
+/// Replaces or adds a setting.
+void assign(std::vector<Setting>&, const std::string& key, const std::string& value);
+
+/// Empty if there is no such setting.
+std::string valueOf(const std::vector<Setting>&, std::string_view key);
+
+/// The act of a line if it has that form, otherwise nullptr.
+template <class Form, class AnyLine>
+auto* formOf(AnyLine& line)
+{
+    return std::get_if<Form>(std::get_if<acts::Act>(&line.statement));
+}
+
+/// Whether an act ends a fault.
+bool mends(const acts::Act&);
+
+inline bool isAtEvent(const scenario::Line& line)
+{
+    return line.when && line.when->kind == scenario::When::Kind::Event;
+}
+
+/// Whether the seeds begin at a `reseed` line, after a past that all runs share.
+inline bool hasFork(const Design& design)
+{
+    return std::ranges::any_of(design.lines, [](const RunLine& each) {
+        return formOf<acts::Reseed>(each.line) != nullptr;
+    });
+}
+
+/// The line of an experiment that only compares runs with and without it; otherwise nullptr.
+inline const RunLine* lineInQuestion(const Design& design)
+{
+    const auto line = std::ranges::find_if(
+        design.lines, [](const RunLine& each) { return each.only && each.only->value == "with"; });
+    return line != design.lines.end() && design.variations.size() == 1
+            && design.variations[0].values == std::vector<std::string>{"with", "without"}
+        ? &*line
+        : nullptr;
+}
+
+} // namespace lightcone::experiment

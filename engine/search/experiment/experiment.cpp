@@ -1,0 +1,466 @@
+#include "engine/search/experiment/experiment.h"
+
+#include "engine/core/ascii.h"
+#include "engine/faults/actions/suggestion.h"
+#include "engine/scenario/parser/named_nodes.h"
+#include "engine/search/experiment/values.h"
+#include "engine/search/support/thread_pool.h"
+
+#include <charconv>
+#include <cmath>
+#include <fmt/format.h>
+
+namespace lightcone::experiment {
+namespace {
+
+using acts::failAt;
+
+// Errors are thrown, and prepare() catches them.
+template <class T>
+T orThrowAt(SourcePosition place, Result<T> result)
+{
+    if (!result) {
+        throw failAt(place, result.error().message);
+    }
+    return *std::move(result);
+}
+
+template <class Rows, class Name>
+auto rowNamed(const Rows& rows, Name nameOf, const std::string& name, const char* what,
+              SourcePosition place)
+{
+    std::vector<std::string> known;
+    for (const auto& row : rows) {
+        if (known.emplace_back(std::invoke(nameOf, row)) == name) {
+            return row;
+        }
+    }
+    throw failAt(place,
+                 fmt::format("'{}' is not {}: {}", name, what, acts::suggestion(name, known)));
+}
+
+void checkSize(const Design& design)
+{
+    std::size_t cases = 1;
+    for (const auto& variation : design.variations) {
+        cases *= variation.values.size();
+        if (cases == 0 || cases > mostCases) {
+            throw failAt(
+                variation.place,
+                fmt::format("expected 1 to {} combinations of values, found {}", mostCases, cases));
+        }
+    }
+    if (cases * design.seeds > mostRuns) {
+        throw failAt(
+            design.seedsPlace,
+            fmt::format("expected at most {} runs, found {}", mostRuns, cases * design.seeds));
+    }
+    bool waits = false;
+    for (const auto& each : design.lines) {
+        const auto& line = each.line;
+        const auto* run = std::get_if<scenario::RunFor>(&line.statement);
+        constexpr Duration longest = std::chrono::hours(1);
+        if ((run != nullptr && run->time > longest) || (line.when && line.when->time > longest)) {
+            throw failAt(line.place, "expected at most an hour in a run of an experiment");
+        }
+        waits = waits || run != nullptr || line.when || line.length
+            || std::holds_alternative<scenario::Until>(line.statement);
+    }
+    if (!waits) {
+        throw failAt(design.cluster.place,
+                     "no time passes in this scenario: expected a line such as: run 10s");
+    }
+}
+
+void bindVariations(Experiment& experiment)
+{
+    const auto known = variablesOf(experiment.design, *experiment.cluster);
+    for (auto& variation : experiment.design.variations) {
+        if (variation.key == "seed") {
+            throw failAt(variation.place,
+                         "each value runs with all seeds: expected another setting, and a line "
+                         "such as: seeds 200");
+        }
+        const auto& variable = experiment.variables.emplace_back(rowNamed(
+            known, [](const Variable& each) { return each.card.name; }, variation.key, "a setting",
+            variation.place));
+        if (const auto done = spellOutValues(variation, variable, *experiment.cluster); !done) {
+            throw failAt(variation.place, done.error().message);
+        }
+    }
+}
+
+void makeCases(Experiment& experiment)
+{
+    experiment.cases = {{.isOwn = true}};
+    for (std::size_t i = 0; i < experiment.variables.size(); ++i) {
+        auto& variation = experiment.design.variations[i];
+        const auto& variable = experiment.variables[i];
+        const auto earlier = std::exchange(experiment.cases, {});
+        for (auto& value : variation.values) {
+            value =
+                orThrowAt(variation.place, canonicalValue(variable, value, *experiment.cluster));
+            if (value.empty() || std::ranges::count(variation.values, value) > 1) {
+                throw failAt(variation.place, "expected each value once");
+            }
+            for (auto each : earlier) {
+                each.values.push_back({variation.key, value});
+                each.isOwn = each.isOwn && value == variable.own;
+                experiment.cases.push_back(std::move(each));
+            }
+        }
+    }
+    if (const auto& both = experiment.variables; both.size() == 2 && both[0].of == both[1].of
+        && both[0].card.parameters[0] == both[1].card.parameters[0]) {
+        throw failAt(experiment.design.variations[1].place,
+                     "expected one or two different settings to vary");
+    }
+}
+
+void bindMeasure(Experiment& experiment)
+{
+    auto& line = experiment.design.measure;
+    if (line.name.empty() && !experiment.variables.empty()) {
+        line.name = experiment.variables.front().card.measure;
+    }
+    line.name = line.name.empty() ? "p99" : line.name;
+    if (line.name.find(',') != std::string::npos) {
+        throw failAt(line.place, "expected one measure, found a list: make an experiment for each");
+    }
+    for (const auto& card : measureCards()) {
+        // "stale reads"
+        if (ascii::lowerCase(line.name + line.query.text)
+            == ascii::lowerCase(std::string(card.name))) {
+            line.name = card.name;
+            line.query = {};
+        }
+    }
+    experiment.measure =
+        rowNamed(measureCards(), &MeasureCard::name, line.name, "a measure", line.place);
+    orThrowAt(line.place, checkMeasure(experiment.measure, *experiment.cluster));
+    if ((experiment.measure.needs == MeasureCard::Needs::Query) == line.query.text.empty()) {
+        throw failAt(line.place,
+                     fmt::format("expected {} after '{}'",
+                                 line.query.text.empty() ? "a query" : "nothing", line.name));
+    }
+}
+
+/// Makes the values canonical that a line names, and returns their cases.
+std::vector<std::size_t> bindCases(const Experiment& experiment, std::span<Setting> settings)
+{
+    for (auto& setting : settings) {
+        for (const auto& variable : experiment.variables) {
+            if (variable.card.name == setting.key) {
+                setting.value =
+                    orThrowAt(setting.valuePlace,
+                              canonicalValue(variable, setting.value, *experiment.cluster));
+            }
+        }
+    }
+    const std::vector<Setting> all(settings.begin(), settings.end());
+    auto cases = casesWith(experiment, all);
+    if (cases.empty()) {
+        throw failAt(all.front().place,
+                     "expected a value that is varied, found " + acts::toText(all));
+    }
+    return cases;
+}
+
+void bindReferences(Experiment& experiment)
+{
+    for (auto& each : experiment.design.lines) {
+        if (each.only) {
+            bindCases(experiment, {&*each.only, 1});
+        }
+    }
+    for (auto& each : experiment.design.published) {
+        for (const auto place : bindCases(experiment, each.with)) {
+            experiment.cases[place].published =
+                orThrowAt(each.place, parseFigure(each.figure, experiment.measure.unit));
+        }
+    }
+    for (auto& each : experiment.design.expectations) {
+        const auto cases = bindCases(experiment, each.with);
+        if (each.than.empty()) {
+            orThrowAt(each.place, parseFigure(each.figure, experiment.measure.unit));
+        } else if (cases.size() > 1 || bindCases(experiment, each.than).size() > 1) {
+            throw failAt(each.place,
+                         "expected a value of each varied setting on both sides of 'than'");
+        }
+    }
+}
+
+/// A closed loop sends nothing during an outage, and so hides it from percentiles.
+void openLoad(Experiment& experiment, scenario::Line& line)
+{
+    auto* load = formOf<acts::Load>(line);
+    if (experiment.measure.needs != MeasureCard::Needs::OpenLoad || load == nullptr || load->stop
+        || valueOf(load->settings, "loop") == "open") {
+        return;
+    }
+    if (!rateOf(*load) || hasFork(experiment.design)) {
+        throw failAt(line.place,
+                     "a closed loop hides outages from latencies: expected loop=open with a rate, "
+                     "or another measure");
+    }
+    std::erase_if(load->settings, [](const Setting& each) { return each.key == "think"; });
+    assign(load->settings, "loop", "open");
+    experiment.opensLoad = true;
+}
+
+/// Gives the loads that are open, or will be, their clients, unless the design says how many
+/// there are. A shared past must stay as it was.
+void provideClients(Experiment& experiment)
+{
+    const auto& design = experiment.design;
+    if (!valueOf(design.cluster.settings, "clients").empty() || hasFork(design)
+        || std::ranges::count(design.variations, "clients", &Variation::key) > 0) {
+        return;
+    }
+    const auto own = experiment.cluster->settings.clients;
+    auto clients = own;
+    for (const auto& each : design.lines) {
+        const auto* load = formOf<acts::Load>(each.line);
+        if (load != nullptr && !load->stop && valueOf(load->settings, "clients").empty()
+            && (experiment.measure.needs == MeasureCard::Needs::OpenLoad
+                || valueOf(load->settings, "loop") == "open")) {
+            clients = std::max(clients, clientsFor(*load));
+        }
+    }
+    if (clients > own) {
+        Design larger{.cluster = design.cluster};
+        assign(larger.cluster.settings, "clients", std::to_string(clients));
+        experiment.cluster = orThrowAt(design.cluster.place, clusterOf(larger));
+        experiment.ownClients = own;
+    }
+}
+
+/// More clients would make a closed loop heavier.
+void keepClosedLoad(const Experiment& experiment, scenario::Line& line)
+{
+    auto* load = formOf<acts::Load>(line);
+    if (experiment.ownClients != 0 && load != nullptr && !load->stop
+        && valueOf(load->settings, "loop") != "open"
+        && valueOf(load->settings, "clients").empty()) {
+        assign(load->settings, "clients", std::to_string(experiment.ownClients));
+    }
+}
+
+scenario::Scenario scenarioOfCase(Experiment& experiment, const Case& which)
+{
+    auto design = experiment.design;
+    design.cluster = experiment.cluster->scenario.cluster;
+    for (std::size_t i = 0; i < which.values.size(); ++i) {
+        applyValue(experiment.variables[i], which.values[i].value, *experiment.cluster, design);
+    }
+    const bool countsEvents = std::ranges::any_of(design.lines, isAtEvent, &RunLine::line);
+    scenario::Scenario made;
+    made.file = design.file;
+    made.cluster = design.cluster;
+    for (auto& each : design.lines) {
+        openLoad(experiment, each.line);
+        keepClosedLoad(experiment, each.line);
+        // The slowest runs must not drop out.
+        if (auto* until = std::get_if<scenario::Until>(&each.line.statement);
+            until != nullptr && !countsEvents) {
+            until->mayMiss = true;
+        }
+        if (const auto* reseed = formOf<acts::Reseed>(each.line)) {
+            experiment.firstSeed = reseed->seed;
+        }
+        if (!each.isProposed || design.takesProposal) {
+            made.lines.push_back(std::move(each.line));
+        }
+    }
+    return made;
+}
+
+void planCase(Experiment& experiment, Case& which)
+{
+    const auto plan = scenario::prepare(scenarioOfCase(experiment, which));
+    if (!plan) {
+        which.whyNot = plan.error();
+        return;
+    }
+    if (const auto& text = experiment.design.measure.query; !text.text.empty()) {
+        const auto parsed = scenario::queryWithNames(text.text, (*plan)->standIns, (*plan)->about,
+                                                     query::Scope::Both);
+        if (!parsed) {
+            which.whyNot = failAt(text.placeOf(std::max<std::size_t>(parsed.error().column, 1) - 1),
+                                  parsed.error().message);
+            return;
+        }
+        which.query = *parsed;
+    }
+    // Each run copies the card, and no measure draws a picture.
+    auto lean = std::make_shared<scenario::Plan>(**plan);
+    lean->about.card.pictures = {.failures = (*plan)->about.card.pictures.failures};
+    which.plan = std::move(lean);
+}
+
+Error inDesign(const Design& design, Error error)
+{
+    error.line = design.file.empty() ? 0 : error.line;
+    error.column = error.line == 0 ? 0 : error.column;
+    error.file = error.line == 0 ? "" : design.file;
+    return error;
+}
+
+scenario::Scenario seeded(const Experiment& experiment, std::size_t run)
+{
+    auto made = experiment.caseOf(run).plan->scenario;
+    for (auto line = made.lines.rbegin(); line != made.lines.rend(); ++line) {
+        if (auto* reseed = formOf<acts::Reseed>(*line)) {
+            reseed->seed = experiment.seedOf(run);
+            return made;
+        }
+    }
+    assign(made.cluster.settings, "seed", std::to_string(experiment.seedOf(run)));
+    return made;
+}
+
+Result<Sample> sampleOfRun(const Experiment& experiment, std::size_t run, const Progress& progress)
+{
+    try {
+        return sampleOf(planOf(experiment, run), experiment.measure, experiment.caseOf(run).query,
+                        Instant(experiment.design.from), progress);
+    } catch (const std::bad_alloc&) {
+        return fail(outOfMemory);
+    } catch (const std::exception& error) {
+        return fail(error.what());
+    }
+}
+
+} // namespace
+
+Result<Experiment> prepare(Design design)
+{
+    const auto cluster = clusterOf(design);
+    if (!cluster) {
+        return cluster.error();
+    }
+    Experiment experiment{
+        .design = std::move(design), .cluster = *cluster, .firstSeed = (*cluster)->settings.seed};
+    try {
+        bindVariations(experiment);
+        checkSize(experiment.design);
+        makeCases(experiment);
+        bindMeasure(experiment);
+        bindReferences(experiment);
+        provideClients(experiment);
+        for (auto& each : experiment.cases) {
+            planCase(experiment, each);
+        }
+    } catch (const Error& error) {
+        return inDesign(experiment.design, error);
+    }
+    if (std::ranges::all_of(experiment.cases, std::logical_not(), &Case::plan)) {
+        const auto& why = experiment.cases.front().whyNot;
+        const auto& varied = experiment.design.variations;
+        return inDesign(
+            experiment.design,
+            why.line != 0 || varied.empty() ? why : failAt(varied.front().place, why.message));
+    }
+    return experiment;
+}
+
+std::vector<std::size_t> casesWith(const Experiment& experiment, const std::vector<Setting>& values)
+{
+    std::vector<std::size_t> places;
+    for (std::size_t i = 0; i < experiment.cases.size(); ++i) {
+        if (std::ranges::all_of(values, [&](const Setting& each) {
+                return std::ranges::count(experiment.cases[i].values, each) > 0;
+            })) {
+            places.push_back(i);
+        }
+    }
+    return places;
+}
+
+Result<double> parseFigure(std::string_view text, measure::Unit unit)
+{
+    if (unit == measure::Unit::Time) {
+        const auto time = parseDuration(text);
+        return time ? Result<double>(static_cast<double>(time->count())) : time.error();
+    }
+    double number = 0;
+    const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
+    const std::string_view rest(read.ptr, text.data() + text.size());
+    if (read.ec != std::errc() || !std::isfinite(number)
+        || !(rest.empty() || rest == (unit == measure::Unit::PerSecond ? "/s" : "%"))) {
+        return fail(fmt::format("expected a number, found '{}'", text));
+    }
+    return rounded(rest == "%" ? number / 100 : number, unit);
+}
+
+scenario::PlanPtr planOf(const Experiment& experiment, std::size_t run)
+{
+    if (hasFork(experiment.design)) {
+        return scenario::prepare(seeded(experiment, run)).value();
+    }
+    // Only the seed differs, so nothing needs to be checked again.
+    auto plan = std::make_shared<scenario::Plan>(*experiment.caseOf(run).plan);
+    plan->about.seed = plan->settings.seed = experiment.seedOf(run);
+    return plan;
+}
+
+std::string scenarioOf(const Experiment& experiment, std::size_t run)
+{
+    const auto made = seeded(experiment, run);
+    auto text = toText(made.cluster) + "\n";
+    for (const auto& line : made.lines) {
+        text += toText(line) + "\n";
+    }
+    return text;
+}
+
+std::string freeScenarioOf(const Experiment& experiment, std::size_t run)
+{
+    auto made = seeded(experiment, run);
+    auto text = toText(made.cluster) + "\n";
+    for (auto& line : made.lines) {
+        if (auto* load = formOf<acts::Load>(line)) {
+            std::erase_if(load->settings,
+                          [](const Setting& each) { return each.key == "duration"; });
+            return text + scenario::toText(line.statement) + "\n";
+        }
+    }
+    return text;
+}
+
+Result<void> runMissing(const Experiment& experiment, Samples& samples, const Work& work,
+                        const Progress& progress)
+{
+    samples.resize(experiment.runs());
+    std::mutex mutex;
+    std::map<std::size_t, Error> errors;
+    std::atomic<std::size_t> end = samples.size(); // the first error is the same on any threads
+    session::ThreadPool(work.threads).run(samples.size(), [&](std::size_t run, unsigned thread) {
+        if (run >= end || samples[run].state != Sample::State::Missing
+            || !experiment.caseOf(run).plan
+            || run / experiment.cases.size() % work.shards != work.shard) {
+            return;
+        }
+        if (work.pauses() || progress.cancelled()) {
+            end = 0;
+        } else if (auto sample = sampleOfRun(experiment, run, progress)) {
+            samples[run] = std::move(*sample);
+        } else {
+            const std::scoped_lock lock(mutex);
+            errors.emplace(run, sample.error());
+            end = errors.begin()->first;
+        }
+        if (thread == 0) {
+            progress.report(static_cast<double>(run) / static_cast<double>(samples.size()));
+        }
+    });
+    if (errors.empty()) {
+        return {};
+    }
+    const auto& [run, error] = *errors.begin();
+    auto values = experiment.caseOf(run).values;
+    assign(values, "seed", std::to_string(experiment.seedOf(run)));
+    return Error{acts::toText(values) + ": " + error.message, experiment.design.file};
+}
+
+} // namespace lightcone::experiment

@@ -1,0 +1,309 @@
+#include "engine/search/experiment/files.h"
+
+#include "engine/describe/csv.h"
+#include "engine/render/drawing/svg.h"
+
+#include <boost/json.hpp>
+
+#include <cmath>
+#include <fmt/format.h>
+
+namespace lightcone::experiment {
+namespace {
+
+namespace json = boost::json;
+
+constexpr std::array<std::string_view, 4> stateWords{"missing", "measured", "notApplied",
+                                                     "noFigure"};
+
+std::string_view stateWord(const Sample& sample)
+{
+    return sample.figure == never ? "never" : stateWords.at(static_cast<std::size_t>(sample.state));
+}
+
+json::value figureJson(double figure)
+{
+    if (std::isinf(figure)) {
+        return nullptr;
+    }
+    const bool isWhole =
+        std::abs(figure) < 1e18 && (figure == std::round(figure) || std::abs(figure) > 1e7);
+    return isWhole ? json::value(std::llround(figure))
+                   : json::value(rounded(figure, measure::Unit::Ratio));
+}
+
+json::value intervalJson(const std::optional<Interval>& interval)
+{
+    return interval ? json::array{figureJson(interval->low), figureJson(interval->high)}
+                    : json::value();
+}
+
+json::object caseJson(const Study& study, std::size_t place)
+{
+    const auto& which = study.experiment.cases[place];
+    const auto& own = study.outcome.cases[place];
+    json::object values;
+    for (const auto& each : which.values) {
+        values[each.key] = each.value;
+    }
+    json::object all{{"values", values},
+                     {"measured", own.ranked.size()},
+                     {"never", own.nevers},
+                     {"notApplied", own.notApplied},
+                     {"noFigure", own.withoutFigure},
+                     {"broken", own.broken}};
+    if (!which.plan) {
+        all["cannotRun"] = which.whyNot.message;
+    }
+    if (which.published) {
+        all["published"] = figureJson(*which.published);
+    }
+    if (!own.ranked.empty()) {
+        all.insert({{"median", figureJson(own.median)},
+                    {"mean", figureJson(own.mean)},
+                    {"interval", intervalJson(own.interval)},
+                    {"band", intervalJson(own.band)},
+                    {"worstRun", own.worst}});
+    }
+    if (const auto& test = own.againstBest; study.outcome.best && study.outcome.best != place) {
+        all["againstBest"] = json::object{{"worse", own.isWorse},
+                                          {"pairs", test.pairs},
+                                          {"behind", test.wins},
+                                          {"ahead", test.losses},
+                                          {"by", intervalJson(test.gain)}};
+    }
+    return all;
+}
+
+json::object runJson(const Study& study, std::size_t run)
+{
+    const auto& sample = study.samples[run];
+    json::object all{{"run", run},
+                     {"case", run % study.experiment.cases.size()},
+                     {"seed", study.experiment.seedOf(run)},
+                     {"events", sample.events},
+                     {"failedPercent", sample.failedPercent},
+                     {"state", stateWord(sample)},
+                     {"figure", figureJson(sample.isMeasured() ? sample.figure : never)}};
+    if (sample.trouble) {
+        all.insert(
+            {{"broken", sample.trouble->broken}, {"notApplied", sample.trouble->notApplied}});
+    }
+    if (sample.remarks) {
+        auto& remarks = all["remarks"].emplace_array();
+        for (const auto& each : *sample.remarks) {
+            remarks.push_back(json::object{{"line", each.line}, {"text", each.text}});
+        }
+    }
+    return all;
+}
+
+/// A line for each member, case and run. The runs never stand in memory as one value.
+std::string jsonFile(const Study& study)
+{
+    const auto told = tellingOf(study, {});
+    const auto& outcome = study.outcome;
+    json::array expectations;
+    for (std::size_t i = 0; i < outcome.held.size(); ++i) {
+        expectations.push_back(json::object{{"text", study.experiment.design.expectations[i].text},
+                                            {"held", bool(outcome.held[i])}});
+    }
+    const json::object head{
+        {"experiment", textOf(study.experiment.design)},
+        {"behaviour", study.experiment.cluster->about.card.behaviour},
+        {"measure", study.experiment.measure.name},
+        {"complete", outcome.done == outcome.wanted},
+        {"broken", outcome.broken},
+        {"result", told.result},
+        {"method", told.method},
+        {"assumptions", told.assumptions},
+        {"remarks", json::array(told.remarks.begin(), told.remarks.end())},
+        {"winner", outcome.hasWinner && outcome.best ? json::value(*outcome.best) : json::value()},
+        {"expectations", expectations}};
+    std::string text = "{\n";
+    for (const auto& member : head) {
+        text += fmt::format("  \"{}\": {},\n", member.key_c_str(), json::serialize(member.value()));
+    }
+    const auto addRow = [&](const json::object& row) {
+        text += (text.back() == '[' ? "\n    " : ",\n    ") + json::serialize(row);
+    };
+    text += "  \"cases\": [";
+    for (std::size_t i = 0; i < outcome.cases.size(); ++i) {
+        addRow(caseJson(study, i));
+    }
+    text += "\n  ],\n  \"runs\": [";
+    for (std::size_t run = 0; run < study.samples.size(); ++run) {
+        if (study.samples[run].state != Sample::State::Missing) {
+            addRow(runJson(study, run));
+        }
+    }
+    text += "\n  ]\n}\n";
+    return text;
+}
+
+std::string csvFile(const Study& study)
+{
+    const auto& experiment = study.experiment;
+    std::string text = "run,";
+    for (const auto& each : experiment.design.variations) {
+        text += describe::csvField(each.key) + ",";
+    }
+    text += "seed,state,figure,broken\n";
+    for (std::size_t run = 0; run < study.samples.size(); ++run) {
+        const auto& sample = study.samples[run];
+        if (sample.state == Sample::State::Missing) {
+            continue;
+        }
+        text += fmt::format("{},", run);
+        for (const auto& each : experiment.caseOf(run).values) {
+            text += describe::csvField(each.value) + ",";
+        }
+        text += fmt::format("{},{},{},{}\n", experiment.seedOf(run), stateWord(sample),
+                            sample.isMeasured() ? fmt::format("{}", sample.figure) : "",
+                            sample.isBroken() ? describe::csvField(sample.trouble->broken) : "");
+    }
+    return text;
+}
+
+std::string chartFile(const Study& study, ChartKind kind, const FileLook& look,
+                      const std::vector<std::string>& captions = {})
+{
+    const auto chart = chartOf(study, kind, look.say);
+    return picture::toSvg(drawingOf(chart, captions, picture::SvgMeasure()), look.palette,
+                          chart.title);
+}
+
+std::string element(std::string_view tag, std::string_view text)
+{
+    std::string escaped;
+    for (const char c : text) {
+        escaped += c == '<' ? "&lt;" : c == '&' ? "&amp;" : std::string(1, c);
+    }
+    return fmt::format("<{0}>{1}</{0}>\n", tag, escaped);
+}
+
+std::string reportFile(const Study& study, const FileLook& look)
+{
+    const auto& say = look.say;
+    const auto& design = study.experiment.design;
+    const auto told = tellingOf(study, say);
+    const auto title =
+        design.title.empty() ? chartOf(study, ChartKind::Curve, say).title : say(design.title);
+    auto page = "<!doctype html>\n<html lang=\"" + say.code + R"(">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
+<style>
+body { font: 15px/1.5 system-ui, sans-serif; max-width: 920px; margin: 2em auto; padding: 0 1em }
+h2 { font-size: 1.15em } svg { max-width: 100%; height: auto } pre { white-space: pre-wrap }
+table { border-collapse: collapse; margin: 1em 0 }
+td, th { text-align: left; padding: .3em .8em; border-bottom: 1px solid silver }
+</style>
+)";
+    page += element("title", title) + element("h1", title) + element("p", told.cluster)
+        + element("p", say(design.summary))
+        + element(study.outcome.broken > 0 ? "h2" : "p", told.checks) + element("h2", told.result);
+    for (const auto& remark : told.remarks) {
+        page += element("p", remark);
+    }
+    page += element("p", told.method) + element("p", told.assumptions) + "<table>\n";
+    for (const auto& row : told.table) {
+        page += "<tr>";
+        for (const auto& cell : row) {
+            page += element(&row == told.table.data() ? "th" : "td", cell);
+        }
+    }
+    page += "</table>\n";
+    for (const auto kind : {ChartKind::Curve, ChartKind::Distribution}) {
+        const auto svg = chartFile(study, kind, look);
+        page += svg.substr(svg.find("<svg"));
+    }
+    page += element("h2", say("The experiment")) + element("pre", textOf(design));
+    if (const auto run = study.outcome.worst) {
+        page += element("h2", say("The worst run")) + element("p", runText(study, *run, say))
+            + element("pre", scenarioOf(study.experiment, *run));
+    }
+    return page + "</html>\n";
+}
+
+/// Throws where the value is something else.
+Sample sampleIn(const json::value& run, measure::Unit unit)
+{
+    const std::string_view word = run.at("state").as_string();
+    const auto state =
+        std::ranges::find(stateWords, word == "never" ? "measured" : word) - stateWords.begin();
+    Sample sample{static_cast<Sample::State>(state), run.at("events").to_number<std::uint32_t>()};
+    const auto figure = word == "measured" ? run.at("figure").to_number<double>() : 0;
+    if (state == 0 || state == std::ssize(stateWords) || !(figure >= 0 && figure < 1e18)) {
+        throw std::invalid_argument("run");
+    }
+    sample.failedPercent = run.at("failedPercent").to_number<std::uint8_t>();
+    sample.figure = word == "never" ? never : rounded(figure, unit);
+    if (sample.state == Sample::State::NotApplied || run.as_object().contains("broken")) {
+        sample.trouble = std::make_shared<const Sample::Trouble>(
+            Sample::Trouble{std::string(run.at("broken").as_string()),
+                            std::string(run.at("notApplied").as_string())});
+    }
+    if (const auto* given = run.as_object().if_contains("remarks")) {
+        std::vector<script::Remark> remarks;
+        for (const auto& each : given->as_array()) {
+            remarks.push_back({each.at("line").to_number<std::size_t>(),
+                               {},
+                               std::string(each.at("text").as_string())});
+        }
+        sample.remarks = std::make_shared<const std::vector<script::Remark>>(std::move(remarks));
+    }
+    return sample;
+}
+
+Result<void> mergeShard(std::optional<Study>& study, const json::value& shard)
+{
+    const std::string_view text = shard.at("experiment").as_string();
+    if (!study) {
+        const auto design = parseDesign(text, {});
+        const auto prepared = design ? prepare(*design) : design.error();
+        if (!prepared) {
+            return fail(prepared.error().message);
+        }
+        study = Study{*prepared, Samples(prepared->runs())};
+    }
+    const auto& experiment = study->experiment;
+    if (text != textOf(experiment.design)
+        || shard.at("behaviour") != experiment.cluster->about.card.behaviour) {
+        return fail("expected shards of one experiment, made with this version of its protocol");
+    }
+    for (const auto& each : shard.at("runs").as_array()) {
+        const auto run = each.at("run").to_number<std::size_t>();
+        if (study->samples.at(run).state != Sample::State::Missing
+            || !experiment.caseOf(run).plan) {
+            return fail(fmt::format("run {} is one too many: expected each shard once", run));
+        }
+        study->samples[run] = sampleIn(each, experiment.measure.unit);
+    }
+    return {};
+}
+
+} // namespace
+
+std::string fileOf(const Study& study, std::string_view format, const FileLook& look)
+{
+    if (format == "svg") {
+        const auto told = tellingOf(study, look.say);
+        return chartFile(study, look.chart, look, {told.checks, told.result, told.assumptions});
+    }
+    return format == "html" ? reportFile(study, look)
+        : format == "csv"   ? csvFile(study)
+        : format == "json"  ? jsonFile(study)
+                            : textOf(study.experiment.design);
+}
+
+Result<void> mergeInto(std::optional<Study>& study, std::string_view text)
+{
+    try {
+        return mergeShard(study, json::parse(text));
+    } catch (const std::exception&) {
+        return fail("expected the complete output of experiment --json");
+    }
+}
+
+} // namespace lightcone::experiment

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "engine/render/drawing/palette.h"
+#include "engine/search/experiment/chart.h"
+
+namespace lightcone::experiment {
+
+constexpr std::array<std::string_view, 5> fileFormats{"html", "svg", "csv", "json", "scenario"};
+
+struct FileLook
+{
+    picture::Palette palette{};
+    ChartKind chart = ChartKind::Curve;
+    Language say{};
+};
+
+/// The content of a file in one of the fileFormats.
+std::string fileOf(const Study&, std::string_view format, const FileLook&);
+
+/// Adds the runs in the JSON of a shard. The first one also brings the experiment. Any input is
+/// safe.
+Result<void> mergeInto(std::optional<Study>&, std::string_view json);
+
+} // namespace lightcone::experiment

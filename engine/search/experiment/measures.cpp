@@ -1,0 +1,426 @@
+#include "engine/search/experiment/measures.h"
+
+#include "engine/analysis/history/trace_history.h"
+#include "engine/analysis/metrics/waits.h"
+#include "engine/faults/actions/stored_act.h"
+#include "engine/scenario/interpreter/late_line.h"
+#include "engine/scenario/parser/named_nodes.h"
+#include "engine/search/experiment/design.h"
+#include "engine/session/runner/lost_writes.h"
+#include "engine/session/runner/runner.h"
+#include "engine/session/saving/saved_marks.h"
+
+#include <cmath>
+#include <fmt/format.h>
+
+namespace lightcone::experiment {
+
+struct MeasuredRun
+{
+    const session::Runner& runner;
+    trace::TracePtr trace;
+    Instant from;
+    std::uint64_t matches = 0; ///< events that fit the query, or times that it became true
+    std::optional<Duration> heldAfter{};
+};
+
+namespace {
+
+using Figure = std::optional<double>;
+using measure::Measure;
+using measure::Unit;
+
+double nanosecondsOf(Duration time)
+{
+    return static_cast<double>(time.count());
+}
+
+/// The last event before measuring begins.
+EventId eventBefore(const MeasuredRun& run)
+{
+    return trace::eventAt(*run.trace, run.from - Duration(1));
+}
+
+/// Nothing if no request has been decided.
+std::optional<measure::Totals> requestsOf(const MeasuredRun& run)
+{
+    auto totals = measure::requestTotalsOf(analysis::Model(*run.trace), eventBefore(run), run.from,
+                                           run.runner.now());
+    return totals.decided() > 0 && totals.time > Duration::zero() ? std::optional(std::move(totals))
+                                                                  : std::nullopt;
+}
+
+template <Measure Row>
+Figure ofRequests(const MeasuredRun& run)
+{
+    const auto totals = requestsOf(run);
+    return totals ? measure::definitionOf(Row).read(*totals) : std::nullopt;
+}
+
+Figure waitAtP95(const MeasuredRun& run)
+{
+    const auto totals = requestsOf(run);
+    return totals ? measure::waitAtPercentile(*totals, 95) : std::nullopt;
+}
+
+template <Measure Row>
+Figure perRequest(const MeasuredRun& run)
+{
+    const auto totals =
+        measure::totalsBetween(run.trace, eventBefore(run), run.from, run.runner.now());
+    return totals.wanted > 0 ? Figure(measure::definitionOf(Row).read(totals).value_or(never))
+                             : std::nullopt;
+}
+
+/// A measure of the table, which gives its label and its unit.
+template <Measure Row, Figure (*Read)(const MeasuredRun&) = ofRequests<Row>>
+MeasureCard cardOfRow(std::string_view name, MeasureCard::Needs needs,
+                      std::string_view incidence = {})
+{
+    const auto& row = measure::definitionOf(Row);
+    return {name, row.label, row.unit, needs, Read, incidence, row.better == measure::Better::More};
+}
+
+Figure lostWriteCount(const MeasuredRun& run)
+{
+    const auto lost = session::lostWritesOf(run.runner.monitor(), run.runner.world());
+    std::size_t count = 0;
+    for (const auto& loss : lost.losses) {
+        count +=
+            (*run.trace)[loss.at].at >= run.from ? std::max<std::size_t>(loss.writes.size(), 1) : 0;
+    }
+    return lost.verdict.standing() == judge::Standing::NotJudged
+        ? std::nullopt
+        : Figure(static_cast<double>(count));
+}
+
+Figure staleReadCount(const MeasuredRun& run)
+{
+    const analysis::Model model(*run.trace);
+    const auto count = measure::countStaleReads(*run.trace, eventBefore(run), model.size());
+    const auto isRead = [&](const analysis::Request& request) {
+        return request.isDone() && run.trace->about().card.requests.at(request.kind).readOnly;
+    };
+    return count > 0 || std::ranges::any_of(model.endedAfter(eventBefore(run)), isRead)
+        ? Figure(static_cast<double>(count))
+        : std::nullopt;
+}
+
+Figure timeUntilMatch(const MeasuredRun& run)
+{
+    return run.heldAfter ? nanosecondsOf(*run.heldAfter) : never;
+}
+
+Figure matchCount(const MeasuredRun& run)
+{
+    return static_cast<double>(run.matches);
+}
+
+Figure anyMatch(const MeasuredRun& run)
+{
+    return run.matches > 0 ? 1 : 0;
+}
+
+/// Puts the measure's query to a run after each of its steps. One with names of `let` lines cannot
+/// hold before these have run, and then keeps their nodes.
+class QueryWatch
+{
+public:
+    QueryWatch(const query::Query& query, MeasuredRun& run)
+        : m_query(query)
+        , m_run(run)
+    {
+        if (run.runner.plan().standIns.empty()) {
+            m_events.emplace(query, run.trace);
+        } else {
+            bind();
+        }
+    }
+
+    Result<void> look()
+    {
+        const auto now = m_run.runner.now();
+        const auto* nodes = m_query.asksCluster() ? &m_run.runner.cluster() : nullptr;
+        std::uint64_t matches = 0;
+        while (m_seen < m_run.runner.last()) {
+            ++m_seen.value;
+            if (now >= m_run.from && m_faultAt.value_or(now) == now
+                && isFault(m_run.trace->about(), (*m_run.trace)[m_seen])) {
+                m_faultAt = now;
+                m_run.heldAfter.reset();
+            }
+            matches += m_events && m_query.asksEvents() && m_events->next(nodes) ? 1 : 0;
+        }
+        followNames();
+        if (now < m_run.from || !m_events) {
+            return {};
+        }
+        const auto holds = m_query.asksEvents() ? Result<bool>(matches > 0)
+                                                : m_query.answer(m_run.runner.cluster());
+        if (const auto& problem = m_events->problem(); problem || !holds) {
+            return problem ? *problem : holds.error();
+        }
+        m_run.matches += std::max<std::uint64_t>(matches, *holds && !m_held ? 1 : 0);
+        m_held = *holds;
+        if (m_held && !m_run.heldAfter) {
+            m_run.heldAfter = now - m_faultAt.value_or(m_run.from);
+        }
+        return {};
+    }
+
+private:
+    /// A `let` line is a move of its own and changes no node, so it still means the same one.
+    void followNames()
+    {
+        const auto& runner = m_run.runner;
+        const auto& states = runner.lines();
+        for (; !m_events && m_line < states.size()
+             && states[m_line].is != script::LineState::Is::Ahead;
+             ++m_line) {
+            const auto* let = script::statementOf<scenario::Let>(runner.plan().lines[m_line]);
+            if (let == nullptr) {
+                continue;
+            }
+            if (const auto node = nodeToName(*let, m_named, {&runner.plan(), &runner.cluster()})) {
+                m_named[let->name.text] = runner.plan().about.nameOf(*node);
+                bind();
+            }
+        }
+    }
+
+    void bind()
+    {
+        if (const auto read = scenario::queryWithNames(
+                m_query.text(), m_named, m_run.runner.plan().about, query::Scope::Both)) {
+            m_query = *read;
+            m_events.emplace(m_query, m_run.trace).pass(m_seen);
+        }
+    }
+
+    query::Query m_query;
+    MeasuredRun& m_run;
+    std::optional<query::EventFilter> m_events; ///< nothing while a name has no node
+    scenario::NamedNodes m_named;
+    std::size_t m_line = 0; ///< the first that followNames() has not seen
+    EventId m_seen;
+    std::optional<Instant> m_faultAt; ///< the first
+    bool m_held = false;
+};
+
+/// Follows the lines of a run, to see whether its faults come when the scenario says.
+class FaultWatch
+{
+public:
+    explicit FaultWatch(const MeasuredRun& run)
+        : m_run(run)
+    {
+        look({});
+    }
+
+    /// Call it after each advance. before: the newest event until then.
+    void look(EventId before)
+    {
+        using Is = script::LineState::Is;
+        const auto& runner = m_run.runner;
+        const auto& states = runner.lines();
+        for (; m_next < states.size() && states[m_next].is != Is::Ahead; ++m_next) {
+            const auto& line = runner.plan().lines[m_next];
+            if (const auto& when = line.line.when; when && when->kind == scenario::When::Kind::At) {
+                const Instant wanted(when->time);
+                m_delay =
+                    runner.now() > wanted ? script::lateLineText(line, wanted, runner.now()) : "";
+            }
+            const auto* act = script::statementOf<acts::Act>(line);
+            // Up to a fork, the past is what it was.
+            const bool isPast = runner.interventionsDone() < runner.interventions()->size();
+            if (act != nullptr && !isPast && states[m_next].is == Is::Done && before < runner.last()
+                && isFault(runner.plan().about, (*m_run.trace)[EventId(before.value + 1)])) {
+                m_lateFault = m_lateFault.empty() ? m_delay : m_lateFault;
+                if (!mends(*act)) {
+                    m_newest = &line;
+                    m_newestAt = runner.now();
+                }
+            }
+        }
+    }
+
+    /// The remark on the first late line that has delayed a fault; empty if none has.
+    [[nodiscard]] const std::string& lateFault() const { return m_lateFault; }
+
+    /// The fault after which no time has passed, or nullptr.
+    [[nodiscard]] const scenario::PlannedLine* faultAtEnd() const
+    {
+        return m_newestAt == m_run.runner.now() ? m_newest : nullptr;
+    }
+
+private:
+    const MeasuredRun& m_run;
+    std::size_t m_next = 0;
+    std::string m_delay; ///< the remark on the newest line with a time, if that came late
+    std::string m_lateFault;
+    const scenario::PlannedLine* m_newest = nullptr;
+    Instant m_newestAt{};
+};
+
+std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner,
+                                                 const std::string& lateFault)
+{
+    const auto failures = runner.failures();
+    Sample::Trouble trouble{.notApplied = lateFault};
+    for (const auto& failure : failures) {
+        const auto line = scenario::parseLine(failure.rule);
+        if (line && std::holds_alternative<scenario::Ask>(line->statement)) {
+            continue;
+        }
+        const bool isCheck = failure.line == 0
+            || (line && std::holds_alternative<scenario::Expect>(line->statement));
+        if (auto& text = isCheck ? trouble.broken : trouble.notApplied; text.empty()) {
+            text = isCheck ? failure.rule : failure.text;
+        }
+    }
+    return failures.empty() && lateFault.empty() ? nullptr
+                                                 : std::make_shared<const Sample::Trouble>(trouble);
+}
+
+bool mostWaitedForClients(const MeasuredRun& run)
+{
+    const analysis::Model model(*run.trace);
+    const auto prompt = std::ranges::count_if(model.wanted(), [&](EventId first) {
+        return (*run.trace)[first].kind == trace::Kind::Request;
+    });
+    return 2 * prompt < std::ssize(model.wanted());
+}
+
+/// Those of a single run, and what keeps its figure from meaning what people expect.
+std::shared_ptr<const std::vector<script::Remark>>
+remarksOf(const MeasuredRun& run, const MeasureCard& card, const FaultWatch& faults)
+{
+    auto all = run.runner.remarks();
+    if (const auto* last = faults.faultAtEnd(); last != nullptr && faults.lateFault().empty()) {
+        all.push_back(
+            {last->line.place.line,
+             {},
+             fmt::format("the run ends with '{}', so what follows from it is not measured",
+                         last->text)});
+    }
+    if (card.needs == MeasureCard::Needs::OpenLoad && mostWaitedForClients(run)) {
+        all.push_back({run.runner.plan().scenario.cluster.firstLine,
+                       {},
+                       "most requests waited for a free client, and their latencies include that"});
+    }
+    std::vector<script::Remark> kept;
+    for (auto& each : all) {
+        const bool isMeasured = each.line == 0 && card.needs == MeasureCard::Needs::LossWitness;
+        if (!isMeasured && each.text != faults.lateFault()
+            && std::ranges::count(kept, each.line, &script::Remark::line) == 0) {
+            kept.push_back({each.line, {}, std::move(each.text)});
+        }
+    }
+    return kept.empty() ? nullptr
+                        : std::make_shared<const std::vector<script::Remark>>(std::move(kept));
+}
+
+} // namespace
+
+std::span<const MeasureCard> measureCards()
+{
+    using Needs = MeasureCard::Needs;
+    static const MeasureCard cards[]{
+        cardOfRow<Measure::Unavailable>("unavailable", Needs::Requests),
+        cardOfRow<Measure::WaitP50>("p50", Needs::OpenLoad),
+        cardOfRow<Measure::WaitP90>("p90", Needs::OpenLoad),
+        {"p95", "latency of the slowest 5 % (p95)", Unit::Time, Needs::OpenLoad, waitAtP95},
+        cardOfRow<Measure::WaitP99>("p99", Needs::OpenLoad),
+        cardOfRow<Measure::MeanWait>("latency", Needs::OpenLoad),
+        cardOfRow<Measure::SuccessRate>("throughput", Needs::Requests),
+        cardOfRow<Measure::FailedShare>("failed", Needs::Requests,
+                                        "{a} of {b} runs have a failed request"),
+        {"lostWrites", "lost writes", Unit::Count, Needs::LossWitness, lostWriteCount,
+         "{a} of {b} runs lose a write"},
+        cardOfRow<Measure::StaleReads, staleReadCount>("staleReads", Needs::Keys,
+                                                       "{a} of {b} runs have a stale read"),
+        cardOfRow<Measure::MessagesPerOperation, perRequest<Measure::MessagesPerOperation>>(
+            "messages", Needs::Requests),
+        cardOfRow<Measure::ForcedPerOperation, perRequest<Measure::ForcedPerOperation>>(
+            "forcedWrites", Needs::Requests),
+        {"until", "time until a query holds", Unit::Time, Needs::Query, timeUntilMatch},
+        {"count", "how often a query holds", Unit::Count, Needs::Query, matchCount},
+        {"ever", "whether a query ever holds", Unit::Share, Needs::Query, anyMatch,
+         "it holds in {a} of {b} runs"},
+    };
+    return cards;
+}
+
+Result<void> checkMeasure(const MeasureCard& card, const scenario::Plan& cluster)
+{
+    if (card.needs == MeasureCard::Needs::Keys && !history::hasHistory(cluster.about)) {
+        return fail(cluster.about.card.id
+                    + " has no reads of single keys: expected another measure");
+    }
+    return card.needs == MeasureCard::Needs::LossWitness ? scenario::checkWatchesWrites(cluster)
+                                                         : Result<void>();
+}
+
+bool isFault(const trace::About& about, const trace::Event& event)
+{
+    if (event.kind != trace::Kind::Act) {
+        return false;
+    }
+    const auto act = acts::actOf(about, event);
+    return act.verb == acts::Verb::Request
+        ? act.isOfOperator
+        : act.verb != acts::Verb::Load && act.verb != acts::Verb::Reseed;
+}
+
+double rounded(double figure, Unit unit)
+{
+    return unit == Unit::Time ? std::round(figure) : std::round(figure * 1e6) / 1e6;
+}
+
+Result<Sample> sampleOf(const scenario::PlanPtr& plan, const MeasureCard& card,
+                        const std::optional<query::Query>& query, Instant from,
+                        const Progress& progress)
+{
+    const auto events = std::make_shared<trace::Trace>(plan->about);
+    EventsOnly sink(*events);
+    const session::RunOutput output{&sink, events};
+    session::Runner runner(plan);
+    MeasuredRun run{runner, events, from};
+    const auto watch = query ? std::make_unique<QueryWatch>(*query, run) : nullptr;
+    FaultWatch faults(run);
+    EventId before;
+    for (std::uint64_t steps = 1; !runner.over() && runner.advance(output); ++steps) {
+        faults.look(std::exchange(before, runner.last()));
+        if (const auto seen = watch ? watch->look() : Result<void>(); !seen) {
+            return seen.error();
+        }
+        if (runner.last() > session::lastMarkedEvent) {
+            return fail(
+                fmt::format("a run has more than {} events: expected a shorter one, or less load",
+                            session::lastMarkedEvent.value));
+        }
+        if (steps % 1024 == 0 && progress.cancelled()) {
+            return Sample{};
+        }
+    }
+    Sample sample{Sample::State::NoFigure,
+                  static_cast<std::uint32_t>(runner.last().value),
+                  0,
+                  0,
+                  troubleOf(runner, faults.lateFault()),
+                  remarksOf(run, card, faults)};
+    if (sample.trouble && !sample.trouble->notApplied.empty()) {
+        sample.state = Sample::State::NotApplied;
+    } else if (const auto figure = runner.now() >= from ? card.read(run) : std::nullopt) {
+        sample.state = Sample::State::Measured;
+        sample.figure = rounded(*figure, card.unit);
+        if (card.needs == MeasureCard::Needs::OpenLoad
+            && !plan->about.card.pictures.failures.empty()) {
+            const auto share = ofRequests<Measure::FailedShare>(run).value_or(0);
+            sample.failedPercent = static_cast<std::uint8_t>(std::lround(100 * share));
+        }
+    }
+    return sample;
+}
+
+} // namespace lightcone::experiment

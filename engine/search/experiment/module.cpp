@@ -1,0 +1,13 @@
+#include "engine/search/experiment/module.h"
+
+extern "C" const void* lightconeModule()
+{
+    using namespace lightcone::experiment;
+    static constexpr Module module{
+        readDesign,     designOfRun,   designOfFork,   addLine,      valuesText,
+        clusterOf,      variablesOf,   proposedValues, targetsOf,    measureCards,
+        checkMeasure,   prepare,       runMissing,     outcomeOf,    scenarioOf,
+        freeScenarioOf, tellingOf,     caseText,       runText,      chartOf,
+        plotOf,         dotsAndLabels, fileOf,         findRemedies, remediesText};
+    return &module;
+}

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "engine/search/experiment/files.h"
+#include "engine/search/experiment/remedies.h"
+#include "engine/search/experiment/transfer.h"
+
+namespace lightcone::experiment {
+
+/// The functions of experiments, for a program that loads them with modules::load().
+struct Module
+{
+    static constexpr const char* name = "experiment";
+
+    decltype(&experiment::readDesign) readDesign;
+    decltype(&experiment::designOfRun) designOfRun;
+    decltype(&experiment::designOfFork) designOfFork;
+    decltype(&experiment::addLine) addLine;
+    decltype(&experiment::valuesText) valuesText;
+    decltype(&experiment::clusterOf) clusterOf;
+    decltype(&experiment::variablesOf) variablesOf;
+    decltype(&experiment::proposedValues) proposedValues;
+    decltype(&experiment::targetsOf) targetsOf;
+    decltype(&experiment::measureCards) measureCards;
+    decltype(&experiment::checkMeasure) checkMeasure;
+    decltype(&experiment::prepare) prepare;
+    decltype(&experiment::runMissing) runMissing;
+    decltype(&experiment::outcomeOf) outcomeOf;
+    decltype(&experiment::scenarioOf) scenarioOf;
+    decltype(&experiment::freeScenarioOf) freeScenarioOf;
+    decltype(&experiment::tellingOf) tellingOf;
+    decltype(&experiment::caseText) caseText;
+    decltype(&experiment::runText) runText;
+    decltype(&experiment::chartOf) chartOf;
+    decltype(&experiment::plotOf) plotOf;
+    decltype(&experiment::dotsAndLabels) dotsAndLabels;
+    decltype(&experiment::fileOf) fileOf;
+    decltype(&experiment::findRemedies) findRemedies;
+    decltype(&experiment::remediesText) remediesText;
+};
+
+} // namespace lightcone::experiment

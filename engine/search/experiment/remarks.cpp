@@ -1,0 +1,267 @@
+#include "engine/search/experiment/remarks.h"
+
+#include "engine/scenario/parser/new_run.h"
+
+#include <fmt/format.h>
+#include <map>
+#include <set>
+
+namespace lightcone::experiment {
+namespace {
+
+using picture::grouped;
+
+class Remarker
+{
+public:
+    Remarker(const Study& study, const Language& words)
+        : m_study(study)
+        , m_experiment(study.experiment)
+        , m_outcome(study.outcome)
+        , m_say(words)
+    {
+    }
+
+    [[nodiscard]] std::vector<std::string> all() const
+    {
+        std::vector<std::string> remarks;
+        addFailures(remarks);
+        addRunsApart(remarks);
+        addRemarksOfRuns(remarks);
+        addRemarksOnPreparing(remarks);
+        addWhatTheModelOmits(remarks);
+        addRemarksOnDesign(remarks);
+        return remarks;
+    }
+
+private:
+    [[nodiscard]] std::string figure(double number) const
+    {
+        return figureText(number, m_experiment.measure.unit, m_say);
+    }
+
+    [[nodiscard]] std::string name(std::size_t place) const
+    {
+        return caseText(m_experiment, m_experiment.cases[place], m_say);
+    }
+
+    /// "3 with 75 ms and 1 with 100 ms"; empty if no case has any.
+    [[nodiscard]] std::string counts(std::size_t CaseOutcome::*member) const
+    {
+        std::vector<std::string> parts;
+        for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
+            if (const auto count = m_outcome.cases[i].*member; count > 0) {
+                parts.push_back(m_say("{a} with {b}", {grouped(count), name(i)}));
+            }
+        }
+        return listText(parts, m_say);
+    }
+
+    void addFailures(std::vector<std::string>& remarks) const
+    {
+        std::map<double, std::string> shares;
+        for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
+            if (const auto& own = m_outcome.cases[i]; own.isComparable()) {
+                shares[own.failedShare] = m_say(
+                    "{a} with {b}", {fmt::format("{:.0f} %", 100 * own.failedShare), name(i)});
+            }
+        }
+        if (!shares.empty() && shares.rbegin()->first - shares.begin()->first > 0.05) {
+            remarks.push_back(
+                m_say("Mind that the share of failed requests differs: {a}.",
+                      {listText({shares.rbegin()->second, shares.begin()->second}, m_say)}));
+        }
+    }
+
+    void addRunsApart(std::vector<std::string>& remarks) const
+    {
+        if (m_outcome.isJudged && m_outcome.done < m_outcome.wanted) {
+            remarks.push_back(m_say("Stopped after {a} of {b} runs.",
+                                    {grouped(m_outcome.done), grouped(m_outcome.wanted)}));
+        }
+        if (const auto list = counts(&CaseOutcome::nevers); !list.empty()) {
+            remarks.push_back(
+                m_experiment.measure.needs == MeasureCard::Needs::Query
+                    ? m_say("Runs in which it never happens count as the longest: {a}.", {list})
+                    : m_say(
+                        "Runs in which too many requests are never served count as the worst: {a}.",
+                        {list}));
+        }
+        if (const auto run = m_outcome.firstNotApplied) {
+            remarks.push_back(m_say("Runs in which a fault could not be applied are counted apart: "
+                                    "{a}. The first: {b}.",
+                                    {counts(&CaseOutcome::notApplied),
+                                     m_say(m_study.samples[*run].trouble->notApplied)}));
+        }
+        if (const auto list = counts(&CaseOutcome::withoutFigure); !list.empty()) {
+            remarks.push_back(
+                m_say("Runs with nothing to measure are counted apart: {a}.", {list}));
+            if (m_experiment.measure.needs == MeasureCard::Needs::Keys) {
+                remarks.push_back(m_say("They have no answered read. A load sends reads with {a}.",
+                                        {"mix=\"put:1 get:1\""}));
+            }
+        }
+    }
+
+    /// One for each line on which runs have remarked, with the words of the first.
+    void addRemarksOfRuns(std::vector<std::string>& remarks) const
+    {
+        struct Seen
+        {
+            std::size_t run = 0;
+            std::string text{};
+            std::size_t count = 0;
+        };
+        std::map<std::size_t, Seen> byLine;
+        const auto& samples = m_study.samples;
+        for (std::size_t run = 0; run < samples.size(); ++run) {
+            if (!samples[run].remarks) {
+                continue;
+            }
+            for (const auto& each : *samples[run].remarks) {
+                ++byLine.try_emplace(each.line, Seen{run, each.text}).first->second.count;
+            }
+        }
+        for (const auto& [line, seen] : byLine) {
+            remarks.push_back(
+                m_say("In {a} of {b} runs, first with {c} and seed {d}: {e}.",
+                      {grouped(seen.count), grouped(m_outcome.done),
+                       name(seen.run % m_outcome.cases.size()),
+                       std::to_string(m_experiment.seedOf(seen.run)), m_say(seen.text)}));
+        }
+    }
+
+    void addRemarksOnPreparing(std::vector<std::string>& remarks) const
+    {
+        if (m_experiment.ownClients != 0) {
+            remarks.push_back(
+                m_say("The cluster has {a} clients here, so that requests need not wait "
+                      "for a free one. The setting “clients” changes that.",
+                      {grouped(m_experiment.cluster->settings.clients)}));
+        }
+        for (const auto& each : m_experiment.design.variations) {
+            if (const auto share = parseFigure(each.withoutPercent, measure::Unit::Share)) {
+                remarks.push_back(m_say("{a} has no % sign, so it means {b}.",
+                                        {each.key + "=" + each.withoutPercent,
+                                         figureText(*share, measure::Unit::Share, m_say)}));
+            }
+        }
+    }
+
+    /// Only where it decides the question: capacity without limits, and writes lost in a crash.
+    void addWhatTheModelOmits(std::vector<std::string>& remarks) const
+    {
+        const auto limits = scenario::measuredLimitsFor(m_experiment.cluster->about.card);
+        if (limits.empty()) {
+            return;
+        }
+        const auto& design = m_experiment.design;
+        const auto& measure = m_experiment.measure;
+        const auto anyCase = [&](auto holds) {
+            return std::ranges::any_of(m_experiment.cases, [&](const auto& each) {
+                return each.plan && holds(each.plan->settings);
+            });
+        };
+        const bool variesLoad =
+            std::ranges::count(design.variations, "load.rate", &Variation::key) > 0;
+        if ((measure.name == "throughput"
+             || (variesLoad && measure.needs == MeasureCard::Needs::OpenLoad))
+            && !anyCase(
+                [](const sim::Settings& each) { return each.cpuTime > Duration::zero(); })) {
+            remarks.push_back(m_say("Steps take no processor time here, so this does not show what "
+                                    "a node can serve. Our real nodes have about {a}.",
+                                    {acts::toText(limits)}));
+        } else if (measure.name == "throughput") {
+            const auto& members = m_experiment.cluster->about.members;
+            const auto front = std::ranges::find(members, true, &node::Member::takesRequests);
+            if (front != members.end() && !front->role.empty()) {
+                remarks.push_back(m_say("Every request passes {a} or a node of the same role. Once "
+                                        "those are busy, more of the other nodes serve no more.",
+                                        {front->name}));
+            }
+        }
+        const bool crashes = std::ranges::any_of(design.lines, [](const RunLine& each) {
+            const auto* act = formOf<acts::NodeAction>(each.line);
+            return act != nullptr && act->verb == acts::Verb::Crash;
+        });
+        if (crashes && measure.needs == MeasureCard::Needs::LossWitness) {
+            remarks.push_back(anyCase([](const sim::Settings& each) { return !each.hasLimits(); })
+                                  ? m_say("All that a node has sent survives its crash here. With "
+                                          "{a} and a narrow link, its unsent bytes are lost.",
+                                          {acts::toText(limits)})
+                                  : m_say("A crash loses only the bytes that wait for bandwidth "
+                                          "here. Real connections also hold bytes back after a "
+                                          "lost packet, and while their window is full."));
+        }
+    }
+
+    void addRemarksOnDesign(std::vector<std::string>& remarks) const
+    {
+        const auto& design = m_experiment.design;
+        std::vector<std::string> published;
+        for (std::size_t i = 0; i < m_experiment.cases.size(); ++i) {
+            const auto& each = m_experiment.cases[i];
+            if (!each.plan) {
+                remarks.push_back(
+                    m_say("{a} cannot run: {b}.", {name(i), m_say(each.whyNot.message)}));
+            } else if (each.published && !m_outcome.cases[i].ranked.empty()) {
+                published.push_back(
+                    m_say("{a} (here {b})",
+                          {figure(*each.published), figure(m_outcome.cases[i].centre)}));
+            }
+        }
+        if (!published.empty()) {
+            std::set<std::string> sources;
+            for (const auto& each : design.published) {
+                sources.insert(m_say(each.source));
+            }
+            remarks.push_back(m_say(
+                "Published: {a}. Source: {b}.",
+                {listText(published, m_say), listText({sources.begin(), sources.end()}, m_say)}));
+        }
+        if (!design.leftOut.empty()) {
+            remarks.push_back(m_say("Not transferable to other runs, and left out: {a}.",
+                                    {listText(design.leftOut, m_say)}));
+        }
+        if (m_experiment.measure.name == "unavailable"
+            && std::ranges::any_of(m_outcome.cases, [](const CaseOutcome& each) {
+                   return each.aboveZero < each.ranked.size();
+               })) {
+            remarks.push_back(
+                m_say("A pause counts as 0 s unless it is longer than 100 ms and than four usual "
+                      "latencies, so a slow cluster hides longer ones."));
+        }
+        if (hasFork(design)) {
+            remarks.push_back(m_say("All runs share the past up to the fork, and the timers that "
+                                    "are running then, so they may differ little."));
+        }
+        if (design.isDelayed) {
+            remarks.push_back(m_say(
+                "Your faults come 2 s later here, so that slower settings have started by then."));
+        }
+        if (m_experiment.opensLoad) {
+            remarks.push_back(m_say(
+                "The load is open here, because a closed loop hides outages from latencies."));
+        }
+        for (std::size_t i = 0; i < m_outcome.held.size(); ++i) {
+            if (const auto& expected = design.expectations[i]; !m_outcome.held[i]) {
+                remarks.push_back(m_say("“{a}” does not hold: {b}.",
+                                        {expected.text, foundText(m_study, expected, m_say)}));
+            }
+        }
+    }
+
+    const Study& m_study;
+    const Experiment& m_experiment;
+    const Outcome& m_outcome;
+    const Language& m_say;
+};
+
+} // namespace
+
+std::vector<std::string> remarksBesideVerdict(const Study& study, const Language& say)
+{
+    return Remarker(study, say).all();
+}
+
+} // namespace lightcone::experiment

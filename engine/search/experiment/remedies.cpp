@@ -1,0 +1,601 @@
+#include "engine/search/experiment/remedies.h"
+
+#include "engine/analysis/requests/model.h"
+#include "engine/faults/actions/word_reader.h"
+#include "engine/search/experiment/statistics.h"
+#include "engine/search/experiment/timed_run.h"
+#include "engine/search/support/thread_pool.h"
+#include "engine/session/editing/run_editor.h"
+#include "engine/session/replay/resumed.h"
+#include "engine/trace/index.h"
+
+#include <cmath>
+#include <cstdlib>
+#include <numeric>
+#include <set>
+
+namespace lightcone::experiment {
+namespace {
+
+using incidents::Column;
+
+// These bound the work.
+constexpr std::size_t maxScreened = 16;
+constexpr std::size_t maxFinalists = 5;
+constexpr std::size_t seedsPerRound = 12;
+constexpr std::size_t maxFreshSeeds = 36;
+constexpr std::uint64_t maxIncidentEvents = 100'000;
+
+constexpr std::size_t firstFreshSeed = screeningSeeds + 1;
+
+bool isInconsistency(Column harm)
+{
+    return harm == Column::LostWrites || harm == Column::StaleReads;
+}
+
+/// The harm that the incident's text names first.
+Column leadingHarmOf(const incidents::Incident& incident)
+{
+    const auto& tally = incident.impact.tally;
+    const bool hasErrors = tally.errors() > (incident.areFailuresUsual ? tally.failed : 0);
+    for (const auto column : incidents::allColumns) {
+        const bool yields = column == Column::Outage ? hasErrors && !incident.outageLeads
+                                                     : column == Column::Errors && !hasErrors;
+        if (!yields && column != Column::Successes && incident.impact.of(column) > 0) {
+            return column;
+        }
+    }
+    return Column::Errors;
+}
+
+/// Harm that goes on and on is measured only until some time after the last fault or repair.
+incidents::Range measuredRangeOf(const trace::Trace& events, const incidents::Incident& incident)
+{
+    auto range = incident.range;
+    if (const EventId limit(incident.event.value + maxIncidentEvents);
+        limit.value < events.size()) {
+        auto end = events[limit].at;
+        for (const auto& line : incident.lines) {
+            if (line.episode.act) {
+                end = std::max(end, events[line.episode.act].at + incidents::settlingTime);
+            }
+        }
+        range.to = std::min(range.to, end);
+    }
+    return range;
+}
+
+/// What an operator can choose. The network, the load and the work of a request are given.
+bool isTunable(const Variable& variable)
+{
+    static const std::set<std::string> ofClients{"clientTimeout", "clientBackOff", "clientPatience",
+                                                 "retryRefused"};
+    static const std::set<std::string> ofWork{"service",   "serviceTime", "spread",   "slowShare",
+                                              "slowTimes", "warmUp",      "coldTimes"};
+    return variable.of == Variable::Of::Protocol
+        ? variable.isOffered && !ofWork.contains(variable.card.name)
+        : ofClients.contains(variable.card.name);
+}
+
+Result<scenario::PlanPtr> clusterWith(const Variable& variable, const std::string& value,
+                                      const scenario::Plan& cluster)
+{
+    Design design{.cluster = cluster.scenario.cluster};
+    applyValue(variable, value, cluster, design);
+    return clusterOf(design);
+}
+
+/// Of a count or a time; nothing for other values.
+std::optional<std::int64_t> countOrTimeOf(const std::string& value)
+{
+    if (acts::isNumber(value)) {
+        return std::strtoll(value.c_str(), nullptr, 10);
+    }
+    const auto time = parseDuration(value);
+    return time ? std::optional<std::int64_t>(time->count()) : std::nullopt;
+}
+
+/// Whether `one` changes the same setting in the same direction, but by less.
+bool isSmallerChange(const Remedy& one, const Remedy& other)
+{
+    const auto own = countOrTimeOf(one.variable.own);
+    const auto near = countOrTimeOf(one.value);
+    const auto far = countOrTimeOf(other.value);
+    return one.variable.card.name == other.variable.card.name && own && near && far
+        && std::min(*own, *far) < *near && *near < std::max(*own, *far);
+}
+
+std::set<std::string> otherValuesOf(const Variable& variable, const scenario::Plan& cluster)
+{
+    std::set<std::string> values{"none"};
+    if (variable.card.name != "mistake") {
+        const auto proposed = proposedValues(variable, cluster);
+        values = {proposed.begin(), proposed.end()};
+    }
+    if (values.size() > 1 && acts::isNumber(variable.own)) {
+        values.insert("0"); // it often turns a mechanism off
+        const auto next = std::to_string(std::strtoull(variable.own.c_str(), nullptr, 10) + 1);
+        if (const auto larger = clusterWith(variable, next, cluster);
+            larger && (*larger)->about.members.size() > cluster.about.members.size()) {
+            values.insert(next); // one more node is the least that can be added
+        }
+    }
+    values.erase(variable.own);
+    return values;
+}
+
+Instant firstSuccessIn(const trace::Trace& events)
+{
+    const analysis::Model model(events);
+    for (const analysis::Request& request : model.endedAfter(EventId())) {
+        if (request.outcome == analysis::Outcome::Succeeded) {
+            return request.ended;
+        }
+    }
+    return Instant::max();
+}
+
+/// What is kept of one rerun.
+struct HarmSample
+{
+    incidents::Impact impact{};
+    incidents::Impact overall{}; ///< of the whole run, so that harm cannot hide beside the range
+    std::size_t brokenChecks = 0;
+    std::uint64_t events = 0;
+    Instant firstSuccess{};
+    friend bool operator==(const HarmSample&, const HarmSample&) = default;
+};
+
+struct RemedyTrial
+{
+    Remedy remedy{};
+    scenario::PlanPtr plan{};
+    std::vector<Result<HarmSample>> samples{}; ///< by seed offset
+};
+
+class RemedySearch
+{
+public:
+    RemedySearch(const TimedRun& run, Remedies begun, const incidents::Incident& incident,
+                 const Progress& progress)
+        : m_run(run)
+        , m_result(std::move(begun))
+        , m_incident(incident)
+        , m_progress(progress)
+        , m_baseline{.plan = run.cluster}
+    {
+    }
+
+    /// Errors are thrown.
+    Remedies search(const std::function<void(const Remedies&)>& grown)
+    {
+        sampleUpTo(1, 0.01);
+        if (!m_baseline.samples.front()) {
+            throw m_baseline.samples.front().error();
+        }
+        grown(result());
+        if (m_baseline.remedy.impact.of(m_result.harm) > 0) {
+            propose();
+        }
+        sampleUpTo(1, 0.4);
+        noteTried();
+        keepGaining(0);
+        dropNeedlesslyLarge();
+        keepBest(maxScreened, 2);
+        sampleUpTo(firstFreshSeed, 0.6);
+        keepGaining(0);
+        rejectDrawbacks();
+        keepBest(maxFinalists, 1);
+        grown(result());
+        measureCosts(0.7);
+        const auto finalists = m_trials.size();
+        while (!m_trials.empty() && !m_trials.front().remedy.isConfirmed
+               && m_result.freshSeeds < maxFreshSeeds) {
+            grown(result());
+            confirm(risk / static_cast<double>(finalists));
+        }
+        m_result.isDone = true;
+        return result();
+    }
+
+private:
+    [[nodiscard]] Remedies result() const
+    {
+        auto made = m_result;
+        made.baseline = m_baseline.remedy;
+        for (const bool isConfirmed : {true, false}) {
+            for (const auto& trial : m_trials) {
+                if (trial.remedy.isConfirmed == isConfirmed) {
+                    made.ranked.push_back(trial.remedy);
+                }
+            }
+        }
+        return made;
+    }
+
+    void propose()
+    {
+        const auto& cluster = *m_run.cluster;
+        const Design unchanged{.cluster = cluster.scenario.cluster};
+        for (const auto& variable : variablesOf(unchanged, cluster)) {
+            if (!isTunable(variable)) {
+                continue;
+            }
+            for (const auto& value : otherValuesOf(variable, cluster)) {
+                if (const auto plan = clusterWith(variable, value, cluster)) {
+                    m_trials.push_back({{variable, value}, *plan});
+                }
+            }
+        }
+    }
+
+    /// Calls `work` for the baseline and each trial, on all threads. The progress rises to `share`.
+    void forEachTrial(double share, const std::function<void(RemedyTrial&)>& work)
+    {
+        const auto jobs = m_trials.size() + 1;
+        const auto before = std::exchange(m_share, share);
+        std::vector<std::string> errors(jobs);
+        m_pool.run(jobs, [&](std::size_t job, unsigned thread) {
+            try {
+                work(job == 0 ? m_baseline : m_trials[job - 1]);
+            } catch (const std::bad_alloc&) {
+                errors[job] = outOfMemory;
+            } catch (const std::exception& error) {
+                errors[job] = error.what();
+            }
+            if (thread == 0) {
+                m_progress.report(before
+                                  + (share - before) * static_cast<double>(job + 1)
+                                      / static_cast<double>(jobs));
+            }
+        });
+        std::erase(errors, "");
+        if (m_progress.cancelled() || !errors.empty()) {
+            throw fail(errors.empty() ? "cancelled" : errors.front());
+        }
+    }
+
+    void sampleUpTo(std::size_t seeds, double share)
+    {
+        const incidents::Range all{{}, m_run.end, m_result.range.slowAfter};
+        forEachTrial(share, [&](RemedyTrial& trial) {
+            for (auto seed = trial.samples.size(); seed < seeds && !m_progress.cancelled();
+                 ++seed) {
+                const auto made = rerun(m_run, *trial.plan, seed, Faults::Kept, m_progress);
+                if (!made) {
+                    trial.samples.emplace_back(made.error());
+                    continue;
+                }
+                const HarmSample sample{impactOf(*made->trace, m_result.range, m_run.end),
+                                        impactOf(*made->trace, all, m_run.end), made->brokenChecks,
+                                        made->trace->size(), firstSuccessIn(*made->trace)};
+                trial.samples.emplace_back(sample);
+                if (seed == 0) {
+                    trial.remedy.scenario = made->scenario;
+                    trial.remedy.impact = sample.impact;
+                }
+            }
+        });
+    }
+
+    /// The trials of one setting are still neighbours.
+    void noteTried()
+    {
+        for (auto trial = m_trials.begin(); trial != m_trials.end();) {
+            const auto& variable = trial->remedy.variable;
+            bool hasRun = false;
+            bool differs = false;
+            for (;
+                 trial != m_trials.end() && trial->remedy.variable.card.name == variable.card.name;
+                 ++trial) {
+                const auto& sample = trial->samples.front();
+                hasRun = hasRun || sample.has_value();
+                differs = differs || (sample && *sample != *m_baseline.samples.front());
+            }
+            if (hasRun && !differs) {
+                ++m_result.withoutEffect;
+            } else {
+                (hasRun ? m_result.tried : m_result.untried).push_back(variable);
+            }
+        }
+    }
+
+    /// A closed load sends less while it waits, so there only its successes tell.
+    [[nodiscard]] std::int64_t unservedIn(const HarmSample& sample) const
+    {
+        return m_incident.hasClosedLoad
+            ? -sample.overall.of(Column::Successes)
+            : sample.overall.of(Column::Errors) + sample.overall.of(Column::Waiting);
+    }
+
+    /// By how much the figure is lower than the baseline's, in each seed from `first` on that both
+    /// have.
+    [[nodiscard]] std::vector<double>
+    savings(const RemedyTrial& trial, std::size_t first,
+            const std::function<std::int64_t(const HarmSample&)>& figure) const
+    {
+        std::vector<double> all;
+        for (auto seed = first; seed < trial.samples.size(); ++seed) {
+            if (m_baseline.samples[seed] && trial.samples[seed]) {
+                all.push_back(static_cast<double>(figure(*m_baseline.samples[seed])
+                                                  - figure(*trial.samples[seed])));
+            }
+        }
+        return all;
+    }
+
+    static double sum(const std::vector<double>& figures)
+    {
+        return std::accumulate(figures.begin(), figures.end(), 0.0);
+    }
+
+    /// Harm that is only put off is no gain, and neither is a wait that ends in an error.
+    [[nodiscard]] std::vector<double> gainsOf(const RemedyTrial& trial, std::size_t first) const
+    {
+        const auto harm = m_result.harm;
+        auto gains =
+            savings(trial, first, [&](const HarmSample& each) { return each.impact.of(harm); });
+        if (const bool isUnserved = harm == Column::Errors || harm == Column::Waiting;
+            isUnserved || isInconsistency(harm)) {
+            const auto overall = savings(trial, first, [&](const HarmSample& each) {
+                return isUnserved ? unservedIn(each) : each.overall.of(harm);
+            });
+            std::ranges::transform(gains, overall, gains.begin(), std::ranges::min);
+        } else if (harm == Column::Outage) {
+            // An outage ends with an answer, so it is known only to within the time of a request.
+            const auto usual = static_cast<double>(m_incident.usual.count());
+            std::ranges::replace_if(
+                gains, [&](double each) { return std::abs(each) < usual; }, 0.0);
+        }
+        // A cluster that is still starting has no outage and no leader to lose, but serves nobody.
+        const auto earlier = savings(trial, first, [&](const HarmSample& each) {
+            return (std::max(each.firstSuccess, m_result.range.from) - Instant()).count();
+        });
+        for (std::size_t i = 0; i < gains.size(); ++i) {
+            gains[i] = earlier[i] < 0 ? std::min(gains[i], 0.0) : gains[i];
+        }
+        return gains;
+    }
+
+    /// A setting that only gives the victim's keys to another node loses when that one is hit.
+    [[nodiscard]] bool movesHarm(const std::vector<double>& gains) const
+    {
+        std::vector<double> byVictim(std::max<std::size_t>(m_run.keyOwners.size(), 1));
+        for (std::size_t i = 0; i < gains.size(); ++i) {
+            byVictim[i % byVictim.size()] += gains[i];
+        }
+        return std::ranges::min(byVictim) < 0;
+    }
+
+    /// Of the values of a setting that remove all of the harm, the nearest one is enough.
+    void dropNeedlesslyLarge()
+    {
+        std::vector<Remedy> sufficient;
+        for (const auto& trial : m_trials) {
+            if (trial.remedy.impact.of(m_result.harm) == 0
+                && drawbackOf(trial) == Remedy::Drawback::None) {
+                sufficient.push_back(trial.remedy);
+            }
+        }
+        std::erase_if(m_trials, [&](const RemedyTrial& trial) {
+            return std::ranges::any_of(sufficient, [&](const Remedy& each) {
+                return isSmallerChange(each, trial.remedy);
+            });
+        });
+    }
+
+    /// Keeps the trials that gain in the seeds from `first` on, the best first. One that cannot
+    /// run with a seed of the baseline goes too: that may have been its worst run.
+    void keepGaining(std::size_t first)
+    {
+        std::multimap<std::pair<double, double>, RemedyTrial, std::greater<>> ranked;
+        const auto seeds = gainsOf(m_baseline, first).size();
+        for (auto& trial : std::exchange(m_trials, {})) {
+            if (const auto gains = gainsOf(trial, first);
+                gains.size() == seeds && sum(gains) > 0 && !movesHarm(gains)) {
+                // Among equals, fewer other requests should suffer.
+                const auto spared = savings(trial, first, [&](const HarmSample& each) {
+                    return unservedIn(each) + each.overall.of(Column::Slow);
+                });
+                ranked.emplace(std::pair(sum(gains), sum(spared)), std::move(trial));
+            }
+        }
+        for (auto& each : ranked) {
+            m_trials.push_back(std::move(each.second));
+        }
+    }
+
+    void keepBest(std::size_t count, int perParameter)
+    {
+        std::map<std::string, int> uses;
+        for (auto& trial : std::exchange(m_trials, {})) {
+            const auto& keys = trial.remedy.variable.card.parameters;
+            if (m_trials.size() < count && std::ranges::all_of(keys, [&](const auto& key) {
+                    return uses[key] < perParameter;
+                })) {
+                for (const auto& key : keys) {
+                    ++uses[key];
+                }
+                m_trials.push_back(std::move(trial));
+            }
+        }
+    }
+
+    [[nodiscard]] Remedy::Drawback drawbackOf(const RemedyTrial& trial) const
+    {
+        using Drawback = Remedy::Drawback;
+        const auto adds = [&](const auto& figure) { return sum(savings(trial, 0, figure)) < 0; };
+        if (adds([](const HarmSample& each) {
+                return static_cast<std::int64_t>(each.brokenChecks);
+            })) {
+            return Drawback::BrokenChecks;
+        }
+        if (adds([](const HarmSample& each) { return each.overall.of(Column::LostWrites); })) {
+            return Drawback::LostWrites;
+        }
+        if (adds([](const HarmSample& each) { return each.overall.of(Column::StaleReads); })) {
+            return Drawback::StaleReads;
+        }
+        // Chance decides the fate of a few requests, so most seeds must agree.
+        const auto served =
+            savings(trial, 0, [&](const HarmSample& each) { return unservedIn(each); });
+        const auto worse = std::ranges::count_if(served, [](double each) { return each < 0; });
+        // Consistency is paid for with availability.
+        return !isInconsistency(m_result.harm) && sum(served) < 0 && 2 * worse > std::ssize(served)
+            ? Drawback::Unserved
+            : Drawback::None;
+    }
+
+    void rejectDrawbacks()
+    {
+        for (auto& trial : std::exchange(m_trials, {})) {
+            trial.remedy.drawback = drawbackOf(trial);
+            if (trial.remedy.drawback == Remedy::Drawback::None) {
+                m_trials.push_back(std::move(trial));
+            } else {
+                m_result.rejected.push_back(std::move(trial.remedy));
+            }
+        }
+    }
+
+    void measureCosts(double share)
+    {
+        const auto from = m_result.range.from;
+        forEachTrial(share, [&](RemedyTrial& trial) {
+            auto& costs = trial.remedy.costs;
+            costs.fill(0.0);
+            for (std::size_t seed = 0; seed < firstFreshSeed; ++seed) {
+                const auto made = rerun(m_run, *trial.plan, seed, Faults::LeftOut, m_progress);
+                if (!made) {
+                    costs.fill(std::nullopt);
+                    return;
+                }
+                const auto totals = measure::totalsBetween(
+                    made->trace, trace::eventAt(*made->trace, from - Duration(1)), from, m_run.end);
+                for (std::size_t i = 0; i < costs.size(); ++i) {
+                    const auto figure = measure::definitionOf(costMeasures[i]).read(totals);
+                    costs[i] = figure && costs[i]
+                        ? std::optional(*costs[i] + *figure / firstFreshSeed)
+                        : std::nullopt;
+                }
+            }
+        });
+    }
+
+    /// One more round of seeds that had no part in choosing the finalists.
+    void confirm(double chance)
+    {
+        m_result.freshSeeds += seedsPerRound;
+        sampleUpTo(firstFreshSeed + m_result.freshSeeds, m_share + 0.1);
+        keepGaining(firstFreshSeed);
+        rejectDrawbacks();
+        const auto judge = [&](RemedyTrial& trial) {
+            const auto test = signTest(gainsOf(trial, firstFreshSeed), chance);
+            trial.remedy.wins = test.wins;
+            trial.remedy.losses = test.losses;
+            trial.remedy.isConfirmed = test.showsGain();
+            double harm = 0;
+            for (auto seed = firstFreshSeed; seed < trial.samples.size(); ++seed) {
+                harm += m_baseline.samples[seed]
+                    ? static_cast<double>(trial.samples[seed]->impact.of(m_result.harm))
+                    : 0;
+            }
+            trial.remedy.meanHarm = harm / std::max(static_cast<double>(test.pairs), 1.0);
+        };
+        judge(m_baseline);
+        std::ranges::for_each(m_trials, judge);
+    }
+
+    const TimedRun& m_run;
+    Remedies m_result;
+    const incidents::Incident& m_incident;
+    const Progress& m_progress;
+    RemedyTrial m_baseline;
+    std::vector<RemedyTrial> m_trials;
+    double m_share = 0;
+    session::ThreadPool m_pool{0};
+};
+
+/// The user's text with the settings of `cluster`, up to `end`.
+Result<scenario::PlanPtr> ownTextWith(const std::string& text, const scenario::Plan& cluster,
+                                      Instant end)
+{
+    using scenario::When;
+    auto parsed = scenario::parseScenario(text);
+    if (!parsed) {
+        return parsed.error();
+    }
+    bool stops = false;
+    for (const auto& line : parsed->lines) {
+        if (line.when && line.when->kind == When::Kind::Event) {
+            return fail("the events have other numbers");
+        }
+        stops = stops || std::holds_alternative<scenario::Stop>(line.statement);
+    }
+    parsed->cluster.settings = cluster.scenario.cluster.settings;
+    const scenario::Line stop{.when = When{When::Kind::At, end - Instant()},
+                              .statement = scenario::Stop{}};
+    parsed = scenario::parseScenario(textOf(*parsed, false) + (stops ? "" : toText(stop) + "\n"));
+    return parsed ? scenario::prepare(std::move(*parsed)) : parsed.error();
+}
+
+/// The search ends its runs soon after the incident, but a run that is opened should be whole. It
+/// keeps the user's text if that gives the same figures, which it cannot if another node was hit.
+void completeScenarios(Remedies& found, const session::RunSoFar& run, const TimedRun& timed,
+                       const Progress& progress)
+{
+    const auto editor = session::RunEditor::of(run, progress);
+    const auto end = std::max(run.end, timed.end);
+    const auto whole = timedRunOf(run, end, progress);
+    for (auto& remedy : found.ranked) {
+        const auto cluster = clusterWith(remedy.variable, remedy.value, *timed.cluster).value();
+        if (const auto plan =
+                editor ? ownTextWith(editor->text(), *cluster, end) : editor.error()) {
+            session::Simulation simulation(*plan);
+            if (runThrough(simulation, timed.end, progress) && simulation.run().failures().empty()
+                && impactOf(*simulation.view().trace, found.range, timed.end) == remedy.impact) {
+                remedy.scenario = (*plan)->scenario.text;
+                continue;
+            }
+        }
+        if (whole && end > timed.end) {
+            if (const auto made = rerun(*whole, *cluster, 0, Faults::Kept, progress)) {
+                remedy.scenario = made->scenario;
+            }
+        }
+    }
+}
+
+} // namespace
+
+Result<Remedies> findRemedies(const session::RunSoFar& run, const incidents::Incident& incident,
+                              const Progress& progress,
+                              const std::function<void(const Remedies&)>& grown)
+{
+    const auto range = measuredRangeOf(run.trace(), incident);
+    try {
+        // A slower failover would lose the same writes just after the run's end.
+        const auto harm = leadingHarmOf(incident);
+        const auto end = range.to + incidents::settlingTime;
+        const auto timed = timedRunOf(run, isInconsistency(harm) ? end : std::min(run.end, end),
+                                      {.cancelled = progress.cancelled});
+        if (!timed) {
+            return timed.error();
+        }
+        const Remedies begun{.harm = harm,
+                             .range = range,
+                             .isShortened = range != incident.range,
+                             .leftOut = timed->leftOut};
+        auto found = RemedySearch(*timed, begun, incident, progress).search(grown);
+        completeScenarios(found, run, *timed, {.cancelled = progress.cancelled});
+        return found;
+    } catch (const Error& error) {
+        return error;
+    } catch (const std::bad_alloc&) {
+        return fail(outOfMemory);
+    } catch (const std::exception& error) {
+        return fail(error.what());
+    }
+}
+
+} // namespace lightcone::experiment

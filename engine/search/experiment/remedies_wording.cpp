@@ -1,0 +1,168 @@
+#include "engine/search/experiment/remedies.h"
+
+namespace lightcone::experiment {
+namespace {
+
+using incidents::Column;
+
+std::string harmLabel(Column column, const Language& say)
+{
+    const std::array labels{say("lost writes"), say("outage"),        say("errors"),
+                            say("stale reads"), say("slow requests"), say("waiting requests")};
+    return labels.at(static_cast<std::size_t>(column));
+}
+
+std::string harmText(double figure, Column column, const Language& say)
+{
+    return figureText(figure, column == Column::Outage ? measure::Unit::Time : measure::Unit::Count,
+                      say);
+}
+
+std::string harmText(const Remedy& remedy, Column column, const Language& say)
+{
+    const auto figure = remedy.impact.of(column);
+    return column == Column::Outage ? harmText(static_cast<double>(figure), column, say)
+                                    : std::to_string(figure);
+}
+
+std::string variableLabel(const Variable& variable, const Language& say)
+{
+    return variable.card.words.empty() ? variable.card.name : say(variable.card.words);
+}
+
+std::string remedyLabel(const Remedy& remedy, const Language& say)
+{
+    return say("{a} {b} instead of {c}",
+               {variableLabel(remedy.variable, say), valueText(remedy.value, say),
+                valueText(remedy.variable.own, say)});
+}
+
+std::string remediesAnswer(const Remedies& found, const Language& say)
+{
+    if (!found.isDone) {
+        return found.ranked.empty() ? say("Trying other settings…")
+                                    : say("Confirming the best on fresh seeds…");
+    }
+    if (const auto* winner = found.winner()) {
+        const std::vector figures{remedyLabel(*winner, say), harmLabel(found.harm, say),
+                                  harmText(found.baseline, found.harm, say),
+                                  harmText(*winner, found.harm, say)};
+        return 2 * winner->impact.of(found.harm) > found.baseline.impact.of(found.harm)
+            ? say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm a gain, but most of the "
+                  "harm remains.",
+                  figures)
+            : say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm that it helps.",
+                  figures);
+    }
+    if (found.baseline.impact.of(found.harm) == 0) {
+        return say("The repeated run has no such harm, so no setting was tried.");
+    }
+    return !found.ranked.empty() ? say("None of these is shown to help: the gains may be chance.")
+        : found.rejected.empty() ? say("None of these helps.")
+                                 : say("None of these helps without doing other harm.");
+}
+
+RemediesText::Row remedyRow(const Remedies& found, const Remedy& remedy, const Language& say)
+{
+    const bool isBaseline = &remedy == &found.baseline;
+    RemediesText::Row row{isBaseline ? say("unchanged") : remedyLabel(remedy, say),
+                          say(remedy.variable.text)};
+    std::vector<std::string> worse;
+    for (const auto column : incidents::allColumns) {
+        if (column != Column::Successes
+            && remedy.impact.of(column) > found.baseline.impact.of(column)) {
+            worse.push_back(say("{a} {b} instead of {c}",
+                                {harmLabel(column, say), harmText(remedy, column, say),
+                                 harmText(found.baseline, column, say)}));
+        }
+    }
+    row.caveat = worse.empty() ? "" : say("But in this run: {a}.", {listText(worse, say)});
+    const std::vector counts{std::to_string(remedy.wins), std::to_string(remedy.losses)};
+    row.cells = {harmText(remedy, found.harm, say),
+                 found.freshSeeds == 0 ? "" : harmText(remedy.meanHarm, found.harm, say),
+                 found.freshSeeds == 0 || isBaseline ? ""
+                     : remedy.isConfirmed
+                     ? say("{a} better, {b} worse", counts)
+                     : say("{a} better, {b} worse: too few to be sure", counts)};
+    for (std::size_t i = 0; i < costMeasures.size(); ++i) {
+        const auto& cost = remedy.costs[i];
+        row.cells.push_back(
+            cost ? figureText(*cost, measure::definitionOf(costMeasures[i]).unit, say) : "");
+    }
+    return row;
+}
+
+std::vector<std::string> remediesRemarks(const Remedies& found, const Language& say)
+{
+    using Drawback = Remedy::Drawback;
+    std::vector<std::string> remarks;
+    for (const auto& [drawback, reason] :
+         {std::pair(Drawback::BrokenChecks, say("Ruled out for breaking a check")),
+          std::pair(Drawback::LostWrites, say("Ruled out for losing writes")),
+          std::pair(Drawback::StaleReads, say("Ruled out for stale reads")),
+          std::pair(Drawback::Unserved, say("Ruled out for serving fewer requests"))}) {
+        std::vector<std::string> labels;
+        for (const auto& each : found.rejected) {
+            if (each.drawback == drawback) {
+                labels.push_back(variableLabel(each.variable, say) + " "
+                                 + valueText(each.value, say));
+            }
+        }
+        if (!labels.empty()) {
+            remarks.push_back(say("{a}: {b}.", {reason, listText(labels, say)}));
+        }
+    }
+    const auto namesOf = [&](const std::vector<Variable>& variables) {
+        std::string names;
+        for (const auto& each : variables) {
+            names += (names.empty() ? "" : " · ") + variableLabel(each, say);
+        }
+        return names;
+    };
+    if (!found.tried.empty()) {
+        remarks.push_back(say("Tried, one at a time: {a}.", {namesOf(found.tried)}));
+    }
+    if (found.withoutEffect > 0) {
+        remarks.push_back(say("Settings that made no difference to this run: {a}.",
+                              {std::to_string(found.withoutEffect)}));
+    }
+    if (!found.untried.empty()) {
+        remarks.push_back(
+            say("The run cannot be repeated with other values of: {a}.", {namesOf(found.untried)}));
+    }
+    if (!found.leftOut.empty()) {
+        remarks.push_back(say("Not transferable to other runs, and left out: {a}.",
+                              {listText(found.leftOut, say)}));
+    }
+    if (found.isShortened) {
+        remarks.push_back(say("The incident is long, so only its beginning is measured."));
+    }
+    remarks.push_back(
+        say("Each fault keeps its time. It hits the same node, or one with the same role."));
+    return remarks;
+}
+
+} // namespace
+
+RemediesText remediesText(const Remedies& found, const Language& say)
+{
+    const auto timeText = [&](Instant at) {
+        return figureText(static_cast<double>((at - Instant()).count()), measure::Unit::Time, say);
+    };
+    RemediesText text{
+        remediesAnswer(found, say),
+        say("{a} between {b} and {c}",
+            {harmLabel(found.harm, say), timeText(found.range.from), timeText(found.range.to)}),
+        say("without faults"),
+        {say("this run"), say("mean of fresh seeds"),
+         found.freshSeeds == 0 ? "" : say("of {a} fresh seeds", {std::to_string(found.freshSeeds)}),
+         say("median latency"), say("p99 latency"), say("errors"), say("messages per request")},
+        {remedyRow(found, found.baseline, say)},
+        remediesRemarks(found, say)};
+    for (const auto& remedy : found.ranked) {
+        text.rows.push_back(remedyRow(found, remedy, say));
+    }
+    return text;
+}
+
+} // namespace lightcone::experiment

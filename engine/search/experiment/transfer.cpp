@@ -1,0 +1,606 @@
+#include "engine/search/experiment/transfer.h"
+
+#include "engine/faults/actions/stored_act.h"
+#include "engine/scenario/parser/named_nodes.h"
+#include "engine/scenario/parser/new_run.h"
+#include "engine/session/runner/simulation.h"
+#include "engine/session/saving/realign.h"
+#include "engine/session/saving/saved_marks.h"
+
+#include <fmt/format.h>
+#include <numeric>
+#include <set>
+
+namespace lightcone::experiment {
+namespace {
+
+using namespace std::chrono_literals;
+using acts::Verb;
+using scenario::When;
+using LineIs = script::LineState::Is;
+
+When atTime(Instant at)
+{
+    return {When::Kind::At, at.time_since_epoch()};
+}
+
+/// Another run has other messages under way, and other timers.
+bool isTransferable(const acts::Act& act)
+{
+    return !std::holds_alternative<acts::MessageAction>(act)
+        && !std::holds_alternative<acts::Fire>(act) && !std::holds_alternative<acts::Reseed>(act);
+}
+
+/// nullptr unless the nodes are equals, whose roles change hands.
+const describe::FieldShape* roleFieldOf(const node::Card& card)
+{
+    const auto index = card.state->fieldWith(describe::Facet::Role);
+    return index && card.layout == node::Layout::Ring ? &card.state->fields[*index] : nullptr;
+}
+
+bool isSoleRole(const std::map<NodeId, std::string>& roles, const std::string& role)
+{
+    return std::ranges::count_if(roles, [&](const auto& each) { return each.second == role; }) == 1;
+}
+
+std::optional<std::string> soleRoleIn(const session::Runner& run)
+{
+    const auto roles = changingRoles(run);
+    const auto sole = std::ranges::find_if(
+        roles, [&](const auto& each) { return isSoleRole(roles, each.second); });
+    return sole == roles.end() ? std::nullopt : std::optional(sole->second);
+}
+
+scenario::Until untilRole(const describe::FieldShape& field, const std::string& role,
+                          Duration within)
+{
+    return {acts::SourceText{fmt::format("any(up and {} == {})", field.name, role)}, within};
+}
+
+/// A scenario that has run to the end of its lines and of its clicks.
+class PastRun
+{
+public:
+    static Result<PastRun> of(const std::string& text, const Progress& progress)
+    {
+        auto parsed = scenario::parseScenario(text);
+        const auto saved =
+            parsed ? session::realigned(scenario::prepare(std::move(*parsed))) : parsed.error();
+        if (!saved) {
+            return saved.error();
+        }
+        auto plan = std::make_shared<scenario::Plan>(**saved);
+        const auto end = plan->interventions.empty()
+            ? EventId()
+            : plan->interventions.back().line.when.value_or(When()).event;
+        std::erase_if(plan->interventions, [](const auto& each) {
+            return std::holds_alternative<scenario::Stop>(each.line.statement);
+        });
+        session::Simulation simulation(plan);
+        const auto& run = simulation.run();
+        const auto goesOn = [&] {
+            return !run.over() || run.interventionsDone() < plan->interventions.size()
+                || (run.last() < session::lastMarkedEvent
+                    && (run.last() < end || run.now() < Instant(1s)));
+        };
+        while (goesOn() && simulation.advance()) {
+            if (progress.cancelled() || (run.last() > session::lastMarkedEvent && goesOn())) {
+                return fail("this run is too long to be repeated many times");
+            }
+        }
+        PastRun past;
+        past.m_view = simulation.view();
+        past.m_end = std::make_unique<session::Runner>(run);
+        return past;
+    }
+
+    [[nodiscard]] const session::Runner& end() const { return *m_end; }
+    [[nodiscard]] const trace::Trace& events() const { return *m_view.trace; }
+    [[nodiscard]] Instant timeOf(EventId id) const { return id ? events()[id].at : Instant(); }
+
+    /// Ask in rising order.
+    const session::Runner& before(EventId id)
+    {
+        m_moment = m_view.runAt(EventId(id.value - 1), std::move(m_moment));
+        return *m_moment;
+    }
+
+private:
+    session::SimulationView m_view;
+    std::unique_ptr<session::Runner> m_end;
+    std::unique_ptr<session::Runner> m_moment;
+};
+
+std::map<EventId, acts::Act> actsAfter(const trace::Trace& events, EventId after)
+{
+    std::map<EventId, acts::Act> all;
+    trace::forEach(events, EventId(after.value + 1), EventId(events.size()),
+                   [&](EventId id, const trace::Event& event) {
+                       if (auto act = event.kind == trace::Kind::Act ? acts::writtenActOf(event)
+                                                                     : std::nullopt) {
+                           all.emplace(id, std::move(*act));
+                       }
+                   });
+    return all;
+}
+
+/// So many seeds that an experiment on this run takes seconds.
+std::size_t seedsFor(double events)
+{
+    return 10 * static_cast<std::size_t>(std::clamp(3e5 / (events + 1), 3.0, 20.0));
+}
+
+class Transfer
+{
+public:
+    explicit Transfer(PastRun& past)
+        : m_past(past)
+        , m_plan(past.end().plan())
+        , m_acts(actsAfter(past.events(), {}))
+    {
+        m_design.cluster = m_plan.scenario.cluster;
+    }
+
+    Design design() &&
+    {
+        m_keepsNames = std::ranges::any_of(m_plan.lines, [](const auto& each) {
+            return formOf<acts::Fire>(each.line) != nullptr;
+        });
+        keepScript();
+        m_keepsNames = false;
+        while (!m_acts.empty()) {
+            const auto id = m_acts.begin()->first;
+            m_design.isDelayed = m_design.isDelayed || isEarlyFault(id);
+            takeAct(atTime(m_past.timeOf(id) + (m_design.isDelayed ? 2s : 0s)));
+        }
+        addEnd(provideLoad() || m_past.end().world().hasLoad());
+        awaitStart();
+        const auto seconds = [](Instant at) {
+            return std::chrono::duration<double>(at - Instant()).count();
+        };
+        m_design.seeds = seedsFor(static_cast<double>(m_past.events().size()) * seconds(m_reached)
+                                  / std::max(seconds(m_past.end().now()), 1.0));
+        return std::move(m_design);
+    }
+
+private:
+    struct Alias
+    {
+        std::string name{};
+        std::string role{};
+        bool isHarmed = false; ///< by a fault that is not mended yet
+    };
+
+    void add(scenario::Statement statement, std::optional<When> when = {})
+    {
+        m_design.lines.push_back({{.when = when, .statement = std::move(statement)}});
+    }
+
+    /// A run plays slowly, so people crash its leader before a slower case would have one.
+    bool isEarlyFault(EventId id)
+    {
+        if (m_hasFault || m_past.timeOf(id) >= Instant(2s)
+            || !isFault(m_plan.about, m_past.events()[id])) {
+            return false;
+        }
+        const auto roles = changingRoles(m_past.before(id));
+        const auto calm = PastRun::of(toText(m_design.cluster) + "\nrun 2s", {});
+        return calm && !roles.empty() && roles == changingRoles(calm->end());
+    }
+
+    /// Up to the first click, the lines wait for what they waited for.
+    void keepScript()
+    {
+        const auto click = m_plan.interventions.empty()
+            ? m_past.end().last()
+            : m_plan.interventions.front().line.when.value_or(When()).event;
+        for (std::size_t i = 0; i < m_plan.lines.size(); ++i) {
+            const auto& line = m_plan.lines[i].line;
+            const auto& state = m_past.end().lines()[i];
+            const bool isAct = std::holds_alternative<acts::Act>(line.statement);
+            const bool waits = std::holds_alternative<scenario::Until>(line.statement)
+                || std::holds_alternative<scenario::RunFor>(line.statement);
+            if (state.is == LineIs::Ahead || ((isAct || waits) && state.at > click)
+                || (isAct && state.is == LineIs::Failed)) {
+                return;
+            }
+            if (line.length) {
+                // Its end falls among the later lines, so all further acts keep their times.
+                takeAct(line.when);
+                return;
+            }
+            if (isAct) {
+                takeAct(line.when);
+            } else if (waits) {
+                keepWait(line, m_past.timeOf(state.at));
+            } else if (line.when && state.at <= click) {
+                add(scenario::RunFor{1ns}, line.when);
+            } else if (line.when && !m_plan.interventions.empty()) {
+                return;
+            }
+        }
+    }
+
+    void keepWait(scenario::Line line, Instant ended)
+    {
+        const auto took = std::max<Duration>(ended - std::exchange(m_reached, ended), 1ns);
+        if (auto* until = std::get_if<scenario::Until>(&line.statement)) {
+            until->within = std::chrono::ceil<std::chrono::seconds>(4 * took + 3s);
+            const auto isNamed = [&](const node::Member& member) {
+                return until->query && until->query->text.find(member.name) != std::string::npos;
+            };
+            // The `let` lines are not kept.
+            const bool needsLet = until->query
+                && !query::Query::parse(until->query->text,
+                                        query::Context::of(m_plan.about, query::Scope::Both));
+            if (needsLet
+                || (!m_keepsNames && !changingRoles(m_past.end()).empty()
+                    && std::ranges::any_of(m_plan.about.members, isNamed))) {
+                line.statement = scenario::RunFor{took};
+                m_lostWait = true;
+            }
+        }
+        add(line.statement, line.when);
+    }
+
+    void takeAct(std::optional<When> when)
+    {
+        const auto id = m_acts.begin()->first;
+        auto act = std::move(m_acts.extract(id).mapped());
+        m_reached = m_past.timeOf(id);
+        if (!isTransferable(act) && !(m_keepsNames && std::holds_alternative<acts::Fire>(act))) {
+            m_design.leftOut.push_back(acts::toText(act));
+            return;
+        }
+        const bool isTraffic = !isFault(m_plan.about, m_past.events()[id]);
+        m_hasFault = m_hasFault || !isTraffic;
+        if (auto* partition = std::get_if<acts::Partition>(&act)) {
+            leaveLargestGroupUnnamed(*partition, m_plan.about);
+        }
+        const auto first = m_design.lines.size();
+        const auto references = scenario::referencesIn(act);
+        for (auto* who : references) {
+            if (auto* alias = aliasOf(*who, mends(act), m_past.before(id))) {
+                *who = {{alias->name}};
+                alias->isHarmed = isTraffic ? alias->isHarmed : !mends(act);
+            }
+        }
+        for (auto& each : m_aliases) {
+            each.second.isHarmed = each.second.isHarmed && !(mends(act) && references.empty());
+        }
+        add(act);
+        m_design.lines[first].line.when = when;
+    }
+
+    /// Adds a `let` line if the node needs a new name. nullptr: the reference can stay.
+    Alias* aliasOf(const acts::NodeReference& who, bool isMended, const session::Runner& run)
+    {
+        const bool isName = !who.query && m_plan.about.names().find(who.words.text);
+        const auto hit = scenario::nodeOf(who, {&m_plan, &run.cluster()});
+        if (!hit || m_keepsNames || (isMended && !isName)) {
+            return nullptr;
+        }
+        const auto roles = changingRoles(run);
+        const auto role = roles.contains(*hit) ? roles.at(*hit) : "";
+        const auto known = m_aliases.find(*hit);
+        if (isName && known != m_aliases.end()
+            && (isMended || role.empty()
+                || (known->second.isHarmed && known->second.role == role))) {
+            return &known->second;
+        }
+        if (role.empty()) {
+            return nullptr;
+        }
+        scenario::Let let{{fmt::format("{}_{}", role, ++m_named[role])},
+                          isName ? acts::NodeReference{{role}} : who};
+        for (const auto& [id, alias] : m_aliases) {
+            if (isName && alias.isHarmed && id != *hit && !isSoleRole(roles, role)) {
+                let.except.push_back({{alias.name}});
+            }
+        }
+        if (const auto* field = roleFieldOf(m_plan.about.card); m_lostWait && field != nullptr) {
+            add(untilRole(*field, role, 3s));
+        }
+        add(let);
+        return &(m_aliases[*hit] = {let.name.text, role});
+    }
+
+    /// Adds a load if there is none, and says whether it did. An open load gets its clients.
+    bool provideLoad()
+    {
+        auto& lines = m_design.lines;
+        const auto proposal = scenario::proposalFor(m_design.cluster);
+        const auto usual = scenario::readAct(m_plan, proposal.loadLine(proposal.rate));
+        const bool adds = usual && std::ranges::none_of(lines, [](const RunLine& each) {
+                              return formOf<acts::Load>(each.line) != nullptr;
+                          });
+        if (adds) {
+            lines.insert(lines.begin(), RunLine{usual->line});
+        }
+        auto clients = m_plan.settings.clients;
+        for (const auto& each : lines) {
+            if (const auto* load = formOf<acts::Load>(each.line);
+                load != nullptr && valueOf(load->settings, "loop") == "open") {
+                clients = std::max(clients, clientsFor(*load));
+            }
+        }
+        // Without the setting, prepare() can still add clients for a load that it opens.
+        if (clients > m_plan.settings.clients) {
+            assign(m_design.cluster.settings, "clients", std::to_string(clients));
+        }
+        return adds;
+    }
+
+    /// The first election is no outage, so the load waits for it. Faults keep their times.
+    void awaitStart()
+    {
+        auto& lines = m_design.lines;
+        const auto* field = roleFieldOf(m_plan.about.card);
+        const auto next = std::ranges::find_if(lines, [](const RunLine& each) {
+            return formOf<acts::Load>(each.line) == nullptr
+                && formOf<acts::Request>(each.line) == nullptr;
+        });
+        if (field == nullptr || next == lines.begin() || next == lines.end()) {
+            return;
+        }
+        const auto timeAfter = [](Duration before, const RunLine& each) {
+            const auto when = each.line.when.value_or(When());
+            return when.kind == When::Kind::After ? before + when.time
+                                                  : std::max(before, when.time);
+        };
+        const auto* run = std::get_if<scenario::RunFor>(&next->line.statement);
+        const Duration due = std::accumulate(lines.begin(), next + 1, Duration(), timeAfter)
+            + (run != nullptr ? run->time : Duration());
+        const Duration patience = due - timeAfter({}, lines.front());
+        if (patience < 1s) {
+            return;
+        }
+        const auto calm = PastRun::of(
+            toText(m_design.cluster) + "\nrun " + toScenarioText(std::min<Duration>(due, 4s)), {});
+        const auto role = calm ? soleRoleIn(calm->end()) : std::nullopt;
+        if (!role) {
+            return;
+        }
+        next->line.when = atTime(Instant(due));
+        if (run != nullptr) {
+            next->line.statement = scenario::RunFor{1ns};
+        }
+        const auto when = std::exchange(lines.front().line.when, std::nullopt);
+        lines.insert(lines.begin(),
+                     RunLine{{.when = when, .statement = untilRole(*field, *role, patience)}});
+    }
+
+    /// Leaves time to recover from the last fault. A run without one gets a proposal.
+    void addEnd(bool hasLoad)
+    {
+        const auto runFor = [this](Duration time) {
+            add(scenario::RunFor{time});
+            m_reached += time;
+        };
+        if (m_hasFault || !hasLoad) {
+            runFor(std::clamp(
+                std::chrono::ceil<std::chrono::seconds>(m_past.end().now() - m_reached), 4s, 30s));
+            return;
+        }
+        const auto& members = m_plan.about.members;
+        const auto worker = std::ranges::find(members, members.back().role, &node::Member::role);
+        runFor(4s);
+        add(acts::Act(
+            acts::NodeAction{Verb::Crash, {{soleRoleIn(m_past.end()).value_or(worker->name)}}}));
+        m_design.lines.back().isProposed = true;
+        runFor(4s);
+    }
+
+    PastRun& m_past;
+    const scenario::Plan& m_plan;
+    std::map<EventId, acts::Act> m_acts; ///< that are left
+    Design m_design;
+    std::map<NodeId, Alias> m_aliases;
+    std::map<std::string, int> m_named; ///< how many names each role has given
+    Instant m_reached; ///< by the lines so far
+    bool m_hasFault = false;
+    bool m_keepsNames = false; ///< in a script that fires timers, and so chooses who leads
+    bool m_lostWait = false; ///< a wait for a certain node has become a time
+};
+
+/// The lines that repeat a run up to the moment before that act, and reseed it there.
+std::vector<RunLine> linesUpTo(PastRun& past, EventId act)
+{
+    const auto& run = past.before(act);
+    const EventId fork(act.value - 1);
+    std::vector<RunLine> lines;
+    for (std::size_t i = 0; i < run.lines().size() && run.lines()[i].is != LineIs::Ahead; ++i) {
+        const auto& line = run.plan().lines[i].line;
+        const bool isOver = run.lines()[i].is != LineIs::Waiting
+            || std::holds_alternative<scenario::Expect>(line.statement);
+        if (isOver && !std::holds_alternative<scenario::Stop>(line.statement)) {
+            lines.push_back({line});
+            if (!run.lines()[i].decidedAt) {
+                lines.back().line.length.reset(); // its end is one of the later acts
+            }
+        }
+    }
+    for (const auto& each : run.plan().interventions) {
+        if (each.line.when && each.line.when->event < fork) {
+            lines.push_back({each.line});
+        }
+    }
+    lines.push_back({{.when = When{When::Kind::Event, past.timeOf(act) - past.timeOf(fork), fork},
+                      .statement = acts::Act(acts::Reseed{1})}});
+    return lines;
+}
+
+/// As in the single what-if, a later act hits the nodes that it has hit.
+acts::Act withNamesOf(acts::Act act, const session::Runner& run)
+{
+    for (auto* who : scenario::referencesIn(act)) {
+        if (const auto hit = scenario::nodeOf(*who, {&run.plan(), &run.cluster()}); hit
+            && acts::verbOf(act) != Verb::Restart && acts::verbOf(act) != Verb::Resume
+            && acts::verbOf(act) != Verb::Start) {
+            *who = {{run.plan().about.nameOf(*hit)}};
+        }
+    }
+    return act;
+}
+
+/// The gravest harm in which the first few seeds differ.
+std::string tellingMeasure(Design design, const Progress& progress)
+{
+    design.seeds = 3;
+    for (const auto* name : {"lostWrites", "staleReads", "unavailable", "failed", "p99"}) {
+        design.measure.name = name;
+        Samples samples;
+        const auto tried = prepare(design);
+        if (!tried || !runMissing(*tried, samples, {}, progress)) {
+            continue;
+        }
+        for (std::size_t run = 0; run < samples.size(); run += 2) {
+            if (samples[run].figure != samples[run + 1].figure) {
+                return name;
+            }
+        }
+    }
+    return "unavailable";
+}
+
+} // namespace
+
+std::map<NodeId, std::string> changingRoles(const session::Runner& run)
+{
+    const auto& about = run.plan().about;
+    const auto* field = roleFieldOf(about.card);
+    const auto& nodes = run.cluster();
+    std::map<NodeId, std::string> roles;
+    std::set<std::string> different;
+    for (std::size_t i = 0; field != nullptr && i < nodes.size(); ++i) {
+        const auto& role = nodes.field(i, field->name);
+        if (role.exists() && nodes.life(i) != trace::Life::Crashed
+            && role.name() != about.members[i].role) {
+            different.insert(roles[nodes.id(i)] = role.name());
+        }
+    }
+    return different.size() > 1 ? roles : std::map<NodeId, std::string>();
+}
+
+void leaveLargestGroupUnnamed(acts::Partition& partition, const trace::About& about)
+{
+    const auto isMember = [&](const acts::NodeReference& who) {
+        return std::ranges::count(about.members, who.words.text, &node::Member::name) > 0;
+    };
+    auto& groups = partition.groups;
+    std::ptrdiff_t named = 0;
+    for (const auto& group : groups) {
+        named += std::ranges::count_if(group, isMember);
+    }
+    const auto largest = std::ranges::max_element(groups, {}, std::ranges::size);
+    if (groups.size() > 1 && named == std::ssize(about.members)
+        && std::ranges::all_of(*largest, isMember)) {
+        groups.erase(largest);
+    }
+}
+
+Result<Design> designOfRun(const std::string& scenario, const Progress& progress)
+{
+    auto past = PastRun::of(scenario, progress);
+    return past ? Result<Design>(Transfer(*past).design()) : past.error();
+}
+
+Result<Design> designOfFork(const std::string& scenario, const session::WhatIf& whatIf,
+                            const Progress& progress)
+{
+    auto past = PastRun::of(scenario, progress);
+    const EventId omitted(whatIf.fork.value + 1);
+    if (!past || omitted > past->end().last()) {
+        return past ? fail("the run no longer has this act") : past.error();
+    }
+    const auto forkAt = past->timeOf(omitted);
+    Design design{.cluster = past->end().plan().scenario.cluster,
+                  .lines = linesUpTo(*past, omitted),
+                  .variations = {{"act", {"with", "without"}}},
+                  .seeds = seedsFor(static_cast<double>(whatIf.run.last().value) / 2),
+                  .from = forkAt - Instant()};
+    // Its message is still under way, so this one act can be of any kind.
+    design.lines.push_back(
+        {{.when = When{When::Kind::Event, {}, omitted}, .statement = whatIf.omitted},
+         Setting{"act", "with"}});
+    std::multimap<Instant, RunLine> later;
+    const auto add = [&](const acts::Act& act, Instant at, const char* value) {
+        const scenario::Line line{.when = atTime(std::max(at, forkAt + 1ns)), .statement = act};
+        const auto [first, last] = later.equal_range(at);
+        const auto twin = std::find_if(first, last, [&](const auto& each) {
+            return each.second.line == line && each.second.only && each.second.only->value != value;
+        });
+        if (twin != last) {
+            twin->second.only.reset();
+        } else if (isTransferable(act)) {
+            later.emplace(at, RunLine{line, Setting{"act", value}});
+        }
+    };
+    for (const auto& [id, act] : actsAfter(past->events(), omitted)) {
+        if (past->timeOf(id) > whatIf.run.end) {
+            break;
+        }
+        add(withNamesOf(act, past->before(id)), past->timeOf(id), "with");
+        if (!isTransferable(act)) {
+            design.leftOut.push_back(acts::toText(act));
+        }
+    }
+    for (const auto& [id, act] : actsAfter(whatIf.run.trace(), whatIf.fork)) {
+        add(act, whatIf.run.trace()[id].at, "without");
+    }
+    for (const auto& each : later) {
+        design.lines.push_back(each.second);
+    }
+    design.lines.push_back(
+        {{.when = atTime(std::max(whatIf.run.end, forkAt + 1s)), .statement = scenario::Stop{}}});
+    design.measure.name = tellingMeasure(design, progress);
+    return design;
+}
+
+Result<Design> readDesign(const std::string& text, const std::string& file,
+                          const Progress& progress)
+{
+    auto design = parseDesign(text, file);
+    if (!design) {
+        return design;
+    }
+    // Clicks before a fork are part of the past that all runs share.
+    auto& lines = design->lines;
+    const auto click = std::find_if(lines.rbegin(), lines.rend(), [](const RunLine& each) {
+        return isAtEvent(each.line) && !each.only;
+    });
+    if (click == lines.rend() || formOf<acts::Reseed>(click->line) != nullptr) {
+        return design;
+    }
+    if (std::ranges::any_of(lines, [](const RunLine& each) { return each.only.has_value(); })) {
+        return Error{"other runs have other events: expected a time, as in: at 2s", file,
+                     click->line.place.line, 1};
+    }
+    const auto transferred = designOfRun(text, progress);
+    if (!transferred) {
+        auto error = transferred.error();
+        error.file = file;
+        return error;
+    }
+    design->cluster = transferred->cluster;
+    design->lines = transferred->lines;
+    design->isDelayed = transferred->isDelayed;
+    design->leftOut = transferred->leftOut;
+    return design;
+}
+
+std::vector<std::string> targetsOf(const scenario::Plan& cluster)
+{
+    std::vector<std::string> targets;
+    if (const auto* field = roleFieldOf(cluster.about.card)) {
+        for (const auto& role : field->shape->enumerators) {
+            targets.push_back(role.name);
+        }
+    }
+    for (const auto& member : cluster.about.members) {
+        targets.push_back(member.name);
+    }
+    return targets;
+}
+
+} // namespace lightcone::experiment

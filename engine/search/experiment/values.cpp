@@ -1,0 +1,91 @@
+#include "engine/search/experiment/values.h"
+
+#include "engine/trace/parsed_number.h"
+
+#include <fmt/format.h>
+
+namespace lightcone::experiment {
+namespace {
+
+Result<void> spellOutRanges(Variation& variation, const std::function<bool(std::string)>& isValue)
+{
+    std::vector<std::string> all;
+    for (const auto& value : variation.values) {
+        const auto dots = std::min(value.find(".."), value.size());
+        const auto first = trace::parsedNumber<std::uint32_t>(value.substr(0, dots));
+        const auto last =
+            trace::parsedNumber<std::uint32_t>(value.substr(std::min(dots + 2, value.size())));
+        if (!first || !last || isValue(value)) {
+            all.push_back(value);
+            continue;
+        }
+        if (*first > *last || *last - *first >= mostCases) {
+            return fail(fmt::format("expected a rising range of at most {} numbers, found '{}'",
+                                    mostCases, value));
+        }
+        for (std::uint64_t number = *first; number <= *last; ++number) {
+            all.push_back(std::to_string(number));
+        }
+    }
+    variation.values = std::move(all);
+    return {};
+}
+
+/// Unlike a unit of time, % cannot simply be shared: 0.5 is a chance too.
+Result<void> sharePercent(Variation& variation, const std::function<bool(std::string)>& isValue)
+{
+    std::vector<std::string> bare;
+    std::vector<std::string> shared;
+    std::vector<double> asWritten;
+    std::vector<double> asPercent;
+    for (const auto& value : variation.values) {
+        const bool hasSign = value.ends_with('%');
+        const auto number =
+            trace::parsedNumber<double>(value.substr(0, value.size() - (hasSign ? 1 : 0)));
+        if (!number) {
+            return {};
+        }
+        if (!hasSign && *number != 0) {
+            bare.push_back(value);
+        }
+        shared.push_back(hasSign ? value : value + "%");
+        asWritten.push_back(hasSign ? *number : *number * 100);
+        asPercent.push_back(*number);
+    }
+    if (bare.empty() || std::ranges::none_of(variation.values, [](const std::string& each) {
+            return each.ends_with('%');
+        })) {
+        return {};
+    }
+    if (!std::ranges::all_of(bare, isValue)) {
+        variation.values = std::move(shared);
+    } else if (std::ranges::is_sorted(asPercent) && !std::ranges::is_sorted(asWritten)) {
+        return fail(fmt::format("'{0}' may mean {0}% or {1:g}%: expected % after each value, as in "
+                                "'{2}={3}', or after none",
+                                bare.front(), 100 * *trace::parsedNumber<double>(bare.front()),
+                                variation.key, valuesText(shared)));
+    } else {
+        variation.withoutPercent = bare.front();
+    }
+    return {};
+}
+
+} // namespace
+
+Result<void> spellOutValues(Variation& variation, const Variable& variable,
+                            const scenario::Plan& cluster)
+{
+    // The values of a load are checked later. None of them is a range.
+    const bool isChecked =
+        variable.of == Variable::Of::Protocol || variable.of == Variable::Of::World;
+    const auto isValue = [&](const std::string& value) {
+        return isChecked && canonicalValue(variable, value, cluster).has_value();
+    };
+    if (variable.of == Variable::Of::Lines) {
+        return {};
+    }
+    const auto done = spellOutRanges(variation, isValue);
+    return done && isChecked ? sharePercent(variation, isValue) : done;
+}
+
+} // namespace lightcone::experiment

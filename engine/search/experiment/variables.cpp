@@ -1,0 +1,353 @@
+#include "engine/search/experiment/variables.h"
+
+#include "engine/faults/actions/regions.h"
+#include "engine/node/parameters.h"
+#include "engine/scenario/parser/new_run.h"
+#include "engine/scenario/parser/workload.h"
+#include "engine/trace/card_scope.h"
+
+#include <cmath>
+#include <fmt/format.h>
+#include <set>
+
+namespace lightcone::experiment {
+namespace {
+
+using describe::ShapeKind;
+using Texts = std::vector<std::string>;
+
+const std::vector<node::VariableCard>& commonVariables()
+{
+    static const std::vector<node::VariableCard> cards{
+        {"geography", "regions", "p90"},
+        {"latency", "network delay", "p50"},
+        {"loss", "lost messages", "p99"},
+        {"sync", "disk delay", "p50"},
+        {"load.rate", "requests per second", "p99"},
+        {"clientTimeout", "client's time-out", "unavailable"},
+    };
+    return cards;
+}
+
+std::string parameterText(const describe::Value& value)
+{
+    return value.kind() == ShapeKind::Text    ? value.asText()
+        : value.kind() == ShapeKind::Duration ? toScenarioText(value.asDuration())
+                                              : describe::toText(value);
+}
+
+/// Zero for what is neither a number nor a duration.
+double magnitudeOf(const describe::Value& value)
+{
+    const auto kind = value.kind();
+    return kind == ShapeKind::Duration ? static_cast<double>(value.asDuration().count())
+        : kind == ShapeKind::Int || kind == ShapeKind::UInt || kind == ShapeKind::Real
+        ? value.asReal()
+        : 0;
+}
+
+std::string magnitudeText(ShapeKind kind, double number)
+{
+    const auto whole = std::llround(std::clamp(number, -1e18, 1e18));
+    return kind == ShapeKind::Duration ? toScenarioText(Duration(whole))
+        : kind == ShapeKind::Real      ? fmt::format("{:g}", number)
+                                       : std::to_string(whole);
+}
+
+Texts magnitudesAround(ShapeKind kind, double own)
+{
+    std::set<double> numbers{own / 2, own, own * 2, own * 4};
+    if (kind == ShapeKind::Duration) {
+        numbers = own > 0 ? numbers : std::set<double>{0, 1e7, 5e7, 2e8};
+    } else if (kind != ShapeKind::Real && own <= 3) {
+        numbers = {own, 1, 2, 3, 5};
+    } else if (own == 0) {
+        numbers = {0, 0.1, 0.5};
+    }
+    Texts values;
+    for (const auto number : numbers) {
+        values.push_back(magnitudeText(kind, number));
+    }
+    return values;
+}
+
+Texts candidatesOfParameter(const describe::Value& own)
+{
+    Texts values;
+    for (const auto& each : own.shape()->enumerators) {
+        values.push_back(each.name);
+    }
+    return own.kind() == ShapeKind::Enum || own.kind() == ShapeKind::Text
+        ? values
+        : magnitudesAround(own.kind(), magnitudeOf(own));
+}
+
+Texts candidatesOf(const Variable& variable, const scenario::Plan& cluster)
+{
+    static const std::map<std::string, Texts> usual{
+        {"nodes", {"3", "5", "7"}},
+        {"latency", {"100us..500us", "1ms..5ms", "10ms..20ms", "30ms..40ms"}},
+        {"sync", {"200us", "2ms", "10ms"}},
+        {"loss", {"0", "1%", "5%", "10%"}},
+        {"duplicate", {"0", "5%", "20%"}},
+        {"reorder", {"0", "5%", "20%"}},
+        {"bandwidth", {"10kB/s", "100kB/s", "1MB/s"}},
+        {"nodeBandwidth", {"100kB/s", "1MB/s", "80MB/s"}},
+        {"cpuTime", {"10us", "100us", "1ms"}},
+        {"clients", {"1", "4", "16", "64"}},
+        {"load.keys", {"2", "5", "50", "1000"}},
+        {"load.distribution", {"uniform", "zipf 0.99", "hot 10% 90%"}},
+        {"load.arrivals", {"poisson", "even"}},
+        {"load.length", {"10", "1000", "10000"}},
+        {"load.seed", {"1", "2", "3"}},
+    };
+    const auto& name = variable.card.name;
+    if (const auto found = usual.find(name); found != usual.end()) {
+        return found->second;
+    }
+    if (variable.own == "true" || variable.own == "false") {
+        return {"true", "false"};
+    }
+    if (variable.of == Variable::Of::Protocol) {
+        return candidatesOfParameter(
+            *cluster.about.parameters.find(variable.card.parameters.front()));
+    }
+    if (const auto time = parseDuration(variable.own)) {
+        return magnitudesAround(ShapeKind::Duration, static_cast<double>(time->count()) / 2);
+    }
+    if (name == "load.rate") {
+        const auto rate = scenario::parseRate(variable.own);
+        return magnitudesAround(ShapeKind::Real, rate ? *rate : 100);
+    }
+    Texts values;
+    if (name == acts::geographySetting) {
+        for (const auto& each : acts::geographies) {
+            values.emplace_back(each.name);
+        }
+    }
+    return values;
+}
+
+std::vector<Variable> singleVariables(const Design& design, const scenario::Plan& cluster)
+{
+    std::vector<Variable> all;
+    std::set<std::string> known{"seed"};
+    const auto add = [&](Variable::Of of, const std::string& key, const std::string& text,
+                         const std::string& own) {
+        const auto name = of == Variable::Of::Load ? "load." + key : key;
+        if (known.insert(name).second) {
+            all.push_back({of, {name, "", "", {key}}, text, own});
+        }
+    };
+    for (const auto& each : cluster.about.card.parameters) {
+        add(Variable::Of::Protocol, each.name, each.text,
+            parameterText(*cluster.about.parameters.find(each.name)));
+        if (each.forOldSteps) {
+            all.back().isOffered = false;
+        }
+    }
+    for (const auto& each : sim::settingCards()) {
+        add(Variable::Of::World, each.name, each.text,
+            sim::settingText(cluster.settings, each.name));
+    }
+    for (const auto& each : design.lines) {
+        if (each.only) {
+            add(Variable::Of::Lines, each.only->key, "", "");
+        }
+        if (const auto* load = formOf<acts::Load>(each.line); load != nullptr && !load->stop) {
+            const auto rate = rateOf(*load);
+            add(Variable::Of::Load, "rate", "", rate ? fmt::format("{}/s", *rate) : "");
+            for (const auto* key : {"keys", "distribution", "mix", "arrivals", "length", "seed"}) {
+                add(Variable::Of::Load, key, "", valueOf(load->settings, key));
+            }
+        }
+    }
+    return all;
+}
+
+/// Several loads keep the ratio of their rates, and a faster one gets more clients.
+void applyToLoads(const Variable& variable, const std::string& value, std::uint32_t clients,
+                  Design& design)
+{
+    const auto& key = variable.card.parameters.front();
+    const auto own = scenario::parseRate(variable.own);
+    const auto wanted = scenario::parseRate(value);
+    const auto factor = key == "rate" && own && wanted ? *wanted / *own : 0;
+    for (auto& each : design.lines) {
+        if (auto* load = formOf<acts::Load>(each.line); load != nullptr && !load->stop) {
+            const auto rate = factor * rateOf(*load).value_or(0);
+            assign(load->settings, key, rate > 0 ? fmt::format("{:.10g}/s", rate) : value);
+        }
+    }
+    if (factor > 1 && std::ranges::count(design.variations, "clients", &Variation::key) == 0) {
+        assign(design.cluster.settings, "clients",
+               magnitudeText(ShapeKind::UInt, std::min(1000.0, clients * factor)));
+    }
+}
+
+bool hasFaults(const Design& design)
+{
+    return std::ranges::any_of(design.lines, [&](const RunLine& each) {
+        return std::holds_alternative<acts::Act>(each.line.statement)
+            && (!each.isProposed || design.takesProposal)
+            && formOf<acts::Load>(each.line) == nullptr
+            && formOf<acts::Request>(each.line) == nullptr
+            && formOf<acts::Reseed>(each.line) == nullptr;
+    });
+}
+
+bool tellsOfRegions(const std::string& key)
+{
+    return key == "regions" || key == "distances";
+}
+
+/// The cluster with the parameters that tell a protocol of its regions, as a new run has them.
+scenario::Cluster withRegionsTold(scenario::Cluster cluster)
+{
+    const auto tells = [](const Setting& each) { return tellsOfRegions(each.key); };
+    std::erase_if(cluster.settings, tells);
+    std::ranges::copy_if(scenario::proposalFor(cluster).parameters,
+                         std::back_inserter(cluster.settings), tells);
+    return cluster;
+}
+
+} // namespace
+
+std::optional<double> rateOf(const acts::Load& load)
+{
+    const auto text = valueOf(load.settings, "rate");
+    const auto rate = scenario::parseRate(
+        text.empty() && valueOf(load.settings, "think").empty() ? "100/s" : text);
+    return rate ? std::optional(*rate) : std::nullopt;
+}
+
+std::uint32_t clientsFor(const acts::Load& load)
+{
+    return static_cast<std::uint32_t>(std::lround(std::min(rateOf(load).value_or(0), 64.0)));
+}
+
+Result<scenario::PlanPtr> clusterOf(const Design& design)
+{
+    scenario::Scenario bare;
+    bare.file = design.file;
+    bare.cluster = design.cluster;
+    return scenario::prepare(std::move(bare));
+}
+
+std::vector<Variable> variablesOf(const Design& design, const scenario::Plan& cluster)
+{
+    auto singles = singleVariables(design, cluster);
+    const auto single = [&](const std::string& name) {
+        return std::ranges::find(singles, name,
+                                 [](const Variable& each) { return each.card.name; });
+    };
+    auto cards = cluster.about.card.variables;
+    cards.insert(cards.end(), commonVariables().begin(), commonVariables().end());
+    std::vector<Variable> all;
+    for (auto& card : cards) {
+        const auto first = single(card.parameters.empty() ? card.name : card.parameters.front());
+        if (first == singles.end() || !trace::CardScope(cluster.about, nullptr).holds(card.when)) {
+            continue;
+        }
+        card.parameters = card.parameters.empty() ? first->card.parameters : card.parameters;
+        // A fault hits few requests. Outages compare only clusters that are about equally fast.
+        if ((card.measure == "p50" || card.measure == "p90") && hasFaults(design)) {
+            card.measure = card.name == "nodes" ? "unavailable" : "p99";
+        }
+        all.push_back({first->of, card, first->text, first->own});
+        if (first->card.name == card.name) {
+            singles.erase(first);
+        }
+    }
+    all.insert(all.end(), singles.begin(), singles.end());
+    return all;
+}
+
+Result<std::string> canonicalValue(const Variable& variable, const std::string& value,
+                                   const scenario::Plan& cluster)
+{
+    const auto& key = variable.card.parameters.front();
+    auto text = value;
+    if (variable.of == Variable::Of::World) {
+        auto settings = cluster.settings;
+        if (const auto done = sim::assign(settings, key, value); !done) {
+            return done.error();
+        }
+        text = sim::settingText(settings, key);
+    } else if (variable.of == Variable::Of::Protocol) {
+        const auto parsed = node::parseParameter(cluster.about.card, key, value);
+        if (!parsed) {
+            return parsed.error();
+        }
+        text = parameterText(*parsed);
+    } else if (variable.of == Variable::Of::Load && key == "rate" && value != "max") {
+        const auto rate = scenario::parseRate(value);
+        if (!rate) {
+            return rate.error();
+        }
+        text = fmt::format("{}/s", *rate);
+    }
+    return {boost::system::in_place_value, std::move(text)};
+}
+
+void applyValue(const Variable& variable, const std::string& value, const scenario::Plan& cluster,
+                Design& design)
+{
+    std::erase_if(design.lines, [&](const RunLine& each) {
+        return each.only && each.only->key == variable.card.name && each.only->value != value;
+    });
+    const auto& keys = variable.card.parameters;
+    if (variable.of == Variable::Of::Load) {
+        applyToLoads(variable, value, cluster.settings.clients, design);
+    } else if (variable.of != Variable::Of::Lines) {
+        assign(design.cluster.settings, keys.front(), value);
+    }
+    const auto& written = cluster.scenario.cluster;
+    if (!valueOf(written.settings, "regions").empty()
+        && std::ranges::is_permutation(written.settings, withRegionsTold(written).settings)
+        && std::ranges::none_of(design.variations, tellsOfRegions, &Variation::key)) {
+        design.cluster = withRegionsTold(design.cluster);
+    }
+    if (variable.of != Variable::Of::Protocol) {
+        return;
+    }
+    const auto own = magnitudeOf(*cluster.about.parameters.find(keys.front()));
+    const auto wanted = node::parseParameter(cluster.about.card, keys.front(), value);
+    for (const auto& key : std::span(keys).subspan(1)) {
+        const auto* other = cluster.about.parameters.find(key);
+        if (other != nullptr && wanted && own > 0
+            && std::ranges::count(design.variations, key, &Variation::key) == 0) {
+            assign(design.cluster.settings, key,
+                   magnitudeText(other->kind(), magnitudeOf(*other) / own * magnitudeOf(*wanted)));
+        }
+    }
+}
+
+std::vector<std::string> proposedValues(const Variable& variable, const scenario::Plan& cluster)
+{
+    Texts values;
+    for (const auto& candidate : candidatesOf(variable, cluster)) {
+        const auto value = canonicalValue(variable, candidate, cluster);
+        if (!value || std::ranges::count(values, *value) > 0) {
+            continue;
+        }
+        Design tried{.cluster = cluster.scenario.cluster};
+        applyValue(variable, *value, cluster, tried);
+        if (clusterOf(tried)) {
+            values.push_back(*value);
+        }
+    }
+    if (!variable.own.empty() && std::ranges::count(values, variable.own) == 0) {
+        const auto size = [](const std::string& text) {
+            const auto delay = faults::parseLatency(text);
+            return delay ? delay->typical.count() : std::strtoll(text.c_str(), nullptr, 10);
+        };
+        values.insert(
+            std::ranges::find_if(values,
+                                 [&](const auto& each) { return size(each) > size(variable.own); }),
+            variable.own);
+    }
+    return values;
+}
+
+} // namespace lightcone::experiment

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "engine/scenario/parser/plan.h"
+#include "engine/search/experiment/design.h"
+
+namespace lightcone::experiment {
+
+/// Something that an experiment can vary.
+struct Variable
+{
+    enum class Of : std::uint8_t { Protocol, World, Load, Lines };
+
+    Of of = Of::Protocol;
+    node::VariableCard card{}; ///< with at least one parameter; without words if few people ask
+    std::string text{}; ///< a sentence on it
+    std::string own{}; ///< its value in the scenario; empty if it has none
+    bool isOffered = true; ///< if not, only a `vary` line can name it
+};
+
+/// The plan of the cluster line alone.
+Result<scenario::PlanPtr> clusterOf(const Design&);
+
+/// Those with words come first. The measures that they propose see the design's faults.
+std::vector<Variable> variablesOf(const Design&, const scenario::Plan& cluster);
+
+/// The one way to write that value. The error says that it is no value of this type.
+Result<std::string> canonicalValue(const Variable&, const std::string& value,
+                                   const scenario::Plan& cluster);
+
+/// Sets it, and what moves with it. Requires a canonical value.
+void applyValue(const Variable&, const std::string& value, const scenario::Plan& cluster, Design&);
+
+/// A few values around its own, with which the cluster can start.
+std::vector<std::string> proposedValues(const Variable&, const scenario::Plan& cluster);
+
+/// Requests per second; nothing if the answers set the pace.
+std::optional<double> rateOf(const acts::Load&);
+
+/// The clients that an open load needs, so that a slow case does not measure the line in front of
+/// them: one for each request of a second, up to 64.
+std::uint32_t clientsFor(const acts::Load&);
+
+} // namespace lightcone::experiment

@@ -1,0 +1,72 @@
+#pragma once
+
+#include "engine/render/drawing/words.h"
+#include "engine/search/experiment/outcome.h"
+
+namespace lightcone::experiment {
+
+/// English by default.
+struct Language
+{
+    language::Phrases own{}; ///< resources/experiments/words.LANGUAGE.txt
+    picture::Words protocol{};
+    std::string code = "en";
+
+    /// Translates a text, and fills its places {a}, {b}, … in that order.
+    [[nodiscard]] std::string operator()(std::string_view text,
+                                         const std::vector<std::string>& parts = {}) const
+    {
+        const auto found = own.find(text);
+        const auto pattern = found ? *found : protocol.said(text);
+        std::string filled;
+        for (std::size_t i = 0; i < pattern.size(); ++i) {
+            const bool isPlace =
+                pattern[i] == '{' && i + 2 < pattern.size() && pattern[i + 2] == '}';
+            if (const auto part = static_cast<std::size_t>(pattern[i + 1] - 'a');
+                isPlace && part < parts.size()) {
+                filled += parts[part];
+                i += 2;
+            } else {
+                filled += pattern[i];
+            }
+        }
+        return filled;
+    }
+};
+
+/// "a, b and c". Of many it names the first three.
+std::string listText(std::vector<std::string> items, const Language&);
+
+/// Three significant digits: "350 ms", "5.2 %", "never".
+std::string figureText(double, measure::Unit, const Language&);
+
+/// "150 ms", "on", "two regions"
+std::string valueText(const std::string& value, const Language&);
+
+/// The same where no axis says what it is: "150 ms", "pre-vote on", "nodes=3".
+std::string settingText(const Experiment&, std::size_t variation, const std::string& value,
+                        const Language&);
+std::string caseText(const Experiment&, const Case&, const Language&);
+std::string measureText(const Experiment&, const Language&);
+
+/// What was measured where an expectation fails: "612 ms with nodes=3".
+std::string foundText(const Study&, const Expectation&, const Language&);
+
+/// "Seed 87 with nodes=3 · time without answers: 1.15 s"
+std::string runText(const Study&, std::size_t run, const Language&);
+
+/// What window, terminal and report say. A part that does not apply is empty.
+struct Telling
+{
+    std::string cluster{}; ///< "Raft · 5 nodes · 20 clients"
+    std::string checks{}; ///< comes first if one is broken
+    std::string result{};
+    std::vector<std::string> remarks{}; ///< ties, runs that are counted apart, published figures
+    std::string method{};
+    std::string assumptions{};
+    std::vector<std::vector<std::string>> table{}; ///< the headings, and a row for each case
+};
+
+Telling tellingOf(const Study&, const Language&);
+
+} // namespace lightcone::experiment

@@ -1,0 +1,36 @@
+#include "engine/search/find/anomaly.h"
+
+#include "engine/analysis/history/trace_history.h"
+#include "engine/session/runner/erased_writes.h"
+#include "engine/session/runner/linearizability.h"
+#include "engine/session/runner/lost_writes.h"
+
+namespace lightcone::find {
+
+Result<void> checkJudgeable(Anomaly anomaly, const scenario::Plan& plan)
+{
+    if (anomaly == Anomaly::LostWrite) {
+        return scenario::checkWatchesWrites(plan);
+    }
+    if (anomaly != Anomaly::None && !history::hasHistory(plan.about)) {
+        return fail("the requests of " + plan.about.card.id
+                    + " are not about keys and values, so its runs have no history to judge");
+    }
+    return {};
+}
+
+judge::Verdict judgeAnomaly(Anomaly anomaly, const sim::World& world, const judge::Monitor& monitor,
+                            const trace::TracePtr& trace)
+{
+    if (anomaly == Anomaly::LostWrite) {
+        return session::lostWritesOf(monitor, world).verdict;
+    }
+    if (anomaly == Anomaly::ErasedWrite) {
+        return session::judgeErasedWrites(trace, world);
+    }
+    // One hard history must not take the time of many runs.
+    constexpr std::uint64_t mostSteps = 1'000'000;
+    return session::linearizabilityOf(trace, world.last(), mostSteps).verdict;
+}
+
+} // namespace lightcone::find

@@ -1,0 +1,9 @@
+#include "engine/search/find/module.h"
+
+extern "C" const void* lightconeModule()
+{
+    namespace find = lightcone::find;
+    static constexpr find::Module module{find::search, find::shrink, find::reenact,
+                                         find::budgetCards};
+    return &module;
+}

@@ -1,0 +1,20 @@
+#pragma once
+
+#include "engine/search/find/reenact.h"
+#include "engine/search/find/search.h"
+#include "engine/search/find/shrink.h"
+
+namespace lightcone::find {
+
+/// The functions of the search, for a program that loads it with modules::load().
+struct Module
+{
+    static constexpr const char* name = "find";
+
+    decltype(&find::search) search;
+    Result<Lesson> (*shrink)(const scenario::PlanPtr&, const Progress&);
+    decltype(&find::reenact) reenact;
+    decltype(&find::budgetCards) budgetCards;
+};
+
+} // namespace lightcone::find

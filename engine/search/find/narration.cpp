@@ -1,0 +1,216 @@
+#include "engine/search/find/narration.h"
+
+#include "engine/explain/episodes/finder.h"
+#include "engine/faults/actions/narration.h"
+#include "engine/render/drawing/words.h"
+#include "engine/scenario/pacing/news.h"
+#include "engine/scenario/parser/mistake_needs.h"
+#include "engine/session/runner/recording.h"
+#include "engine/session/runner/runner.h"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <map>
+#include <memory>
+#include <set>
+
+namespace lightcone::find {
+namespace {
+
+/// What is true right after a line.
+struct StateAfterLine : acts::Aftermath
+{
+    std::string news{}; ///< the new leaders before the line, or else the changes of roles
+};
+
+/// The nodes' roles during a run.
+class Roles
+{
+public:
+    explicit Roles(const scenario::Plan& plan)
+        : m_plan(plan)
+    {
+        const auto& state = plan.protocol->card().state;
+        if (const auto field = state->fieldWith(describe::Facet::Role)) {
+            m_field = state->fields[*field].name;
+        }
+    }
+
+    void look(const session::Runner& run)
+    {
+        for (const auto& sight : run.world().sights()) {
+            if (m_field.empty() || sight.node == nullptr
+                || run.world().lifeOf(sight.id) == trace::Life::Crashed) {
+                m_now.erase(sight.id);
+                continue;
+            }
+            const auto role = std::string(sight.node->field(m_field).name());
+            m_now[sight.id] = role;
+            m_told.try_emplace(sight.id, role); // The initial role is not reported.
+        }
+    }
+
+    /// What has changed since the last call: "p1 is prepared now. ".
+    std::string news()
+    {
+        std::string text;
+        for (const auto& [node, role] : m_now) {
+            if (m_told[node] != role) {
+                text += lesson::roleNews(m_plan.about.nameOf(node), role);
+                m_told[node] = role;
+            }
+        }
+        return text;
+    }
+
+private:
+    const scenario::Plan& m_plan;
+    std::string m_field;
+    std::map<NodeId, std::string> m_now;
+    std::map<NodeId, std::string> m_told;
+};
+
+/// The leaders of a run, as its episodes know them.
+class LeaderNews
+{
+public:
+    explicit LeaderNews(const trace::TracePtr& trace)
+        : m_trace(*trace)
+        , m_finder(trace, nullptr)
+    {
+    }
+
+    /// Who has come to lead since the last call: "n3 is elected. It leads in term 2. ". Nothing if
+    /// the protocol has no leaders.
+    std::optional<std::string> upTo(EventId last, Instant now)
+    {
+        m_finder.grow(std::min(last, EventId(m_trace.size())));
+        const auto present = m_finder.story(now).present;
+        const auto& about = m_trace.about();
+        const auto& state = about.card.state;
+        std::string text;
+        for (const auto leader : present.leaders) {
+            const auto epoch = epochOf(leader, last);
+            if (m_told.emplace(epoch, leader).second) {
+                const auto field = state->fieldWith(describe::Facet::Epoch);
+                const auto epochName =
+                    picture::Words().named(field ? state->fields[*field].name : "term");
+                text += lesson::leaderNews(about.nameOf(leader),
+                                           state->fieldWith(describe::Facet::Votes).has_value(),
+                                           epochName, epoch);
+            }
+        }
+        return present.hasLeaders ? std::optional(text) : std::nullopt;
+    }
+
+private:
+    [[nodiscard]] std::uint64_t epochOf(NodeId node, EventId last) const
+    {
+        const auto& lanes = m_trace.lanes();
+        for (auto i = lanes.after(last); i > 0; --i) {
+            if (lanes[i - 1].node == node) {
+                return lanes[i - 1].epoch;
+            }
+        }
+        return 0;
+    }
+
+    const trace::Trace& m_trace;
+    episodes::Finder m_finder;
+    std::set<std::pair<std::uint64_t, NodeId>> m_told;
+};
+
+bool disturbsMessages(const faults::Network& network)
+{
+    return network.isChanged() || std::ranges::any_of(network.rules(), [](const auto& active) {
+               return active.rule.limit == 0 || active.decided < active.rule.limit
+                   || active.rule.action == faults::RuleAction::Hold;
+           });
+}
+
+std::string messageNamedIn(const scenario::Statement& statement, const trace::Trace& trace)
+{
+    const auto* act = std::get_if<scenario::MessageAction>(std::get_if<scenario::Act>(&statement));
+    if (act == nullptr || !act->message || act->message.value > trace.size()) {
+        return "A message";
+    }
+    const auto& sent = trace[act->message];
+    return sent.kind == trace::Kind::Send || sent.kind == trace::Kind::Duplicate
+        ? fmt::format("{} from {} to {}", sent.payload->name(), trace.about().nameOf(sent.node),
+                      trace.about().nameOf(sent.peer))
+        : "A message";
+}
+
+std::vector<StateAfterLine> statesAfterLines(const scenario::PlanPtr& plan)
+{
+    std::vector<StateAfterLine> all;
+    const auto trace = std::make_shared<trace::Trace>(plan->about);
+    const session::RunOutput output{trace.get(), trace};
+    session::Runner run(plan);
+    Roles roles(*plan);
+    const auto recorded = session::recordScenario(plan).value();
+    LeaderNews leaders(recorded.trace);
+    const auto& lines = run.lines();
+    while (!run.over() && run.last().value < mostEvents && run.advance(output)) {
+        while (all.size() < lines.size() && lines[all.size()].is != script::LineState::Is::Ahead) {
+            const auto& statement = plan->lines[all.size()].line.statement;
+            const bool isTold = std::holds_alternative<scenario::Act>(statement)
+                || std::holds_alternative<scenario::Stop>(statement);
+            const auto& network = run.world().network();
+            const auto won = isTold ? leaders.upTo(run.last(), run.now()) : "";
+            all.push_back({{network.hasCuts(), disturbsMessages(network),
+                            run.last() && (*trace)[run.last()].kind == trace::Kind::Drop,
+                            messageNamedIn(statement, *trace)},
+                           won ? *won : roles.news()});
+        }
+        roles.look(run);
+    }
+    all.resize(lines.size());
+    return all;
+}
+
+} // namespace
+
+std::string narrated(const Draft& draft, const Symptom& breach, bool explained)
+{
+    const auto plan = planOfText(textOf(draft)).value();
+    const auto after = statesAfterLines(plan);
+    std::string text;
+    if (breach.isInvariant) {
+        const auto& cards = plan->protocol->card().invariants;
+        const auto card = std::ranges::find(cards, breach.what, &node::InvariantCard::name);
+        text = fmt::format("# How this breaks: {}\n", breach.what);
+        text += card != cards.end() ? "# The check: " + card->text + "\n" : "";
+        text += "# What happens: " + breach.how + "\n";
+    } else {
+        text = "# How it comes to this\n# This line fails: " + breach.what + "\n";
+        text += breach.anomaly() != Anomaly::None ? "# What happens: " + breach.how + "\n" : "";
+    }
+    if (!explained) {
+        text += "# It fails without the acts too, and without any one act or setting.\n"
+                "# So no cause is known, and nothing was left out.\n";
+    }
+    text += toText(draft.cluster) + "\n";
+    for (std::size_t i = 0; i < draft.lines.size(); ++i) {
+        auto line = draft.lines[i];
+        std::string sentence;
+        if (const auto* act = std::get_if<scenario::Act>(&line.statement)) {
+            sentence = acts::narrationOf(*act, after[i]);
+        } else if (std::holds_alternative<scenario::Stop>(line.statement) && breach.isInvariant) {
+            sentence = fmt::format("This breaks {}: {}.", breach.what, breach.how);
+        }
+        if (!sentence.empty()) {
+            // At the time of the act, so that nothing is told before it happens.
+            const scenario::Say say{after[i].news + sentence};
+            text += toText(scenario::Line{{}, 1, line.when, say}) + "\n";
+            if (line.when && line.when->kind == scenario::When::Kind::After) {
+                line.when.reset(); // The sentence has waited already.
+            }
+        }
+        text += toText(line) + "\n";
+    }
+    return text;
+}
+
+} // namespace lightcone::find

@@ -1,0 +1,100 @@
+#include "engine/search/find/needs.h"
+
+#include "engine/scenario/parser/mistake_needs.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace lightcone::find {
+namespace {
+
+using Settings = std::vector<scenario::Setting>;
+
+/// How often a fault that the mistake needs may happen in one run.
+constexpr std::uint32_t neededAmount = 2;
+
+/// Concurrent requests need several clients. A scenario that sets `clients` or has a load keeps its
+/// own.
+Settings withClients(Settings added, const scenario::Scenario& scenario)
+{
+    const auto isClients = [](const auto& setting) { return setting.key == "clients"; };
+    const bool loaded = std::ranges::any_of(scenario.lines, [](const scenario::Line& line) {
+        return std::get_if<scenario::Load>(std::get_if<scenario::Act>(&line.statement)) != nullptr;
+    });
+    if (!loaded && std::ranges::none_of(scenario.cluster.settings, isClients)
+        && std::ranges::none_of(added, isClients)) {
+        added.push_back({"clients", "3"});
+    }
+    return added;
+}
+
+void addFaults(const node::MistakeCard& mistake, Search& goal, MistakeNeeds& needs)
+{
+    for (const auto& card : budgetCards()) {
+        const std::string name(card.name);
+        if (std::ranges::count(mistake.faults, name) == 0 || goal.budget.*card.amount > 0) {
+            continue;
+        }
+        if (goal.strategy == Strategy::All || std::ranges::count(goal.chosen, name) > 0) {
+            needs.missingFaults.push_back(name);
+        } else {
+            goal.budget.*card.amount = neededAmount;
+            needs.faults.push_back(name);
+        }
+    }
+}
+
+/// Nothing if a line or the question does not work with these settings.
+std::optional<SearchContext> contextWith(const Settings& added, const SearchContext& written,
+                                         const Search& goal)
+{
+    const std::array known{written.plan->protocol};
+    const auto plan = added.empty() ? Result<scenario::PlanPtr>(written.plan)
+                                    : prepare(written.plan->scenario, added, known);
+    auto context = plan ? contextOf(*plan, goal) : plan.error();
+    return context && context->past.acts.size() >= written.past.acts.size()
+        ? std::optional(std::move(*context))
+        : std::nullopt;
+}
+
+} // namespace
+
+Result<CompletedSearch> completed(const SearchContext& written, Search goal)
+{
+    const auto& scenario = written.plan->scenario;
+    MistakeNeeds needs;
+    std::vector<Settings> choices;
+    if (const auto* mistake = mistakeOf(*written.plan)) {
+        needs.mistake = mistake->name;
+        addFaults(*mistake, goal, needs);
+        // An answer to a question, and a "there is none", must be about the written cluster.
+        const bool hunts = goal.question.empty() && goal.anomaly == Anomaly::None
+            && (goal.strategy == Strategy::Automatic || goal.strategy == Strategy::Random);
+        if (hunts && goal.requests.empty()) {
+            goal.requests = needs.requests = mistake->requests;
+        }
+        const std::array known{written.plan->protocol};
+        if (hunts) {
+            choices.push_back(
+                settingsForMistake(scenario.cluster, scenario::Needs::Helpful, known));
+        }
+        choices.push_back(settingsForMistake(scenario.cluster, scenario::Needs::Necessary, known));
+    }
+    choices.emplace_back();
+    for (const auto& added : choices) {
+        const auto all = goal.budget.requests == 0 ? added : withClients(added, scenario);
+        auto context = contextWith(all, written, goal);
+        if (!context && all != added) {
+            context = contextWith(added, written, goal);
+        }
+        if (context) {
+            needs.settings = toText(added);
+            needs.cannotAct = whyMistakeCannotAct(*context->plan).value_or("");
+            return CompletedSearch{std::move(goal), std::move(*context), std::move(needs)};
+        }
+    }
+    return contextOf(written.plan, goal).error();
+}
+
+} // namespace lightcone::find

@@ -1,0 +1,284 @@
+#include "engine/search/find/random/held_election.h"
+
+#include "engine/search/find/past.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace lightcone::find {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// The most that a held message is late, as for any late message.
+constexpr Duration longestHold = 2s;
+
+/// How long a stage waits for its step.
+constexpr Duration stageTimeout = 600ms;
+
+const describe::Shape* rolesOf(const node::Card& card)
+{
+    const auto field = card.state->fieldWith(describe::Facet::Role);
+    const auto* shape = field ? card.state->fields[*field].shape.get() : nullptr;
+    return shape != nullptr && shape->kind == describe::ShapeKind::Enum ? shape : nullptr;
+}
+
+} // namespace
+
+std::vector<sim::Packet> HeldElection::messagesOnOpenLinks(const sim::World& world)
+{
+    auto packets = world.packets();
+    const auto ends = world.everyone();
+    std::erase_if(packets, [&](const sim::Packet& packet) {
+        return packet.channel != trace::Channel::Message || packet.from == packet.to
+            || world.network().isCut(ends[packet.from], ends[packet.to]);
+    });
+    return packets;
+}
+
+HeldElection::Move HeldElection::deliveryOf(EventId message, const sim::World& world,
+                                            Duration pause)
+{
+    const auto packets = world.packets();
+    const auto packet = std::ranges::find(packets, message, &sim::Packet::name);
+    if (packet == packets.end()) {
+        return {};
+    }
+    return {sim::DeliverMessage{message}, "deliver " + nameInScenario(*packet, world), pause};
+}
+
+bool HeldElection::isPossible(const scenario::Plan& plan, const Budget& budget)
+{
+    const auto* roles = rolesOf(plan.protocol->card());
+    const auto isLeading = [](const auto& role) { return role.tone == describe::Tone::Strong; };
+    return budget.cuts > 0 && budget.late > 0 && roles != nullptr
+        && std::ranges::any_of(roles->enumerators, isLeading)
+        && std::ranges::count(plan.setup->members, std::string(), &node::Member::role) >= 2;
+}
+
+HeldElection::HeldElection(const scenario::Plan& plan, const Requests& requests)
+    : m_requests(&requests)
+    , m_roles(rolesOf(plan.protocol->card()))
+    , m_roleField(plan.protocol->card().state->fieldWith(describe::Facet::Role).value())
+{
+}
+
+bool HeldElection::leads(const node::Sight& sight) const
+{
+    const auto role = static_cast<std::size_t>(m_role->in(sight.node->object()));
+    return m_roles->enumerators[role].tone == describe::Tone::Strong;
+}
+
+NodeId HeldElection::otherLeader(const sim::World& world) const
+{
+    for (const auto& sight : world.sights()) {
+        if (sight.id != m_leader && world.lifeOf(sight.id) == trace::Life::Up && leads(sight)) {
+            return sight.id;
+        }
+    }
+    return {};
+}
+
+bool HeldElection::awaits(const node::Observation& step)
+{
+    const auto sight = std::ranges::find(step.nodes, step.node, &node::Sight::id);
+    if (!m_role) {
+        m_role.emplace(*sight->node, m_roleField);
+        m_seen.resize(step.nodes.size(), -1);
+    }
+    const auto role = m_role->in(sight->node->object());
+    const auto before =
+        std::exchange(m_seen[static_cast<std::size_t>(sight - step.nodes.begin())], role);
+    const auto sendsToLeader = [&](const auto& effect) {
+        const auto* send = std::get_if<node::Send>(&effect);
+        return send != nullptr && send->to == m_leader;
+    };
+    switch (m_stage) {
+    case Stage::Campaign:
+        if (before < 0 || before == role || std::ranges::count(m_minority, step.node) > 0) {
+            return false;
+        }
+        if (m_skips > 0) {
+            --m_skips;
+            return false;
+        }
+        m_sender = step.node;
+        m_changed = step.at;
+        m_stage = Stage::Hold;
+        return true;
+    case Stage::Greet:
+        return step.node == m_receiver && std::ranges::any_of(*step.effects, sendsToLeader);
+    case Stage::Elect:
+        return step.node != m_leader && leads(*sight);
+    default:
+        return false;
+    }
+}
+
+HeldElection::Move HeldElection::next(const sim::World& world, Budget& left, Dice& dice)
+{
+    switch (m_stage) {
+    case Stage::Depose:
+        return depose(world, left, dice);
+    case Stage::Hold:
+        return hold(world, left, dice);
+    case Stage::Campaign: // No node has changed its role in time.
+    case Stage::Return:
+        return letReturn(dice);
+    case Stage::Greet:
+        m_stage = Stage::Release;
+        return {.pause = (1 + dice.below(8)) * 1ms};
+    case Stage::Release:
+        if (m_receiver) {
+            return cutAgain(left, dice);
+        }
+        return release(world, dice);
+    case Stage::Elect:
+        m_stage = Stage::Read;
+        return ask(otherLeader(world), false, world, left, dice);
+    case Stage::Read:
+        if (m_old) {
+            return deliveryOf(std::exchange(m_old, {}), world, 1ms);
+        }
+        m_stage = m_asked < 2 ? Stage::Read : Stage::Over;
+        return ask(m_leader, true, world, left, dice);
+    case Stage::Over:
+        break;
+    }
+    return {};
+}
+
+/// Cuts off the leader, with as many others as still leave a majority, or alone.
+HeldElection::Move HeldElection::depose(const sim::World& world, Budget& left, Dice& dice)
+{
+    const auto leader = m_role ? otherLeader(world) : NodeId{};
+    if (left.cuts == 0 || left.late == 0) {
+        m_stage = Stage::Over;
+        return {};
+    }
+    if (!leader) {
+        return {.pause = (20 + dice.below(100)) * 1ms};
+    }
+    if (const auto packets = messagesOnOpenLinks(world);
+        !m_old && !packets.empty() && dice.chance(0.5)) {
+        const auto& packet = packets[dice.below(packets.size())];
+        m_old = packet.name;
+        return holdBack(packet, world, left);
+    }
+    m_leader = leader;
+    m_minority = {leader};
+    std::vector<NodeId> rest;
+    for (const auto& member : world.setup()->members) {
+        if (member.id != leader) {
+            rest.push_back(member.id);
+        }
+    }
+    for (const bool accompanied = dice.chance(0.7);
+         accompanied && rest.size() > m_minority.size() + 2;) {
+        const auto other = rest.begin() + static_cast<std::ptrdiff_t>(dice.below(rest.size()));
+        m_minority.push_back(*other);
+        rest.erase(other);
+    }
+    m_skips = dice.below(5) / 2;
+    m_steps = 1 + dice.below(4) / 2;
+    m_stage = Stage::Campaign;
+    --left.cuts;
+    return {sim::Partition{{m_minority, rest}}, {}, stageTimeout};
+}
+
+/// Holds one message of the first step, so that the other receivers answer, and all of later ones.
+HeldElection::Move HeldElection::hold(const sim::World& world, Budget& left, Dice& dice)
+{
+    const auto everyone = world.everyone();
+    auto packets = messagesOnOpenLinks(world);
+    std::erase_if(packets, [&](const sim::Packet& packet) {
+        return everyone[packet.from] != m_sender || packet.sent < m_changed;
+    });
+    const auto isHeld = [&](const sim::Packet& packet) {
+        return std::ranges::count(m_held, packet.name) > 0;
+    };
+    if (packets.empty() && world.instant() < m_changed + 5ms) {
+        return {.pause = 1ms}; // The messages may still wait for the disk.
+    }
+    std::erase_if(packets, isHeld);
+    if (packets.empty() && !m_held.empty() && world.instant() >= m_changed + 5ms) {
+        m_stage = Stage::Campaign; // This step has sent nothing, so it does not count.
+        return {.pause = stageTimeout};
+    }
+    Move move;
+    const bool isFirst = m_held.empty();
+    if (!packets.empty() && left.late > 0) {
+        const auto& packet = packets[dice.below(packets.size())];
+        m_receiver = isFirst ? everyone[packet.to] : m_receiver;
+        m_held.push_back(packet.name);
+        move = holdBack(packet, world, left);
+        if (!isFirst && packets.size() > 1) {
+            return move;
+        }
+    }
+    m_stage = --m_steps > 0 ? Stage::Campaign : Stage::Return;
+    move.pause = m_stage == Stage::Campaign ? stageTimeout : Duration::zero();
+    return move;
+}
+
+HeldElection::Move HeldElection::holdBack(const sim::Packet& packet, const sim::World& world,
+                                          Budget& left)
+{
+    --left.late;
+    return {sim::DelayMessage{packet.name, longestHold},
+            "delay " + nameInScenario(packet, world) + " " + toScenarioText(longestHold)};
+}
+
+/// The node that misses a message of the election hears the old leader again.
+HeldElection::Move HeldElection::letReturn(Dice& dice)
+{
+    if (!m_receiver || dice.chance(0.25)) {
+        m_receiver = {};
+        m_stage = Stage::Release;
+        return {.pause = dice.exponential(100ms)};
+    }
+    m_stage = Stage::Greet;
+    return {sim::Heal{m_leader, m_receiver}, {}, stageTimeout};
+}
+
+/// Without this cut, the old leader soon learns of the election.
+HeldElection::Move HeldElection::cutAgain(Budget& left, Dice& dice)
+{
+    const auto receiver = std::exchange(m_receiver, {});
+    if (left.cuts == 0 || dice.chance(0.3)) {
+        return {};
+    }
+    --left.cuts;
+    return {sim::Cut{m_leader, receiver}};
+}
+
+HeldElection::Move HeldElection::release(const sim::World& world, Dice& dice)
+{
+    if (m_held.empty()) {
+        m_stage = Stage::Elect;
+        return {.pause = otherLeader(world) ? Duration::zero() : stageTimeout};
+    }
+    const auto chosen = m_held.begin() + static_cast<std::ptrdiff_t>(dice.below(m_held.size()));
+    const auto message = *chosen;
+    m_held.erase(chosen);
+    return deliveryOf(message, world, (m_held.empty() ? 0 : 1 + dice.below(15)) * 1ms);
+}
+
+/// Each request has another client, because the one before may still wait.
+HeldElection::Move HeldElection::ask(NodeId node, bool reads, const sim::World& world, Budget& left,
+                                     Dice& dice)
+{
+    const auto clients = world.settings().clients;
+    const auto number = m_asked++;
+    const auto kind = m_requests->firstKind(reads);
+    Move move{.pause = (10 + dice.below(25)) * 1ms};
+    if (node && kind && clients > 0 && left.requests > 0) {
+        if (auto body = m_requests->body(*kind, left.requests--, dice)) {
+            move.action = sim::Request{clientId(number % clients + 1), std::move(body), node};
+        }
+    }
+    return move;
+}
+
+} // namespace lightcone::find

@@ -1,0 +1,64 @@
+#pragma once
+
+#include "engine/search/find/random/held_election.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lightcone::find {
+
+/// Replaces a voter's disk during an election. It cuts off the leader with a minority, and pauses
+/// a candidate that lacks one vote. A node that has voted gets a new disk and joins the old leader,
+/// which takes a write. Then the candidate gets its last vote. It knows a protocol only by its
+/// positions and by the field that has its votes.
+class LostVote
+{
+public:
+    using Move = HeldElection::Move;
+
+    static bool isPossible(const scenario::Plan&, const Budget&);
+
+    LostVote(const scenario::Plan&, const Requests&);
+
+    /// Charges the move to the budget.
+    Move next(const sim::World&, Budget& left, Dice&);
+    [[nodiscard]] bool isOver() const { return m_stage == Stage::Over; }
+
+private:
+    enum class Stage : std::uint8_t {
+        Depose,
+        Hold,
+        Pause,
+        Replace,
+        Join,
+        WriteAtLeader,
+        Release,
+        Resume,
+        WriteAtCandidate,
+        Over,
+    };
+
+    std::optional<Move> moveIfDue(const sim::World&, Budget&, Dice&);
+    std::optional<Move> depose(const sim::World&, Budget&, Dice&);
+    std::optional<Move> hold(const sim::World&, Budget&, Dice&);
+    std::optional<Move> pause(const sim::World&, Budget&, Dice&);
+    Move write(NodeId, const sim::World&, Budget&, Dice&) const;
+    [[nodiscard]] std::vector<NodeId> votesOf(const sim::World&, NodeId) const;
+
+    const Requests* m_requests;
+    const node::Rescue* m_rescue;
+    std::string m_votesField;
+    Stage m_stage = Stage::Depose;
+    std::uint32_t m_polls = 0; ///< in this stage
+    std::uint64_t m_epoch = 0; ///< of the old leader
+    std::vector<NodeId> m_minority; ///< the old leader is first
+    std::vector<NodeId> m_majority;
+    std::size_t m_joined = 0; ///< so many of the minority reach the voter again
+    NodeId m_candidate{};
+    NodeId m_voter{};
+    EventId m_held{};
+};
+
+} // namespace lightcone::find

@@ -1,0 +1,112 @@
+#include "engine/search/find/random/rollback.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::find {
+
+namespace {
+
+/// The share of the pauses in which a cluster finds a leader. A write gets one.
+constexpr std::int64_t electionShare = 20;
+
+} // namespace
+
+Rollback::Rollback(const sim::World& world, const Requests& requests, const Budget& budget,
+                   Instant from, Instant until, Dice& dice)
+    : m_requests(&requests)
+{
+    auto others = world.setup()->ids();
+    std::vector<NodeId> restored;
+    const auto count = 1 + dice.below(std::min<std::uint64_t>(budget.restored, others.size()));
+    while (restored.size() < count) {
+        std::swap(others[dice.below(others.size())], others.back());
+        restored.push_back(others.back());
+        others.pop_back();
+    }
+    addWrites(1);
+    wait(electionShare);
+    // It misses what the copies will lack, so it accepts them.
+    NodeId unaware;
+    if (others.size() > 1 && dice.chance(0.6)) {
+        std::swap(others[dice.below(others.size())], others.back());
+        unaware = others.back();
+        others.pop_back();
+        addAbsence(unaware, dice);
+        wait(dice.chance(0.5) ? electionShare : 0);
+    }
+    for (const auto node : restored) {
+        m_acts.push_back({sim::SaveDisk{node}});
+        addWrites(dice.chance(0.2) ? 1 : 0);
+    }
+    addWrites(1 + dice.below(2));
+    for (const auto node : others) {
+        if (dice.chance(0.9)) {
+            addAbsence(node, dice);
+        }
+    }
+    for (const auto node : restored) {
+        m_acts.push_back({sim::RestoreDisk{node}, &Budget::restored});
+    }
+    for (const auto node : unaware ? restored : std::vector<NodeId>()) {
+        m_acts.push_back({sim::Restart{unaware}, &Budget::restarts});
+        m_acts.push_back({sim::Heal{unaware, node}});
+    }
+    wait(electionShare);
+    addWrites(dice.below(5));
+    if (dice.chance(0.7)) {
+        for (const auto node : restored) {
+            m_acts.push_back({sim::Crash{node}, &Budget::crashes});
+            m_acts.push_back({sim::Restart{node}, &Budget::restarts});
+        }
+        wait(electionShare);
+    }
+    m_acts.push_back({sim::HealAll{}});
+    for (const auto node : world.setup()->ids()) {
+        m_acts.push_back({sim::Restart{node}, &Budget::restarts});
+    }
+    wait(electionShare);
+    std::int64_t shares = 0;
+    for (const auto& each : m_acts) {
+        shares += each.pause;
+    }
+    m_share = (until - from) / shares;
+}
+
+void Rollback::addWrites(std::uint64_t count)
+{
+    m_acts.insert(m_acts.end(), count, {sim::Request{}, &Budget::requests, 2});
+}
+
+void Rollback::addAbsence(NodeId node, Dice& dice)
+{
+    if (dice.chance(0.6)) {
+        m_acts.push_back({sim::Crash{node}, &Budget::crashes});
+    } else {
+        m_acts.push_back({sim::Isolate{node}, &Budget::cuts});
+    }
+}
+
+Rollback::Move Rollback::next(const sim::World& world, Budget& left, Dice& dice)
+{
+    auto [action, cost, pause] = m_acts[m_next++];
+    Move move{.pause = m_share * pause};
+    if (cost != nullptr && left.*cost == 0) {
+        return move;
+    }
+    const auto kind = m_requests->firstKind(false);
+    if (auto* request = std::get_if<sim::Request>(&action); request != nullptr && kind) {
+        // Each write has another client, because the one before may still wait.
+        request->client = clientId(left.requests % world.settings().clients + 1);
+        request->body = m_requests->body(*kind, left.requests, dice);
+    }
+    if (!world.whyNot(action)) {
+        move.action = std::move(action);
+        if (cost != nullptr) {
+            --(left.*cost);
+        }
+    }
+    return move;
+}
+
+} // namespace lightcone::find

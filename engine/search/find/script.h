@@ -1,0 +1,29 @@
+#pragma once
+
+#include "engine/search/find/systematic/moves.h"
+
+#include <vector>
+
+namespace lightcone::find {
+
+/// Repeats moves in a whole simulated world, and writes the lines that cause them. A rule holds
+/// all messages, and a line delivers each.
+class Script
+{
+public:
+    explicit Script(const Space&);
+
+    void add(const State& before, const Move&);
+
+    [[nodiscard]] const std::vector<TimedAct>& acts() const { return m_acts; }
+    [[nodiscard]] const sim::World& world() const { return m_world; }
+
+private:
+    void perform(const sim::Action&, std::string text = {});
+
+    const Space& m_space;
+    sim::World m_world;
+    std::vector<TimedAct> m_acts;
+};
+
+} // namespace lightcone::find

@@ -1,0 +1,443 @@
+#include "engine/search/find/search.h"
+
+#include "engine/search/find/needs.h"
+#include "engine/search/find/random/walk.h"
+#include "engine/search/find/shrink.h"
+#include "engine/search/find/systematic/exploration.h"
+#include "engine/search/support/thread_pool.h"
+#include "engine/session/native/memory_limit.h"
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <chrono>
+#include <fmt/format.h>
+#include <utility>
+
+namespace lightcone::find {
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+/// All runs of a round use the same seed and only the results of earlier rounds. So it does not
+/// matter which of them run in parallel.
+constexpr std::size_t runsInRound = 64;
+
+/// Rounds share a seed, because making its loads takes as long as several runs.
+constexpr std::uint64_t roundsOfSeed = 4;
+
+/// The maximum number of snapshots from which later runs can continue.
+constexpr std::size_t mostMoments = 256;
+
+/// One of so many runs holds messages across an election, if the protocol has elections. Another
+/// one replaces a disk during an election, if the budget allows that.
+constexpr std::size_t runsPerElection = 8;
+
+/// The automatic search begins its systematic part after so many random steps.
+constexpr std::uint64_t randomFirst = 500'000;
+
+/// A systematic search stops when less memory is left. Its table doubles when it grows.
+bool lacksMemory(std::uint64_t states)
+{
+    constexpr std::uint64_t mostStates = 4'000'000'000;
+    constexpr std::uint64_t reserve = std::uint64_t{256} << 20;
+    const auto left = session::memoryLeft();
+    return states > mostStates || (left && *left < reserve + 24 * states);
+}
+
+/// Whether the whole space may be small enough.
+bool isSmall(const Budget& budget)
+{
+    std::uint64_t sum = 0;
+    for (const auto& card : budgetCards()) {
+        sum += budget.*card.amount;
+    }
+    return sum <= 4;
+}
+
+/// The scenario that repeats a run.
+Draft draftOf(const SearchContext& context, const WalkResult& run)
+{
+    Draft draft;
+    draft.cluster = context.plan->scenario.cluster;
+    draft.set("seed", run.seed);
+    const bool isAnomaly = run.breach->anomaly() != Anomaly::None;
+    if (!run.breach->isInvariant && !run.breach->afterRepairs && !isAnomaly) {
+        draft.add(run.breach->what, std::nullopt);
+    }
+    for (const auto& act : run.acts) {
+        draft.add(act.text, act.at);
+    }
+    if (run.breach->afterRepairs || isAnomaly) {
+        draft.add(run.breach->what, run.breach->at - context.within);
+        return draft;
+    }
+    draft.add("stop",
+              std::chrono::floor<std::chrono::milliseconds>(run.breach->at)
+                  + std::chrono::milliseconds(1));
+    return draft;
+}
+
+/// The scenario alone, with this seed, as a run of a search.
+WalkResult undisturbedRun(const SearchContext& context, std::uint64_t seed)
+{
+    const std::unordered_set<std::uint64_t> none;
+    Moment start(context, std::make_shared<const Origin>(context, seed));
+    return Walk(context, std::move(start), Dice(), none).run(Walk::Kind::Undisturbed);
+}
+
+/// The scenario with a first line that fails when the question holds.
+Result<scenario::PlanPtr> watchingFor(const std::string& line, const scenario::Plan& plan)
+{
+    Draft draft{plan.scenario.cluster, {}};
+    draft.add(line, std::nullopt);
+    draft.lines.insert(draft.lines.end(), plan.scenario.lines.begin(), plan.scenario.lines.end());
+    const auto parsed = scenario::parseScenario(textOf(draft));
+    const std::array known{plan.protocol};
+    return parsed ? prepare(*parsed, {}, known) : parsed.error();
+}
+
+class Searcher
+{
+public:
+    Searcher(const CompletedSearch& search, const Progress& work,
+             const std::function<void(const Counterexample&)>& found)
+        : m_context(search.context)
+        , m_goal(search.goal)
+        , m_work(work)
+        , m_found(found)
+        , m_seed(m_context.plan->settings.seed)
+        , m_pool(m_goal.threads)
+    {
+    }
+
+    /// Judges the scenario with nothing added, so that no search denies what a plain run shows.
+    Result<void> judge(const SearchContext& written)
+    {
+        if (written.within != Duration::zero() || written.anomaly != Anomaly::None) {
+            const auto run = undisturbedRun(written, m_seed);
+            m_findings.repairedOwnFaults = run.repaired;
+            keep(written, run, true);
+        } else {
+            judgeLines(written);
+        }
+        m_exploredWell = m_findings.list.empty() && m_findings.unrepeated == 0;
+        m_findings.unreached = written.past.unreached;
+        if (m_findings.unreached && m_goal.needsAllLines && m_findings.list.empty()) {
+            return *m_findings.unreached;
+        }
+        return {};
+    }
+
+    Result<Findings> run()
+    {
+        const bool systematic =
+            m_goal.strategy == Strategy::Orders || m_goal.strategy == Strategy::All;
+        if (systematic && !hasEnough()) {
+            if (auto begun = beginExploring(); !begun && m_findings.list.empty()) {
+                return begun.error();
+            }
+        }
+        bool mayExplore = m_goal.strategy == Strategy::Automatic;
+        // The first round begins even if judging the written scenario has used up the time.
+        bool isFirst = !isStopped();
+        for (std::uint64_t round = 0; (isFirst || !isOver()) && (m_exploration || !systematic);
+             isFirst = false) {
+            if (mayExplore && m_findings.steps >= randomFirst) {
+                mayExplore = false;
+                (void)beginExploring(); // some scenarios allow only random runs
+            }
+            // In an automatic search, a sixteenth of the steps is systematic.
+            if (m_exploration && (systematic || 16 * m_exploredSteps < m_findings.steps)) {
+                explore();
+            } else {
+                takeRuns(walk(round++));
+            }
+            m_work.report(share());
+            m_work.describe(fmt::format("{} steps, {} states, {} found", m_findings.steps, states(),
+                                        m_findings.list.size()));
+        }
+        if (!m_problem.empty()) {
+            return fail("the question cannot be judged: " + m_problem);
+        }
+        m_findings.states = states();
+        return std::move(m_findings);
+    }
+
+private:
+    void judgeLines(const SearchContext& written)
+    {
+        const auto wanted = written.question
+            ? Symptom{"expect never " + written.question->text(), false}
+            : Symptom{m_goal.invariant};
+        const auto plan = written.question ? watchingFor(wanted.what, *written.plan)
+                                           : Result<scenario::PlanPtr>(written.plan);
+        const auto trial = plan ? tryOut(*plan, &wanted) : Trial{};
+        if (trial.breach && isNews(*trial.breach)) {
+            add(true, [&] {
+                return m_goal.shrinks ? shrink(*plan, trial, m_work)
+                                      : Lesson{(*plan)->about.scenario, *trial.breach};
+            });
+        }
+    }
+
+    [[nodiscard]] std::uint64_t states() const
+    {
+        return m_known.size() + m_findings.coverage.states;
+    }
+
+    void takeRuns(const std::vector<std::optional<WalkResult>>& results)
+    {
+        for (const auto& result : results) {
+            if (!result || isDone()) {
+                break;
+            }
+            ++m_findings.runs;
+            m_findings.unfinished += result->steps >= mostStepsOfRun ? 1 : 0;
+            m_findings.unjudged += result->isUnjudged ? 1 : 0;
+            m_findings.steps += result->steps;
+            m_findings.events += result->events;
+            learn(*result);
+            keep(m_context, *result);
+        }
+    }
+
+    Result<void> beginExploring()
+    {
+        auto space = spaceOf(m_context, m_goal);
+        if (!space) {
+            return space.error();
+        }
+        if (space->early) {
+            keep(m_context, *space->early);
+            return {};
+        }
+        if (m_goal.strategy == Strategy::Orders
+            || (m_goal.strategy == Strategy::Automatic && !isSmall(m_goal.budget))) {
+            m_deviations = m_goal.deviations.value_or(0);
+        }
+        m_findings.coverage.until = m_context.end;
+        m_findings.coverage.seed = m_seed;
+        m_exploration.emplace(m_space.emplace(std::move(*space)), m_deviations, m_pool);
+        return {};
+    }
+
+    void explore()
+    {
+        constexpr std::uint64_t betweenLooksAtMemory = 50'000;
+        auto& coverage = m_findings.coverage;
+        const auto before = m_exploration->steps();
+        const auto failed = m_exploration->advance();
+        const auto steps = m_exploration->steps();
+        m_findings.steps += steps - before;
+        m_exploredSteps += steps - before;
+        coverage.states = std::max(coverage.states, m_exploration->states());
+        for (const auto& run : failed) {
+            m_exploredWell = false;
+            if (!hasEnough()) {
+                keep(m_context, run);
+            }
+        }
+        if (m_exploration->isOver()) {
+            endExploration();
+        } else if (before / betweenLooksAtMemory != steps / betweenLooksAtMemory
+                   && lacksMemory(coverage.states)) {
+            coverage.lackedMemory = true;
+            m_exploration.reset();
+        }
+    }
+
+    void endExploration()
+    {
+        auto& coverage = m_findings.coverage;
+        for (const auto& invariant : m_space->start.monitor.invariants()) {
+            if (!invariant->fingerprint()) {
+                coverage.uncompared = invariant->card().name;
+            }
+        }
+        if (m_exploredWell && coverage.uncompared.empty()) {
+            coverage.whole = !m_deviations && (!m_goal.reduced || m_context.question);
+            coverage.deviations = m_deviations;
+        }
+        if (m_exploration->wasBounded() && !m_goal.deviations) {
+            m_exploration.emplace(*m_space, ++*m_deviations, m_pool);
+        } else {
+            m_exploration.reset();
+        }
+    }
+
+    [[nodiscard]] bool hasEnough() const
+    {
+        const bool wantsOne =
+            m_goal.endsWithFirst || m_context.question || m_goal.anomaly != Anomaly::None;
+        return !m_problem.empty() || (wantsOne && !m_findings.list.empty());
+    }
+
+    [[nodiscard]] Duration spent() const { return Clock::now() - m_begin - m_shrinking; }
+
+    [[nodiscard]] double share() const
+    {
+        const auto part = [](auto done, auto all) {
+            return all == 0 ? 0.0
+                            : std::min(1.0, static_cast<double>(done) / static_cast<double>(all));
+        };
+        return std::max(part(m_findings.steps, m_goal.steps),
+                        part(spent().count(), m_goal.time.count()));
+    }
+
+    /// Whether the runs so far are enough. The answer does not depend on the time.
+    [[nodiscard]] bool isDone() const
+    {
+        return hasEnough() || (m_goal.steps != 0 && m_findings.steps >= m_goal.steps);
+    }
+
+    [[nodiscard]] bool isStopped() const { return isDone() || m_work.cancelled(); }
+
+    [[nodiscard]] bool isOver() const
+    {
+        return isStopped() || (m_goal.time != Duration::zero() && spent() >= m_goal.time);
+    }
+
+    /// The runs of one round, on all threads. If the search ends meanwhile, the last are missing.
+    std::vector<std::optional<WalkResult>> walk(std::uint64_t round)
+    {
+        if (round % roundsOfSeed == 0) {
+            const auto seed = m_seed + round / roundsOfSeed;
+            m_fresh.emplace(m_context, std::make_shared<const Origin>(m_context, seed));
+        }
+        std::vector<std::optional<WalkResult>> results(runsInRound);
+        std::atomic<bool> over{false};
+        const bool elects = HeldElection::isPossible(*m_context.plan, m_context.budget);
+        const bool replaces = LostVote::isPossible(*m_context.plan, m_context.budget);
+        m_pool.run(runsInRound, [&](std::size_t i, unsigned thread) {
+            if (over && i > 0) {
+                return;
+            }
+            const bool holds = elects && i % runsPerElection == runsPerElection - 1;
+            const bool loses = replaces && i % runsPerElection == runsPerElection - 2;
+            const bool rollsBack = m_context.budget.restored > 0 && i % 2 == 1 && !holds;
+            const auto kind = round == 0 && i == 0 ? Walk::Kind::Undisturbed
+                : holds                            ? Walk::Kind::HoldsElection
+                : loses                            ? Walk::Kind::LosesVote
+                : rollsBack                        ? Walk::Kind::RollsBack
+                                                   : Walk::Kind::Random;
+            auto dice = Dice(m_seed).fork(round * runsInRound + i + 1);
+            const bool goesOn =
+                !holds && !loses && !rollsBack && !m_moments.empty() && dice.chance(0.5);
+            const auto& start = goesOn ? *m_moments[dice.below(m_moments.size())] : *m_fresh;
+            results[i] = Walk(m_context, start, dice, m_known).run(kind);
+            // Only the caller's thread may use `m_work`.
+            if (thread == 0 && isOver()) {
+                over = true;
+            }
+        });
+        return results;
+    }
+
+    void learn(const WalkResult& result)
+    {
+        bool isNew = false;
+        for (const auto state : result.states) {
+            isNew = m_known.insert(state).second || isNew;
+        }
+        if (!isNew || !result.kept) {
+            return;
+        }
+        if (m_moments.size() < mostMoments) {
+            m_moments.push_back(result.kept);
+        } else {
+            m_moments[m_replaced++ % mostMoments] = result.kept;
+        }
+    }
+
+    [[nodiscard]] bool isNews(const Symptom& breach) const
+    {
+        const auto isKnown = [&](const Counterexample& each) { return each.breach.isLike(breach); };
+        return std::ranges::none_of(m_findings.list, isKnown)
+            && (m_goal.invariant.empty() || m_goal.invariant == breach.what);
+    }
+
+    void keep(const SearchContext& context, const WalkResult& result, bool asWritten = false)
+    {
+        m_problem = result.problem;
+        if (!result.breach || !isNews(*result.breach)) {
+            return;
+        }
+        add(asWritten, [&] {
+            // If the seed alone keeps the run from recovering, the added acts explain nothing.
+            const auto plain = result.breach->afterRepairs && !asWritten
+                ? undisturbedRun(context, result.seed)
+                : WalkResult{};
+            const auto& run = plain.breach ? plain : result;
+            return m_goal.shrinks ? shrink(draftOf(context, run), *run.breach, m_work)
+                                  : repeat(draftOf(context, run), *run.breach);
+        });
+    }
+
+    void add(bool asWritten, const std::function<std::optional<Lesson>()>& makeLesson)
+    {
+        m_findings.runs += asWritten ? 1 : 0;
+        Counterexample finding;
+        finding.steps = m_findings.steps;
+        finding.runs = m_findings.runs;
+        finding.after = spent();
+        finding.asWritten = asWritten;
+        const auto before = Clock::now();
+        auto lesson = makeLesson();
+        m_shrinking += Clock::now() - before;
+        if (!lesson) {
+            ++m_findings.unrepeated;
+            return;
+        }
+        finding.breach = std::move(lesson->breach);
+        finding.scenario = std::move(lesson->scenario);
+        m_findings.list.push_back(std::move(finding));
+        if (m_found) {
+            m_found(m_findings.list.back());
+        }
+    }
+
+    const SearchContext& m_context;
+    const Search& m_goal;
+    const Progress& m_work;
+    const std::function<void(const Counterexample&)>& m_found;
+    std::uint64_t m_seed;
+    session::ThreadPool m_pool;
+    Findings m_findings;
+    std::unordered_set<std::uint64_t> m_known;
+    std::optional<Moment> m_fresh; ///< the start of a run with the current seed
+    std::vector<std::shared_ptr<const Moment>> m_moments;
+    std::size_t m_replaced = 0;
+    std::string m_problem;
+    std::optional<Space> m_space;
+    std::optional<Exploration> m_exploration;
+    std::optional<std::uint32_t> m_deviations;
+    std::uint64_t m_exploredSteps = 0;
+    bool m_exploredWell = true;
+    Clock::time_point m_begin = Clock::now();
+    Clock::duration m_shrinking{};
+};
+
+} // namespace
+
+Result<Findings> search(const scenario::PlanPtr& plan, const Search& goal, const Progress& work,
+                        const std::function<void(const Counterexample&)>& found)
+{
+    const auto written = contextOf(plan, goal);
+    const auto whole = written ? completed(*written, goal) : written.error();
+    if (!whole) {
+        return whole.error();
+    }
+    Searcher searcher(*whole, work, found);
+    const auto judged = searcher.judge(*written);
+    auto findings = judged ? searcher.run() : judged.error();
+    if (findings) {
+        // Nothing was added if the scenario as written ended the search.
+        const bool searched = findings->steps > 0 || findings->list.empty();
+        findings->needs = searched ? whole->needs : MistakeNeeds{whole->needs.mistake};
+        findings->budget = whole->goal.budget;
+    }
+    return findings;
+}
+
+} // namespace lightcone::find

@@ -1,0 +1,433 @@
+#include "engine/search/find/shrink.h"
+
+#include "engine/scenario/parser/binding.h"
+#include "engine/search/find/narration.h"
+#include "engine/search/find/past.h"
+#include "engine/search/find/reason.h"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <utility>
+
+namespace lightcone::find {
+namespace {
+
+using namespace std::chrono_literals;
+using scenario::When;
+
+constexpr std::size_t mostTrials = 4000;
+
+std::optional<Duration> timeOf(const scenario::Line& line)
+{
+    const bool fixed = line.when && line.when->kind == When::Kind::At;
+    return fixed ? std::optional(line.when->time) : std::nullopt;
+}
+
+bool isNarration(const scenario::Line& line)
+{
+    return std::holds_alternative<scenario::Say>(line.statement)
+        || std::holds_alternative<scenario::Ask>(line.statement);
+}
+
+/// Tries simpler scenarios and keeps those that fail in the same way.
+class Shrinker
+{
+public:
+    Shrinker(const Symptom& wanted, const Progress& work)
+        : m_wanted(wanted)
+        , m_work(work)
+    {
+    }
+
+    /// Begins with this draft, and finds out why it fails. Returns whether it does.
+    bool begin(Draft draft)
+    {
+        for (std::size_t i = 0; i < draft.lines.size(); ++i) {
+            draft.lines[i].place.line = i + 1;
+        }
+        if (!accept(std::move(draft))) {
+            return false;
+        }
+        m_reason.emplace(m_best, tryPossibleLines(m_best, m_wanted), m_wanted);
+        return true;
+    }
+
+    [[nodiscard]] bool knowsReason() const { return m_reason->isKnown(); }
+
+    /// Returns whether the draft reproduces the breach. If so, the draft becomes the best one.
+    /// Lines that can no longer be executed and lines after the breach are removed.
+    bool accept(Draft draft)
+    {
+        if (m_trials >= m_most || m_work.cancelled()
+            || (m_reason && !m_reason->mayExplain(draft))) {
+            return false;
+        }
+        const auto attempt = tryPossibleLines(draft, m_wanted);
+        m_trials += attempt.trials;
+        if (!attempt.shows(m_wanted)) {
+            return false;
+        }
+        dropUnreached(draft, attempt.trial.reached);
+        if (m_reason && !m_reason->explains(draft, attempt, m_trials)) {
+            return false;
+        }
+        m_best = std::move(draft);
+        m_breach = *attempt.trial.breach;
+        m_plan = attempt.plan;
+        return true;
+    }
+
+    void shrink()
+    {
+        for (int round = 0; round < 3; ++round) {
+            const auto before = textOf(m_best);
+            removeChunks();
+            removeSettings();
+            simplifyActs();
+            useSmallerClusters();
+            simplifyTimes();
+            if (textOf(m_best) == before) {
+                break;
+            }
+        }
+        m_most = m_trials + mostTrials; // A new budget, so that the final pass always runs.
+        if (!spreadDeliveries(1ms)) {
+            spreadDeliveries(10us);
+        }
+        endSoon();
+        judgeSoon();
+        while (removeLinesOf(1)) { }
+    }
+
+    [[nodiscard]] const Draft& best() const { return m_best; }
+    [[nodiscard]] const Symptom& breach() const { return m_breach; }
+
+private:
+    /// Leaves out what comes after the breach. A last line that lets time pass is still needed.
+    static void dropUnreached(Draft& draft, std::size_t reached)
+    {
+        const auto waits = reached < draft.lines.size()
+            && std::holds_alternative<scenario::Stop>(draft.lines.back().statement);
+        draft.lines.erase(draft.lines.begin() + static_cast<std::ptrdiff_t>(reached),
+                          draft.lines.end() - (waits ? 1 : 0));
+    }
+
+    /// Removes groups of that many lines. Returns whether any could go.
+    bool removeLinesOf(std::size_t size)
+    {
+        bool any = false;
+        for (auto end = m_best.lines.size(); end > 0;) {
+            const auto begin = end > size ? end - size : 0;
+            auto next = m_best;
+            next.lines.erase(next.lines.begin() + static_cast<std::ptrdiff_t>(begin),
+                             next.lines.begin() + static_cast<std::ptrdiff_t>(end));
+            any = accept(std::move(next)) || any;
+            end = std::min(begin, m_best.lines.size());
+        }
+        return any;
+    }
+
+    void removeChunks()
+    {
+        for (auto size = m_best.lines.size() / 2; size > 1; size /= 2) {
+            removeLinesOf(size);
+        }
+        while (removeLinesOf(1)) { }
+    }
+
+    void removeSettings()
+    {
+        for (auto i = m_best.cluster.settings.size(); i-- > 0;) {
+            auto next = m_best;
+            next.cluster.settings.erase(next.cluster.settings.begin()
+                                        + static_cast<std::ptrdiff_t>(i));
+            accept(std::move(next));
+        }
+    }
+
+    template <class Change>
+    bool tryWith(std::size_t line, Change change)
+    {
+        auto next = m_best;
+        return line < next.lines.size() && change(next.lines[line]) && accept(std::move(next));
+    }
+
+    /// Tries to remove the explicit client and target node from each request, and to limit each
+    /// fault to a single message.
+    void simplifyActs()
+    {
+        for (std::size_t i = 0; i < m_best.lines.size(); ++i) {
+            for (const auto end : {&scenario::Request::from, &scenario::Request::to}) {
+                tryWith(i, [&](scenario::Line& line) {
+                    auto* request = actOfKind<scenario::Request>(line);
+                    return request != nullptr
+                        && std::exchange(request->*end, std::nullopt).has_value();
+                });
+            }
+            tryWith(i, [&](scenario::Line& line) {
+                auto* rule = actOfKind<scenario::AddRule>(line);
+                return rule != nullptr && std::exchange(rule->times, 1U).value_or(0) > 1;
+            });
+        }
+    }
+
+    /// How many members the cluster has with this value of a parameter; nothing if the protocol
+    /// rejects the value.
+    [[nodiscard]] std::optional<std::size_t> membersWith(const std::string& key,
+                                                         std::uint64_t value) const
+    {
+        Draft draft{m_best.cluster, {}};
+        draft.set(key, value);
+        const auto plan = planOfText(textOf(draft));
+        return plan ? std::optional((*plan)->setup->members.size()) : std::nullopt;
+    }
+
+    /// Tries fewer nodes, each with a few seeds, because everything happens differently then.
+    void useSmallerClusters()
+    {
+        constexpr std::uint64_t seeds = 12;
+        const auto parameters = m_plan->protocol->card().parameters;
+        for (const auto& parameter : parameters) {
+            const auto* value = m_plan->setup->parameters.find(parameter.name);
+            if (value == nullptr || value->kind() != describe::ShapeKind::UInt
+                || value->asUInt() == 0 || value->asUInt() > 100) {
+                continue;
+            }
+            const auto current = value->asUInt();
+            const auto members = m_plan->setup->members.size();
+            if (membersWith(parameter.name, current - 1).value_or(members) >= members) {
+                continue;
+            }
+            bool done = false;
+            for (std::uint64_t fewer = 0; fewer < current && !done; ++fewer) {
+                if (!membersWith(parameter.name, fewer)) {
+                    continue;
+                }
+                for (std::uint64_t seed = 0; seed <= seeds && !done; ++seed) {
+                    auto next = m_best;
+                    next.set(parameter.name, fewer);
+                    if (seed > 0) {
+                        next.set("seed", seed);
+                    }
+                    done = accept(std::move(next));
+                }
+            }
+        }
+    }
+
+    /// Moves each line to the roundest time between its neighbours.
+    void simplifyTimes()
+    {
+        constexpr std::array<Duration, 10> grids{1s,  500ms, 100ms, 50ms, 10ms,
+                                                 5ms, 1ms,   100us, 10us, 1us};
+        for (std::size_t i = 0; i < m_best.lines.size(); ++i) {
+            const auto time = timeOf(m_best.lines[i]);
+            if (!time || std::holds_alternative<scenario::Stop>(m_best.lines[i].statement)) {
+                continue;
+            }
+            const auto earliest = i > 0 ? timeOf(m_best.lines[i - 1]).value_or(0s) : Duration{};
+            const auto next = i + 1 < m_best.lines.size() ? timeOf(m_best.lines[i + 1]) : time;
+            // An earlier look would show a cluster that has had less time to react.
+            const auto* expect = std::get_if<scenario::Expect>(&m_best.lines[i].statement);
+            const bool looks = expect != nullptr && expect->when == scenario::Expect::When::Now;
+            const auto latest = looks && next == time ? Duration::max() : next.value_or(*time);
+            for (const auto grid : grids) {
+                if (*time % grid == 0ns) {
+                    break;
+                }
+                const auto below = *time - *time % grid;
+                if ((!looks && below >= earliest && moveTo(i, below))
+                    || (below + grid <= latest && moveTo(i, below + grid))) {
+                    break;
+                }
+            }
+        }
+    }
+
+    /// A systematic search delivers messages in no time. Gaps make them visible on the timeline.
+    bool spreadDeliveries(Duration gap)
+    {
+        auto next = m_best;
+        Duration last{};
+        for (auto& line : next.lines) {
+            const bool delivers = actOfKind<scenario::MessageAction>(line) != nullptr;
+            if (timeOf(line)) {
+                last = line.when->time = std::max(line.when->time, delivers ? last + gap : last);
+            }
+        }
+        return accept(std::move(next));
+    }
+
+    bool moveTo(std::size_t line, Duration time)
+    {
+        return tryWith(line, [&](scenario::Line& each) {
+            each.when->time = time;
+            return true;
+        });
+    }
+
+    /// Lets the run end at a round time after the breach.
+    void endSoon()
+    {
+        if (m_best.lines.empty()
+            || !std::holds_alternative<scenario::Stop>(m_best.lines.back().statement)) {
+            return;
+        }
+        const auto at = m_breach.at.time_since_epoch();
+        for (const Duration grid : {100ms, 10ms, 1ms}) {
+            if (moveTo(m_best.lines.size() - 1, at - at % grid + grid)) {
+                return;
+            }
+        }
+    }
+
+    /// Moves a last line that shows an anomaly to the first round time at which it does.
+    void judgeSoon()
+    {
+        const auto count = m_best.lines.size();
+        if (m_wanted.anomaly() == Anomaly::None || count < 2) {
+            return;
+        }
+        const auto before = timeOf(m_best.lines[count - 2]);
+        const auto last = timeOf(m_best.lines.back());
+        if (!before || !last) {
+            return;
+        }
+        constexpr Duration grid = 100ms;
+        for (auto wait = grid; *before - *before % grid + wait < *last; wait *= 2) {
+            if (moveTo(count - 1, *before - *before % grid + wait)) {
+                return;
+            }
+        }
+    }
+
+    Symptom m_wanted;
+    const Progress& m_work;
+    std::size_t m_trials = 0;
+    std::size_t m_most = mostTrials;
+    Draft m_best;
+    Symptom m_breach;
+    std::optional<Reason> m_reason;
+    scenario::PlanPtr m_plan;
+};
+
+/// "put x 1" for "put key=x value=1", where both mean the same.
+void usePlainWords(Draft& draft, const scenario::Plan& plan)
+{
+    for (auto& line : draft.lines) {
+        auto* request = actOfKind<scenario::Request>(line);
+        const auto meant = request != nullptr ? requestOf(request->words, plan) : fail({});
+        if (!meant) {
+            continue;
+        }
+        const auto value = (*meant)->describe();
+        for (const auto& field : value.held().shape()->fields) {
+            const auto name = " " + field.name + "=";
+            const auto at = request->words.text.find(name);
+            if (at == std::string::npos) {
+                continue;
+            }
+            scenario::SourceText plainer{request->words.text};
+            plainer.text.replace(at, name.size(), " ");
+            const auto same = requestOf(plainer, plan);
+            if (same && (*same)->describe() == value) {
+                request->words = plainer;
+            }
+        }
+    }
+}
+
+/// Nothing if the scenario does not show the breach.
+std::optional<Lesson> lessonOf(const std::string& text, const Symptom& wanted)
+{
+    const auto plan = planOfText(text);
+    const auto shown = plan ? tryOut(*plan, &wanted).breach : std::nullopt;
+    return shown && shown->isLike(wanted) ? std::optional(Lesson{text, *shown}) : std::nullopt;
+}
+
+/// The scenario's acts at fixed times, without waits and narration. A line that fails begins where
+/// it began.
+std::optional<Draft> flatDraftOf(const scenario::PlanPtr& plan, const Symptom& breach,
+                                 std::optional<std::size_t> failed)
+{
+    const auto past = pastOf(plan, {.line = failed});
+    if (!past) {
+        return std::nullopt;
+    }
+    Draft draft{plan->scenario.cluster, {}};
+    for (const auto& act : past->acts) {
+        const bool opens = draft.lines.empty() && act.at == Instant{} && act.text == breach.what;
+        draft.add(act.text, opens ? std::nullopt : std::optional(act.at));
+    }
+    const bool judgedLast = !failed && breach.anomaly() != Anomaly::None;
+    draft.add(judgedLast ? breach.what : "stop", std::max(breach.at, past->end) + 10ms);
+    return draft;
+}
+
+} // namespace
+
+std::optional<Lesson> repeat(const Draft& draft, const Symptom& breach)
+{
+    return lessonOf(textOf(draft), breach);
+}
+
+std::optional<Lesson> shrink(const Draft& draft, const Symptom& breach, const Progress& work)
+{
+    const auto whole = repeat(draft, breach);
+    if (!whole) {
+        return std::nullopt;
+    }
+    Shrinker shrinker(breach, work);
+    if (!shrinker.begin(draft)) {
+        return whole; // cancelled
+    }
+    if (shrinker.knowsReason()) {
+        shrinker.shrink();
+    }
+    auto best = shrinker.best();
+    usePlainWords(best, *planOfText(textOf(best)).value());
+    auto told = narrated(best, shrinker.breach(), shrinker.knowsReason());
+    const bool holds = lessonOf(told, breach).has_value();
+    return Lesson{holds ? std::move(told) : textOf(best), shrinker.breach()};
+}
+
+Lesson shrink(const scenario::PlanPtr& plan, const Trial& trial, const Progress& work)
+{
+    const auto& breach = trial.breach.value();
+    const auto flat =
+        flatDraftOf(plan, breach, breach.isInvariant ? std::nullopt : std::optional(trial.line));
+    auto lesson = flat ? shrink(*flat, breach, work) : std::nullopt;
+    if (!lesson && plan->interventions.empty()) {
+        // The scenario fails only with its original waits.
+        Draft draft{plan->scenario.cluster, plan->scenario.lines};
+        std::erase_if(draft.lines, [&](const scenario::Line& line) {
+            return isNarration(line) && toText(line.statement) != breach.what;
+        });
+        lesson = shrink(draft, breach, work);
+    }
+    return lesson.value_or(Lesson{plan->about.scenario, breach});
+}
+
+Result<Lesson> shrink(const scenario::PlanPtr& plan, const Progress& work)
+{
+    const Symptom anyInvariant;
+    for (const auto* wanted : {&anyInvariant, static_cast<const Symptom*>(nullptr)}) {
+        if (const auto trial = tryOut(plan, wanted); trial.breach) {
+            return shrink(plan, trial, work);
+        }
+    }
+    // A protocol need not promise linearizability, nor to keep each write.
+    for (const auto line : {expectsLinearizable, expectsNoWriteLost}) {
+        const Symptom anomaly{std::string(line), false};
+        const auto flat = checkJudgeable(anomaly.anomaly(), *plan)
+            ? flatDraftOf(plan, anomaly, std::nullopt)
+            : std::nullopt;
+        if (auto lesson = flat ? shrink(*flat, anomaly, work) : std::nullopt) {
+            return std::move(*lesson);
+        }
+    }
+    return fail("the scenario does not fail, so there is nothing to shrink");
+}
+
+} // namespace lightcone::find

@@ -1,0 +1,36 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/core/progress.h"
+#include "engine/scenario/parser/plan.h"
+#include "engine/search/find/trial.h"
+
+#include <optional>
+#include <string>
+
+namespace lightcone::find {
+
+/// A scenario that shows a breach.
+struct Lesson
+{
+    std::string scenario{};
+    Symptom breach{};
+};
+
+/// Returns the shortest scenario found that still fails in the same way and, for a line, for the
+/// same Reason. It has fewer lines, nodes and settings, simpler times, and narration. Returns
+/// nothing if the draft does not reproduce the breach. If cancelled, returns the best result so
+/// far.
+std::optional<Lesson> shrink(const Draft&, const Symptom&, const Progress& = {});
+
+/// The same for a scenario and its trial, which has a breach.
+Lesson shrink(const scenario::PlanPtr&, const Trial&, const Progress& = {});
+
+/// The same for any failing scenario. A broken invariant comes before a line that fails. Returns an
+/// error if the scenario does not fail.
+Result<Lesson> shrink(const scenario::PlanPtr&, const Progress& = {});
+
+/// The draft as it is. Nothing if it does not show the breach.
+std::optional<Lesson> repeat(const Draft&, const Symptom&);
+
+} // namespace lightcone::find

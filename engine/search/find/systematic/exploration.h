@@ -1,0 +1,92 @@
+#pragma once
+
+#include "engine/search/find/systematic/stepper.h"
+#include "engine/search/support/thread_pool.h"
+
+#include <boost/unordered/unordered_flat_set.hpp>
+
+#include <deque>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace lightcone::find {
+
+/// Visits each state of a space once. The result does not depend on the number of threads.
+class Exploration
+{
+public:
+    /// With `deviations`, moves are reduced, and a run has at most so many that deviate.
+    Exploration(const Space&, std::optional<std::uint32_t> deviations, session::ThreadPool&);
+
+    /// Visits some thousand states. Returns the runs to breaches that it had not met before.
+    std::vector<WalkResult> advance();
+
+    [[nodiscard]] bool isOver() const { return m_waiting.empty(); }
+
+    /// Whether the bound on deviations has excluded a move.
+    [[nodiscard]] bool wasBounded() const { return m_bounded; }
+    [[nodiscard]] std::uint64_t states() const { return m_trail.size(); }
+    [[nodiscard]] std::uint64_t steps() const { return m_steps; }
+
+private:
+    /// How a state was first reached.
+    struct Way
+    {
+        std::uint32_t parent = 0;
+        std::uint32_t move = 0;
+    };
+
+    struct Visit
+    {
+        State state{};
+        std::uint32_t number = 0; ///< in m_trail
+        Way way{};
+        std::uint64_t hash = 0;
+        std::uint8_t stepped = 0; ///< the site whose step has led here; 0 after other moves
+    };
+
+    /// The new states and breaches that one job has found.
+    struct Yield
+    {
+        std::vector<std::unique_ptr<Visit>> visits{};
+        std::vector<std::pair<Way, Symptom>> breaches{};
+        std::uint64_t steps = 0;
+        bool bounded = false;
+    };
+
+    struct Worker
+    {
+        Worker(const Space& space, unsigned number)
+            : stepper(space, number)
+        {
+        }
+
+        Stepper stepper;
+        std::vector<std::uint64_t> recent{}; ///< hashes that it has met; most come again soon
+        std::vector<Move> moves{};
+        std::vector<std::unique_ptr<Visit>> spare{}; ///< their memory is used again
+    };
+
+    void list(const State&, std::vector<Move>&) const;
+    void expand(const Visit&, Worker&, Yield&) const;
+    void take(Yield&, std::vector<WalkResult>& failed);
+    WalkResult runAlong(Way);
+    void sweep();
+
+    const Space& m_space;
+    session::ThreadPool& m_pool;
+    std::optional<std::uint32_t> m_deviations;
+    std::vector<std::unique_ptr<Worker>> m_workers;
+    std::deque<std::unique_ptr<Visit>> m_waiting;
+    boost::unordered_flat_set<std::uint64_t> m_seen;
+    std::deque<Way> m_trail;
+    std::set<std::string> m_broken;
+    std::size_t m_keptParts = 0;
+    std::uint64_t m_steps = 0;
+    bool m_bounded = false;
+};
+
+} // namespace lightcone::find

@@ -1,0 +1,54 @@
+#pragma once
+
+#include "engine/search/find/systematic/space.h"
+
+#include <optional>
+#include <vector>
+
+namespace lightcone::find {
+
+/// One way from a state to the next.
+struct Move
+{
+    enum class Kind : std::uint8_t {
+        Deliver,
+        Wake,
+        Lose,
+        Double, ///< the message arrives, and a copy stays under way
+        Offered,
+        Own,
+        Wait, ///< the site makes no step before it gets another message
+        Tick, ///< time passes
+    };
+    Kind kind = Kind::Tick;
+    std::uint8_t place = 0;
+    std::uint32_t index = 0; ///< of the flight, the wake or the act
+    bool overtakes = false;
+    bool deviates = false;
+
+    /// Whether it concerns only the site at `place`, and the messages to and from it.
+    [[nodiscard]] bool isStep() const { return kind <= Kind::Double; }
+};
+
+/// All that may happen in a state, in a fixed order.
+void listMoves(const Space&, const State&, std::vector<Move>&);
+
+/// Keeps the steps of one site only, and lets that site wait instead. So steps of different sites,
+/// which commute, are tried in one order. Each move but the most ordinary one deviates.
+void reduceMoves(const Space&, const State&, std::vector<Move>&);
+
+/// Whether the move is a step of an earlier site that was possible before the last step. The other
+/// order leads to the same state (Bošnački, Elkind, Genest, Peled 2007: edge lean search).
+inline bool commutesWithLast(const State& state, const Move& move, std::uint8_t stepped)
+{
+    return move.isStep() && move.place < stepped
+        && (move.kind == Move::Kind::Wake || state.flights[move.index].from != stepped);
+}
+
+/// The time of the next timer, deadline or scenario act. Nothing if the search ends earlier.
+std::optional<Instant> nextInstant(const Space&, const State&);
+
+/// Whether the message is late if time passes now.
+bool becomesLate(const State&, const Flight&);
+
+} // namespace lightcone::find

@@ -1,0 +1,60 @@
+#pragma once
+
+#include "engine/search/find/systematic/state.h"
+
+#include <boost/unordered/unordered_flat_map.hpp>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace lightcone::find {
+
+/// What a site does with an input.
+struct SiteStep
+{
+    const SitePart* site = nullptr; ///< nullptr: the input is impossible
+    std::vector<const MessagePart*> sent{};
+    std::optional<node::Effects> effects{};
+    bool restarted = false;
+    std::optional<node::TimerId> timer{};
+};
+
+/// Owns the parts that one thread has made, each once, and remembers the steps between them. So the
+/// protocol's code runs once for a site and an input, whatever the other nodes have done.
+class PartStore
+{
+public:
+    explicit PartStore(const sim::World& world)
+        : m_runner(world)
+    {
+    }
+
+    const SitePart* keep(sim::Site);
+    const MessagePart* keep(sim::Packet);
+
+    /// Without a hash, the memory is always copied, and its part has the hash 0.
+    const MemoryPart* keep(const node::Invariant&, std::optional<std::uint64_t> hash);
+
+    /// The result is valid until the next step(). `key` tells the actions of a site apart.
+    const SiteStep& step(const SitePart&, Instant now, const sim::Action&, std::uint64_t key);
+    const SiteStep& step(const SitePart&, Instant now, const MessagePart&);
+
+    [[nodiscard]] std::size_t size() const { return m_parts.size() + m_steps.size(); }
+
+    /// Forgets all steps, and the parts that no state has marked.
+    void sweep();
+
+private:
+    template <class Kind, class Value>
+    const Kind* keepOnce(std::uint64_t hash, Value&&);
+    template <class Input>
+    const SiteStep& stepOnce(const SitePart&, Instant now, const Input&, std::uint64_t key);
+
+    sim::SiteRunner m_runner;
+    std::vector<std::unique_ptr<Part>> m_parts;
+    boost::unordered_flat_map<std::uint64_t, const Part*> m_byHash;
+    boost::unordered_flat_map<std::uint64_t, SiteStep> m_steps;
+};
+
+} // namespace lightcone::find

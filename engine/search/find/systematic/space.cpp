@@ -1,0 +1,217 @@
+#include "engine/search/find/systematic/space.h"
+
+#include <algorithm>
+#include <chrono>
+#include <fmt/format.h>
+
+namespace lightcone::find {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+/// Nothing for an action that concerns neither one site nor the cuts.
+std::optional<SpaceAct> spaceActOf(const sim::Action& action, const sim::World& world)
+{
+    if (std::holds_alternative<sim::ReplaceDisk>(action)
+        || std::holds_alternative<sim::SaveDisk>(action)
+        || std::holds_alternative<sim::RestoreDisk>(action)) {
+        return std::nullopt; // The node then depends on the states of its peers.
+    }
+    const auto everyone = world.everyone();
+    const auto members = world.sights().size();
+    const faults::Ends ends{std::span(everyone).first(members),
+                            std::span(everyone).subspan(members)};
+    const auto placeOf = [&](NodeId id) {
+        return static_cast<sim::Slot>(std::ranges::find(everyone, id) - everyone.begin());
+    };
+    SpaceAct act{action};
+    std::optional<std::vector<faults::LinkCut>> links;
+    std::visit(
+        [&]<class Kind>(const Kind& each) {
+            if constexpr (requires { faults::linksOf(each, ends); }) {
+                links = faults::linksOf(each, ends);
+            } else if constexpr (requires { each.node; }) {
+                act.place = placeOf(each.node);
+            } else if constexpr (std::same_as<Kind, sim::Request>) {
+                act.place = placeOf(each.client);
+            }
+        },
+        action);
+    if (!links) {
+        return act.place ? std::optional(act) : std::nullopt;
+    }
+    act.cuts.resize(everyone.size());
+    act.heals.resize(everyone.size());
+    for (const auto& link : *links) {
+        auto& changed = link.cut ? act.cuts : act.heals;
+        changed[placeOf(link.from)] |= Places{1} << placeOf(link.to);
+        if (link.direction == trace::Direction::Both) {
+            changed[placeOf(link.to)] |= Places{1} << placeOf(link.from);
+        }
+    }
+    return act;
+}
+
+void offer(Space& space, const sim::Action& action, std::uint32_t Budget::*cost)
+{
+    if (cost == nullptr || space.context.budget.*cost > 0) {
+        space.offered.push_back(spaceActOf(action, space.start.world).value());
+        space.offered.back().cost = cost;
+    }
+}
+
+void offerFaults(Space& space, const node::Member& member)
+{
+    const auto id = member.id;
+    offer(space, sim::Crash{id}, &Budget::crashes);
+    offer(space, sim::Restart{id}, &Budget::restarts);
+    offer(space, sim::Pause{id}, &Budget::pauses);
+    if (space.context.budget.pauses > 0) {
+        offer(space, sim::Resume{id}, nullptr);
+    }
+    if (member.spare) {
+        offer(space, sim::StartNode{id}, nullptr);
+    }
+    for (const auto skew : {-400ms, 400ms}) {
+        offer(space, sim::SetClock{id, skew, std::nullopt}, &Budget::clocks);
+    }
+    sim::DiskCondition disk;
+    disk.kind = sim::DiskKind::Full;
+    offer(space, sim::SetDisk{id, disk}, &Budget::disks);
+    disk.kind = sim::DiskKind::Slow;
+    disk.latency = 1s;
+    offer(space, sim::SetDisk{id, disk}, &Budget::disks);
+    disk = {};
+    disk.kind = sim::DiskKind::Forgetful;
+    disk.writes = 1;
+    offer(space, sim::SetDisk{id, disk}, &Budget::forgetful);
+}
+
+/// Each partition that has one or two members on its smaller side.
+void offerCuts(Space& space, const std::vector<node::Member>& members)
+{
+    for (std::size_t first = 0; first < members.size(); ++first) {
+        for (auto second = first; second < members.size(); ++second) {
+            sim::Partition partition;
+            partition.groups.resize(2);
+            for (std::size_t i = 0; i < members.size(); ++i) {
+                partition.groups[i == first || i == second ? 0 : 1].push_back(members[i].id);
+            }
+            if (partition.groups[0].size() <= partition.groups[1].size()) {
+                offer(space, partition, &Budget::cuts);
+            }
+        }
+    }
+    if (space.context.budget.cuts > 0) {
+        offer(space, sim::HealAll{}, nullptr);
+    }
+}
+
+/// Two requests of each kind.
+void offerRequests(Space& space)
+{
+    const auto& requests = space.context.picker.requests();
+    Dice dice(space.context.plan->settings.seed);
+    for (std::size_t kind = 0; kind < requests.size(); ++kind) {
+        for (const auto number : {1U, 2U}) {
+            const auto body = requests.body(kind, number, dice);
+            for (const auto client :
+                 body ? space.start.world.clients().ids() : std::vector<NodeId>{}) {
+                offer(space, sim::Request{client, body}, &Budget::requests);
+            }
+        }
+    }
+}
+
+/// What in the world needs the random search; empty if nothing does.
+std::string needOfChance(const sim::World& world)
+{
+    const auto places = world.everyone().size();
+    if (places > mostPlaces) {
+        return fmt::format("more than {} nodes and clients", mostPlaces);
+    }
+    const auto ends = world.everyone();
+    for (sim::Slot link = 0; link < places * places; ++link) {
+        if (world.network().model(ends[link / places], ends[link % places]).duplicate > 0) {
+            return "a network that doubles messages by chance";
+        }
+        if (world.network().isNarrow(ends[link / places], ends[link % places])) {
+            return "a link with a bandwidth";
+        }
+    }
+    for (const auto& member : world.setup()->members) {
+        if (world.settings().hasLimits() || world.cpuOf(member.id) != faults::CpuCondition{}) {
+            return "a node with limits";
+        }
+        if (world.isRejoining(member.id)) {
+            return "a replaced node that has not caught up";
+        }
+    }
+    if (world.recovery().backups() != nullptr) {
+        return "a saved disk";
+    }
+    if (!world.network().rules().empty()) {
+        return "a message rule";
+    }
+    return world.hasLoad() ? "a running load" : "";
+}
+
+Error onlyRandom(const std::string& what)
+{
+    return fail("only the random search can handle " + what);
+}
+
+} // namespace
+
+Result<Space> spaceOf(const SearchContext& context, const Search& goal)
+{
+    if (context.within != Duration::zero()) {
+        return onlyRandom("a question about recovery");
+    }
+    if (context.question && context.question->asksEvents()) {
+        return onlyRandom("a question about events: expected one about the nodes' states");
+    }
+    if (context.budget.narrow > 0 || context.budget.closed > 0) {
+        return onlyRandom("narrow links and closed connections");
+    }
+    if (context.budget.replaced > 0) {
+        return onlyRandom("replaced disks");
+    }
+    if (context.budget.restored > 0) {
+        return onlyRandom("restored disks");
+    }
+    if (context.anomaly != Anomaly::None) {
+        return onlyRandom("a question about what clients were told");
+    }
+    const std::unordered_set<std::uint64_t> none;
+    Walk walk(context,
+              Moment(context, std::make_shared<const Origin>(context, context.plan->settings.seed)),
+              Dice(), none);
+    // The members boot at instant 0.
+    auto early = walk.runUntil(std::max(context.from, Instant(1us)));
+    Space space{context, goal, walk.moment(), std::move(early)};
+    if (space.early) {
+        return space;
+    }
+    const auto& world = space.start.world;
+    if (const auto need = needOfChance(world); !need.empty()) {
+        return onlyRandom(need);
+    }
+    for (const auto& [own, action] : walk.remainingActs()) {
+        auto act = spaceActOf(action, world);
+        if (!act) {
+            return onlyRandom(fmt::format("'{}' at {}", own.text, toText(own.at)));
+        }
+        act->at = own.at;
+        space.own.push_back(std::move(*act));
+    }
+    for (const auto& member : world.setup()->members) {
+        offerFaults(space, member);
+    }
+    offerCuts(space, world.setup()->members);
+    offerRequests(space);
+    return space;
+}
+
+} // namespace lightcone::find

@@ -1,0 +1,52 @@
+#include "engine/search/find/systematic/state.h"
+
+#include "engine/node/fingerprint.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace lightcone::find {
+
+void State::add(const Flight& flight)
+{
+    const auto key = [](const Flight& each) {
+        return std::tuple(each.to, each.from, each.loose, each.loose ? each.message->hash : 0,
+                          each.loose ? each.deadline : Instant{});
+    };
+    flights.insert(std::ranges::upper_bound(flights, key(flight), {}, key), flight);
+}
+
+std::uint64_t State::fingerprint() const
+{
+    // The processor works on several hashes at once.
+    Hasher nodes;
+    Hasher network;
+    Hasher times;
+    for (const auto* site : sites) {
+        nodes.add(site->hash);
+    }
+    for (const auto* memory : memories) {
+        nodes.add(memory->hash);
+    }
+    for (const auto& flight : flights) {
+        network.add(flight.message->hash + (flight.loose ? 1 : 0));
+        node::addFingerprint(times, flight.deadline);
+    }
+    return node::fingerprintOf(now, left, ownActs, deviations, waiting, cuts, nodes.value(),
+                               network.value(), times.value());
+}
+
+void State::markUsed() const
+{
+    for (const auto* site : sites) {
+        site->used = true;
+    }
+    for (const auto* memory : memories) {
+        memory->used = true;
+    }
+    for (const auto& flight : flights) {
+        flight.message->used = true;
+    }
+}
+
+} // namespace lightcone::find

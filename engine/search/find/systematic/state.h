@@ -1,0 +1,103 @@
+#pragma once
+
+#include "engine/search/find/budget.h"
+#include "engine/sim/site.h"
+
+#include <memory>
+#include <vector>
+
+namespace lightcone::find {
+
+/// An immutable part that many states share. Parts with the same hash are interchangeable.
+struct Part
+{
+    explicit Part(std::uint64_t fingerprint)
+        : hash(fingerprint)
+    {
+    }
+    Part(const Part&) = delete;
+    Part& operator=(const Part&) = delete;
+    virtual ~Part() = default;
+
+    std::uint64_t hash;
+    mutable bool used = false; ///< see State::markUsed()
+};
+
+struct SitePart final : Part
+{
+    SitePart(std::uint64_t fingerprint, sim::Site value)
+        : Part(fingerprint)
+        , sight(value.sight())
+        , life(value.life())
+        , wakes(value.wakes())
+        , site(std::move(value))
+    {
+    }
+
+    node::Sight sight;
+    trace::Life life;
+    std::vector<sim::Site::Wake> wakes;
+    sim::Site site;
+};
+
+struct MessagePart final : Part
+{
+    MessagePart(std::uint64_t fingerprint, sim::Packet value)
+        : Part(fingerprint)
+        , packet(std::move(value))
+    {
+    }
+
+    sim::Packet packet;
+};
+
+struct MemoryPart final : Part
+{
+    MemoryPart(std::uint64_t fingerprint, const node::Invariant& value)
+        : Part(fingerprint)
+        , invariant(value.clone())
+    {
+    }
+
+    std::unique_ptr<const node::Invariant> invariant;
+};
+
+/// A message under way.
+struct Flight
+{
+    const MessagePart* message = nullptr;
+    Instant deadline{}; ///< after it the message counts as late
+    std::uint8_t to = 0;
+    std::uint8_t from = 0;
+    bool loose = false; ///< it has left its link's order
+};
+
+/// A set of members and clients.
+using Places = std::uint32_t;
+constexpr std::size_t mostPlaces = 32;
+
+/// A cluster at one moment, with what its invariants remember and what may still happen to it.
+struct State
+{
+    Instant now{};
+    Budget left{};
+    std::uint32_t ownActs = 0; ///< how many of the scenario's acts are done
+    std::uint32_t deviations = 0;
+    Places waiting = 0; ///< these make no step before they get another message
+    std::vector<const SitePart*> sites{};
+    std::vector<const MemoryPart*> memories{};
+    std::vector<Flight> flights{}; ///< by receiver and sender; a link's queue, then its loose ones
+    std::vector<Places> cuts{}; ///< for each sender; empty if no link is cut
+
+    void add(const Flight&);
+    [[nodiscard]] bool isCut(const Flight& flight) const
+    {
+        return !cuts.empty() && (cuts[flight.from] >> flight.to & 1) != 0;
+    }
+    [[nodiscard]] std::uint64_t fingerprint() const;
+
+    /// Protects its parts from the next PartStore::sweep().
+    void markUsed() const;
+};
+
+} // namespace lightcone::find

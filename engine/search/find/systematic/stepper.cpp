@@ -1,0 +1,234 @@
+#include "engine/search/find/systematic/stepper.h"
+
+#include "engine/node/fingerprint.h"
+
+#include <algorithm>
+
+namespace lightcone::find {
+
+namespace {
+
+std::optional<std::uint64_t> memoryHashOf(const node::Invariant& invariant, std::size_t number)
+{
+    const auto hash = invariant.fingerprint();
+    return hash ? std::optional(node::fingerprintOf(3 + number, *hash)) : std::nullopt;
+}
+
+void dropIfWhole(std::vector<Places>& cuts)
+{
+    if (std::ranges::all_of(cuts, [](Places each) { return each == 0; })) {
+        cuts.clear();
+    }
+}
+
+} // namespace
+
+Stepper::Stepper(const Space& space, unsigned number)
+    : parts(space.start.world)
+    , m_space(space)
+    , m_event(std::uint64_t{number + 1} << 48)
+    , m_observers(space.start.monitor.invariants().size())
+    , m_sights(space.start.world.sights().size())
+{
+}
+
+State Stepper::start()
+{
+    const auto& world = m_space.start.world;
+    State state{world.instant(), m_space.context.budget};
+    const auto ends = world.everyone();
+    state.cuts.resize(ends.size());
+    for (sim::Slot from = 0; from < state.cuts.size(); ++from) {
+        state.sites.push_back(parts.keep(sim::Site(world, from)));
+        for (sim::Slot to = 0; to < state.cuts.size(); ++to) {
+            state.cuts[from] |= static_cast<Places>(world.network().isCut(ends[from], ends[to]))
+                << to;
+        }
+    }
+    dropIfWhole(state.cuts);
+    for (const auto& packet : world.packets()) {
+        send(state, parts.keep(packet));
+    }
+    for (const auto& invariant : m_space.start.monitor.invariants()) {
+        state.memories.push_back(
+            parts.keep(*invariant, memoryHashOf(*invariant, state.memories.size())));
+    }
+    return state;
+}
+
+bool Stepper::make(const State& from, const Move& move, State& to)
+{
+    to = from;
+    to.deviations += move.deviates ? 1 : 0;
+    const auto key = std::uint64_t{move.index} << 8 | static_cast<std::uint64_t>(move.kind);
+    bool changes = true;
+    switch (move.kind) {
+    case Move::Kind::Deliver:
+    case Move::Kind::Lose:
+    case Move::Kind::Double:
+        changes = deliver(to, move);
+        break;
+    case Move::Kind::Wake: {
+        const auto& site = *to.sites[move.place];
+        changes =
+            take(to, move.place, parts.step(site, to.now, site.wakes[move.index].action, key));
+        break;
+    }
+    case Move::Kind::Offered:
+        changes = act(to, m_space.offered[move.index], key);
+        break;
+    case Move::Kind::Own:
+        act(to, m_space.own[to.ownActs++], key); // it is left out if it has become impossible
+        break;
+    case Move::Kind::Wait:
+        to.waiting |= Places{1} << move.place;
+        return true;
+    case Move::Kind::Tick:
+        tick(to);
+        return true;
+    }
+    if (changes && m_space.context.question) {
+        ask(to);
+    }
+    return changes;
+}
+
+void Stepper::send(State& state, const MessagePart* message) const
+{
+    Flight flight{message, state.now, static_cast<std::uint8_t>(message->packet.to),
+                  static_cast<std::uint8_t>(message->packet.from)};
+    if (flight.from != flight.to) {
+        flight.loose = m_space.goal.anyNetwork;
+        flight.deadline = flight.loose ? Instant::max() : state.now + m_space.goal.delay;
+    }
+    const auto same = [&](const Flight& each) { return each.message->hash == message->hash; };
+    if (!flight.loose || std::ranges::none_of(state.flights, same)) {
+        state.add(flight);
+    }
+    state.waiting &= ~(Places{1} << flight.to);
+}
+
+bool Stepper::deliver(State& state, const Move& move)
+{
+    auto flight = state.flights[move.index];
+    const bool stays = move.kind == Move::Kind::Double && m_space.goal.anyNetwork;
+    if (!stays) {
+        state.flights.erase(state.flights.begin() + move.index);
+        state.left.reordered -= move.overtakes ? 1 : 0;
+    }
+    if (move.kind == Move::Kind::Lose) {
+        --state.left.lost;
+        return true;
+    }
+    if (move.kind == Move::Kind::Double && !stays) {
+        --state.left.doubled;
+        flight.loose = true;
+        state.add(flight);
+    }
+    const auto& site = *state.sites[flight.to];
+    const bool arrives = site.life == trace::Life::Up && !state.isCut(flight);
+    return (arrives && take(state, flight.to, parts.step(site, state.now, *flight.message)))
+        || !stays;
+}
+
+bool Stepper::act(State& state, const SpaceAct& act, std::uint64_t key)
+{
+    if (act.cost != nullptr) {
+        --(state.left.*act.cost);
+    }
+    state.waiting = 0;
+    if (act.place) {
+        return take(state, *act.place,
+                    parts.step(*state.sites[*act.place], state.now, act.action, key));
+    }
+    const auto before = state.cuts;
+    state.cuts.resize(act.cuts.size());
+    for (std::size_t from = 0; from < act.cuts.size(); ++from) {
+        state.cuts[from] = (state.cuts[from] & ~act.heals[from]) | act.cuts[from];
+    }
+    dropIfWhole(state.cuts);
+    return state.cuts != before;
+}
+
+bool Stepper::take(State& state, sim::Slot place, const SiteStep& step)
+{
+    if (step.site == nullptr) {
+        return false;
+    }
+    const bool changes = step.site->hash != state.sites[place]->hash || !step.sent.empty();
+    state.sites[place] = step.site;
+    for (const auto* message : step.sent) {
+        send(state, message);
+    }
+    return (step.effects && observe(state, place, step)) || changes;
+}
+
+void Stepper::tick(State& state) const
+{
+    const auto next = nextInstant(m_space, state).value();
+    for (auto flight : std::exchange(state.flights, {})) {
+        if (becomesLate(state, flight)) {
+            --state.left.late;
+            flight.loose = true;
+            flight.deadline = Instant::max();
+        }
+        state.add(flight);
+    }
+    state.now = next;
+    state.waiting = 0;
+}
+
+void Stepper::look(const State& state)
+{
+    for (std::size_t place = 0; place < m_sights.size(); ++place) {
+        m_sights[place] = state.sites[place]->sight;
+    }
+}
+
+/// Returns whether any memory has changed.
+bool Stepper::observe(State& state, sim::Slot place, const SiteStep& step)
+{
+    look(state);
+    ++m_event.value;
+    const node::Observation seen{
+        m_event,  state.now, m_sights[place].id, step.restarted, &*step.effects,
+        m_sights, {},        step.timer};
+    bool changes = false;
+    for (std::size_t i = 0; i < m_observers.size(); ++i) {
+        auto& [invariant, hash] = m_observers[i];
+        auto& memory = state.memories[i];
+        if (hash != memory->hash) {
+            invariant = memory->invariant->clone();
+        }
+        auto how = invariant->observe(seen);
+        hash = memoryHashOf(*invariant, i);
+        if (how) {
+            breach = Symptom{invariant->card().name, true, std::move(*how), state.now};
+            return true;
+        }
+        if (hash != memory->hash) {
+            memory = parts.keep(*invariant, hash);
+            changes = true;
+        }
+    }
+    return changes;
+}
+
+void Stepper::ask(const State& state)
+{
+    look(state);
+    std::array<bool, mostPlaces> paused{};
+    for (std::size_t place = 0; place < m_sights.size(); ++place) {
+        paused[place] = state.sites[place]->life == trace::Life::Paused;
+    }
+    m_cluster.update(m_sights, std::span(paused).first(m_sights.size()), state.now, {});
+    const auto& question = *m_space.context.question;
+    const auto answer = question.answer(m_cluster);
+    if (!answer) {
+        problem = answer.error().message;
+    } else if (*answer) {
+        breach = Symptom{"expect never " + question.text(), false, {}, state.now};
+    }
+}
+
+} // namespace lightcone::find

@@ -1,0 +1,53 @@
+#pragma once
+
+#include "engine/search/find/systematic/moves.h"
+#include "engine/search/find/systematic/part_store.h"
+
+#include <array>
+#include <optional>
+#include <string>
+
+namespace lightcone::find {
+
+/// Makes moves and judges their results. Each thread of a search has one.
+class Stepper
+{
+public:
+    /// `number` differs between the steppers of a search.
+    Stepper(const Space&, unsigned number);
+
+    [[nodiscard]] State start();
+
+    /// Returns false if the move is impossible or changes nothing. Sets `breach` and `problem` if
+    /// the move leads to one.
+    bool make(const State& from, const Move&, State& to);
+
+    PartStore parts;
+    std::optional<Symptom> breach;
+    std::string problem; ///< why the question cannot be judged
+
+private:
+    /// An invariant to work on. Most steps do not change its memory, so it is seldom copied.
+    struct Observer
+    {
+        std::unique_ptr<node::Invariant> invariant{};
+        std::optional<std::uint64_t> hash{};
+    };
+
+    void send(State&, const MessagePart*) const;
+    bool deliver(State&, const Move&);
+    bool act(State&, const SpaceAct&, std::uint64_t key);
+    bool take(State&, sim::Slot, const SiteStep&);
+    void tick(State&) const;
+    bool observe(State&, sim::Slot, const SiteStep&);
+    void ask(const State&);
+    void look(const State&);
+
+    const Space& m_space;
+    EventId m_event; ///< each observation gets a new number
+    std::vector<Observer> m_observers;
+    std::vector<node::Sight> m_sights;
+    query::RunningCluster m_cluster;
+};
+
+} // namespace lightcone::find

@@ -1,0 +1,208 @@
+#include "engine/search/find/trial.h"
+
+#include "engine/search/find/random/picker.h"
+#include "engine/session/runner/runner.h"
+#include "engine/session/runner/unserved.h"
+
+#include <algorithm>
+#include <memory>
+
+namespace lightcone::find {
+namespace {
+
+/// Whether the run needs its history: for queries about events and for `at #N` lines.
+bool needsHistory(const scenario::Plan& plan)
+{
+    return !plan.interventions.empty()
+        || std::ranges::any_of(plan.lines, [](const scenario::PlannedLine& line) {
+               const auto* expect = std::get_if<scenario::Expect>(&line.line.statement);
+               using When = scenario::Expect::When;
+               return (expect != nullptr
+                       && (expect->when == When::Linearizable
+                           || expect->when == When::NoWriteErased))
+                   || !line.about.empty() || (line.query && line.query->asksEvents());
+           });
+}
+
+std::optional<Symptom> brokenInvariant(const session::Runner& run, const Symptom* wanted)
+{
+    const auto verdicts = run.monitor().checks();
+    const auto isBroken = [](const judge::Check& each) { return each.verdict.isBroken(); };
+    auto found = std::ranges::find_if(verdicts, [&](const judge::Check& each) {
+        return isBroken(each) && (wanted == nullptr || each.card.name == wanted->what);
+    });
+    if (found == verdicts.end()) {
+        found = std::ranges::find_if(verdicts, isBroken);
+    }
+    return Symptom{found->card.name, true, found->verdict.text, run.now()};
+}
+
+/// Looks at the lines that have begun and are not decided yet.
+class LineWatch
+{
+public:
+    explicit LineWatch(const Symptom* wanted)
+        : m_wanted(wanted)
+    {
+    }
+
+    /// Returns whether the run is to end.
+    bool seesFailure(const session::Runner& run, Trial& trial)
+    {
+        const auto& lines = run.lines();
+        for (; m_next < lines.size() && lines[m_next].is != Is::Ahead; ++m_next) {
+            const auto& line = run.plan().lines[m_next];
+            if (std::holds_alternative<scenario::Act>(line.line.statement)) {
+                trial.stuck = lines[m_next].is == Is::Failed ? std::optional(m_next) : trial.stuck;
+            } else if (m_wanted == nullptr
+                           ? !std::holds_alternative<scenario::Say>(line.line.statement)
+                           : m_wanted->what == line.text) {
+                m_open.push_back(m_next);
+                if (m_wanted != nullptr && m_wanted->afterRepairs
+                    && !repairsFor(run.world(), m_wanted->repairs).empty()) {
+                    return true;
+                }
+            }
+        }
+        for (const auto i : m_open) {
+            if (lines[i].is == Is::Failed && wasJudged(run, i)) {
+                trial.breach = m_wanted != nullptr ? *m_wanted : Symptom{run.plan().lines[i].text};
+                trial.breach->isInvariant = false;
+                trial.breach->how = "it failed";
+                trial.breach->at = run.now();
+                trial.line = i;
+                return true;
+            }
+            m_held = m_held || lines[i].is == Is::Held;
+        }
+        std::erase_if(m_open, [&](std::size_t i) {
+            return lines[i].is == Is::Held || lines[i].is == Is::Failed;
+        });
+        return trial.stuck.has_value();
+    }
+
+    /// At the end of a run. A line that watches the whole run, or a question, is still open then.
+    [[nodiscard]] bool hasHeld() const { return m_held || !m_open.empty(); }
+
+private:
+    using Is = script::LineState::Is;
+
+    static bool wasJudged(const session::Runner& run, std::size_t line)
+    {
+        const auto number = run.plan().lines[line].line.place.line;
+        return std::ranges::none_of(run.failures(), [number](const judge::Verdict& failure) {
+            return failure.line == number && !failure.isBroken();
+        });
+    }
+
+    const Symptom* m_wanted;
+    std::size_t m_next = 0;
+    std::vector<std::size_t> m_open;
+    bool m_held = false;
+};
+
+std::set<std::size_t> unservedLinesOf(const session::Runner& run, const trace::Trace& trace)
+{
+    std::set<std::size_t> lines;
+    const auto& planned = run.plan().lines;
+    for (const auto& request : unservedOf(run, trace)) {
+        if (request.how == session::Unserved::How::Failed) {
+            continue;
+        }
+        const auto found = std::ranges::find(planned, request.line,
+                                             [](const auto& each) { return each.line.place.line; });
+        lines.insert(static_cast<std::size_t>(found - planned.begin()));
+    }
+    return lines;
+}
+
+} // namespace
+
+void Draft::add(const std::string& text, std::optional<Instant> at)
+{
+    if (auto line = scenario::parseLine(text)) {
+        if (at) {
+            line->when = scenario::When{scenario::When::Kind::At, at->time_since_epoch()};
+        }
+        lines.push_back(std::move(*line));
+    }
+}
+
+void Draft::set(const std::string& key, std::uint64_t value)
+{
+    auto& all = cluster.settings;
+    const auto given = std::ranges::find(all, key, &scenario::Setting::key);
+    (given != all.end() ? *given : all.emplace_back(scenario::Setting{key, {}})).value =
+        std::to_string(value);
+}
+
+Result<scenario::PlanPtr> planOfText(const std::string& text)
+{
+    const auto parsed = scenario::parseScenario(text);
+    return parsed ? prepare(*parsed) : parsed.error();
+}
+
+std::string textOf(const Draft& draft)
+{
+    auto text = toText(draft.cluster) + "\n";
+    for (const auto& line : draft.lines) {
+        text += toText(line) + "\n";
+    }
+    return text;
+}
+
+Trial tryOut(const scenario::PlanPtr& plan, const Symptom* wanted)
+{
+    const bool judgesInvariants = wanted == nullptr || wanted->isInvariant;
+    std::shared_ptr<trace::Trace> trace;
+    if (!judgesInvariants || needsHistory(*plan)) {
+        trace = std::make_shared<trace::Trace>(plan->about);
+    }
+    const session::RunOutput output{trace.get(), trace};
+    session::Runner run(plan);
+    Trial trial;
+    LineWatch watch(wanted);
+    bool ends = false;
+    while (!ends && !run.over() && run.last().value < mostEvents && run.advance(output)) {
+        if (judgesInvariants && run.monitor().anyBroken()) {
+            trial.breach = brokenInvariant(run, wanted);
+        }
+        ends = trial.breach || watch.seesFailure(run, trial);
+    }
+    trial.held = !ends && run.over() && watch.hasHeld();
+    if (trial.breach && trial.breach->anomaly() != Anomaly::None) {
+        trial.breach->how =
+            judgeAnomaly(trial.breach->anomaly(), run.world(), run.monitor(), trace).text;
+    }
+    if (trial.breach && !judgesInvariants) {
+        trial.unserved = unservedLinesOf(run, *trace);
+    }
+    trial.reached = static_cast<std::size_t>(
+        std::ranges::count_if(run.lines(), [](const script::LineState& line) {
+            return line.is != script::LineState::Is::Ahead;
+        }));
+    return trial;
+}
+
+Attempt tryPossibleLines(Draft& draft, const Symptom& wanted)
+{
+    for (std::size_t trials = 1;; ++trials) {
+        const auto parsed = scenario::parseScenario(textOf(draft));
+        const auto plan = parsed ? prepare(*parsed) : fail({});
+        Attempt attempt{.trials = trials};
+        std::optional<std::size_t> useless;
+        if (plan) {
+            attempt.plan = *plan;
+            attempt.trial = tryOut(*plan, &wanted);
+            useless = attempt.trial.stuck;
+        } else if (plan.error().line >= 2) { // The first line is the cluster.
+            useless = plan.error().line - 2;
+        }
+        if (!useless || *useless >= draft.lines.size()) {
+            return attempt;
+        }
+        draft.lines.erase(draft.lines.begin() + static_cast<std::ptrdiff_t>(*useless));
+    }
+}
+
+} // namespace lightcone::find

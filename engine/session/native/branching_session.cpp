@@ -1,0 +1,317 @@
+#include "engine/session/native/branching_session.h"
+
+#include <algorithm>
+#include <future>
+#include <utility>
+
+namespace lightcone::session {
+
+Opening Opening::of(std::string name, SourcePtr source)
+{
+    Opening opening;
+    opening.branches.add(std::move(name), std::move(source));
+    return opening;
+}
+
+BranchingSession::BranchingSession(Opening opening)
+    : m_core(std::move(opening.branches), std::move(opening.problem), opening.opensAt)
+    , m_loop(std::move(opening.loop))
+{
+    const auto report = [this](double part) {
+        publish(Status{Status::Kind::Repeating, {}, static_cast<std::uint64_t>(part * 100)});
+    };
+    m_core.setProgress({report, [this] { return m_quit.load(); }});
+    publish();
+    m_thread = std::thread([this] { work(); });
+}
+
+BranchingSession::~BranchingSession()
+{
+    m_quit = true;
+    post([] {});
+    m_publishedMore.notify_all();
+    m_thread.join();
+}
+
+void BranchingSession::work()
+{
+    while (!m_quit) {
+        if (m_variantBegun != m_variantsWanted) {
+            m_core.cancelVariant();
+        }
+        runCommands();
+        m_core.setMinSleep(m_frameInterval.load() / 3);
+        const auto end = std::chrono::steady_clock::now() + sliceTime;
+        const bool yieldsToCommands = !m_core.runsVariant();
+        const auto rest = m_core.runSlice([&] {
+            return (yieldsToCommands && m_hasCommands) || std::chrono::steady_clock::now() >= end;
+        });
+        publish();
+        m_loop->sleep(m_hasCommands ? Duration{} : rest);
+    }
+    m_core.close();
+}
+
+/// Commands that follow a variant wait for its end.
+void BranchingSession::runCommands()
+{
+    while (m_hasCommands && !m_quit && !m_core.runsVariant()) {
+        std::unique_lock lock(m_mutex);
+        const auto command = std::move(m_commands.front());
+        m_commands.pop_front();
+        m_hasCommands = !m_commands.empty();
+        lock.unlock();
+        command();
+        m_core.endCommand();
+    }
+}
+
+void BranchingSession::publish(std::optional<Status> instead)
+{
+    auto view = m_core.takeView(std::move(instead));
+    if (view) {
+        const std::lock_guard lock(m_mutex);
+        m_published.swap(view); // the old one may hold a whole run, so it ends outside the lock
+        m_publishedMore.notify_all();
+    }
+}
+
+void BranchingSession::post(std::function<void()> command)
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        m_commands.push_back(std::move(command));
+        ++m_commandsGiven;
+        m_hasCommands = true;
+    }
+    m_loop->wake();
+}
+
+SessionViewPtr BranchingSession::published() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_published;
+}
+
+Snapshot BranchingSession::snapshot() const
+{
+    SessionViewPtr old; // it may hold a whole run, so it ends outside the lock
+    const std::lock_guard lock(m_mutex);
+    old = std::exchange(m_seen, m_published);
+    return m_seen->snapshot;
+}
+
+void BranchingSession::setFrameInterval(Duration interval)
+{
+    if (m_frameInterval.exchange(interval) > interval) {
+        m_loop->wake();
+    }
+}
+
+void BranchingSession::stateAt(BranchId branch, EventId event, std::function<void(StatePtr)> done)
+{
+    const std::lock_guard lock(m_mutex);
+    m_stateWorker.ask(
+        [this, branch, event,
+         seen = m_seen ? m_seen->viewOf(branch) : nullptr](const IsStale& stale) {
+            const auto view = seen && seen->has(event) ? seen : viewWith(branch, event, seen);
+            return view ? view->stateAt(event, stale) : nullptr;
+        },
+        std::move(done));
+}
+
+/// Waits for a view that includes the event: the window can read events slightly before they are
+/// published. nullptr if none comes, or if the number means an event of another trace by then.
+SourceViewPtr BranchingSession::viewWith(BranchId branch, EventId event, const SourceViewPtr& seen)
+{
+    SourceViewPtr view;
+    std::unique_lock lock(m_mutex);
+    m_publishedMore.wait_for(lock, std::chrono::seconds(1), [&] {
+        view = m_published->viewOf(branch);
+        view = view && seen && view->trace != seen->trace ? nullptr : view;
+        return m_quit || !view || view->has(event);
+    });
+    return view && view->has(event) ? view : nullptr;
+}
+
+std::optional<std::string> BranchingSession::whyNot(std::string_view line) const
+{
+    return published()->current()->whyNot(line);
+}
+
+void BranchingSession::play(Pace pace)
+{
+    post([this, pace] { m_core.play(pace); });
+}
+
+void BranchingSession::pause()
+{
+    post([this] { m_core.pause(); });
+}
+
+void BranchingSession::step(std::uint64_t steps)
+{
+    post([this, steps] { m_core.step(steps); });
+}
+
+Result<void> BranchingSession::runUntil(std::string_view query)
+{
+    const auto view = published()->current();
+    auto parsed =
+        query::Query::parse(query, query::Context::of(view->trace->about(), query::Scope::Both));
+    if (!parsed) {
+        return parsed.error();
+    }
+    post([this, breakpoint = std::move(*parsed)] {
+        m_core.start({.kind = Goal::Kind::Until, .query = breakpoint});
+    });
+    return {};
+}
+
+void BranchingSession::runFor(Duration time)
+{
+    post([this, time] { m_core.start({.kind = Goal::Kind::Until, .time = time}); });
+}
+
+void BranchingSession::tellOn()
+{
+    post([this] { m_core.tellOn(); });
+}
+
+void BranchingSession::answer(std::string choice)
+{
+    post([this, choice = std::move(choice)] { m_core.answer(choice); });
+}
+
+Result<void> BranchingSession::act(std::string_view line, EventId at)
+{
+    return actTogether({std::string(line)}, at);
+}
+
+Result<void> BranchingSession::actTogether(const std::vector<std::string>& lines, EventId at)
+{
+    std::vector<UserAct> group;
+    for (const auto& line : lines) {
+        auto name = published()->current()->read(line);
+        if (!name) {
+            return name.error();
+        }
+        group.push_back({line, std::move(*name)});
+    }
+    std::unique_lock lock(m_mutex);
+    // While a run plays, its end is the one that the user saw last.
+    const bool atEnd = m_seen && m_seen->snapshot.current == m_published->snapshot.current
+        && at >= m_seen->current()->last;
+    lock.unlock();
+    post([this, group = std::move(group), at, atEnd] { m_core.actTogether(group, at, atEnd); });
+    return {};
+}
+
+void BranchingSession::fork(EventId at, std::string name)
+{
+    post([this, at, name = std::move(name)] { m_core.branchOff(at, name); });
+}
+
+bool BranchingSession::addBranch(const std::string& scenario, const std::string& name)
+{
+    const auto now = published();
+    auto sibling =
+        now->snapshot.branches.front().can.grow ? now->views.front()->sibling(scenario) : nullptr;
+    if (!sibling) {
+        return false;
+    }
+    const auto added = std::make_shared<std::promise<void>>();
+    const auto done = added->get_future();
+    post([&, added] {
+        m_core.addBranch(std::move(sibling), name);
+        publish();
+        added->set_value();
+    });
+    done.wait();
+    return true;
+}
+
+bool BranchingSession::addFork(SourcePtr source, const trace::TracePtr& parent, EventId at,
+                               std::string name)
+{
+    const auto now = published();
+    const auto& branches = now->snapshot.branches;
+    const auto found = std::ranges::find(branches, parent, &Branch::trace);
+    if (found == branches.end()) {
+        return false;
+    }
+    post([this, made = std::make_shared<SourcePtr>(std::move(source)), id = found->id, at,
+          name = std::move(name)] { m_core.addFork(std::move(*made), id, at, name); });
+    return true;
+}
+
+bool BranchingSession::addEdit(SourcePtr source, const trace::TracePtr& parent, EditBranch edit)
+{
+    const auto now = published();
+    const auto found = std::ranges::find(now->snapshot.branches, parent, &Branch::trace);
+    if (found == now->snapshot.branches.end()) {
+        return false;
+    }
+    post([this, made = std::make_shared<SourcePtr>(std::move(source)), id = found->id,
+          edit = std::move(edit)] { m_core.addEdit(std::move(*made), id, edit); });
+    return true;
+}
+
+std::uint64_t BranchingSession::runVariant(Variant variant)
+{
+    const auto number = ++m_variantsWanted;
+    post([this, number, variant = std::move(variant)] {
+        if (number == m_variantsWanted) {
+            m_variantBegun = number;
+            m_core.runVariant(variant, number);
+        }
+    });
+    return number;
+}
+
+void BranchingSession::followScript(bool follows)
+{
+    post([this, follows] { m_core.followScript(follows); });
+}
+
+void BranchingSession::switchTo(BranchId branch)
+{
+    post([this, branch] { m_core.switchTo(branch); });
+}
+
+void BranchingSession::rename(BranchId branch, std::string name)
+{
+    post([this, branch, name = std::move(name)] { m_core.rename(branch, name); });
+}
+
+void BranchingSession::remove(BranchId branch)
+{
+    post([this, branch] { m_core.remove(branch); });
+}
+
+void BranchingSession::undo()
+{
+    post([this] { m_core.undo(); });
+}
+
+void BranchingSession::redo()
+{
+    post([this] { m_core.redo(); });
+}
+
+Result<std::string> BranchingSession::asScenario() const
+{
+    return published()->current()->scenario();
+}
+
+Result<std::string> BranchingSession::asSession(EventId shown) const
+{
+    return published()->asSession(shown);
+}
+
+Result<void> BranchingSession::save(const std::string& path, const Progress& progress)
+{
+    return published()->current()->save(path, progress);
+}
+
+} // namespace lightcone::session

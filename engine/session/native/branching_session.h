@@ -1,0 +1,114 @@
+#pragma once
+
+#include "engine/session/core/session_core.h"
+#include "engine/session/event_loop.h"
+#include "engine/session/native/state_worker.h"
+
+#include <atomic>
+#include <condition_variable>
+#include <deque>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <thread>
+#include <vector>
+
+namespace lightcone::session {
+
+/// What a session begins with.
+struct Opening
+{
+    BranchTree branches{};
+    std::string problem{};
+    EventId opensAt{};
+    std::shared_ptr<EventLoop> loop = std::make_shared<EventLoop>();
+
+    /// With one branch.
+    static Opening of(std::string name, SourcePtr);
+};
+
+/// The session for every kind of run: a SessionCore with a thread, a queue of commands, and the
+/// view that it published last.
+class BranchingSession : public Session
+{
+public:
+    explicit BranchingSession(Opening);
+    ~BranchingSession() override;
+
+    [[nodiscard]] Snapshot snapshot() const override;
+    void setFrameInterval(Duration) final;
+    [[nodiscard]] std::uint64_t commandsGiven() const final { return m_commandsGiven; }
+    void stateAt(BranchId, EventId, std::function<void(StatePtr)> done) final;
+    [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const final;
+
+    void play(Pace) final;
+    void pause() final;
+    void step(std::uint64_t steps) final;
+    Result<void> runUntil(std::string_view query) final;
+    void runFor(Duration) final;
+    void tellOn() final;
+    void answer(std::string choice) final;
+
+    Result<void> act(std::string_view line, EventId at) final;
+    Result<void> actTogether(const std::vector<std::string>& lines, EventId at) final;
+    void fork(EventId at, std::string name) final;
+    bool addBranch(const std::string& scenario, const std::string& name) final;
+    std::uint64_t runVariant(Variant) final;
+    void followScript(bool follows) final;
+    void switchTo(BranchId) final;
+    void rename(BranchId, std::string name) final;
+    void remove(BranchId) final;
+    void undo() final;
+    void redo() final;
+    [[nodiscard]] bool canUndo() const final { return published()->canUndo; }
+    [[nodiscard]] bool canRedo() const final { return published()->canRedo; }
+
+    [[nodiscard]] Result<std::string> asScenario() const final;
+    [[nodiscard]] Result<std::string> asSession(EventId shown) const final;
+    Result<void> save(const std::string& path, const Progress&) final;
+
+    /// Adds a source that was made elsewhere as a fork of the branch with that trace, and switches
+    /// to it. False if there is no such branch.
+    bool addFork(SourcePtr, const trace::TracePtr& parent, EventId at, std::string name);
+
+    /// The same for the run of an edited scenario.
+    bool addEdit(SourcePtr, const trace::TracePtr& parent, EditBranch);
+
+protected:
+    /// Queues a command for the session's thread.
+    void post(std::function<void()>);
+
+private:
+    [[nodiscard]] SessionViewPtr published() const;
+    [[nodiscard]] SourceViewPtr viewWith(BranchId, EventId, const SourceViewPtr& seen);
+
+    // On the session's thread:
+    void work();
+    void runCommands();
+    void publish(std::optional<Status> instead = {});
+
+    SessionCore m_core;
+    std::uint64_t m_variantBegun = 0;
+
+    std::shared_ptr<EventLoop> m_loop;
+    std::atomic<bool> m_hasCommands{false};
+    std::atomic<bool> m_quit{false};
+    std::atomic<Duration> m_frameInterval{Duration{}};
+    std::atomic<std::uint64_t> m_variantsWanted{0};
+    std::atomic<std::uint64_t> m_commandsGiven{0};
+
+    // Guarded by m_mutex:
+    mutable std::mutex m_mutex;
+    std::deque<std::function<void()>> m_commands;
+    SessionViewPtr m_published;
+    mutable SessionViewPtr m_seen; ///< what the last snapshot() has shown to the user
+    std::condition_variable m_publishedMore;
+
+    // Last, because they use the members above.
+    StateWorker m_stateWorker;
+    std::thread m_thread;
+};
+
+} // namespace lightcone::session

@@ -1,0 +1,57 @@
+#include "engine/session/native/memory_limit.h"
+
+#include "engine/core/control_groups.h"
+#include "engine/session/native/resident_memory.h"
+
+#include <algorithm>
+
+namespace lightcone::session {
+
+namespace {
+
+using KnownBytes = std::optional<std::uint64_t>;
+
+KnownBytes leftWithin(KnownBytes least, KnownBytes most, KnownBytes used)
+{
+    if (!most) {
+        return least;
+    }
+    const auto left = *most - std::min(*most, used.value_or(0));
+    return std::min(least.value_or(left), left);
+}
+
+} // namespace
+
+std::optional<std::uint64_t> memoryLeft(const std::filesystem::path& root)
+{
+    return leftWithin(residentMemoryLeft(root),
+                      numberAfter(root / "proc/self/limits", "Max address space"),
+                      numberAfter(root / "proc/self/status", "VmSize:"));
+}
+
+std::optional<std::uint64_t> residentMemoryLeft(const std::filesystem::path& root)
+{
+    auto least = numberAfter(root / "proc/meminfo", "MemAvailable:");
+    const auto limit = [&](KnownBytes most, KnownBytes used) {
+        least = leftWithin(least, most, used);
+    };
+    limit(numberAfter(root / "proc/self/limits", "Max resident set"),
+          numberAfter(root / "proc/self/status", "VmRSS:"));
+    for (const auto& group : controlGroups("memory", root)) {
+        // The system can drop cached files, so only anonymous memory counts.
+        const auto figures = group / "memory.stat";
+        if (const auto most = numberAfter(group / "memory.limit_in_bytes")) {
+            const auto used = numberAfter(figures, "total_rss ");
+            limit(most, used);
+            // Version 1 also tells the limits of the groups that a container does not see.
+            limit(numberAfter(figures, "hierarchical_memory_limit "), used);
+        } else {
+            const auto used = numberAfter(figures, "anon ");
+            limit(numberAfter(group / "memory.max"), used);
+            limit(numberAfter(group / "memory.high"), used); // above it, the process stalls
+        }
+    }
+    return least;
+}
+
+} // namespace lightcone::session

@@ -1,0 +1,28 @@
+#include "engine/session/native/branching_session.h"
+#include "engine/session/saving/saved_marks.h"
+#include "engine/session/sources/simulated/restored.h"
+#include "engine/session/sources/simulated/simulated_source.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::session {
+
+std::unique_ptr<Session> simulatedSession(const scenario::PlanPtr& plan)
+{
+    auto opening = Opening::of(
+        "main",
+        std::make_unique<SimulatedSource>(openedSimulation(plan), SimulatedSource::Inherited{}));
+    opening.problem = plan->notice;
+    opening.opensAt = readMarks(plan->scenario.text).opensAt;
+    return std::make_unique<BranchingSession>(std::move(opening));
+}
+
+std::unique_ptr<Session> restoredSession(std::vector<RestoredBranch> branches)
+{
+    auto tree = treeOf(std::move(branches));
+    return std::make_unique<BranchingSession>(
+        Opening{std::move(tree.branches), std::move(tree.problem), tree.opensAt});
+}
+
+} // namespace lightcone::session

@@ -1,9 +1,0 @@
-#pragma once
-
-#include "engine/systems/system.h"
-
-namespace lightcone::systems::redis {
-
-const System& redisSystem();
-
-} // namespace lightcone::systems::redis

@@ -1,0 +1,14 @@
+#pragma once
+
+#include "engine/trace/formats/text/wording.h"
+#include "engine/trace/trace.h"
+
+#include <string>
+
+namespace lightcone::trace::formats {
+
+/// An event on one line, for a terminal: "#812  437.02 ms  n4 <- n5  deliver Vote{term 3, granted}
+/// because #805".
+std::string eventLine(const Trace&, EventId, const Wording&);
+
+} // namespace lightcone::trace::formats

@@ -1,0 +1,60 @@
+#include "engine/web/scenes/wording.h"
+
+#include "engine/core/ascii.h"
+#include "engine/modules/modules.h"
+#include "engine/trace/duration_text.h"
+
+#include <algorithm>
+
+namespace lightcone::web {
+
+namespace {
+
+/// Names from files and arguments must not lead out of a folder.
+bool isPlainName(std::string_view name)
+{
+    return std::ranges::all_of(
+        name, [](unsigned char c) { return ascii::isAlnum(c) || c == '_' || c == '-'; });
+}
+
+} // namespace
+
+Result<Wording> Wording::of(const Source& source, std::string_view protocol)
+{
+    Wording wording;
+    const auto& name = source.language;
+    if (name == "en") {
+        return wording;
+    }
+    const auto file = source.resources / "web" / ("words." + name + ".txt");
+    const auto own = isPlainName(name) ? language::readText(file) : std::string();
+    if (own.empty()) {
+        return fail("expected the language en or zh_CN, found '" + name + "'");
+    }
+    if (const auto added = wording.own.add(own, file.string()); !added) {
+        return added.error();
+    }
+    auto narration = scenario::Narration::beside(source.file, name);
+    if (!narration) {
+        return narration.error();
+    }
+    wording.language = name;
+    wording.narration = std::move(*narration);
+    std::vector<Error> skipped;
+    wording.pictures = picture::Words::in(std::make_shared<const language::Phrases>(
+        language::phrasesOf(source.resources / "scenarios", isPlainName(protocol) ? protocol : "",
+                            name, skipped, modules::lessonsOf(protocol))));
+    return wording;
+}
+
+std::string Wording::told(std::string_view text) const
+{
+    return narration.knows(text) ? narration(text) : pictures.said(text);
+}
+
+std::string briefly(Duration time)
+{
+    return trace::durationText(time, trace::Precision::Running);
+}
+
+} // namespace lightcone::web

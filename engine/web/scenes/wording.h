@@ -1,0 +1,31 @@
+#pragma once
+
+#include "engine/core/time.h"
+#include "engine/render/drawing/words.h"
+#include "engine/scenario/parser/narration.h"
+#include "engine/web/source.h"
+
+#include <string>
+#include <string_view>
+
+namespace lightcone::web {
+
+/// All texts of a page in one language.
+struct Wording
+{
+    std::string language = "en";
+    language::Phrases own{}; ///< the page's own words: buttons and headings
+    scenario::Narration narration{};
+    picture::Words pictures{};
+
+    /// The error says that the language is unknown, or what is wrong with the file's translation.
+    static Result<Wording> of(const Source&, std::string_view protocol);
+
+    /// A text of the scenario or the protocol.
+    [[nodiscard]] std::string told(std::string_view text) const;
+};
+
+/// "236 ms", "1.25 s": short enough to be read while it changes.
+std::string briefly(Duration);
+
+} // namespace lightcone::web

@@ -1,0 +1,95 @@
+#include "engine/analysis/checkers/checks.h"
+#include "engine/trace/origins.h"
+
+#include <gtest/gtest.h>
+
+namespace lightcone::judge {
+namespace {
+
+Check checkAfter(std::string_view origin, const std::vector<trace::Event>& events)
+{
+    trace::About about;
+    about.origin = origin;
+    about.card.invariants = {{"one leader", "", ""}};
+    trace::Trace trace(std::move(about));
+    for (auto event : events) {
+        trace.record(EventId(trace.size() + 1), std::move(event));
+    }
+    return checksOf(trace).front();
+}
+
+const trace::Event aStart{.node = NodeId(1), .kind = trace::Kind::Start};
+
+TEST(Verdict, HoldsOnlyWithEvidence)
+{
+    EXPECT_EQ(Verdict().standing(), Standing::NotJudged);
+    EXPECT_EQ(Verdict::holds(0, "no vote").standing(), Standing::NotJudged);
+    EXPECT_EQ(Verdict::holds(0, "no vote").text, "no vote");
+    EXPECT_TRUE(Verdict::holds(0).isVacuous());
+    EXPECT_FALSE(Verdict::notJudged("it gave up").isVacuous());
+    EXPECT_EQ(Verdict::holds(3).standing(), Standing::Holds);
+    EXPECT_EQ(Verdict::holds(3).examined(), 3U);
+}
+
+TEST(RecordedChecks, NeedSomethingThatWasExamined)
+{
+    EXPECT_EQ(checkAfter("simulated", {}).verdict.standing(), Standing::NotJudged);
+    EXPECT_EQ(checkAfter("simulated", {aStart}).verdict.examined(), 1U);
+    EXPECT_EQ(checkAfter(trace::programsOrigin, {aStart}).verdict.standing(), Standing::NotJudged)
+        << "a workload needs answers";
+}
+
+/// The rule "fresh reads" after one request of that kind has ended so.
+Verdict freshReadsAfter(std::uint16_t request, node::Answer answer, const std::string& when = {})
+{
+    trace::About about;
+    about.card.invariants = {{"fresh reads", "", ""}};
+    about.card.requests = {{"put"}, {"get"}};
+    about.card.pictures.evidence = {{"fresh reads", when, {"get"}}};
+    about.parameters = describe::toValue(node::Text{"lease"});
+    trace::Trace trace(std::move(about));
+    trace.record(EventId(1), aStart);
+    trace.record(EventId(2), {.kind = trace::Kind::Request, .tag = request});
+    trace.record(EventId(3),
+                 {.cause = EventId(2),
+                  .kind = trace::Kind::Reply,
+                  .detail = static_cast<std::uint8_t>(answer)});
+    return checksOf(trace).front().verdict;
+}
+
+TEST(Evidence, CountsOnlyWhatTestsTheRule)
+{
+    EXPECT_EQ(freshReadsAfter(1, node::Answer::Done).examined(), 1U);
+    EXPECT_EQ(freshReadsAfter(0, node::Answer::Done).standing(), Standing::NotJudged);
+    EXPECT_EQ(freshReadsAfter(0, node::Answer::Done).text, "the run has none of these: get");
+    EXPECT_EQ(freshReadsAfter(1, node::Answer::Refused).standing(), Standing::NotJudged);
+}
+
+TEST(Evidence, FollowsTheSettings)
+{
+    EXPECT_EQ(freshReadsAfter(1, node::Answer::Done, "text=log|lease and text!=log").examined(),
+              1U);
+    EXPECT_EQ(freshReadsAfter(1, node::Answer::Done, "text!=lease").text,
+              "it does not apply with these settings");
+    EXPECT_EQ(freshReadsAfter(1, node::Answer::Done, "text=leas").standing(), Standing::NotJudged);
+}
+
+TEST(RecordedChecks, KeepTheFirstOfTheWorstRecords)
+{
+    const auto gap = recordOf(Verdict::notJudged("a gap"), 0);
+    const auto doubt = recordOf(Verdict::suspect("two leaders", EventId(1)), 0);
+    const auto suspect = checkAfter("live", {aStart, gap, doubt, gap});
+    EXPECT_EQ(suspect.verdict.standing(), Standing::Suspect);
+    EXPECT_EQ(suspect.verdict.text, "two leaders");
+    EXPECT_EQ(suspect.verdict.event, EventId(1));
+    EXPECT_EQ(suspect.recorded, EventId(3));
+    const auto broken = checkAfter("live",
+                                   {recordOf(Verdict::broken("first"), 0), doubt,
+                                    recordOf(Verdict::broken("second"), 0),
+                                    recordOf(Verdict::broken("of no rule"), 7)});
+    EXPECT_TRUE(broken.verdict.isBroken());
+    EXPECT_EQ(broken.verdict.text, "first");
+}
+
+} // namespace
+} // namespace lightcone::judge

@@ -1,0 +1,287 @@
+#include "engine/explain/episodes/figure/figure.h"
+#include "engine/render/drawing/fitting.h"
+#include "engine/render/drawing/svg.h"
+#include "tests/engine/explain/episodes/explained_run.h"
+#include "tests/support/flaws.h"
+
+namespace lightcone::episodes {
+namespace {
+
+Figures figuresOfRun(const ExplainedRun& run, const picture::Words& words = {})
+{
+    return {run.recording.trace, run.recording.states, run.last(), run.story.now, words};
+}
+
+/// Returns its texts.
+std::vector<std::string> expectReadableFigure(const picture::Drawing& drawing)
+{
+    EXPECT_EQ(drawing.width, 900);
+    std::vector<picture::Rect> boxes;
+    std::vector<std::string> texts;
+    for (const auto& item : drawing.items) {
+        if (const auto* text = std::get_if<picture::TextItem>(&item.shape)) {
+            const auto box = picture::boxOf(picture::SvgMeasure(), *text).grown(-1);
+            EXPECT_GE(text->size, 9.4) << text->text;
+            EXPECT_TRUE(box.x >= 0 && box.x + box.width <= drawing.width
+                        && box.y + box.height <= drawing.height)
+                << text->text;
+            EXPECT_TRUE(std::ranges::none_of(boxes, [&](const auto& other) {
+                return other.overlaps(box);
+            })) << text->text;
+            boxes.push_back(box);
+            texts.push_back(text->text);
+        }
+    }
+    return texts;
+}
+
+/// The simulator's own links are the oracle for each bar and each message that a cut has lost.
+void expectCutsOfTheStates(const picture::Strand& strand, const ExplainedRun& run)
+{
+    for (const auto& row : strand.rows) {
+        if (row.kind != picture::Strand::Row::Kind::Message) {
+            continue;
+        }
+        const auto links = run.recording.states->at(row.event).links;
+        bool isMarked = false;
+        for (const auto& bar : strand.bars) {
+            if (!bar.text.empty() && bar.from < row.event && (!bar.to || row.event < bar.to)) {
+                isMarked = isMarked || bar.node == row.node || bar.node == row.peer;
+                EXPECT_TRUE(bar.brief.empty()
+                            || std::ranges::any_of(links,
+                                                   [&](const auto& link) {
+                                                       return link.cut
+                                                           && (link.from == bar.node
+                                                               || link.to == bar.node);
+                                                   }))
+                    << bar.text;
+            }
+        }
+        EXPECT_TRUE(isMarked
+                    || std::ranges::none_of(links,
+                                            [&](const auto& link) {
+                                                return link.cut && link.from == row.node
+                                                    && link.to == row.peer;
+                                            }))
+            << row.text;
+    }
+}
+
+class FiguresOfEach : public testing::TestWithParam<Subject>
+{
+};
+
+TEST_P(FiguresOfEach, FitAPageInBothLanguages)
+{
+    const auto& subject = GetParam();
+    const ExplainedRun run(
+        subject.opening(1)
+        + fmt::format(
+            "run 1s\ncrash {0}\nrun 1s\nisolate {1}\nrun 1s\nrestart {0}\nrun 1s\nheal\nrun 2s\n",
+            subject.main == "coordinator" ? "tm1" : subject.main, subject.other));
+    Finder finder(run.recording.trace, nullptr);
+    finder.grow(run.last());
+    const auto slowest =
+        finder.requestStory({.to = Instant::max(), .prefersFailed = true}, run.story.now);
+    std::vector<Error> errors;
+    const auto chinese = picture::Words::in(std::make_shared<const language::Phrases>(
+        language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios",
+                            run.trace().about().card.id, "zh_CN", errors)));
+    for (const auto& words : {picture::Words(), chinese}) {
+        auto all = figuresOfRun(run, words).named("", "all").value();
+        all.push_back(figureOf(*slowest, run.trace(), words));
+        EXPECT_TRUE(all.at(1).hasMessages() && all.back().hasMessages());
+        for (const auto& figure : all) {
+            const auto mermaid = mermaidOf({&figure, 1}, {});
+            SCOPED_TRACE(mermaid);
+            const auto drawing = drawFigures({&figure, 1}, {}, picture::SvgMeasure());
+            expectReadableFigure(drawing);
+            EXPECT_LE(drawing.height, 1300);
+            const auto inWindow = drawStrand(figure.strand, {880, 330}, picture::SvgMeasure());
+            EXPECT_THAT(flawsOf(inWindow, picture::SvgMeasure()), testing::IsEmpty());
+            expectCutsOfTheStates(figure.strand, run);
+            EXPECT_LE(std::ranges::count(mermaid, '\n'), 90);
+        }
+    }
+}
+
+INSTANTIATE_TEST_SUITE_P(Protocols, FiguresOfEach, testing::ValuesIn(subjects()),
+                         testing::PrintToStringParamName());
+
+TEST(FigureOfEpisode, FoldsTheTriesOfOneRequest)
+{
+    const ExplainedRun run("cluster saga clients=4\nload rate=20/s\nrun 1s\ncrash hotels\nrun "
+                           "2s\nrestart hotels\nrun 1s\n");
+    const auto figures = figuresOfRun(run).named("", "1s").value();
+    EXPECT_EQ(std::ranges::count_if(figures.at(0).strand.lanes,
+                                    [](const auto& lane) { return isClient(lane.node); }),
+              1);
+    EXPECT_THAT(
+        mermaidOf(figures, {}),
+        testing::ContainsRegex("only c.* is drawn.*: crashes.*rect .*-xp.: [^\n]*×.*: restarts"));
+}
+
+TEST(FigureOfEpisode, ShowsFromWhomANodeCatchesUp)
+{
+    const ExplainedRun run("cluster raft clients=9\nrun 10ms\nfire n1 election\nload rate=30/s\n"
+                           "at 1s crash n2\nat 3s restart n2\nrun 1s\n");
+    EXPECT_THAT(mermaidOf(figuresOfRun(run).named("", "3s").value(), {}),
+                testing::ContainsRegex("caught up.*: restarts.*append.*ok, up to"));
+}
+
+TEST(FigureOfRequest, NamesTheCutsThatBeganBeforeIt)
+{
+    for (const auto& [cuts, bars] : std::map<std::string, std::vector<std::string>>{
+             {"partition {n1 n2} {n3 n4 n5}",
+              {"n1 cut off from n3 n4 n5", "n2 cut off from n3 n4 n5"}},
+             {"cut n1 -> n3\ncut n1 -> n4\ncut n5 -> n1",
+              {"n1 cannot hear n5 · cannot reach n3 n4"}}}) {
+        const ExplainedRun run("cluster raft nodes=5\nrun 10ms\nfire n1 election\nrun 1s\n" + cuts
+                               + "\nrun 1ms\nrequest put x 1 to n1\nrun 60ms\nheal\nrun 1s\n");
+        const auto figures = figuresOfRun(run).named("c1#1", "").value();
+        const auto texts = expectReadableFigure(drawFigures(figures, {}, picture::SvgMeasure()));
+        std::vector<std::string> drawn;
+        for (const auto& bar : figures.at(0).strand.bars) {
+            if (std::ranges::count(texts, bar.text) > 0) {
+                drawn.push_back(run.trace().about().nameOf(bar.node) + " " + bar.text);
+            }
+        }
+        EXPECT_EQ(drawn, bars);
+        EXPECT_THAT(mermaidOf(figures, {}), testing::ContainsRegex("Note over p1: c.*-xp.*healed"));
+    }
+}
+
+TEST(FigureOfEpisode, AHarmlessMessageRuleShowsWhatItDropped)
+{
+    const ExplainedRun run("cluster raft nodes=5\nrun 10ms\nfire n1 election\nrun 990ms\n"
+                           "rule drop AppendEntries from n1 to n2\nrun 3s\n"
+                           "rule drop AppendEntries from n1 to n4\nrun 80ms\n");
+    EXPECT_THAT(mermaidOf(figuresOfRun(run).named("", "4s").value(), {}),
+                testing::ContainsRegex("p0 as n1\n.* p1 as n4\n.*p0-xp1"));
+}
+
+TEST(FigureOfEpisode, ALeaderThatStepsDownBringsNoLanesOfOtherClients)
+{
+    const ExplainedRun run(
+        "cluster raft nodes=3 clients=40\nrun 10ms\nfire n1 election\nrun 490ms\n"
+        "load loop=open rate=30/s\ncrash n2\nrun 500ms\ncut n1 n3\nrun 1s\nheal\nrun 1s\n");
+    EXPECT_EQ(figuresOfRun(run).named("", "1s").value().at(0).strand.lanes.size(), 4U);
+}
+
+TEST(FigureOfEpisode, ASlowBackendHasABar)
+{
+    const ExplainedRun run("cluster load_balancer clients=60\nload loop=open rate=100/s\nrun "
+                           "1s\nrequest slow 10 from c60 to b1\nrun 2s\n");
+    EXPECT_THAT(expectReadableFigure(drawFigures(figuresOfRun(run).named("", "1s").value(), {},
+                                                 picture::SvgMeasure())),
+                testing::Contains("b1 is 10 times slower"));
+}
+
+TEST(FigureOfEpisode, PrefersARequestThatMetNoOtherFault)
+{
+    const ExplainedRun run(
+        "cluster partitioning clientTimeout=200ms clientPatience=500ms clients=42\n"
+        "load loop=open rate=80/s arrivals=even keys=64\nat 1s pause s1\nat 2s crash r2\nrun 2s\n");
+    const auto strand = figuresOfRun(run).named("", "1s").value().front().strand;
+    EXPECT_EQ(std::ranges::count(strand.bars, "paused", &picture::Strand::Bar::text), 1);
+    EXPECT_EQ(std::ranges::count(strand.bars, "crashed", &picture::Strand::Bar::text), 0);
+}
+
+TEST(FigureOfEpisode, ShowsTheTimeBetweenTwoFaults)
+{
+    const ExplainedRun run("cluster load_balancer clients=242\nload loop=open rate=240/s\n"
+                           "at 1s crash b1\nat 1700ms pause b3\nrun 2s\n");
+    const auto strand = figuresOfRun(run).named("", "1s").value().front().strand;
+    EXPECT_EQ(std::ranges::count(strand.rows, "700 ms", &picture::Strand::Row::text), 1);
+}
+
+TEST(FigureOfEpisode, AWaitGoesOnAfterTheElectionWithinIt)
+{
+    const ExplainedRun run(
+        "cluster raft clientTimeout=900ms\nload rate=30/s\nat 1s pause leader\nrun 2s\n");
+    const auto rows = figuresOfRun(run).named("", "1s").value().front().strand.rows;
+    EXPECT_TRUE(std::ranges::any_of(rows, [](const picture::Strand::Row& row) {
+        return row.kind == picture::Strand::Row::Kind::Wait && row.ink == picture::Ink::Bad
+            && row.followsGap;
+    }));
+}
+
+TEST(FigureOfEpisode, NoLineEndsBetweenANumberAndItsUnit)
+{
+    EXPECT_THAT(
+        picture::wrapped(picture::SvgMeasure(), "2 sagas, 0.9 s.", picture::Typeface::Ui, 12, 1),
+        testing::ElementsAre("2", "sagas,", "0.9 s."));
+}
+
+TEST(FigureOfRequest, ARetryLeavesAfterTheFirstTryWasLost)
+{
+    const auto drawing =
+        picture::drawStrand({{{NodeId(1), "a"}, {NodeId(2), "b"}, {NodeId(3), "c"}},
+                             {{.node = NodeId(1),
+                               .peer = NodeId(2),
+                               .text = "put",
+                               .fate = picture::Strand::Row::Fate::Lost,
+                               .event = EventId(1),
+                               .end = EventId(2)},
+                              {.node = NodeId(1),
+                               .peer = NodeId(3),
+                               .text = "put",
+                               .event = EventId(90),
+                               .end = EventId(91)}}},
+                            {}, picture::SvgMeasure());
+    std::map<EventId, picture::LineItem> arrows;
+    for (const auto& item : drawing.items) {
+        if (const auto* line = std::get_if<picture::LineItem>(&item.shape)) {
+            arrows[item.subject.event] = *line;
+        }
+    }
+    EXPECT_GT(arrows.at(EventId(90)).from.x, arrows.at(EventId(1)).to.x);
+    EXPECT_EQ(std::ranges::count(allTexts(drawing), "put"), 2);
+}
+
+TEST(FigureOfEpisode, AnElectionHasTheVotesOfAMajority)
+{
+    const ExplainedRun run("cluster raft nodes=5\nrun 2s\ncrash leader\nrun 2s\n");
+    const auto figure = figuresOfRun(run).of(run.story.episodes.at(1));
+    std::set<NodeId> voters;
+    for (const auto& row : figure.strand.rows) {
+        if (row.peer == run.story.present.leaders.at(0) && row.ink == picture::Ink::Good) {
+            voters.insert(row.node);
+        }
+    }
+    EXPECT_GE(voters.size(), 2);
+    EXPECT_LE(figure.strand.rows.size(), 24);
+    EXPECT_THAT(mermaidOf({&figure, 1}, {}), testing::HasSubstr(": leader, term 2"));
+}
+
+TEST(FigureOfEpisode, ALongStrandGoesOnInBandsAndLosesNoWord)
+{
+    Figure figure{"Long", {}, {{{NodeId(1), "a"}, {NodeId(2), "b"}}}};
+    std::vector<std::string> words;
+    for (std::uint32_t i = 1; i <= 60; ++i) {
+        figure.strand.rows.push_back(
+            {.node = NodeId(1 + i % 2),
+             .peer = NodeId(2 - i % 2),
+             .text = words.emplace_back(fmt::format("message number {}", i)),
+             .event = EventId(2 * i),
+             .end = EventId(2 * i + 1)});
+    }
+    EXPECT_THAT(expectReadableFigure(drawFigures({&figure, 1}, {}, picture::SvgMeasure())),
+                testing::IsSupersetOf(words));
+}
+
+TEST(FigureOfEpisode, PeoplesTextStaysTextInMermaid)
+{
+    const std::string text = "%%{init: {}}%% <b>;\nend\r```";
+    const Figure figure{
+        text,
+        {{text}},
+        {{{NodeId(1), text}}, {{.node = NodeId(1), .peer = NodeId(1), .text = text}}},
+        text};
+    const auto mermaid = mermaidOf({&figure, 1}, {text, text + "\n{init: {}}"});
+    EXPECT_EQ(mermaid.rfind("%%{"), 0);
+    EXPECT_THAT(mermaid, testing::Not(testing::ContainsRegex("<b>|\nend|\r|\n```")));
+}
+
+} // namespace
+} // namespace lightcone::episodes

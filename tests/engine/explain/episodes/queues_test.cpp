@@ -1,0 +1,109 @@
+// What people see of busy processors and full links.
+
+#include "engine/explain/episodes/request/request_story.h"
+#include "tests/engine/explain/episodes/explained_run.h"
+#include "tests/engine/render/free_run.h"
+#include "tests/resources/words.h"
+
+#include <fmt/ranges.h>
+
+namespace lightcone::episodes {
+namespace {
+
+using testing::Contains;
+using testing::ContainsRegex;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+
+struct QueuedRun : picture::FreeRun
+{
+    QueuedRun(const std::string& settings, const std::string& lines)
+        : FreeRun("cluster raft clients=8 latency=1ms electionTimeoutLow=2s electionTimeoutHigh=3s "
+                  + settings + "\nrun 1ms\nfire n1 election\nrun 299ms\n" + lines)
+    {
+    }
+
+    [[nodiscard]] std::string storyOf(const std::string& request) const
+    {
+        const auto story = requestStoryOf(trace, request, state.event, state.now).value();
+        return fmt::to_string(fmt::join(wordingOf(story, *trace, options.words).lines(), "\n"));
+    }
+
+    void expectShown(const std::string& text)
+    {
+        EXPECT_THAT(allTexts(nodes()), Contains(ContainsRegex(text)));
+        EXPECT_THAT(allTexts(whole()), Contains(ContainsRegex("peak: " + text)));
+        options.words =
+            picture::Words::in(std::make_shared<const language::Phrases>(session::chinese("raft")));
+        for (const auto& drawing : {nodes(), whole({.words = options.words})}) {
+            EXPECT_THAT(flawsOf(drawing, picture::SvgMeasure()), IsEmpty());
+            EXPECT_THAT(allTexts(drawing), Not(Contains(ContainsRegex("peak|processor|link"))));
+        }
+        EXPECT_THAT(storyOf("c4#2"), Not(ContainsRegex("queue|ahead|processor")));
+    }
+};
+
+std::string fourPutsOf(std::size_t length)
+{
+    std::string lines;
+    for (int client = 1; client <= 4; ++client) {
+        lines += fmt::format("request put x {} from c{} to n1\n", std::string(length, 'v'), client);
+    }
+    return lines + "run 1s\n";
+}
+
+TEST(Queues, AStoryNamesTheProcessorAndWhatWasAhead)
+{
+    const QueuedRun run("nodes=1 heartbeat=1s cpuTime=20ms", fourPutsOf(1));
+    EXPECT_THAT(
+        run.storyOf("c4#1"),
+        HasSubstr(
+            "60 ms  It stood in the queue for the processor of n1. Served ahead of it: 3 × Put."));
+}
+
+TEST(Queues, AStoryNamesTheLinkOrTheSendQueue)
+{
+    EXPECT_THAT(
+        QueuedRun("nodes=2 heartbeat=1s bandwidth=10kB/s", fourPutsOf(200)).storyOf("c4#1"),
+        HasSubstr("queue of the link from n1 to n2. Served ahead of it: 3 × AppendEntries."));
+    EXPECT_THAT(
+        QueuedRun("nodes=3 heartbeat=1s nodeBandwidth=10kB/s", fourPutsOf(200)).storyOf("c4#1"),
+        HasSubstr("send queue of n1. Served ahead of it: 6 × AppendEntries."));
+}
+
+TEST(Queues, AStoryNamesAQueueWithoutRoom)
+{
+    const QueuedRun run("nodes=1 heartbeat=1s cpuTime=20ms cpuQueue=2", fourPutsOf(1));
+    EXPECT_THAT(run.storyOf("c4#1"),
+                HasSubstr("the queue of n1 was full. Served ahead of it: 3 × Put."));
+}
+
+TEST(Queues, ARequestThatStillWaitsNamesTheSlowedProcessor)
+{
+    const QueuedRun run("nodes=1 heartbeat=1s clientTimeout=5s",
+                        "cpu n1 slow=400ms\n" + fourPutsOf(1));
+    const auto story = run.storyOf("c4#1");
+    EXPECT_THAT(story, HasSubstr("the processor of n1 was slow; it stood in the queue"));
+    EXPECT_THAT(story, HasSubstr("slowed the processor of n1: slow=400ms"));
+}
+
+TEST(Queues, AreSeenOnTheNodesAndInTheOverview)
+{
+    const std::string load = "load rate=max mix=\"put:1\"\nrun 700ms\n";
+    QueuedRun("nodes=3 cpuTime=2ms", load).expectShown("processor 100 %");
+    QueuedRun("nodes=3 bandwidth=2kB/s", load).expectShown("link to n2 100 %");
+    QueuedRun("nodes=3 nodeBandwidth=4kB/s", load).expectShown("all its links (9.|100) %");
+}
+
+TEST(Queues, AnIdleNodeHasABadgeOnlyWhileItIsSlowed)
+{
+    const std::string slowed = "cpu n2 slow=1ms for 1s\n";
+    EXPECT_THAT(allTexts(QueuedRun("nodes=3", slowed + "run 500ms\nstop").nodes()),
+                Contains("slow processor"));
+    EXPECT_THAT(allTexts(QueuedRun("nodes=3", slowed + "run 2s").nodes()),
+                Not(Contains(HasSubstr("processor"))));
+}
+
+} // namespace
+} // namespace lightcone::episodes

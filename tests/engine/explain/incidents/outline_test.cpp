@@ -1,0 +1,231 @@
+#include "tests/engine/explain/incidents/told_run.h"
+
+namespace lightcone::incidents {
+namespace {
+
+using namespace std::chrono_literals;
+using testing::AllOf;
+using testing::ContainsRegex;
+using testing::HasSubstr;
+using testing::Not;
+using testing::StartsWith;
+
+/// The run must have one incident.
+std::string storyOfOne(const std::string& scenario, bool withTable = true)
+{
+    const ToldRun run(scenario);
+    EXPECT_EQ(run.incidents.size(), 1U);
+    const auto table = withTable ? run.tableOf(run.incidents.at(0)) : CostTable{};
+    return run.printed(run.incidents.at(0), withTable ? &table : nullptr);
+}
+
+const std::string busyRaft = "cluster raft nodes=3 clients=20\nat 149ms fire n1 election\nat 300ms "
+                             "load loop=open rate=30/s\n";
+
+TEST(Incidents, AHealthyRunAndARunWithoutClientsHaveNone)
+{
+    for (const auto& protocol : test::trialProtocols) {
+        EXPECT_THAT(
+            ToldRun("cluster " + protocol + " clients=3\nload rate=3/s keys=99\nrun 1500ms\n")
+                .incidents,
+            testing::IsEmpty())
+            << protocol;
+    }
+    const ToldRun idle("cluster raft\nrun 1s\ncrash leader\nrun 1s\n");
+    EXPECT_THAT(idle.incidents, testing::IsEmpty());
+    EXPECT_EQ(idle.outline.entries.size(), 2U);
+}
+
+TEST(Incidents, FaultsThatOverlapAreOneAndTheOthersAreTwo)
+{
+    EXPECT_THAT(
+        storyOfOne(busyRaft
+                   + "at 1s crash n2\nat 2s pause n3\nat 3s restart n2\nat 4s resume n3\nrun 3s\n"),
+        AllOf(StartsWith("No answers for 1."), HasSubstr("It took both faults.\n"),
+              HasSubstr("8 other seeds agree."), HasSubstr("Clients are served as before")));
+    const ToldRun apart(
+        busyRaft + "at 1s crash n1\nat 2s restart n1\nat 3s pause n1\nat 4s resume n1\nrun 3s\n");
+    ASSERT_EQ(apart.incidents.size(), 2U);
+    EXPECT_FALSE(apart.incidents[0].open || apart.incidents[1].open);
+    EXPECT_THAT(apart.printed(apart.incidents[1], nullptr),
+                StartsWith("No request failed or was slow\n"));
+}
+
+TEST(Incidents, AFaultThatAddsNothingIsNotNamed)
+{
+    EXPECT_THAT(storyOfOne(busyRaft + "at 1s clock n2 skew=+1ns\nat 2s crash n1\nrun 2s\n"),
+                HasSubstr("It took the crash of n1.\n"));
+    EXPECT_THAT(storyOfOne(busyRaft + "at 1s clock n2 skew=+1ns\nrun 2s\n"),
+                HasSubstr("It goes no better without the wrong clock of n2.\n"));
+}
+
+TEST(Incidents, AClockCountsAlthoughNoRequestWaitsForIt)
+{
+    EXPECT_THAT(
+        storyOfOne("cluster two_phase_commit seed=4 clients=30\nload loop=open rate=20/s keys=300\n"
+                   "at 1s clock tm1 drift=5\nat 2s link tm1 p2 latency=12ms\nat 6s stop\n"),
+        HasSubstr(" took both faults.\n"));
+}
+
+TEST(Incidents, ShortOutagesAddUpAndAllLockedKeysCount)
+{
+    EXPECT_THAT(storyOfOne("cluster two_phase_commit seed=3 clients=4 logsAborts=false\n"
+                           "load rate=40/s keys=20\n"
+                           "at 1s rule drop Commit to p2 as r\nat 5s unrule r\nat 6s stop\n"),
+                AllOf(ContainsRegex("for 2.0 s, in [0-9]+ gaps"),
+                      HasSubstr("in doubt for 4.0 s, on 6 keys"), HasSubstr("successes")));
+}
+
+TEST(Incidents, TheKeysOfANodeAreNotOnlyThoseAtWhichClientsHang)
+{
+    EXPECT_THAT(
+        storyOfOne(
+            "cluster partitioning seed=2 clients=4\nload rate=40/s keys=30 mix=\"put:1 get:1\"\n"
+            "at 2s crash s3\nat 4s restart s3\nat 5s stop\n",
+            false),
+        ContainsRegex("s3 has answered for 1[4-9] of [23]. keys"));
+}
+
+TEST(Incidents, TheTableHasStaleReadsAndLostWrites)
+{
+    EXPECT_THAT(storyOfOne("cluster replication strategy=quorum nodes=5 sloppy=true "
+                           "versions=lastWriterWins seed=3 clients=10\n"
+                           "load loop=open rate=50/s keys=10 mix=\"put:1 get:1\"\nat 2s partition "
+                           "{n1 n2} {n3 n4 n5}\nat 4s heal\nat 5s stop\n"),
+                AllOf(StartsWith("6 reads returned an old value"),
+                      ContainsRegex("without the isolation of n1 and n2 +0 ")));
+    EXPECT_THAT(
+        storyOfOne("cluster replication acknowledge=async clients=20\nload loop=open rate=30/s\n"
+                   "at 1s rule drop Ship from n1\nat 1100ms crash n1\nrun 2s\n"),
+        AllOf(ContainsRegex("^[^\n]*acknowledged writes? (is|are) lost"),
+              HasSubstr("The added lost writes took both faults")));
+}
+
+TEST(Incidents, ALagIsThatOfTheEnd)
+{
+    EXPECT_THAT(storyOfOne("cluster raft nodes=3 seed=1 clients=3\nat 500ms load rate=60/s "
+                           "keys=10\nat 1s crash n1\n"
+                           "at 1500ms link n3 n1 bandwidth=1kB/s\nat 2s restart n1\nat 8s stop\n",
+                           false),
+                HasSubstr("n1 is 378 entries behind"));
+}
+
+TEST(Incidents, EntriesAreNotReplacedWhileTheirNodeIsCutOff)
+{
+    const std::string cutOff =
+        "cluster replication seed=1 clientTimeout=300ms clientPatience=2s clients=62\n"
+        "load loop=open rate=30/s arrivals=even keys=8 mix=\"put:1 get:2\"\n"
+        "at 2.903s isolate n1\nat 5.7s crash n2\nrun 3s\n";
+    EXPECT_THAT(
+        storyOfOne(cutOff, false),
+        AllOf(HasSubstr("n1 has entries that the new leader lacks"), Not(HasSubstr("replaced"))));
+    EXPECT_THAT(storyOfOne(cutOff + "heal\nrun 2s\n", false), HasSubstr("replaced entries of n1"));
+}
+
+TEST(Incidents, ARiseOfTheLoadBeginsOne)
+{
+    EXPECT_THAT(storyOfOne("cluster load_balancer seed=2 clients=80\nload loop=open rate=30/s\nat "
+                           "2s load loop=open rate=500/s\n"
+                           "at 3500ms load loop=open rate=30/s\nat 6s stop\n"),
+                AllOf(HasSubstr("2.0 s  The load rose to 500/s"),
+                      ContainsRegex("[1-9].. successful requests took over"),
+                      HasSubstr("It took the rise of the load")));
+}
+
+TEST(Incidents, HarmAfterAllRepairsIsTheHeadline)
+{
+    EXPECT_THAT(storyOfOne("cluster load_balancer seed=1 service=logNormal spread=0.5 "
+                           "clientTimeout=1s clientPatience=1s clients=242 release=0.5\n"
+                           "load loop=open rate=240/s keys=64\nat 3.6s crash b1\nat 6.6s pause "
+                           "b3\nat 10.7s restart b1\nat 13.6s resume b3\nat 20s stop\n",
+                           false),
+                AllOf(ContainsRegex("^Requests still fail 6.. s after the last repair"),
+                      Not(HasSubstr("served as before"))));
+}
+
+TEST(Incidents, HarmUnderALoadThatIsStillHigherIsNotToldAsAnAftermath)
+{
+    EXPECT_THAT(storyOfOne("cluster load_balancer seed=2 clients=80\nload loop=open rate=30/s\n"
+                           "at 1s crash b1\nat 1500ms load loop=open rate=500/s\n"
+                           "at 2s restart b1\nat 5s stop\n",
+                           false),
+                AllOf(HasSubstr("refused"), Not(HasSubstr("last repair"))));
+}
+
+TEST(Incidents, TheEndOfADriftIsNoSuspect)
+{
+    const ToldRun run(busyRaft + "at 1s clock n2 drift=2\nat 2s clock n2 drift=1\nrun 1s\n");
+    EXPECT_EQ(run.incidents.at(0).suspects.size(), 1U);
+}
+
+TEST(Incidents, AChangeBackToThePlannedNetworkIsNoFault)
+{
+    const ToldRun run(
+        "cluster raft bandwidth=1MB/s clients=9\nload loop=open rate=20/s length=9000\n"
+        "at 1s network bandwidth=9kB/s\nat 2s network bandwidth=1MB/s\nrun 1s\n");
+    EXPECT_EQ(run.incidents.at(0).suspects.size(), 1U);
+    EXPECT_THAT(run.printed(run.incidents.at(0), nullptr), HasSubstr("The network is as before"));
+}
+
+TEST(Incidents, TheTableSaysWhenARunIsTooLongOrCannotBeRepeated)
+{
+    const ToldRun run(busyRaft + "at 1s crash n1\nrun 1s\n");
+    const auto& incident = run.incidents.at(0);
+    const auto table =
+        Measurement(session::RunSoFar::of(run.recording), fail("it differs"), incident).table();
+    EXPECT_THAT(run.printed(incident, &table),
+                HasSubstr("cannot be repeated to measure what each fault cost: it differs."));
+
+    const ToldRun busy("cluster raft nodes=5 clients=60\nload rate=max\nat 1s clock n1 "
+                       "skew=+1ns\nat 1s clock n2 skew=+1ns\n"
+                       "at 1s clock n3 skew=+1ns\nat 1s clock n4 skew=+1ns\nat 1s clock n5 "
+                       "skew=+1ns\nat 1s disk n1 slow=2\nat #600000 stop\n");
+    const auto tooLong = busy.tableOf(busy.incidents.at(0));
+    EXPECT_THAT(busy.printed(busy.incidents.at(0), &tooLong), HasSubstr("too long to measure"));
+}
+
+TEST(Incidents, AbortsThatHealthyRunsHaveAreNoLastingHarm)
+{
+    const auto story = storyOfOne(
+        R"(cluster two_phase_commit clients=5 seed=53 variant=threePhase data="p1: a=9000; p2: b=9000; p3: c=9000"
+at 500ms load loop=open rate=40/s duration=8s mix="{transfer a b 1}:1 {transfer b c 1}:1 read:1 write:1"
+at 2400ms pause p1
+at 3500ms resume p1
+at 10s stop
+)");
+    EXPECT_THAT(story,
+                AllOf(HasSubstr("before any fault"), Not(HasSubstr("last repair")),
+                      Not(HasSubstr("did not allow"))));
+}
+
+TEST(Incidents, ClientsAreServedFromTheEndOfTheHarmAndNotOfTheFault)
+{
+    const ToldRun run(busyRaft + "at 1s crash n1\nat 4s restart n1\nat 7s stop\n");
+    const auto& lines = run.incidents.at(0).lines;
+    const auto recovered = std::ranges::find(lines, Line::Kind::Recovered, &Line::kind);
+    ASSERT_NE(recovered, lines.end());
+    EXPECT_LT(recovered->at, run.incidents.at(0).range.to - std::chrono::seconds(1));
+}
+
+TEST(Incidents, TheConclusionIsAboutTheHeadline)
+{
+    EXPECT_THAT(storyOfOne("cluster load_balancer clients=5 seed=74 algorithm=leastConnections\n"
+                           "at 500ms load rate=40/s duration=8s\nat 2s clock lb1 drift=10\n"
+                           "at 3s link a1 lb1 loss=25%\nat 5s link a1 lb1 reset\nat 10s stop\n"),
+                AllOf(StartsWith("53 requests were refused"),
+                      HasSubstr("The added errors took the wrong clock of lb1")));
+}
+
+TEST(Incidents, AFoldedOneSaysHowManyLinesItHides)
+{
+    const ToldRun run(busyRaft
+                      + "at 1s crash n1\nat 1200ms pause n2\nat 1400ms cut n2 n3\nat 2s restart "
+                        "n1\nat 2200ms resume n2\nat 2400ms heal\nrun 3s\n");
+    const auto text = textOf(run.incidents.at(0), run.trace().about(), {});
+    const auto hidden = std::ranges::count(text.lines, true, &IncidentText::Row::isFolded);
+    EXPECT_GT(hidden, 1);
+    EXPECT_EQ(text.more, fmt::format("{} more", hidden));
+}
+
+} // namespace
+} // namespace lightcone::incidents

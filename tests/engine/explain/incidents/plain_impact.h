@@ -1,0 +1,100 @@
+#pragma once
+
+#include "engine/trace/losses.h"
+#include "tests/engine/analysis/requests/trials.h"
+
+/// The figures of a range of time, counted from the events with none of the product's code.
+namespace lightcone::test {
+
+/// By the names of outcomes and of the table's columns. The outage is in nanoseconds.
+using Figures = std::map<std::string, std::int64_t>;
+
+/// The run ends at `end`.
+inline Figures figuresOf(const trace::Trace& trace, Instant from, Instant to, Duration slowAfter,
+                         Instant end)
+{
+    Figures figures{{"unknown", 0},     {"refused", 0}, {"failed", 0},
+                    {"succeeded", 0},   {"slow", 0},    {"waiting", 0},
+                    {"stale reads", 0}, {"outage", 0},  {"lost writes", 0}};
+    const auto all = askedIn(trace, end);
+    for (const auto& asked : all) {
+        const bool hasEnded = asked.end != Asked::never && asked.ended <= to;
+        if (hasEnded && asked.ended >= from) {
+            ++figures[std::string(asked.outcome)];
+            figures["slow"] += asked.succeeded() && asked.latency() > slowAfter ? 1 : 0;
+            figures["stale reads"] += asked.isStale ? 1 : 0;
+        }
+        figures["waiting"] += !hasEnded && to - asked.wanted > slowAfter ? 1 : 0;
+    }
+    for (const auto& outage : outagesOf(all)) {
+        figures["outage"] +=
+            std::max(std::min(outage.to, to) - std::max(outage.from, from), Duration::zero())
+                .count();
+    }
+    for (const auto& loss : trace.losses().upTo(EventId(trace.size()))) {
+        const auto at = trace[loss.at].at;
+        figures["lost writes"] +=
+            at >= from && at <= to ? std::max<std::int64_t>(std::ssize(loss.writes), 1) : 0;
+    }
+    figures["errors"] = figures["unknown"] + figures["refused"] + figures["failed"];
+    figures["successes"] = figures["succeeded"];
+    return figures;
+}
+
+/// Of an even number, the longer one of the middle two. Zero without any.
+inline Duration medianOf(std::vector<Duration> all)
+{
+    std::ranges::sort(all);
+    return all.empty() ? Duration::zero() : all[all.size() / 2];
+}
+
+/// The median last try of the first 25 successes that were wanted after the very first one, and
+/// came before the event `fault`. Without such, the earlier ones count.
+inline Duration usualOf(std::vector<Asked> all, std::uint64_t fault)
+{
+    std::erase_if(all, [&](const Asked& each) { return !each.succeeded() || each.end >= fault; });
+    std::ranges::sort(all, {}, &Asked::end);
+    std::array<std::vector<Duration>, 2> tries;
+    for (const auto& asked : all) {
+        auto& some = tries.at(asked.wanted >= all.front().ended ? 0 : 1);
+        if (some.size() < 25) {
+            some.push_back(asked.ended - asked.tried);
+        }
+    }
+    return medianOf(tries.at(tries.front().empty() ? 1 : 0));
+}
+
+/// Runs the trial's text without the lines of some instants, and without those that then no longer
+/// apply. A seed other than 0 takes over at `begin`.
+inline session::Recording rerunOf(const Trial& trial, const std::set<Instant>& omitted,
+                                  Instant begin, std::uint64_t seed, Instant until)
+{
+    std::multimap<Instant, std::string> lines;
+    if (seed != 0) {
+        lines.emplace(begin, fmt::format("reseed {}", seed));
+    }
+    for (const auto& fault : trial.faults) {
+        for (const auto& line : fault) {
+            if (!omitted.contains(line.first) && line.first <= until) {
+                lines.insert(line);
+            }
+        }
+    }
+    while (true) {
+        auto text = trial.opening;
+        for (const auto& [at, line] : lines) {
+            text += fmt::format("at {}ns {}\n", at.time_since_epoch().count(), line);
+        }
+        auto run =
+            recorded(text + fmt::format("at {}ns stop\n", until.time_since_epoch().count() + 1));
+        const auto refused = refusedLineOf(*run.run);
+        if (!refused) {
+            return run;
+        }
+        lines.erase(std::next(lines.begin(),
+                              static_cast<std::ptrdiff_t>(*refused) - 1
+                                  - std::ranges::count(trial.opening, '\n')));
+    }
+}
+
+} // namespace lightcone::test

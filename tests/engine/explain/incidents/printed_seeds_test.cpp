@@ -1,0 +1,157 @@
+/// Holds what `explain` prints against the events, under up to three random faults.
+
+#include "tests/engine/explain/incidents/recount.h"
+
+#include <fmt/ranges.h>
+
+namespace lightcone::incidents {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr Instant endOfRun{6s};
+
+/// Every other load is closed, and some open ones rise for a second.
+test::Trial trialOf(const std::string& protocol, std::uint64_t seed)
+{
+    const bool isOpen = Dice(seed).chance(0.5);
+    auto trial = test::TrialMaker(protocol, seed, isOpen ? "loop=open" : "loop=closed").nextWhole();
+    if (isOpen && Dice(seed).fork(1).chance(0.2)) {
+        auto load = trial.opening.substr(trial.opening.rfind(" load ") + 1);
+        load.pop_back();
+        trial.faults.push_back(
+            {{Instant(2099ms), std::regex_replace(load, std::regex("rate=[0-9]+"), "rate=100")},
+             {Instant(3099ms), load}});
+    }
+    return trial;
+}
+
+/// No request of the load that got no answer or was refused, no stale read and no outage without
+/// aborts is left out, and no time is told twice. Healthy runs have aborts too.
+void checkRanges(const ToldRun& run)
+{
+    const auto isTold = [&](Instant from, Instant to) {
+        return std::ranges::any_of(run.incidents, [&](const Incident& each) {
+            return each.range.from <= from && to <= each.range.to;
+        });
+    };
+    const auto all = test::askedIn(run.trace(), run.story.now);
+    for (const auto& asked : all) {
+        EXPECT_TRUE((asked.outcome != "unknown" && asked.outcome != "refused" && !asked.isStale)
+                    || isTold(asked.ended, asked.ended))
+            << asked.first;
+    }
+    for (const auto& outage : test::outagesOf(all)) {
+        const bool hasAborts = std::ranges::any_of(all, [&](const test::Asked& each) {
+            return each.outcome == "failed" && each.ended >= outage.from && each.ended <= outage.to;
+        });
+        EXPECT_TRUE(hasAborts || isTold(outage.to, outage.to)) << lightcone::toText(outage.from);
+    }
+    for (std::size_t i = 1; i < run.incidents.size(); ++i) {
+        EXPECT_LT(run.incidents[i - 1].range.to, run.incidents[i].range.from);
+    }
+}
+
+std::size_t wordsIn(const std::string& text)
+{
+    static const std::regex word(R"(\S+)");
+    return static_cast<std::size_t>(
+        std::distance(std::sregex_iterator(text.begin(), text.end(), word), {}));
+}
+
+/// All that `explain` prints beside the tables, but for its column of times.
+std::size_t wordsOfStory(const ToldRun& run)
+{
+    const auto& about = run.trace().about();
+    auto text =
+        fmt::format("At the end, at 6.0 s: {}", fmt::join(presentOf(run.story, about, {}), " "));
+    for (const auto& entry : run.outline.entries) {
+        const auto* episode = std::get_if<episodes::Episode>(&entry);
+        const auto wording = episode != nullptr
+            ? wordingOf(*episode, about, {})
+            : episodes::Wording{run.printed(std::get<Incident>(entry), nullptr, false)};
+        text += fmt::format(" {} {}", wording.title, fmt::join(wording.lines, " "));
+    }
+    static const std::regex time("\n +[0-9.]+ s  ");
+    return wordsIn(std::regex_replace(text, time, " "));
+}
+
+using PrintedNumbers = testing::TestWithParam<std::string>;
+
+// LIGHTCONE_SEEDS=5 makes 700 runs in all.
+TEST_P(PrintedNumbers, EqualARecount)
+{
+    std::size_t tables = 0;
+    for (const auto seed : test::trialSeeds(20)) {
+        const auto trial = trialOf(GetParam(), seed);
+        const auto scenario = trial.text(trial.all(), endOfRun);
+        SCOPED_TRACE(test::replayCommand(seed) + "\n" + scenario);
+        const ToldRun run(scenario);
+        checkRanges(run);
+        for (const auto& incident : run.incidents) {
+            const auto table =
+                hasTable(incident) ? std::optional(run.tableOf(incident)) : std::nullopt;
+            SCOPED_TRACE(run.printed(incident, table ? &*table : nullptr));
+            const Recount recount(trial, run, incident);
+            recount.checkStory();
+            if (table) {
+                recount.checkTable(*table, 1 + seed % otherSeeds);
+                ++tables;
+            }
+        }
+    }
+    EXPECT_TRUE(tables > 0 || test::trialSeeds(20).size() == 1);
+}
+
+TEST_P(PrintedNumbers, AnOpenIncidentOnlyGainsLines)
+{
+    for (const auto seed : test::trialSeeds(20)) {
+        const auto trial = trialOf(GetParam(), seed);
+        SCOPED_TRACE(test::replayCommand(seed) + "\n" + trial.text(trial.all(), endOfRun));
+        const auto recording = test::recorded(trial.text(trial.all(), endOfRun));
+        episodes::Finder finder(recording.trace, recording.states);
+        std::multiset<std::string> before;
+        for (Instant now{}; now < endOfRun; now += 70ms) {
+            finder.grow(trace::eventAt(*recording.trace, now));
+            std::multiset<std::string> lines;
+            for (const auto& entry : outlineOf(finder, finder.story(now)).entries) {
+                const auto* incident = std::get_if<Incident>(&entry);
+                for (const auto& line :
+                     incident != nullptr ? incident->lines : std::vector<Line>()) {
+                    EXPECT_LE(line.at, now);
+                    // A state is a figure, and new harm can take back that clients are served.
+                    if (line.kind != Line::Kind::State && line.kind != Line::Kind::Recovered) {
+                        lines.insert(fmt::format("{} {}", toText(line.kind), line.episode.name()));
+                    }
+                }
+            }
+            EXPECT_TRUE(std::ranges::includes(lines, before))
+                << fmt::format("at {}: {} after {}", lightcone::toText(now), fmt::join(lines, ", "),
+                               fmt::join(before, ", "));
+            before = std::move(lines);
+        }
+    }
+}
+
+TEST(PrintedStories, OfTwoOrThreeFaultsHaveAMedianOfAtMostEightyWords)
+{
+    std::vector<std::size_t> lengths;
+    for (const auto& protocol : test::trialProtocols) {
+        for (std::uint64_t seed = 1; seed <= 15; ++seed) {
+            const auto trial = trialOf(protocol, seed);
+            if (trial.faults.size() == 2 || trial.faults.size() == 3) {
+                lengths.push_back(wordsOfStory(ToldRun(trial.text(trial.all(), endOfRun))));
+            }
+        }
+    }
+    std::ranges::sort(lengths);
+    fmt::print("{} stories have a median of {} words\n", lengths.size(),
+               lengths.at(lengths.size() / 2));
+    EXPECT_LE(lengths.at(lengths.size() / 2), 80U);
+}
+
+INSTANTIATE_TEST_SUITE_P(Protocols, PrintedNumbers, testing::ValuesIn(test::trialProtocols),
+                         [](const auto& each) { return each.param; });
+
+} // namespace
+} // namespace lightcone::incidents

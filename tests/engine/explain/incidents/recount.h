@@ -1,0 +1,492 @@
+#pragma once
+
+#include "engine/trace/duration_text.h"
+#include "engine/trace/event_text.h"
+#include "tests/engine/explain/incidents/plain_impact.h"
+#include "tests/engine/explain/incidents/told_run.h"
+
+#include <regex>
+
+namespace lightcone::incidents {
+
+/// Reads what is printed of an incident, and counts each number again. From the product it takes
+/// only the range, and the events to which the lines lead. A number without a rule here fails.
+class Recount
+{
+public:
+    Recount(const test::Trial& trial, const ToldRun& run, const Incident& incident)
+        : m_trial(trial)
+        , m_run(run)
+        , m_incident(incident)
+        , m_all(test::askedIn(run.trace(), run.story.now))
+        , m_usual(test::usualOf(m_all, firstFault()))
+        , m_slowAfter(std::chrono::ceil<std::chrono::milliseconds>(
+              m_usual + std::max<Duration>(m_usual, std::chrono::milliseconds(100))))
+        , m_figures(test::figuresOf(run.trace(), incident.range.from, incident.range.to,
+                                    m_slowAfter, run.story.now))
+    {
+    }
+
+    void checkStory() const
+    {
+        const auto text = textOf(m_incident, m_run.trace().about(), {});
+        auto told = text.summary;
+        told.push_back(text.headline + ".");
+        std::set<std::string> untold;
+        for (const auto* name : {"unknown", "refused", "failed", "slow", "waiting", "stale reads",
+                                 "outage", "lost writes"}) {
+            if (m_figures.at(name) > 0) {
+                untold.insert(name);
+            }
+        }
+        EXPECT_EQ(text.headline == "No request failed or was slow", untold.empty());
+        for (const auto& sentence : told) {
+            untold.erase(checkFigure(sentence));
+        }
+        EXPECT_THAT(untold, testing::IsEmpty());
+        for (std::size_t i = 0; i < text.lines.size(); ++i) {
+            checkLine(text.lines[i], m_incident.lines[i]);
+        }
+        checkTypical(text.typical);
+    }
+
+    /// Repeats the rows of the run's own seed and of one other, each from the scenario's text.
+    void checkTable(const CostTable& table, std::uint64_t otherSeed) const
+    {
+        const auto text = textOf(m_incident, table, m_run.trace().about(), {});
+        ASSERT_EQ(text.rows.size(),
+                  m_incident.suspects.size() + (m_incident.suspects.size() > 1 ? 2 : 1));
+        std::vector<test::Figures> rows;
+        for (std::size_t row = 0; row < text.rows.size(); ++row) {
+            const auto& figures =
+                rows.emplace_back(row == 0 ? m_figures : rerun(row, text.rows.size(), 0));
+            for (std::size_t i = 0; i < text.columns.size(); ++i) {
+                const auto value = figures.at(text.columns[i]);
+                EXPECT_EQ(plain(text.rows[row].cells[i]),
+                          text.columns[i] == "outage" && value > 0 ? shown(Duration(value))
+                                                                   : std::to_string(value))
+                    << text.rows[row].label << ": " << text.columns[i];
+            }
+            for (const auto* name : columnNames) {
+                EXPECT_TRUE(std::ranges::count(text.columns, name) > 0 || figures.at(name) == 0
+                            || name == columnNames.back())
+                    << name;
+            }
+            const auto other = otherSeed < table.seeds.size()
+                ? rerun(row, text.rows.size(), otherSeed)
+                : test::Figures{};
+            for (std::size_t i = 0; i < allColumns.size() && !other.empty(); ++i) {
+                EXPECT_EQ(table.seeds[otherSeed][row].of(allColumns[i]), other.at(columnNames[i]))
+                    << "seed " << otherSeed << ", " << text.rows[row].label << ": "
+                    << columnNames[i];
+            }
+        }
+        checkConclusion(text, table);
+    }
+
+private:
+    static constexpr std::array columnNames{"lost writes", "outage",  "errors",   "stale reads",
+                                            "slow",        "waiting", "successes"};
+
+    static std::string shown(Duration duration) { return trace::roundedText(duration); }
+    static std::string plain(std::string number)
+    {
+        std::erase(number, ',');
+        return number.starts_with('A') ? "1" : number;
+    }
+
+    /// Without the names of nodes, keys, requests and work, which count nothing.
+    static bool hasNumber(const std::string& text)
+    {
+        static const std::regex name(
+            R"(\b[a-z]+\d+(#\d+)?|\b([Ss]aga|[Tt]ransaction|[Ss]hard|slot|entry) \d+|Shards \d+ and \d+)");
+        return std::regex_replace(text, name, "").find_first_of("0123456789") != std::string::npos;
+    }
+
+    [[nodiscard]] std::uint64_t firstFault() const
+    {
+        using Is = trace::Kind;
+        for (EventId id(1); id.value <= m_run.trace().size(); ++id.value) {
+            const auto& event = m_run.trace()[id];
+            const auto act = event.kind == Is::Act ? trace::textOf(event) : "";
+            if (event.kind == Is::Crash || event.kind == Is::Pause
+                || (event.kind >= Is::Cut && event.kind <= Is::Disk) || act.starts_with("close")
+                || act.ends_with("replace")
+                || (event.kind == Is::Reply && event.payload
+                    && event.payload->name() == "Condition")) {
+                return id.value;
+            }
+        }
+        return test::Asked::never;
+    }
+
+    /// Returns the name of its figure.
+    std::string checkFigure(const std::string& sentence) const
+    {
+        static const std::regex shares(
+            R"((.*), of ([0-9,]+) \(before any fault: ([0-9,]+) of ([0-9,]+)\)\.)");
+        std::smatch found;
+        if (!std::regex_match(sentence, found, shares)) {
+            return checkCount(sentence);
+        }
+        const auto before = test::figuresOf(m_run.trace(), {},
+                                            m_run.trace()[EventId(firstFault())].at - Duration(1),
+                                            m_slowAfter, m_run.story.now);
+        EXPECT_EQ(plain(found[2]),
+                  std::to_string(m_figures.at("errors") + m_figures.at("succeeded")));
+        EXPECT_EQ(plain(found[3]), std::to_string(before.at("failed")));
+        EXPECT_EQ(plain(found[4]), std::to_string(before.at("errors") + before.at("succeeded")));
+        return checkCount(found[1].str() + ".");
+    }
+
+    std::string checkCount(const std::string& sentence) const
+    {
+        static const std::vector<std::pair<std::string, std::regex>> counts{
+            {"unknown", std::regex("(A|[0-9,]+) requests? got no answer.")},
+            {"refused", std::regex("(A|[0-9,]+) requests? (?:was|were) refused.")},
+            {"failed",
+             std::regex(
+                 "(A|[0-9,]+) requests? (?:was|were) (?:aborted|undone|answered with a failure).")},
+            {"slow", std::regex("(A|[0-9,]+) successful requests? took over (.*).")},
+            {"waiting", std::regex("(A|[0-9,]+) requests? (?:was|were) still waiting.")},
+            {"stale reads", std::regex("(A|[0-9,]+) reads? returned an old value.")},
+            {"lost writes", std::regex("(An|[0-9,]+) acknowledged writes? (?:is|are) lost.")}};
+        static const std::regex outage(
+            "No (?:answers|request succeeded) for (.*? m?s)(?:, in ([0-9]+) gaps| so far)?.");
+        static const std::regex successes(
+            "([0-9,]+) succeeded, with a median of (.*); (.*) is usual.");
+        static const std::regex aftermath(
+            "(Requests still fail|Service).* ([0-9.]+ s) after the last repair.");
+        SCOPED_TRACE(sentence);
+        std::smatch found;
+        for (const auto& [name, pattern] : counts) {
+            if (std::regex_match(sentence, found, pattern)) {
+                EXPECT_EQ(plain(found[1]), std::to_string(m_figures.at(name)));
+                EXPECT_TRUE(name != "slow" || found[2] == shown(m_slowAfter)) << shown(m_slowAfter);
+                return name;
+            }
+        }
+        if (std::regex_match(sentence, found, outage)) {
+            EXPECT_EQ(found[1], shown(Duration(m_figures.at("outage"))));
+            const auto gaps = std::ranges::count_if(test::outagesOf(m_all), [&](const auto& each) {
+                return each.from < m_incident.range.to && each.to > m_incident.range.from;
+            });
+            EXPECT_EQ(found[2].matched ? found[2].str() : "1", std::to_string(gaps));
+            return "outage";
+        }
+        std::vector<Duration> latencies;
+        Instant lastError{};
+        for (const auto& asked : m_all) {
+            if (asked.end != test::Asked::never && asked.ended >= m_incident.range.from
+                && asked.ended <= m_incident.range.to) {
+                asked.succeeded() ? latencies.push_back(asked.latency())
+                                  : void(lastError = std::max(lastError, asked.ended));
+            }
+        }
+        if (std::regex_match(sentence, found, successes)) {
+            EXPECT_EQ(plain(found[1]), std::to_string(latencies.size()));
+            EXPECT_EQ(found[2], shown(test::medianOf(latencies)));
+            EXPECT_EQ(found[3], shown(m_usual));
+        } else if (std::regex_match(sentence, found, aftermath)) {
+            Instant repair{};
+            for (const auto& line : m_incident.lines) {
+                repair = line.kind == Line::Kind::Change ? m_run.trace()[line.event].at : repair;
+            }
+            EXPECT_EQ(found[2],
+                      shown((found[1] == "Service" ? m_incident.range.to : lastError) - repair));
+        } else {
+            EXPECT_FALSE(hasNumber(sentence));
+        }
+        return {};
+    }
+
+    void checkLine(const IncidentText::Row& row, const Line& line) const
+    {
+        static const std::regex keys(R"((\w+) has answered for (\d+) of (\d+) keys\.)");
+        static const std::regex election(R"((\w+) (?:took over in|won|leads in) \w+ (\d+))");
+        static const std::regex lag(R"((\w+) is ([0-9,]+) entr(?:y|ies) behind)");
+        static const std::regex doubt(
+            R"((\w+) held locks in doubt for (.*? m?s)(?:, on (\d+) keys?(?: at once)?)?(?: \(first of several\))?)");
+        static const std::regex wait(R"((.*) ([0-9.]+ m?s)\b(.*))");
+        SCOPED_TRACE(row.text);
+        const auto& trace = m_run.trace();
+        EXPECT_EQ(row.time,
+                  line.kind == Line::Kind::State
+                      ? ""
+                      : trace::durationText(trace[line.event].at.time_since_epoch(),
+                                            trace::Precision::Tenths));
+        std::smatch found;
+        for (const auto& detail : row.details) {
+            std::regex_match(detail, found, keys) ? checkKeys(found)
+                                                  : checkQuotes(detail, row, line);
+        }
+        if (line.kind != Line::Kind::Reaction && line.kind != Line::Kind::State) {
+            checkQuotes(row.text, row, line);
+        } else if (std::regex_match(row.text, found, election)) {
+            bool isLane = false;
+            for (std::uint64_t i = 0; i < trace.lanes().size(); ++i) {
+                const auto& lane = trace.lanes()[i];
+                isLane = isLane
+                    || (lane.event == line.event && trace.about().nameOf(lane.node) == found[1]
+                        && std::to_string(lane.epoch) == found[2]);
+            }
+            EXPECT_TRUE(isLane);
+        } else if (std::regex_match(row.text, found, lag)) {
+            checkLag(found);
+        } else if (std::regex_match(row.text, found, doubt)) {
+            checkDoubt(found, line);
+        } else if (std::regex_match(row.text, found,
+                                    wait)) { // from one step of its node to another
+            const auto& end = trace[line.episode.evidence.back()];
+            EXPECT_EQ(end.node, trace[line.event].node);
+            EXPECT_EQ(found[2],
+                      shown((line.episode.open ? m_run.story.now : end.at) - trace[line.event].at));
+            EXPECT_FALSE(hasNumber(found[1].str() + found[3].str()));
+        } else {
+            EXPECT_FALSE(hasNumber(row.text));
+        }
+    }
+
+    /// Each number stands in the line of its act, or counts the events that this act has made.
+    void checkQuotes(const std::string& text, const IncidentText::Row& row, const Line& line) const
+    {
+        static const std::regex number(R"((?:^|[^a-z0-9.])([0-9]+(?:\.[0-9]+)?)(%?))");
+        const auto numbersIn = [](const std::string& words) {
+            std::set<double> all;
+            for (std::sregex_iterator each(words.begin(), words.end(), number), end; each != end;
+                 ++each) {
+                all.insert(std::stod((*each)[1]) / ((*each)[2] == "%" ? 100 : 1));
+            }
+            return all;
+        };
+        const auto& trace = m_run.trace();
+        const auto act = line.episode.act;
+        auto known = numbersIn(act ? trace::textOf(trace[act]) : "");
+        std::map<trace::Kind, int> made;
+        std::set<NodeId> cutOff;
+        for (EventId id(act.value + 1);
+             act && id.value <= trace.size() && trace[id].at == trace[act].at; ++id.value) {
+            made[trace[id].kind] += trace[id].cause == act ? 1 : 0;
+            if (trace[id].cause == act && trace[id].peer
+                && (trace[id].kind == trace::Kind::Cut || trace[id].kind == trace::Kind::Heal)) {
+                cutOff.insert({trace[id].node, trace[id].peer});
+            }
+        }
+        for (const auto& [kind, count] : made) {
+            known.insert(count);
+        }
+        // A shortened list has all members in a partition, and else the ends of the act's links.
+        if (text.find(" more") != std::string::npos) {
+            const auto& members = trace.about().members;
+            const auto named = std::ranges::count_if(members, [&](const auto& each) {
+                return std::regex_search(text, std::regex("\\b" + each.name + "\\b"));
+            });
+            const auto all =
+                text.find('|') != std::string::npos ? std::ssize(members) : std::ssize(cutOff);
+            known.insert(static_cast<double>(all - named));
+        }
+        // The sides of a partition stand in its next line.
+        for (const auto& detail : row.details) {
+            known.insert(static_cast<double>(std::ranges::count(detail, '|')
+                                             + (detail.find('|') != std::string::npos ? 1 : 0)));
+        }
+        EXPECT_THAT(numbersIn(text), testing::IsSubsetOf(known)) << text;
+    }
+
+    void checkKeys(const std::smatch& found) const
+    {
+        const auto& trace = m_run.trace();
+        std::set<std::string> all;
+        std::set<std::string> answered;
+        for (const auto& asked : m_all) {
+            if (asked.end == test::Asked::never || asked.key.empty()) {
+                continue;
+            }
+            all.insert(asked.key);
+            // The answer's delivery comes just before the Reply event.
+            auto id = asked.succeeded() ? EventId(asked.end - 1) : EventId{};
+            while (id.value > asked.begin
+                   && !trace.about().nameOf(trace[id].node).starts_with('s')) {
+                id = trace[id].cause;
+            }
+            if (id.value > asked.begin && trace.about().nameOf(trace[id].node) == found[1]) {
+                answered.insert(asked.key);
+            }
+        }
+        EXPECT_EQ(found[2], std::to_string(answered.size()));
+        EXPECT_EQ(found[3], std::to_string(all.size()));
+    }
+
+    void checkLag(const std::smatch& found) const
+    {
+        std::uint64_t highest = 0;
+        std::uint64_t own = 0;
+        for (const auto& node : m_run.recording.states->at(m_run.story.last).nodes) {
+            const auto* applied = node.state.exists() && node.life != trace::Life::Crashed
+                ? node.state.findFacet(describe::Facet::Applied)
+                : nullptr;
+            const auto position = applied != nullptr ? std::stoull(describe::toText(*applied)) : 0;
+            highest = std::max<std::uint64_t>(highest, position);
+            own = m_run.trace().about().nameOf(node.id) == found[1] ? position : own;
+        }
+        EXPECT_EQ(plain(found[2]), std::to_string(highest - own));
+    }
+
+    void checkDoubt(const std::smatch& found, const Line& line) const
+    {
+        const auto& trace = m_run.trace();
+        const auto node = trace[line.event].node;
+        EXPECT_EQ(trace.about().nameOf(node), found[1]);
+        const auto stateAt = [&](EventId id) { return *m_run.recording.states->at(id).node(node); };
+        const auto isInDoubt = [](const describe::Value& value, bool mayTerminate) {
+            const auto phase = value.find("phase")->name();
+            return phase == "inDoubt" || phase == "preCommitted"
+                || (mayTerminate && phase == "terminating");
+        };
+        const auto first = stateAt(line.event).state;
+        EXPECT_TRUE(isInDoubt(first, false));
+        auto end = m_run.story.now;
+        for (std::uint64_t i = 0; i < trace.lanes().size() && end == m_run.story.now; ++i) {
+            const auto& lane = trace.lanes()[i];
+            if (lane.node != node || lane.event <= line.event) {
+                continue;
+            }
+            const auto later = stateAt(lane.event);
+            const bool goesOn = later.life != trace::Life::Crashed && isInDoubt(later.state, false)
+                && *later.state.find("transaction") == *first.find("transaction");
+            end = goesOn ? end : trace[lane.event].at;
+        }
+        EXPECT_EQ(found[2], shown(end - trace[line.event].at));
+        if (!found[3].matched) {
+            return;
+        }
+        const auto state = stateAt(line.episode.sample).state;
+        const auto& branches = state.find("branches")->children();
+        std::set<std::string> keys;
+        for (const auto& lock : state.find("locks")->children()) {
+            const auto owner = std::ranges::find(branches, *lock.find("transaction"));
+            if (!lock.find("waits")->asBool() && owner != branches.end()
+                && isInDoubt(owner[1], true)) {
+                keys.insert(lock.find("key")->asText());
+            }
+        }
+        EXPECT_EQ(found[3], std::to_string(keys.size()));
+        EXPECT_TRUE(line.episode.sample >= line.event && trace[line.episode.sample].at <= end);
+    }
+
+    void checkTypical(const std::string& sentence) const
+    {
+        static const std::regex pattern(
+            R"(A typical request, (\w+)#(\d+), (read an old value|took|was \w+(?: up)? after|has waited for)(?: ([0-9.]+ (?:m|µ)?s))?(.*))");
+        std::smatch found;
+        if (sentence.empty()) {
+            return;
+        }
+        ASSERT_TRUE(std::regex_match(sentence, found, pattern)) << sentence;
+        const auto asked = std::ranges::find_if(m_all, [&](const test::Asked& each) {
+            const auto id = each.begin != test::Asked::never
+                ? m_run.trace()[EventId(each.begin)].request
+                : RequestId{};
+            return id && m_run.trace().about().nameOf(id.client) == found[1]
+                && std::to_string(id.sequence) == found[2];
+        });
+        ASSERT_NE(asked, m_all.end()) << sentence;
+        const std::map<std::string, std::string> outcomes{{"read an old value", "succeeded"},
+                                                          {"took", "succeeded"},
+                                                          {"has waited for", "underWay"},
+                                                          {"was refused after", "refused"},
+                                                          {"was given up after", "unknown"}};
+        EXPECT_EQ(asked->outcome, outcomes.contains(found[3]) ? outcomes.at(found[3]) : "failed")
+            << sentence;
+        EXPECT_TRUE(found[4].matched ? found[4] == shown(asked->latency()) : asked->isStale)
+            << sentence;
+        EXPECT_TRUE(asked->touches(m_incident.range.from, m_incident.range.to)
+                    && (asked->wentWrong() || asked->latency() > m_slowAfter))
+            << sentence;
+        EXPECT_FALSE(hasNumber(found[5])) << sentence;
+    }
+
+    [[nodiscard]] test::Figures rerun(std::size_t row, std::size_t rows, std::uint64_t seed) const
+    {
+        std::set<Instant> omitted;
+        auto begin = Instant::max();
+        for (std::size_t i = 0; i < m_incident.suspects.size(); ++i) {
+            const auto at = m_run.trace()[m_incident.suspects[i].acts.front()].at;
+            begin = std::min(begin, at);
+            if (row == i + 1 || row + 1 == rows) {
+                omitted.insert(at);
+            }
+        }
+        const auto& [from, to, limit] = m_incident.range;
+        return test::figuresOf(*test::rerunOf(m_trial, omitted, begin, seed, to).trace, from, to,
+                               m_slowAfter, to);
+    }
+
+    /// The sentence must follow from the table, whose figures are checked.
+    void checkConclusion(const TableText& text, const CostTable& table) const
+    {
+        static const std::regex took(
+            R"((?:It|The added (.*?)(?: requests)?|The drop in (successes)) took (.*?)(, in this run)?\.)");
+        static const std::regex seeds(
+            R"((?:With )?(?:(\d) of )?(\d) other seeds (?:agree|it is worse too)\.)");
+        SCOPED_TRACE(text.conclusion + " " + text.seeds);
+        const auto conclusion = conclusionOf(m_incident, table);
+        const auto excess = [&](std::size_t seed, std::size_t row, Column column) {
+            const auto& rows = table.seeds[seed];
+            return (rows[row].of(column) - rows.back().of(column))
+                * (column == Column::Successes ? -1 : 1);
+        };
+        std::smatch found;
+        const bool namesSome = std::regex_match(text.conclusion, found, took);
+        const auto named = namesSome ? found[3].str() : "";
+        if (namesSome && (found[1].matched || found[2].matched)) {
+            EXPECT_EQ(found[1].str() + found[2].str(),
+                      columnNames.at(static_cast<std::size_t>(conclusion.column)));
+        }
+        const auto holdsWith = [&](std::size_t seed) {
+            if (text.conclusion.starts_with("It goes no better")) {
+                return std::ranges::all_of(allColumns, [&](Column each) {
+                    return excess(seed, 0, each) <= 0
+                        || (each == Column::Successes
+                            && m_trial.opening.find("loop=open") != std::string::npos);
+                });
+            }
+            bool holds = excess(seed, 0, conclusion.column) > 0;
+            for (std::size_t row = 1;
+                 row <= m_incident.suspects.size() && !text.conclusion.ends_with("may be chance.");
+                 ++row) {
+                const bool isNamed = named == "both faults" || named.starts_with("all ")
+                    || std::regex_search(named,
+                                         std::regex(
+                                             std::regex_replace(text.rows[row].label.substr(8),
+                                                                std::regex("[().]"), "\\$&")
+                                             + "(,| and|$)"));
+                holds = holds
+                    && isNamed
+                        == (4 * excess(seed, row, conclusion.column)
+                            < excess(seed, 0, conclusion.column));
+            }
+            return holds;
+        };
+        EXPECT_TRUE(holdsWith(0));
+        EXPECT_TRUE(!named.starts_with("all ")
+                    || named == fmt::format("all {} faults", m_incident.suspects.size()));
+        std::size_t agreeing = 0;
+        for (std::size_t seed = 1; seed < table.seeds.size(); ++seed) {
+            agreeing += holdsWith(seed) ? 1 : 0;
+        }
+        ASSERT_TRUE(std::regex_match(text.seeds, found, seeds));
+        EXPECT_EQ(found[found[1].matched ? 1 : 2], std::to_string(agreeing));
+        EXPECT_EQ(found[2], std::to_string(table.seeds.size() - 1));
+    }
+
+    const test::Trial& m_trial;
+    const ToldRun& m_run;
+    const Incident& m_incident;
+    std::vector<test::Asked> m_all;
+    Duration m_usual;
+    Duration m_slowAfter;
+    test::Figures m_figures;
+};
+
+} // namespace lightcone::incidents

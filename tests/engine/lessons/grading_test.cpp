@@ -1,0 +1,224 @@
+#include "engine/lessons/tasks/grading.h"
+#include "engine/lessons/variation.h"
+#include "engine/session/runner/recording.h"
+#include "engine/session/runner/simulation.h"
+#include "engine/session/saving/saved_branches.h"
+
+#include <gmock/gmock.h>
+
+#include <fmt/format.h>
+
+namespace lightcone::session {
+namespace {
+
+using Graded = course::TaskGrade::Is;
+
+constexpr std::string_view homeworkOpening = R"(# Homework
+# try: Cut n2 off.
+#   do: isolate n2; run 10ms
+# task: Get another leader, without a crash.
+#   goal: any(role == leader and up and id != n1)
+#   never: kind == crash
+#   else: A node has crashed.
+#   solution: restart n3; isolate n1; run 2s
+# task: Lose a message to n2.
+#   goal: kind == drop and to == n2
+# control: Delay
+#   set: latency
+#   switch: 2ms | 9ms
+)";
+
+constexpr std::string_view homeworkLines = R"(cluster raft nodes=3 seed=1 latency=2ms
+run 10ms
+fire n1 election
+until all(leader == n1) within 1s
+ask "Who leads?" choices "n1" | "n2" answer "n1"
+crash n3
+run 20ms
+say "n3 is down."
+)";
+
+std::string homework(std::string_view from = {}, std::string_view to = {})
+{
+    auto text = fmt::format("{}{}", homeworkOpening, homeworkLines);
+    return from.empty() ? text : text.replace(text.find(from), from.size(), to);
+}
+
+scenario::PlanPtr planOfHomework(const std::string& text)
+{
+    return prepare(scenario::parseScenario(text).value()).value();
+}
+
+/// What the window saves after these acts by hand. `run D` lets time pass.
+std::string savedAfter(const std::string& text, std::string_view acts)
+{
+    const auto plan = planOfHomework(text);
+    Simulation simulation(plan);
+    const auto& run = simulation.run();
+    while (!run.over() && simulation.advance()) { }
+    for (auto act : scenario::splitOutsideQuotes(acts, ';')) {
+        if (act.starts_with("run ")) {
+            const auto until = run.now() + parseDuration(act.substr(4)).value();
+            while (simulation.nextAt().value_or(Instant::max()) <= until && simulation.advance()) {
+            }
+            simulation.waitUntil(until);
+            continue;
+        }
+        if (act == "drop next") {
+            while ((*simulation.trace())[run.last()].kind != trace::Kind::Send
+                   && simulation.advance()) { }
+            act = fmt::format("drop #{}", run.world().networkState().flights.at(0).message.value);
+        }
+        simulation.intervene(readAct(*plan, act).value()).value();
+    }
+    return scenarioOf(*plan, simulation.view());
+}
+
+course::Grades gradesOf(const std::string& session, const std::string& lesson = homework())
+{
+    return course::grade(planOfHomework(lesson), session, "student").value();
+}
+
+constexpr std::string_view ownSolution = "restart n3; run 100ms; pause n1; run 1s";
+
+TEST(Grading, ReplaysTheStudentsActs)
+{
+    const auto grades = gradesOf(savedAfter(homework(), ownSolution));
+    EXPECT_EQ(grades.tasks.at(0).is, Graded::Solved);
+    EXPECT_EQ(grades.tasks.at(1).is, Graded::NotSolved);
+    EXPECT_EQ(gradesOf(savedAfter(homework(), "")).tasks.at(0).is, Graded::NotTried);
+    const auto crashed = gradesOf(savedAfter(homework(), "restart n3; crash n1; run 1s")).tasks[0];
+    EXPECT_EQ(crashed.is, Graded::NotSolved);
+    EXPECT_EQ(crashed.status.reason, "A node has crashed.");
+}
+
+TEST(Grading, EndsWhereTheStudentStopped)
+{
+    EXPECT_EQ(gradesOf(savedAfter(homework(), "restart n3; pause n1; run 20ms")).tasks[0].is,
+              Graded::NotSolved);
+}
+
+TEST(Grading, SurvivesTheTeachersEdits)
+{
+    const auto solved = savedAfter(homework(), ownSolution);
+    const auto dropped = savedAfter(homework(), "run 15ms; drop next; run 10ms");
+    for (const auto& edited : {homework("crash n3\n", "say \"Watch.\"\ncrash n3\nsay \"Gone.\"\n"),
+                               homework("run 10ms\nfire", "run 12ms\nfire")}) {
+        EXPECT_EQ(gradesOf(solved, edited).tasks[0].is, Graded::Solved);
+        EXPECT_EQ(gradesOf(dropped, edited).tasks[1].is, Graded::Solved);
+    }
+}
+
+TEST(Grading, IgnoresTheStudentsOwnGoalsAndLines)
+{
+    const auto easier = homework("any(role == leader and up and id != n1)", "n2.paused");
+    EXPECT_EQ(gradesOf(savedAfter(easier, "pause n2; run 1s")).tasks[0].is, Graded::NotSolved);
+    const auto other = homework("crash n3\n", "pause n1\nrun 1s\n");
+    EXPECT_EQ(gradesOf(savedAfter(other, "heal; run 1s")).tasks[0].is, Graded::OtherRun);
+}
+
+TEST(Grading, TakesOnlyTheChoicesThatTheLessonOffers)
+{
+    const auto chosen = savedAfter(homework("latency=2ms", "latency=9ms"), ownSolution);
+    EXPECT_EQ(gradesOf(chosen).tasks[0].is, Graded::Solved);
+    for (const auto* other : {"latency=1ns", "latency=2ms preVote=false"}) {
+        const auto grades =
+            course::grade(planOfHomework(homework()), homework("latency=2ms", other), "s");
+        EXPECT_THAT(grades.error().text(), testing::HasSubstr("expected a session of the lesson"));
+    }
+}
+
+TEST(Grading, ABranchThatContinuesAShownSolutionIsShown)
+{
+    const auto shown = homework() + "restart n3\nisolate n1\nrun 2s\n";
+    for (const auto& session : {savedAfter(shown, ""), savedAfter(shown, "heal; run 1s"),
+                                savedAfter(homework() + "restart n3\n", "isolate n1; run 2s")}) {
+        const auto grades = gradesOf(session);
+        EXPECT_EQ(grades.tasks[0].is, Graded::SolutionShown);
+        EXPECT_NE(grades.tasks[1].is, Graded::Solved);
+    }
+    const auto newer = homework("restart n3; isolate n1", "pause n1; restart n3");
+    EXPECT_EQ(gradesOf(savedAfter(shown, "heal"), newer).tasks[0].is, Graded::SolutionShown);
+}
+
+TEST(Grading, AnOwnSolutionCountsAfterAShownOne)
+{
+    const auto shown = savedAfter(homework() + "restart n3\nisolate n1\nrun 2s\n", "");
+    const auto own = savedAfter(homework(), "restart n3; isolate n1; run 2s");
+    const auto grade = gradesOf(sessionText({{"main", 0, {}, false, savedAfter(homework(), "")},
+                                             {"solution 1", 1, {}, false, shown},
+                                             {"task 1", 1, {}, true, own}}))
+                           .tasks[0];
+    EXPECT_EQ(grade.is, Graded::Solved);
+    EXPECT_EQ(grade.branch, "task 1");
+    EXPECT_TRUE(grade.sawSolution);
+}
+
+TEST(Grading, TellsAChoiceFromAShownSolutionThatAChoiceContinues)
+{
+    const auto plan = planOfHomework(homework());
+    const auto end = recordScenario(plan).value().run;
+    const auto chosen = [&](bool isShown) {
+        course::Variation variation{{{"latency", "9ms"}},
+                                    {{{}, "restart n3"}, {{}, "isolate n1"}},
+                                    std::chrono::seconds(2)};
+        variation.isShown = isShown;
+        const auto text = scenarioOf(plan->scenario, {end->last(), end->now()}, variation);
+        return gradesOf(savedAfter(text, "")).tasks[0].is;
+    };
+    EXPECT_EQ(chosen(false), Graded::Solved);
+    EXPECT_EQ(chosen(true), Graded::SolutionShown);
+}
+
+TEST(Grading, KeepsAnActBetweenTheEventsOfOneInstant)
+{
+    const std::string text = "# T\n# task: T.\n#   goal: p1.inDoubt and p2.crashed\n"
+                             "#   never: kind == deliver and to == p2 and msg is Prepare\n"
+                             "cluster two_phase_commit participants=2 latency=5ms "
+                             "data=\"p1: a=100; p2: b=100\"\nrun 10ms\nsay \"Go.\"\n";
+    const auto plan = planOfHomework(text);
+    Simulation simulation(plan);
+    const auto& run = simulation.run();
+    while (!run.over() && simulation.advance()) { }
+    simulation.intervene(readAct(*plan, "request transfer a b 1").value()).value();
+    const auto query =
+        query::Query::parse("p1.inDoubt", query::Context::of(plan->about, query::Scope::Cluster));
+    while (!query.value().holds(run.cluster()) && simulation.advance()) { }
+    ASSERT_EQ(simulation.nextAt(), run.now());
+    simulation.intervene(readAct(*plan, "crash p2").value()).value();
+    for (int step = 0; step < 4; ++step) {
+        simulation.advance();
+    }
+    EXPECT_EQ(gradesOf(scenarioOf(*plan, simulation.view()), text).tasks[0].is, Graded::Solved);
+}
+
+TEST(Grading, ATryIsNoAttempt)
+{
+    const auto tried = savedAfter(homework() + "isolate n2\nrun 10ms\n", "run 1s");
+    EXPECT_EQ(gradesOf(tried).tasks[1].is, Graded::NotTried);
+    const auto continued =
+        savedAfter(homework() + "isolate n2\nrun 10ms\n", "disk n1 slow=2; run 1s");
+    EXPECT_EQ(gradesOf(continued).tasks[1].is, Graded::AfterTry);
+}
+
+TEST(Grading, TakesTheFirstAnswerThatWasGiven)
+{
+    const auto session = sessionText({{"main", 0, {}, false, homework() + "#: answer 3 \n"},
+                                      {"lesson", 1, {}, false, homework() + "#: answer 3 n1\n"},
+                                      {"lesson", 2, {}, true, homework() + "#: answer 3 n2\n"}});
+    EXPECT_EQ(gradesOf(session).answers.at(0).answer, "n1");
+}
+
+TEST(Grading, JudgesAnswersByTheTeachersLesson)
+{
+    const auto answered = [](const std::string& text, std::string_view answer) {
+        return gradesOf(fmt::format("{}#: answer 3 {}\n", text, answer)).answers.at(0).isRight;
+    };
+    EXPECT_EQ(answered(homework(), "n1"), true);
+    EXPECT_EQ(answered(homework("answer \"n1\"", "answer \"n2\""), "n2"), false);
+    EXPECT_EQ(answered(homework("Who leads?", "Who is it?"), "n1"), true);
+    EXPECT_FALSE(gradesOf(homework()).answers.at(0).answer);
+}
+
+} // namespace
+} // namespace lightcone::session

@@ -1,0 +1,79 @@
+#pragma once
+
+#include "engine/scenario/parser/stage_director.h"
+#include "engine/session/runner/linearizability.h"
+#include "tests/engine/lessons/stops.h"
+
+namespace lightcone::picture {
+
+/// A shipped lesson as its stage lines show it, at any event.
+class StagedLesson
+{
+public:
+    StagedLesson(const std::string& name, bool inChinese)
+        : recording(session::performScenario(name))
+        , narration(inChinese ? scenario::Narration::beside(
+                                    session::scenarioFolder() / (name + ".scenario"), "zh_CN")
+                                    .value()
+                              : scenario::Narration())
+        , texts(course::scheduleOf(recording, narration).texts)
+        , words(Words::in(inChinese ? phrasesFor(recording.trace->about().card.id) : nullptr))
+        , director(recording.trace,
+                   [this](const std::string& text) {
+                       return narration.knows(text) ? narration(text) : words.said(text);
+                   })
+        , m_index(recording.trace)
+    {
+    }
+
+    [[nodiscard]] Words wordsAt(EventId event) { return words.staged(director.stagingAt(event)); }
+
+    /// The nodes, the board and the gauges; then the timeline, if it is shown. Events must not
+    /// decrease.
+    [[nodiscard]] std::vector<Drawing> picturesAt(EventId event, const Screen& screen,
+                                                  const course::ToldText* text = nullptr)
+    {
+        const auto state = recording.states->at(event);
+        TopologyOptions options{.width = screen.width, .now = state.now, .scale = 0};
+        options.words = wordsAt(event);
+        options.gauges = director.gaugesAt(state, state.now);
+        if (text != nullptr) {
+            options.lit = {text->focus.nodes, text->focus.links, text->focus.messages};
+            options.covered = text->covered;
+        }
+        const auto& staging = stagingOf(options.words);
+        const double whole = screen.stage + screen.timeline + 50;
+        options.height = !staging.timelinePicture          ? whole
+            : staging.nodesPicture || staging.boardPicture ? screen.stage
+                                                           : 120;
+        std::vector pictures{
+            stage(recording.trace->about(), state, recording.trace.get(), options, SvgMeasure())};
+        if (staging.timelinePicture) {
+            m_index.grow(event);
+            pictures.push_back(recentSteps(
+                m_index,
+                {screen.width, staging.isAlone() ? whole - 50 : screen.timeline, event, state.now,
+                 options.lit, options.words,
+                 staging.shows("order") ? session::linearizabilityOf(recording.trace, event).places
+                                        : nullptr},
+                SvgMeasure()));
+        }
+        return pictures;
+    }
+
+    session::Recording recording;
+    scenario::Narration narration;
+    std::vector<course::ToldText> texts;
+    Words words;
+    scenario::StageDirector director;
+
+private:
+    static std::shared_ptr<const language::Phrases> phrasesFor(const std::string& protocol)
+    {
+        return std::make_shared<const language::Phrases>(session::chinese(protocol));
+    }
+
+    TimelineIndex m_index;
+};
+
+} // namespace lightcone::picture

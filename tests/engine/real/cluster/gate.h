@@ -1,0 +1,150 @@
+#pragma once
+
+#include "engine/real/cluster/storage/filesystem.h"
+#include "engine/real/cluster/storage/log_format.h"
+
+#include <atomic>
+#include <condition_variable>
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace lightcone::test {
+
+/// The real file system with a gate. While the gate is shut, syncs of the log wait. It counts them,
+/// and lets them fail if a test says so.
+class Gate final : public cluster::Filesystem
+{
+public:
+    /// The size of the disk that available() reports; 0: not known.
+    std::atomic<std::uint64_t> capacity = 0;
+
+    std::optional<std::uint64_t> available(const std::string& directory) override
+    {
+        std::uint64_t left = capacity;
+        if (left == 0) {
+            return std::nullopt;
+        }
+        for (const auto& file : std::filesystem::directory_iterator(directory)) {
+            std::error_code gone;
+            const std::uint64_t bytes = file.file_size(gone);
+            left -= gone ? 0 : std::min(left, bytes);
+        }
+        return left;
+    }
+
+    /// The number of the newest record that the witness in this directory names.
+    std::uint64_t witnessed(const std::string& directory)
+    {
+        return cluster::decodeWitness(read(directory + "/" + cluster::witnessName).value())
+            .value()
+            .durable;
+    }
+
+    void shut()
+    {
+        set([this] { m_shut = true; });
+    }
+    void open()
+    {
+        set([this] { m_shut = false; });
+    }
+    void failSyncs()
+    {
+        set([this] { m_fails = true; });
+    }
+    int logSyncs()
+    {
+        const std::lock_guard guard(m_mutex);
+        return m_syncs;
+    }
+
+    Result<void> makeDirectory(const std::string& path) override
+    {
+        return m_real.makeDirectory(path);
+    }
+    Result<std::unique_ptr<cluster::DirectoryLock>> lock(const std::string& path) override
+    {
+        return m_real.lock(path);
+    }
+    Result<std::vector<std::string>> list(const std::string& path) override
+    {
+        return m_real.list(path);
+    }
+    Result<std::unique_ptr<cluster::File>> create(const std::string& path) override
+    {
+        return m_real.create(path);
+    }
+    Result<std::unique_ptr<cluster::File>> open(const std::string& path) override
+    {
+        auto file = m_real.open(path);
+        if (!file) {
+            return file.error();
+        }
+        return std::unique_ptr<cluster::File>(std::make_unique<GatedFile>(*this, std::move(*file)));
+    }
+    Result<Bytes> read(const std::string& path) override { return m_real.read(path); }
+    Result<std::uint64_t> size(const std::string& path) override { return m_real.size(path); }
+    Result<void> rename(const std::string& from, const std::string& to) override
+    {
+        return m_real.rename(from, to);
+    }
+    Result<void> remove(const std::string& path) override { return m_real.remove(path); }
+    Result<void> syncDirectory(const std::string& path) override
+    {
+        return m_real.syncDirectory(path);
+    }
+
+private:
+    class GatedFile final : public cluster::File
+    {
+    public:
+        GatedFile(Gate& gate, std::unique_ptr<cluster::File> file)
+            : m_gate(&gate)
+            , m_file(std::move(file))
+        {
+        }
+        Result<void> writeAt(std::uint64_t position, BytesView bytes) override
+        {
+            return m_file->writeAt(position, bytes);
+        }
+        Result<void> sync() override { return m_gate->pass() ? m_file->sync() : fail("refused"); }
+        void bypassCache() override { m_file->bypassCache(); }
+
+    private:
+        Gate* m_gate;
+        std::unique_ptr<cluster::File> m_file;
+    };
+
+    template <class Change>
+    void set(Change change)
+    {
+        {
+            const std::lock_guard guard(m_mutex);
+            change();
+        }
+        m_changed.notify_all();
+    }
+
+    bool pass()
+    {
+        std::unique_lock lock(m_mutex);
+        ++m_syncs;
+        m_changed.wait(lock, [this] { return !m_shut; });
+        return !m_fails;
+    }
+
+    cluster::Filesystem& m_real = cluster::posixFilesystem();
+    std::mutex m_mutex;
+    std::condition_variable m_changed;
+    bool m_shut = false;
+    bool m_fails = false;
+    int m_syncs = 0;
+};
+
+} // namespace lightcone::test

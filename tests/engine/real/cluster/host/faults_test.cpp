@@ -1,0 +1,186 @@
+#include "engine/real/cluster/host/faults.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <chrono>
+
+namespace lightcone::cluster {
+namespace {
+
+using namespace std::chrono_literals;
+using ::testing::HasSubstr;
+using trace::DropReason;
+
+const NodeId first(1);
+const NodeId second(2);
+const NodeId third(3);
+
+Faults faultsOf(NodeId self)
+{
+    return {self, {first, second, third}, 42};
+}
+
+TEST(Faults, ChangeNothingByDefault)
+{
+    auto faults = faultsOf(first);
+    EXPECT_TRUE(faults.none());
+    const auto fate = faults.fateOf(second, "Vote");
+    EXPECT_FALSE(fate.lost || fate.heldBy != 0 || fate.twice);
+    EXPECT_EQ(fate.due, Instant());
+}
+
+TEST(Faults, CutLinkDropsMessagesInItsDirection)
+{
+    auto sender = faultsOf(first);
+    auto receiver = faultsOf(second);
+    auto other = faultsOf(third);
+    for (auto* each : {&sender, &receiver, &other}) {
+        ASSERT_TRUE(each->apply(faults::Cut{first, second, trace::Direction::OneWay}));
+    }
+    EXPECT_EQ(sender.fateOf(second, "Vote").lost, DropReason::Cut);
+    EXPECT_FALSE(sender.fateOf(third, "Vote").lost);
+    EXPECT_FALSE(sender.isDeaf(second));
+    EXPECT_TRUE(receiver.isDeaf(first));
+    EXPECT_FALSE(receiver.fateOf(first, "Vote").lost);
+    EXPECT_FALSE(other.isDeaf(first) || other.fateOf(second, "Vote").lost);
+    ASSERT_TRUE(sender.apply(faults::Heal{first, second, trace::Direction::OneWay}));
+    EXPECT_TRUE(sender.none());
+}
+
+TEST(Faults, CutIsBidirectionalByDefault)
+{
+    auto faults = faultsOf(second);
+    ASSERT_TRUE(faults.apply(faults::Cut{first, second}));
+    EXPECT_TRUE(faults.isDeaf(first));
+    EXPECT_EQ(faults.fateOf(first, "Vote").lost, DropReason::Cut);
+    ASSERT_TRUE(faults.apply(faults::Heal{second, first}));
+    EXPECT_TRUE(faults.none());
+}
+
+TEST(Faults, APartitionCutsBetweenAndHealsWithinItsGroups)
+{
+    auto faults = faultsOf(first);
+    ASSERT_TRUE(faults.apply(faults::Cut{first, second}));
+    ASSERT_TRUE(faults.apply(faults::Partition{{{first, second}}}));
+    EXPECT_FALSE(faults.fateOf(second, "Vote").lost);
+    EXPECT_EQ(faults.fateOf(third, "Vote").lost, DropReason::Cut);
+    EXPECT_TRUE(faults.isDeaf(third));
+    ASSERT_TRUE(faults.apply(faults::HealAll{}));
+    EXPECT_TRUE(faults.none());
+}
+
+TEST(Faults, AnIsolatedNodeReachesNobody)
+{
+    auto inside = faultsOf(first);
+    auto outside = faultsOf(second);
+    for (auto* each : {&inside, &outside}) {
+        ASSERT_TRUE(each->apply(faults::Isolate{first}));
+    }
+    EXPECT_EQ(inside.fateOf(second, "Vote").lost, DropReason::Cut);
+    EXPECT_EQ(inside.fateOf(third, "Vote").lost, DropReason::Cut);
+    EXPECT_EQ(outside.fateOf(first, "Vote").lost, DropReason::Cut);
+    EXPECT_FALSE(outside.fateOf(third, "Vote").lost);
+    ASSERT_TRUE(outside.apply(faults::Rejoin{first}));
+    EXPECT_TRUE(outside.none());
+}
+
+TEST(Faults, TheFirstRuleThatMatchesDecides)
+{
+    auto faults = faultsOf(first);
+    ASSERT_TRUE(faults.apply(
+        faults::AddRule{{faults::RuleAction::Delay, "Vote", {}, second, 1, 20ms, 0}, "late"}));
+    ASSERT_TRUE(faults.apply(
+        faults::AddRule{{faults::RuleAction::Drop, "", {}, second, 1, {}, 0}, "gone"}));
+    ASSERT_TRUE(faults.apply(
+        faults::AddRule{{faults::RuleAction::Hold, "Vote", first, third, 1, {}, 0}, ""}));
+    ASSERT_TRUE(faults.apply(
+        faults::AddRule{{faults::RuleAction::Drop, "Vote", second, {}, 1, {}, 0}, "else"}));
+    EXPECT_EQ(faults.fateOf(second, "Vote").due, Instant(20ms));
+    EXPECT_EQ(faults.fateOf(second, "AppendEntries").lost, DropReason::Rule);
+    EXPECT_TRUE(faults.fateOf(third, "Vote").heldBy);
+    EXPECT_FALSE(faults.fateOf(third, "AppendEntries").heldBy);
+    const auto gone = faults.apply(faults::RemoveRule{"3"});
+    ASSERT_TRUE(gone);
+    EXPECT_EQ(gone->size(), 1u);
+    EXPECT_FALSE(faults.fateOf(third, "Vote").heldBy);
+    EXPECT_EQ(faults.apply(faults::ClearRules{})->size(), 3u);
+    EXPECT_TRUE(faults.none());
+}
+
+TEST(Faults, RuleStopsAtItsLimit)
+{
+    auto faults = faultsOf(first);
+    ASSERT_TRUE(faults.apply(
+        faults::AddRule{{faults::RuleAction::Duplicate, "", {}, {}, 1, {}, 2}, "twice"}));
+    EXPECT_TRUE(faults.fateOf(second, "Vote").twice);
+    EXPECT_TRUE(faults.fateOf(third, "Vote").twice);
+    EXPECT_FALSE(faults.fateOf(second, "Vote").twice);
+}
+
+TEST(Faults, ChancesHaveTheGivenProbability)
+{
+    auto faults = faultsOf(first);
+    ASSERT_TRUE(faults.apply(ChangeLink{first, second, false, 10ms, 5ms, 0.25, false}));
+    int lost = 0;
+    for (int i = 0; i < 10'000; ++i) {
+        const auto fate = faults.fateOf(second, "Vote");
+        if (fate.lost) {
+            EXPECT_EQ(*fate.lost, DropReason::Loss);
+            ++lost;
+        } else {
+            EXPECT_GE(fate.due, Instant(10ms));
+            EXPECT_LE(fate.due, Instant(15ms));
+        }
+    }
+    EXPECT_NEAR(lost, 2500, 200);
+    ASSERT_TRUE(faults.apply(ChangeLink{first, second, false, {}, {}, 0, true}));
+    EXPECT_TRUE(faults.none());
+}
+
+TEST(Faults, NetworkChangeAffectsAllLinks)
+{
+    auto faults = faultsOf(second);
+    ASSERT_TRUE(faults.apply(ChangeLink{{}, {}, false, 10ms, {}, 0, false}));
+    EXPECT_EQ(faults.fateOf(first, "Vote").due, Instant(10ms));
+    EXPECT_EQ(faults.fateOf(third, "Vote").due, Instant(10ms));
+}
+
+TEST(Faults, AnAdjustmentKeepsWhatItDoesNotName)
+{
+    auto faults = faultsOf(first);
+    ASSERT_TRUE(faults.apply(AdjustLink{.from = first, .to = second, .latency = 50ms}));
+    ASSERT_TRUE(faults.apply(AdjustLink{.latency = 10ms}));
+    ASSERT_TRUE(faults.apply(AdjustLink{.from = first, .to = second, .loss = 1}));
+    ASSERT_TRUE(faults.apply(AdjustLink{.loss = 0}));
+    EXPECT_EQ(faults.fateOf(second, "Vote").due, Instant(50ms));
+    EXPECT_TRUE(faults.fateOf(second, "Vote").lost);
+    EXPECT_EQ(faults.fateOf(third, "Vote").due, Instant(10ms));
+    EXPECT_EQ(faults.addedRoundTrip(second), 100ms);
+    EXPECT_FALSE(faults.apply(AdjustLink{.loss = 2}));
+}
+
+TEST(Faults, InvalidFaultsChangeNothing)
+{
+    auto faults = faultsOf(first);
+    const auto refused = [](const auto& result, const std::string& part) {
+        ASSERT_FALSE(result);
+        EXPECT_THAT(result.error().message, HasSubstr(part));
+    };
+    refused(faults.apply(faults::Cut{first, NodeId(9)}), "node 9 is not a member");
+    refused(faults.apply(faults::Cut{first, first}), "two different ends");
+    refused(faults.apply(faults::Partition{{{first}, {first, second}}}), "in two groups");
+    refused(faults.apply(ChangeLink{first, second, false, {}, {}, 1.5, false}), "loss from 0 to 1");
+    refused(faults.apply(ChangeLink{first, second, false, -1ms, {}, 0, false}), "not negative");
+    refused(faults.apply(faults::AddRule{{faults::RuleAction::Drop, "", {}, {}, -1, {}, 0}, ""}),
+            "chance");
+    refused(faults.apply(faults::RemoveRule{"nobody"}), "no rule 'nobody'");
+    EXPECT_TRUE(faults.none());
+    ASSERT_TRUE(
+        faults.apply(faults::AddRule{{faults::RuleAction::Drop, "", {}, {}, 1, {}, 0}, "a"}));
+    refused(faults.apply(faults::AddRule{{faults::RuleAction::Drop, "", {}, {}, 1, {}, 0}, "a"}),
+            "already");
+}
+
+} // namespace
+} // namespace lightcone::cluster

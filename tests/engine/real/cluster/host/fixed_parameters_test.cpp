@@ -1,0 +1,143 @@
+#include "engine/real/cluster/host/fixed/parameters.h"
+#include "engine/session/runner/recording.h"
+#include "tests/engine/real/cluster/memory_filesystem.h"
+
+#include <boost/algorithm/string/replace.hpp>
+#include <gtest/gtest.h>
+
+#include <fmt/format.h>
+
+namespace lightcone::cluster {
+namespace {
+
+using Harm = node::Reconfiguration::Kind;
+
+/// The worst that a member says to the second cluster line, after a run of the scenario.
+Harm harmOfChange(const std::string& before, const std::string& now)
+{
+    const auto planOf = [](const std::string& text) {
+        return prepare(scenario::parseScenario("cluster " + text + "\n").value()).value();
+    };
+    const auto first = planOf(before);
+    const auto& protocol = *first->protocol;
+    const auto recording = session::recordScenario(first).value();
+    auto worst = Harm::Works;
+    for (const auto& sight : recording.run->world().sights()) {
+        const auto changes =
+            harmfulChanges(protocol, *sight.disk, fixedParametersOf(protocol, *first->setup),
+                           fixedParametersOf(protocol, *planOf(now)->setup));
+        worst = changes.empty() ? worst : std::max(worst, changes.front().kind);
+    }
+    return worst;
+}
+
+TEST(FixedParameters, AreThoseThatGiveDataItsMeaning)
+{
+    const std::vector<std::tuple<std::string, std::string, Harm>> cases{
+        {"raft", "heartbeat=10ms readMode=log", Harm::Works},
+        {"paxos", "q1=3 q2=3 window=4", Harm::Works},
+        {"paxos", "q1=4", Harm::Loses},
+        {"paxos nodes=4", "quorums=grid columns=2", Harm::Loses},
+        {"paxos", "proposers=n1", Harm::Loses},
+        {"paxos", "mode=single", Harm::Breaks},
+        {"replication", "acknowledge=semiSync", Harm::Works},
+        {"replication", "strategy=quorum", Harm::Breaks},
+        {"replication acknowledge=semiSync", "k=2", Harm::Loses},
+        {"replication strategy=quorum", "r=3", Harm::Works},
+        {"replication strategy=quorum", "r=1 w=3", Harm::Loses},
+        {"two_phase_commit", "data=\"p1: a=5\"", Harm::Works},
+        {"two_phase_commit", "data=\"p2: a\"", Harm::Loses},
+        {"two_phase_commit", "variant=presumedCommit", Harm::Loses},
+        {"partitioning", "chunk=2 tokens=8", Harm::Works},
+        {"partitioning", "strategy=range", Harm::Breaks},
+        {"partitioning strategy=column", "groups=\"name price | text | stock sold\"", Harm::Works},
+        {"partitioning strategy=column", "groups=\"name | text price | stock\"", Harm::Loses},
+    };
+    for (const auto& [cluster, change, harm] : cases) {
+        EXPECT_EQ(harmOfChange(cluster, cluster + " " + change), harm) << cluster << ' ' << change;
+    }
+}
+
+TEST(FixedParameters, LetAScriptChangeWhileNoSagaIsOpen)
+{
+    for (const std::string mode : {"orchestrated", "choreographed"}) {
+        SCOPED_TRACE(mode);
+        const auto cluster = [&](const char* first, const char* last) {
+            return fmt::format("saga mode={} script=\"service shop left=5 service till cash=0 saga "
+                               "sell {} step pack on shop: take left 1 undo add left 1 step pay on "
+                               "till: add cash {}\"",
+                               mode, first, last);
+        };
+        const auto open = cluster("", "1 pivot") + "\ncrash till\nrequest start sell\nrun 50ms";
+        const auto over = cluster("", "1 pivot") + "\nrequest start sell\nrun 5s";
+        const auto longer = cluster("step look on shop: nothing", "1 pivot");
+        EXPECT_EQ(harmOfChange(open, longer), Harm::Breaks);
+        EXPECT_EQ(harmOfChange(over, longer), Harm::Works);
+        EXPECT_EQ(harmOfChange(over, boost::replace_all_copy(longer, "cash", "money")),
+                  Harm::Loses);
+        EXPECT_EQ(harmOfChange(open, cluster("", "2 pivot")), Harm::Loses);
+        EXPECT_EQ(
+            harmOfChange(open, cluster("", "1 pivot timeout 1s saga ask step s on shop: nothing")),
+            Harm::Works);
+        EXPECT_EQ(harmOfChange(over, cluster("step look on till: nothing", "1 pivot")),
+                  mode == "orchestrated" ? Harm::Works : Harm::Breaks);
+    }
+}
+
+/// Gives each member a directory without parameters, as release 0.4 left it, with its disk after
+/// the scenario. Returns who refuses to start with each of the cluster lines, one after the other.
+std::vector<std::string> refusersAfterUpgrade(const std::string& before,
+                                              const std::vector<std::string>& starts)
+{
+    const auto planOf = [](const std::string& text) {
+        return prepare(scenario::parseScenario("cluster " + text + "\n").value()).value();
+    };
+    const auto first = planOf(before);
+    const auto recording = session::recordScenario(first).value();
+    std::vector<std::string> refusers(starts.size());
+    for (const auto& sight : recording.run->world().sights()) {
+        test::MemoryFilesystem files;
+        EXPECT_TRUE(files.makeDirectory("data"));
+        for (std::size_t i = 0; i < starts.size(); ++i) {
+            if (!checkParameters(files, "data", *first->protocol, *planOf(starts[i])->setup,
+                                 *sight.disk)) {
+                refusers[i] += first->setup->member(sight.id)->name + " ";
+            }
+        }
+    }
+    return refusers;
+}
+
+TEST(FixedParameters, ThatWereNotKeptMustAgreeWithTheOpenSagas)
+{
+    using Names = std::vector<std::string>;
+    for (const std::string mode : {"orchestrated", "choreographed"}) {
+        SCOPED_TRACE(mode);
+        const auto old = "saga mode=" + mode
+            + " script=\"service desk seen=0 service shop left=5 gifts=5 service till cash=0 saga "
+              "sell step look on desk: nothing step pack on shop: take left 1 undo add left 1 step "
+              "pay on till: add cash 1 pivot\"";
+        const auto changed = [&](const char* from, const char* to) {
+            return boost::replace_all_copy(old, from, to);
+        };
+        const auto open = old + "\ncrash till\nrequest start sell\nrun 50ms";
+        const auto longer = changed("step pack", "step log on desk: nothing step pack");
+        const bool isLed = mode == "orchestrated";
+        const std::string both = isLed ? "orchestrator shop " : "shop ";
+        EXPECT_EQ(refusersAfterUpgrade(open, {old, old}), (Names{"", ""}));
+        EXPECT_EQ(refusersAfterUpgrade(open, {longer, longer, old, old}),
+                  (Names{both, both, "", ""}));
+        for (const auto& other : {changed("step pack", "step wrap"),
+                                  changed("step pay", "step log on desk: nothing step pay")}) {
+            EXPECT_EQ(refusersAfterUpgrade(open, {other, old}),
+                      (Names{isLed ? "orchestrator " : "shop ", ""}));
+        }
+        EXPECT_EQ(refusersAfterUpgrade(open, {changed("left 1", "gifts 1")}), Names{"shop "});
+        EXPECT_EQ(refusersAfterUpgrade(open, {changed("sell", "trade")}),
+                  Names{isLed ? "orchestrator shop " : "desk shop "});
+        EXPECT_EQ(refusersAfterUpgrade(old + "\nrequest start sell\nrun 5s", {longer}), Names{""});
+    }
+}
+
+} // namespace
+} // namespace lightcone::cluster

@@ -1,0 +1,77 @@
+#include "engine/describe/described.h"
+#include "engine/real/cluster/host/peer_news.h"
+#include "engine/real/cluster/host/replica_check.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace lightcone::cluster {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
+
+/// n1 has a new disk, n2 is its witness, and n3 may be a candidate.
+class NewsOfADisk : public ::testing::Test
+{
+protected:
+    static Hello helloOf(NodeId from, std::int64_t replaced)
+    {
+        return {.from = from, .belongs = {.folder = "f", .replaced = replaced}, .origin = Origin{}};
+    }
+
+    const NodeId n1{1};
+    const NodeId n2{2};
+    const NodeId n3{3};
+    PeerNews fresh{n1, 7, {}, {}};
+    PeerNews witness{n2, 0, {}, {}};
+    PeerNews candidate{n3, 0, {}, {}};
+};
+
+TEST_F(NewsOfADisk, MakesAWitnessOnlyWhenItIsStored)
+{
+    ASSERT_TRUE(fresh.hear(n2, witness.after({})));
+    EXPECT_THAT(fresh.distrusted(), ElementsAre(::testing::Pair(n2, Host::Distrust::Votes)));
+    EXPECT_THAT(witness.meet(helloOf(n1, 7)), ElementsAre(n1));
+    ASSERT_TRUE(fresh.hear(n2, witness.after({})));
+    EXPECT_THAT(fresh.distrusted(), IsEmpty());
+    EXPECT_TRUE(fresh.isUninformed(n2));
+    const PeerNews restarted(n2, 0, *witness.unstored(), {});
+    ASSERT_TRUE(fresh.hear(n2, restarted.after({})));
+    EXPECT_FALSE(fresh.isUninformed(n2));
+}
+
+TEST_F(NewsOfADisk, IsPassedOnAndSilencesTheOldDisk)
+{
+    candidate.meet(helloOf(n1, 0));
+    witness.meet(helloOf(n1, 7));
+    EXPECT_THAT(candidate.hear(n2, witness.after({})).value(), ElementsAre(n1));
+    EXPECT_THAT(candidate.hear(n2, witness.after({})).value(), IsEmpty());
+    EXPECT_THAT(candidate.distrusted(), ElementsAre(::testing::Pair(n1, Host::Distrust::Messages)));
+    candidate.meet(helloOf(n1, 7));
+    EXPECT_THAT(candidate.distrusted(), IsEmpty());
+}
+
+TEST_F(NewsOfADisk, DoesNotReachAnEarlierRelease)
+{
+    const auto digests = describe::toBytes(Digests{1, {{4, 1, 99}}});
+    for (const auto& earlier : {Bytes(), digests}) {
+        ASSERT_TRUE(witness.hear(n3, candidate.after(earlier)));
+        ASSERT_TRUE(fresh.hear(n2, witness.after({})));
+        EXPECT_FALSE(fresh.isUninformed(n3));
+        ASSERT_TRUE(witness.hear(n3, earlier));
+        ASSERT_TRUE(fresh.hear(n2, witness.after({})));
+        EXPECT_TRUE(fresh.isUninformed(n3));
+    }
+}
+
+TEST_F(NewsOfADisk, IsRefusedIfItIsCutShort)
+{
+    const auto whole = fresh.after({});
+    for (auto size = describe::toBytes(Digests{0}).size() + 1; size < whole.size(); ++size) {
+        EXPECT_FALSE(witness.hear(n1, whole.substr(0, size))) << size;
+    }
+}
+
+} // namespace
+} // namespace lightcone::cluster

@@ -1,0 +1,98 @@
+#pragma once
+
+#include "engine/scenario/parser/binding.h"
+#include "engine/trace/origins.h"
+#include "tests/engine/explain/episodes/explained_run.h"
+#include "tests/engine/real/cluster/mirror/live_watcher.h"
+
+namespace lightcone::mirror {
+
+/// Three simulated Raft nodes with a client and an explorer, and what has truly happened.
+class KnownTruth
+{
+public:
+    explicit KnownTruth(std::uint64_t seed, const session::WatchSettings& settings = {})
+        : cluster(*plan->protocol, plan->setup, seed)
+        , record(plan, settings, "demo")
+    {
+        watcher.record = &record;
+        for (auto& each : cluster.nodes) {
+            each->setSkew({});
+        }
+    }
+
+    void bootAll()
+    {
+        for (auto& each : cluster.nodes) {
+            each->boot(false);
+        }
+    }
+
+    /// Every 100 ms a new client asks the leader.
+    void pass(Duration time)
+    {
+        constexpr std::chrono::milliseconds step(20);
+        for (const auto end = cluster.now + time; cluster.now < end;) {
+            if (cluster.now % (5 * step) == Duration::zero() && !leaders.empty()) {
+                const RequestId id{clientId(static_cast<std::uint32_t>(asked.size()) + 1), 1};
+                Bytes body;
+                m_request->encode(body);
+                asked[id] = cluster.now;
+                cluster.nodes[leader()]->ask(id, body);
+            }
+            cluster.pass(step);
+            for (std::size_t place = 0; place < cluster.nodes.size(); ++place) {
+                const auto* node = cluster.nodes[place]->machine();
+                if (node != nullptr && describe::toText(node->field("role")) == "leader") {
+                    leaders.try_emplace(node->field("term").asUInt(), place, cluster.now);
+                }
+            }
+            watcher.poll();
+        }
+    }
+
+    [[nodiscard]] std::size_t leader() const { return leaders.rbegin()->second.first; }
+    [[nodiscard]] const trace::Trace& shown() const { return *record.mirrored().trace(); }
+
+    /// An instant of the trace on the simulation's clock, by its time of day.
+    [[nodiscard]] Duration timeOf(Instant at) const
+    {
+        return trace::timeOfDay(trace::beginningOf(shown()), at).value().time_since_epoch()
+            - (Duration(cluster.wall()) - cluster.now);
+    }
+
+    [[nodiscard]] std::vector<EventId> all(trace::Kind kind) const
+    {
+        std::vector<EventId> found;
+        for (EventId id(1); id.value <= shown().size(); ++id.value) {
+            if (shown()[id].kind == kind) {
+                found.push_back(id);
+            }
+        }
+        return found;
+    }
+
+    [[nodiscard]] episodes::Story story() const
+    {
+        return episodes::storyOf(record.mirrored().trace(), nullptr, EventId(shown().size()),
+                                 watcher.quietUntil());
+    }
+
+    [[nodiscard]] std::string told() const { return episodes::textOf(story(), plan->about); }
+
+    scenario::PlanPtr plan = [] {
+        auto real = *prepare(scenario::parseScenario("cluster raft nodes=3\n").value()).value();
+        real.about.origin = trace::realNodesOrigin;
+        return std::make_shared<const scenario::Plan>(std::move(real));
+    }();
+    LiveCluster cluster;
+    session::LiveRecord record;
+    LiveWatcher watcher{cluster, plan, cluster::WatchFrom::Oldest};
+    std::map<RequestId, Duration> asked;
+    std::map<std::uint64_t, std::pair<std::size_t, Duration>> leaders; ///< by term: who, and when
+
+private:
+    node::PayloadPtr m_request = requestOf(scenario::SourceText{"put x 1"}, *plan).value();
+};
+
+} // namespace lightcone::mirror

@@ -1,0 +1,168 @@
+/// What real nodes record of the times in which they do not run, and who can watch them.
+
+#include "engine/analysis/requests/requests.h"
+#include "engine/real/cluster/client/client.h"
+#include "engine/trace/measured.h"
+#include "tests/engine/real/cluster/puppet.h"
+#include "tests/engine/real/cluster/source/real_nodes.h"
+
+#include <gtest/gtest.h>
+
+namespace lightcone::cluster {
+namespace {
+
+using namespace std::chrono_literals;
+
+std::vector<Entry> wholeInputLogOf(const Host& host)
+{
+    return entriesOf(host.feed().read(1, host.feed().size())).value();
+}
+
+void runLoopFor(boost::asio::io_context& io, std::chrono::milliseconds time)
+{
+    testing::runUntil(
+        io, [] { return false; }, time);
+}
+
+TEST(Standstills, ReachTheTraceWithTheRequestThatWaited)
+{
+    session::Nodes nodes({"raft", {{"nodes", "1"}}, false, [](DaemonPlan& plan) {
+                              plan.minStandstill = DaemonPlan().minStandstill;
+                          }});
+    const auto& protocol = *nodes.cluster.protocol;
+    boost::asio::io_context io;
+    ClientPlan plan;
+    plan.addresses = {*parseAddress(nodes.cluster.members[0].peer)};
+    plan.findProtocol = [&](std::string_view) { return &protocol; };
+    plan.settings.patience = 60s;
+    plan.fitsPatience = false;
+    ClusterClient client(io.get_executor(), plan);
+    bool isDone = false;
+    const auto finish = [&] {
+        return testing::runUntil(io, [&] { return std::exchange(isDone, false); });
+    };
+    const auto put = [&] {
+        const auto value = describe::parse(protocol.card().request, "put x 1").value();
+        client.submit(client.addClient(),
+                      protocol.payload(node::PayloadRole::Request, value).value(),
+                      [&](const Answered&) { isDone = true; });
+    };
+    client.open([&](const Result<void>& opened) { isDone = opened.has_value(); });
+    ASSERT_TRUE(finish());
+    put();
+    ASSERT_TRUE(finish());
+    nodes.run([&] { // This blocks the node.
+        put();
+        runLoopFor(io, 700ms);
+    });
+    ASSERT_TRUE(finish());
+
+    const auto watch = session::connect(nodes.plan(), {}).value();
+    EXPECT_TRUE(testing::eventually([&] {
+        const auto branch = watch->snapshot().branch();
+        analysis::Requests requests(*branch.trace);
+        Duration longest{};
+        std::optional<Instant> stopped;
+        for (EventId id(1); id.value <= branch.events; ++id.value) {
+            const auto& event = (*branch.trace)[id];
+            requests.see(id, event);
+            if (trace::isStandstill(event)) {
+                stopped = event.at;
+            } else if (event.kind == trace::Kind::Resume && stopped) {
+                longest = std::max(longest, event.at - *stopped);
+            }
+        }
+        return longest >= 600ms && requests.ended().size() == 2
+            && requests.all().back().latency() >= 600ms;
+    }));
+}
+
+TEST(OlderExplorers, AreWelcomedAsByTheirReleaseIfTheNodeTakesItsSteps)
+{
+    boost::asio::io_context io;
+    testing::Loopback nodes(io, {"raft", {{"nodes", "1"}, {"release", "0.5"}}});
+    Dial::Plan plan;
+    plan.address = parseAddress(nodes.members[0].control).value();
+    plan.hello.purpose = Purpose::Control;
+    plan.hello.newest = deadlineWire - 1;
+    std::optional<std::uint64_t> shapes;
+    const auto dial = Dial::start(
+        io.get_executor(), plan,
+        [&](const ConnectionPtr&, const Welcome& welcome) {
+            shapes = welcome.shapes;
+            return ReceiverPtr();
+        },
+        [](const std::string&, std::optional<Rejection>) {});
+    ASSERT_TRUE(nodes.runUntil([&] { return shapes.has_value(); }));
+    EXPECT_EQ(shapes, 0x74096F383172C764U);
+}
+
+/// Puppets whose connections end after a short silence. The second one is paused.
+class InjectedPauses : public ::testing::Test
+{
+protected:
+    static void usePuppet(DaemonPlan& plan)
+    {
+        plan.protocol = &test::puppet::protocol();
+        plan.setup = testing::setupOf(*plan.protocol, {});
+        plan.transport.link.quiet = plan.transport.link.parting = 100ms;
+        plan.transport.link.silence = 1s;
+    }
+
+    void SetUp() override
+    {
+        ASSERT_TRUE(nodes.runUntil([&] {
+            return std::ranges::all_of(nodes.daemons, [](const auto& each) {
+                return each.second->status().unreached.empty();
+            });
+        }));
+        ASSERT_TRUE(host(2).injectFault(faults::Pause{NodeId(2)}, "ann", "pause"));
+    }
+
+    Host& host(std::uint32_t id) { return nodes.daemons.at(NodeId(id))->host(); }
+
+    void send(std::uint32_t from)
+    {
+        Bytes body;
+        node::makePayload(test::puppet::Puppet::Request(test::puppet::Do{"say 2 hi"}))
+            ->encode(body);
+        ASSERT_TRUE(host(from).askAnytime({clientId(1), ++sent}, body, [](node::Answer, Bytes) {}));
+        runLoopFor(io, 100ms);
+    }
+
+    void resume() { ASSERT_TRUE(host(2).injectFault(faults::Resume{NodeId(2)}, "ann", "resume")); }
+
+    boost::asio::io_context io;
+    testing::Loopback nodes{io, {"raft", {{"nodes", "3"}}, true, usePuppet}};
+    std::uint32_t sent = 0;
+};
+
+TEST_F(InjectedPauses, LoseNoMessagesEvenOfASenderThatHasGone)
+{
+    send(3);
+    send(3);
+    nodes.stop(NodeId(3));
+    while (sent < 15) {
+        send(1);
+    }
+    resume();
+    EXPECT_TRUE(nodes.runUntil([&] { return host(2).counters().messages == sent; }))
+        << host(2).counters().messages;
+}
+
+TEST_F(InjectedPauses, AgeTheRequestOfAClientThatTellsNoTimes)
+{
+    testing::AskingClient client(io, test::puppet::protocol());
+    client.ask(nodes.members[1].peer, "do \"reply late\"", 1ms);
+    runLoopFor(io, 300ms);
+    resume();
+    EXPECT_TRUE(nodes.runUntil([&] {
+        return std::ranges::any_of(wholeInputLogOf(host(2)), [](const Entry& entry) {
+            const auto* request = std::get_if<TimedRequest>(&entry.what);
+            return request != nullptr && request->age >= 100ms;
+        });
+    }));
+}
+
+} // namespace
+} // namespace lightcone::cluster

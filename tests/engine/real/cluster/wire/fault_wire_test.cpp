@@ -1,0 +1,88 @@
+#include "engine/real/cluster/wire/control.h"
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace lightcone::cluster {
+namespace {
+
+using namespace std::chrono_literals;
+using faults::DiskKind;
+
+std::string hex(std::string_view bytes)
+{
+    constexpr std::string_view digits = "0123456789abcdef";
+    std::string text;
+    for (const unsigned char byte : bytes) {
+        text += digits[byte / 16];
+        text += digits[byte % 16];
+    }
+    return text;
+}
+
+struct Sample
+{
+    std::string_view name;
+    Fault fault;
+    std::string_view bytes; ///< in version 1 of the control port
+};
+
+std::vector<Sample> samples()
+{
+    const NodeId a(1);
+    const NodeId b(2);
+    const faults::Rule slowVotes{faults::RuleAction::Delay, "Vote", a, {}, 0.5, 20ms, 3};
+    return {
+        {"crash", faults::Crash{a}, "030100010178"},
+        {"pause", faults::Pause{a}, "030101010178"},
+        {"resume", faults::Resume{a}, "030102010178"},
+        {"cut", faults::Cut{a, b, trace::Direction::OneWay}, "0301030102010178"},
+        {"heal", faults::Heal{a, b}, "0301040102000178"},
+        {"partition", faults::Partition{{{a}, {b}}}, "03010502010101020178"},
+        {"isolate", faults::Isolate{a}, "030106010178"},
+        {"rejoin", faults::Rejoin{a}, "030107010178"},
+        {"heal all", faults::HealAll{}, "030107000178"},
+        {"link", ChangeLink{a, b, true, 5ms, 1ms, 0.5, false},
+         "03010801020180ade20480897a000000000000e03f000178"},
+        {"add a rule", faults::AddRule{slowVotes, "r"},
+         "03010901720204566f74650100000000000000e03f80b48913030178"},
+        {"remove a rule", faults::RemoveRule{"r"}, "03010a01720178"},
+        {"remove all rules", faults::ClearRules{}, "03010a000178"},
+        {"clock", faults::SetClock{a, -1s, 2.0}, "03010b0101ffa7d6b9070100000000000000400178"},
+        {"slow disk", faults::SetDisk{a, {DiskKind::Slow, 10, {}, 1}},
+         "03010c01000000000000244000000178"},
+        {"late disk", faults::SetDisk{a, {DiskKind::Slow, 10, 20ms, 1}},
+         "03010c01000000000000f03f80b48913000178"},
+        {"full disk", faults::SetDisk{a, {DiskKind::Full, 10, {}, 1}},
+         "03010c01000000000000f03f00010178"},
+        {"healthy disk", faults::SetDisk{a, {}}, "03010c01000000000000f03f00000178"},
+    };
+}
+
+TEST(FaultWire, BytesOfVersion1Stay)
+{
+    for (const auto& sample : samples()) {
+        const auto body = toBody(ExplorerMessage(InjectFault{1, sample.fault, "x"}));
+        EXPECT_EQ(hex(body), sample.bytes) << sample.name;
+    }
+}
+
+TEST(FaultWire, ReadsWhatItWrites)
+{
+    for (const auto& sample : samples()) {
+        const auto body = toBody(ExplorerMessage(InjectFault{1, sample.fault, "x"}));
+        const auto read = readExplorerMessage(body);
+        ASSERT_TRUE(read) << sample.name;
+        const auto& command = std::get<InjectFault>(*read);
+        EXPECT_EQ(command.line, "x");
+        EXPECT_EQ(command.fault.index(), sample.fault.index()) << sample.name;
+        EXPECT_EQ(hex(toBody(*read)), sample.bytes) << sample.name;
+    }
+}
+
+} // namespace
+} // namespace lightcone::cluster

@@ -1,0 +1,127 @@
+#pragma once
+
+#include "engine/describe/text.h"
+#include "engine/real/logs/import.h"
+
+#include <gtest/gtest.h>
+
+#include <fmt/format.h>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace lightcone::importing {
+
+using ForeignFiles = std::vector<std::pair<std::string, std::string>>;
+using Said = std::vector<std::string>;
+
+inline std::vector<Input> foreignInputs(const ForeignFiles& files)
+{
+    std::vector<Input> inputs;
+    for (const auto& file : files) {
+        inputs.push_back(inputOf(file.first, file.second).value());
+    }
+    return inputs;
+}
+
+/// The first run of some files, in words that tests can compare.
+struct ForeignRun
+{
+    explicit ForeignRun(const ForeignFiles& files)
+        : runs(importRuns(foreignInputs(files)).value())
+        , run(runs.front())
+    {
+    }
+
+    explicit ForeignRun(const std::string& text)
+        : ForeignRun(ForeignFiles{{"pasted", text}})
+    {
+    }
+
+    template <class Words>
+    [[nodiscard]] Said each(trace::Kind kind, Words words) const
+    {
+        Said said;
+        forEach(*run.trace, EventId(1), EventId(run.trace->size()),
+                [&](EventId id, const trace::Event& event) {
+                    if (auto text = event.kind == kind ? words(id, event) : ""; !text.empty()) {
+                        said.push_back(std::move(text));
+                    }
+                });
+        return said;
+    }
+
+    [[nodiscard]] std::string name(NodeId node) const { return run.trace->about().nameOf(node); }
+
+    static std::string textOf(const trace::Event& event)
+    {
+        return event.payload->describe().find("text")->asText();
+    }
+
+    /// "n1 > n2 Vote", with "~" for an arrow that is inferred.
+    [[nodiscard]] Said arrows() const
+    {
+        return each(trace::Kind::Deliver, [&](EventId id, const trace::Event& event) {
+            return fmt::format("{} {} {} {}", name(event.peer),
+                               trace::isInferred(*run.trace, id) ? '~' : '>', name(event.node),
+                               event.payload->name());
+        });
+    }
+
+    /// "n1", or "n1 n2" with a peer.
+    [[nodiscard]] Said nodesOf(trace::Kind kind) const
+    {
+        return each(kind, [&](EventId, const trace::Event& event) {
+            return name(event.node) + (event.peer ? " " + name(event.peer) : "");
+        });
+    }
+
+    [[nodiscard]] Said summaries() const
+    {
+        return each(trace::Kind::Say,
+                    [](EventId, const trace::Event& event) { return textOf(event); });
+    }
+
+    /// "One vote a term at 4", for what is broken.
+    [[nodiscard]] Said broken() const
+    {
+        return each(trace::Kind::Violation,
+                    [&](EventId, const trace::Event& event) { return ruleAt(event); });
+    }
+
+    [[nodiscard]] Said unjudged(bool suspect) const
+    {
+        return each(trace::Kind::Note, [&](EventId, const trace::Event& event) {
+            return isNotJudged(event) && textOf(event).starts_with("suspect: ") == suspect
+                ? ruleAt(event)
+                : "";
+        });
+    }
+
+    [[nodiscard]] bool accuses() const { return !broken().empty() || !unjudged(true).empty(); }
+
+    /// A field of a node's last state.
+    [[nodiscard]] std::string last(const std::string& node, std::string_view field) const
+    {
+        for (const auto& each : run.states->at(EventId(run.trace->size())).nodes) {
+            if (const auto* value = name(each.id) == node ? each.state.find(field) : nullptr) {
+                return describe::toText(*value, run.trace->about().names());
+            }
+        }
+        return {};
+    }
+
+    std::vector<Run> runs;
+    Run run;
+
+private:
+    [[nodiscard]] std::string ruleAt(const trace::Event& event) const
+    {
+        const auto& rule = run.trace->about().card.invariants.at(event.tag).name;
+        return event.cause
+            ? fmt::format("{} at {}", rule, trace::loggedOf((*run.trace)[event.cause])->line)
+            : rule;
+    }
+};
+
+} // namespace lightcone::importing

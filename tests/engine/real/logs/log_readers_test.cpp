@@ -1,0 +1,190 @@
+#include "engine/real/logs/readers/follow_plan.h"
+#include "tests/support/waiting.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <fstream>
+#include <map>
+#include <unistd.h>
+
+namespace lightcone::importing {
+namespace {
+
+using testing::HasSubstr;
+
+class LogReaders : public testing::Test, public LineSink
+{
+public:
+    LogReaders() { std::filesystem::create_directories(folder); }
+    ~LogReaders() override { std::filesystem::remove_all(folder); }
+
+    void append(const std::string& log, std::string_view more) override { lines[key(log)] += more; }
+    void setState(const std::string& log, session::LiveNode::State state, std::string why) override
+    {
+        states[key(log)] = state;
+        reasons[key(log)] = std::move(why);
+    }
+    void remark(const std::string& /*log*/, std::string sentence) override { remarks += sentence; }
+
+protected:
+    using State = session::LiveNode::State;
+
+    static std::string key(const std::string& log) { return log.substr(log.rfind('/') + 1); }
+
+    void follow(const std::string& list)
+    {
+        source = lineSourceOf(parseFollowPlan(list, folder).value());
+    }
+    void write(const std::string& file, const std::string& text,
+               std::ios::openmode mode = std::ios::app) const
+    {
+        std::ofstream(folder / file, mode) << text;
+    }
+    void rename(const std::string& from, const std::string& to) const
+    {
+        std::filesystem::rename(folder / from, folder / to);
+    }
+    void readUntil(const std::string& text, const std::string& part)
+    {
+        test::comesTrue([&] { return !source->read(*this) || text.find(part) != text.npos; });
+        ASSERT_THAT(text, HasSubstr(part));
+    }
+    void readToEnd()
+    {
+        ASSERT_TRUE(test::comesTrue([&] { return !source->read(*this); }));
+    }
+
+    std::filesystem::path folder = std::filesystem::temp_directory_path()
+        / ("lightcone_readers_" + std::to_string(::getpid()));
+    std::map<std::string, std::string> lines;
+    std::map<std::string, State> states;
+    std::map<std::string, std::string> reasons;
+    std::string remarks;
+    std::unique_ptr<LineSource> source;
+};
+
+TEST_F(LogReaders, WaitForALateFileAndForTheEndOfALine)
+{
+    follow("a.log");
+    readUntil(reasons["a.log"], "waiting for the file");
+    write("a.log", "one\nterm 1");
+    readUntil(reasons["a.log"], "not complete");
+    EXPECT_EQ(lines["a.log"], "one\n");
+    write("a.log", "2\n");
+    readUntil(lines["a.log"], "one\nterm 12\n");
+    EXPECT_EQ(states["a.log"], State::Connected);
+    EXPECT_EQ(reasons["a.log"], "");
+}
+
+TEST_F(LogReaders, ReadEachLineOfARotatedFolderOnce)
+{
+    write("a.log.1", "zero\n");
+    write("a.log", "one\n");
+    follow(".");
+    readUntil(lines["a.log"], "one");
+    rename("a.log.1", "a.log.2");
+    rename("a.log", "a.log.1");
+    write("a.log", "");
+    source->read(*this);
+    write("a.log.1", "two\n"); // the writer has not reopened its log yet
+    write("a.log", "three\n");
+    write("b.log", "one\n"); // another node that begins alike
+    readUntil(lines["b.log"], "one");
+    readUntil(lines["a.log"], "three");
+    EXPECT_EQ(lines,
+              (decltype(lines){
+                  {"a.log", "one\ntwo\nthree\n"}, {"a.log.1", "zero\n"}, {"b.log", "one\n"}}));
+    EXPECT_THAT(remarks, HasSubstr("a.log: the file was rotated after line 2."));
+    std::filesystem::remove(folder / "b.log");
+    readUntil(reasons["b.log"], "removed");
+}
+
+TEST_F(LogReaders, SeeATruncationAfterTheFileHasGrownAgain)
+{
+    write("a.log", "one\nhal");
+    follow(".");
+    readUntil(lines["a.log"], "one");
+    std::filesystem::copy(folder / "a.log", folder / "a.log.1");
+    write("a.log", std::string(7, '\0') + "a longer line\n", std::ios::trunc);
+    write("b.log", "last\n");
+    readUntil(lines["b.log"], "last");
+    EXPECT_EQ(lines, (decltype(lines){{"a.log", "one\na longer line\n"}, {"b.log", "last\n"}}));
+    EXPECT_THAT(remarks, HasSubstr("half a line is left out after line 1"));
+    EXPECT_THAT(reasons["a.log"], HasSubstr("truncated after line 1"));
+}
+
+TEST_F(LogReaders, GoOnInALongerCopy)
+{
+    write("a.log", "one\n");
+    follow("a.log");
+    readUntil(lines["a.log"], "one");
+    write("copy", "one\ntwo\n");
+    rename("copy", "a.log");
+    readUntil(lines["a.log"], "two");
+    EXPECT_EQ(lines["a.log"], "one\ntwo\n");
+    EXPECT_EQ(remarks, "");
+}
+
+TEST_F(LogReaders, LeaveOutTheFarPastEndlessLinesAndBinaryFiles)
+{
+    write("a.log",
+          "old\n" + std::string(7 << 20, 'x') + "\none\n" + std::string(2 << 20, 'y') + "\ntwo\n");
+    write("b.log", std::string(100, '\x01') + "\n");
+    follow("a.log\nb.log");
+    readUntil(lines["a.log"], "two");
+    EXPECT_EQ(lines, (decltype(lines){{"a.log", "one\ntwo\n"}}));
+    EXPECT_THAT(remarks, testing::AllOf(HasSubstr("8 MiB"), HasSubstr("over 1 MiB")));
+    EXPECT_EQ(states["b.log"], State::Refused);
+}
+
+TEST_F(LogReaders, StartAFailedCommandAgainWithoutRepeatingLines)
+{
+    write("a", "one\nterm 1");
+    write("c", "one\n");
+    write("host", "test -e up && exec cat $1\ncat $1\necho no route >&2\nexit 255\n");
+    follow("cut = sh host a\nlate = sh host b\ngap = sh host c");
+    for (const auto* node : {"cut", "late", "gap"}) {
+        readUntil(reasons[node], "status 255 and is started again (no route)");
+    }
+    write("a", "2\none\n");
+    write("b", "no line end");
+    write("c", "nine\n", std::ios::trunc);
+    write("up", "");
+    readToEnd();
+    EXPECT_EQ(lines,
+              (decltype(lines){{"cut", "one\nterm 12\none\n"},
+                               {"late", "no line end\n"},
+                               {"gap", "one\nnine\n"}}));
+    EXPECT_EQ(states["late"], State::Ended);
+    EXPECT_THAT(remarks, HasSubstr("gap: lines may be missing after line 1"));
+    EXPECT_THAT(remarks, testing::Not(HasSubstr("cut: lines may be missing")));
+}
+
+TEST_F(LogReaders, EndTheirCommands)
+{
+    follow("n1=sh -c 'echo $$; exec sleep 600'");
+    readUntil(lines["n1"], "\n");
+    const std::filesystem::path entry = "/proc/" + std::to_string(std::stoi(lines["n1"]));
+    EXPECT_TRUE(std::filesystem::exists(entry));
+    source.reset();
+    EXPECT_FALSE(std::filesystem::exists(entry));
+}
+
+TEST(ListOfLogs, HasPathsCommandsAndAMapping)
+{
+    const auto plan =
+        parseFollowPlan("# all\r\n./a=b\r\n\n/x y\nm.mapping\n n1 = cat 'a b' c=d", "/in").value();
+    EXPECT_THAT(plan.paths, testing::ElementsAre("/in/./a=b", "/x y"));
+    EXPECT_EQ(plan.mapping, "/in/m.mapping");
+    EXPECT_EQ(plan.commands.at(0).node, "n1");
+    EXPECT_THAT(plan.commands.at(0).program.arguments, testing::ElementsAre("a b", "c=d"));
+    for (const auto* second : {"n1=cat", "n2=", "n2=cat 'a", "n2=./missing"}) {
+        EXPECT_EQ(parseFollowPlan(std::string("n1=cat\n") + second, "/in").error().line, 2U)
+            << second;
+    }
+    EXPECT_FALSE(parseFollowPlan("# nothing", "/in"));
+}
+
+} // namespace
+} // namespace lightcone::importing

@@ -1,0 +1,108 @@
+#pragma once
+
+#include "engine/describe/text.h"
+#include "engine/real/logs/import.h"
+#include "engine/trace/event_text.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <fmt/format.h>
+#include <string>
+#include <vector>
+
+namespace lightcone::importing {
+
+using Texts = std::vector<std::string>;
+
+/// A name and a text for each.
+inline std::vector<Input> logFiles(const Texts& namesAndTexts)
+{
+    std::vector<Input> inputs;
+    for (std::size_t i = 0; i + 1 < namesAndTexts.size(); i += 2) {
+        inputs.push_back(inputOf(namesAndTexts[i], namesAndTexts[i + 1]).value());
+    }
+    return inputs;
+}
+
+/// Without a mapping, by content.
+inline std::vector<Run> runsOfText(const std::vector<Input>& inputs, std::string_view mapping = {})
+{
+    Options options;
+    options.mapping = mapping.empty() ? std::nullopt : std::optional(parseMapping(mapping).value());
+    return importRuns(inputs, options).value();
+}
+
+inline Run runOfText(const std::string& text, std::string_view mapping = {})
+{
+    return runsOfText(logFiles({"a.log", text}), mapping).front();
+}
+
+template <class Words>
+Texts toldOf(const Run& run, Words words)
+{
+    Texts texts;
+    forEach(*run.trace, EventId(1), EventId(run.trace->size()),
+            [&](EventId id, const trace::Event& event) {
+                const auto logged = trace::loggedOf(event);
+                if (auto text = logged ? words(id, event, *logged) : std::string(); !text.empty()) {
+                    texts.push_back(std::move(text));
+                }
+            });
+    return texts;
+}
+
+/// "n1 text" for the events that a line gave, in the order of the trace.
+inline Texts linesOfRun(const Run& run)
+{
+    return toldOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
+        const bool isLine = logged.line != 0 && !logged.text.empty() && !isNotJudged(event)
+            && event.kind != trace::Kind::Say && event.kind != trace::Kind::Violation;
+        return isLine ? run.trace->about().nameOf(event.node) + " " + logged.text : "";
+    });
+}
+
+/// "n1:3 > n2:4" with the lines of both ends; "~" if the arrow is inferred.
+inline Texts arrowsOfRun(const Run& run)
+{
+    const auto& trace = *run.trace;
+    return toldOf(run, [&](EventId id, const trace::Event& event, const trace::Logged& logged) {
+        return event.kind != trace::Kind::Deliver
+            ? ""
+            : fmt::format("{}:{} {} {}:{}", trace.about().nameOf(event.peer),
+                          trace::loggedOf(trace[event.cause])->line,
+                          trace::isInferred(trace, id) ? '~' : '>',
+                          trace.about().nameOf(event.node), logged.line);
+    });
+}
+
+inline Texts nodesOfRun(const Run& run)
+{
+    Texts names;
+    for (const auto& member : run.trace->about().members) {
+        names.push_back(member.name);
+    }
+    return names;
+}
+
+/// "broken 17 one vote a term", "suspect 17 …".
+inline Texts accusationsOf(const Run& run)
+{
+    return toldOf(run, [&](EventId, const trace::Event& event, const trace::Logged& logged) {
+        const bool broken = event.kind == trace::Kind::Violation;
+        const bool suspect = isNotJudged(event) && trace::textOf(event).starts_with("suspect");
+        return broken || suspect
+            ? fmt::format("{} {} {}", broken ? "broken" : "suspect", logged.line,
+                          run.trace->about().card.invariants.at(event.tag).name)
+            : "";
+    });
+}
+
+inline std::string lastStateOf(const Run& run, std::string_view node)
+{
+    const auto& about = run.trace->about();
+    const auto state = run.states->at(EventId(run.trace->size()));
+    return describe::toText(state.node(about.names().find(node).value())->state, about.names());
+}
+
+} // namespace lightcone::importing

@@ -1,0 +1,25 @@
+#pragma once
+
+#include "engine/real/programs/run.h"
+
+#include <string>
+
+namespace lightcone::programs {
+
+/// The settings of faulty.py in one of its modes. The text goes on with its cluster line.
+inline Settings faultySettings(const std::string& mode, const std::string& text)
+{
+    return settingsOf(
+               scenario::parseScenario("cluster program command=\"python3 '" LIGHTCONE_SOURCE_DIR
+                                       "/tests/engine/real/programs/faulty.py' "
+                                       + mode + "\" timeout=60s startTimeout=60s " + text + "\n")
+                   .value())
+        .value();
+}
+
+inline Finished runToTheEnd(const Settings& settings)
+{
+    return run(settings, [] { return false; });
+}
+
+} // namespace lightcone::programs

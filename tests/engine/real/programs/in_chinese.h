@@ -1,0 +1,33 @@
+#pragma once
+
+#include "engine/analysis/checkers/workloads/judge.h"
+#include "engine/language/phrases.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+namespace lightcone::programs {
+
+/// The window shows the breaches and remarks of a verdict, so each needs a translation.
+inline void expectFindingsInChinese(const judge::WorkloadResult& verdict)
+{
+    static const auto phrases = [] {
+        std::vector<Error> errors;
+        return language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios", "program", "zh_CN",
+                                   errors);
+    }();
+    std::vector<std::string> texts;
+    for (const auto& breach : verdict.breaches) {
+        texts.insert(texts.end(), {breach.rule, breach.text});
+    }
+    for (const auto& remark : verdict.remarks) {
+        texts.push_back(remark.text);
+    }
+    for (const auto& text : texts) {
+        EXPECT_TRUE(phrases.find(text)) << "words.zh_CN.txt lacks: " << text;
+    }
+}
+
+} // namespace lightcone::programs

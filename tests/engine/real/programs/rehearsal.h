@@ -1,0 +1,128 @@
+#pragma once
+
+#include "engine/real/programs/world/world.h"
+#include "tests/engine/real/programs/in_chinese.h"
+
+#include <functional>
+#include <map>
+
+namespace lightcone::programs {
+
+/// A run whose nodes are played by the test, on a clock of its own.
+class Rehearsal
+{
+public:
+    struct Heard
+    {
+        Message message;
+        Duration at;
+    };
+
+    /// Gets each message for a node but init and topology.
+    using Part = std::function<void(Rehearsal&, const Message&)>;
+
+    explicit Rehearsal(const std::string& line)
+        : m_settings(
+            settingsOf(
+                scenario::parseScenario("cluster program command=\"sleep 1000\" " + line).value())
+                .value())
+    {
+    }
+
+    const Finished& run(const Part& part)
+    {
+        m_world.listen({{}, [&](std::string_view line) { receive(line, part); }, {}});
+        give({Input::Kind::Start});
+        while (!m_world.over()) {
+            const auto written = m_lines.empty() ? Instant::max() : m_lines.begin()->first;
+            const auto arrives = m_world.cluster().due();
+            m_now = std::max(m_now, std::min({written, arrives, m_world.due()}));
+            if (written <= m_now) {
+                give(m_lines.extract(m_lines.begin()).mapped());
+            } else {
+                give({arrives <= m_now ? Input::Kind::Arrival : Input::Kind::Alarm});
+            }
+        }
+        return m_world.result();
+    }
+
+    void write(const std::string& from, const std::string& to, const std::string& body,
+               Duration after = {})
+    {
+        const auto line = R"({"src":")" + from + R"(","dest":")" + to + R"(","body":)" + body + "}";
+        const auto node = m_settings.terms.names.find(from, m_settings.nodes);
+        m_lines.emplace(m_now + after, Input{Input::Kind::Line, node.value_or(NodeId(1)), line});
+    }
+
+    /// `fields` begins with a comma.
+    void answer(const Message& question, const std::string& fields = "", Duration after = {})
+    {
+        write(question.to, question.from,
+              R"({"type":")" + std::string(question.type()) + R"(_ok","in_reply_to":)"
+                  + jsonText(question.body.at("msg_id")) + fields + "}",
+              after);
+    }
+
+    [[nodiscard]] std::vector<Heard> all(std::string_view type) const
+    {
+        std::vector<Heard> found;
+        std::ranges::copy_if(m_heard, std::back_inserter(found),
+                             [&](const Heard& each) { return each.message.type() == type; });
+        return found;
+    }
+
+    /// All breaches and remarks.
+    [[nodiscard]] std::string findings() const
+    {
+        expectFindingsInChinese(m_world.result().verdict);
+        std::string text = m_world.result().problem;
+        for (const auto& breach : m_world.result().verdict.breaches) {
+            text += breach.rule + ": " + breach.text + "\n";
+        }
+        for (const auto& remark : m_world.result().verdict.remarks) {
+            text += "remark: " + remark.text + "\n";
+        }
+        return text;
+    }
+
+    std::map<std::string, Duration> startsAfter;
+    std::string topologyFields;
+    Duration topologyTakes{};
+
+private:
+    void give(Input input)
+    {
+        if (input.kind == Input::Kind::Line && m_world.cluster().processOf(input.node) == nullptr) {
+            return; // it was killed before it wrote the line
+        }
+        input.at = m_now;
+        input.played = m_now;
+        m_world.take(input).value();
+    }
+
+    void receive(std::string_view line, const Part& part)
+    {
+        auto message = readMessage(std::string(line)).value();
+        message.line = line;
+        if (!message.to.starts_with('n')) {
+            return;
+        }
+        m_heard.push_back({message, m_now - Instant()});
+        if (message.type() == "init" || message.type() == "topology") {
+            const bool isInit = message.type() == "init";
+            answer(message, isInit ? "" : topologyFields,
+                   isInit ? startsAfter[message.to] : topologyTakes);
+        } else {
+            part(*this, message);
+        }
+    }
+
+    Settings m_settings;
+    process::Watchdog m_watchdog;
+    World m_world{m_settings, m_watchdog};
+    Instant m_now{};
+    std::multimap<Instant, Input> m_lines;
+    std::vector<Heard> m_heard;
+};
+
+} // namespace lightcone::programs

@@ -1,0 +1,199 @@
+#include "engine/analysis/checkers/linearizability/outside_writes.h"
+#include "engine/analysis/query/query.h"
+#include "engine/real/support/hosting/acts.h"
+#include "engine/real/systems/http/http_client.h"
+#include "engine/real/systems/proxy/run.h"
+#include "engine/real/systems/redis/command_connection.h"
+
+#include <gmock/gmock.h>
+
+#include <csignal>
+
+/// Started clusters, and a person with etcdctl or redis-cli.
+namespace lightcone::systems {
+namespace {
+
+class OtherClients : public testing::Test
+{
+protected:
+    void start(const std::string& cluster)
+    {
+        run.emplace(
+            planOf(scenario::parseScenario("cluster " + cluster + " clientPatience=60s\n").value())
+                .value());
+        run->start();
+        await([&] { return run->report().began; });
+    }
+
+    void await(const std::function<bool()>& done)
+    {
+        const auto end = run->loop().now() + std::chrono::seconds(60);
+        while (!done()) {
+            ASSERT_TRUE(!run->isOver() && run->loop().now() < end) << run->report().problem;
+            run->turn(std::chrono::milliseconds(10));
+        }
+    }
+
+    [[nodiscard]] const trace::Trace& events() const { return *run->states()->trace(); }
+    [[nodiscard]] EventId last() const { return EventId(events().size()); }
+    [[nodiscard]] Contact first() const { return {run->report().members.front().address}; }
+
+    void sees(const std::string& text)
+    {
+        SCOPED_TRACE(text);
+        const auto asked =
+            query::Query::parse(text, query::Context::of(events().about(), query::Scope::Cluster));
+        ASSERT_TRUE(asked) << asked.error().text();
+        await([&] {
+            const auto state = run->states()->at(last());
+            return asked->holds(query::RecordedCluster(state));
+        });
+    }
+
+    void request(const std::string& words)
+    {
+        ASSERT_TRUE(run->perform(hosting::readOrder("request " + words).value()));
+        await([&] { return !run->hasOpenRequests(); });
+    }
+
+    void post(const std::string& call, const std::string& body)
+    {
+        HttpClient http(run->loop(), first());
+        std::optional<unsigned> status;
+        http.send({"/v3/" + call, body}, std::chrono::seconds(60),
+                  [&](const auto& answer) { status = answer.status; });
+        await([&] { return status.has_value(); });
+        EXPECT_EQ(status, 200U) << call;
+    }
+
+    std::string command(const std::vector<std::string_view>& words)
+    {
+        redis::CommandConnection connection(run->loop(), first());
+        std::optional<std::string> text;
+        connection.call(redis::commandOf(words), 1, std::chrono::seconds(60),
+                        [&](const auto& answers) { text = answers.value().front().text; });
+        await([&] { return text.has_value(); });
+        return text.value_or("");
+    }
+
+    judge::Standing history()
+    {
+        std::optional<judge::Verdict> verdict;
+        await([&, end = last()] { return (verdict = run->judgeHistory(end)).has_value(); });
+        return verdict.value_or(judge::Verdict()).standing();
+    }
+
+    std::optional<systems::Run> run;
+};
+
+struct HandWrite
+{
+    std::string name;
+    std::string cluster;
+    std::vector<std::pair<std::string, std::string>> calls;
+    std::string store;
+};
+
+class OtherClientsOfEtcd : public OtherClients, public testing::WithParamInterface<HandWrite>
+{
+};
+
+TEST_P(OtherClientsOfEtcd, ChangeItsStoreAndGetItNoAccusation)
+{
+    ASSERT_NO_FATAL_FAILURE(start(GetParam().cluster));
+    request("put x 1");
+    request("put x 2");
+    request("get x");
+    sees("all(store.x == 2)");
+    EXPECT_EQ(history(), judge::Standing::Holds);
+    EXPECT_FALSE(judge::hasOutsideWrite(events(), {}, last()));
+    for (const auto& [call, body] : GetParam().calls) {
+        post(call, body);
+    }
+    request("get x");
+    EXPECT_EQ(history(), judge::Standing::Suspect);
+    sees(GetParam().store);
+}
+
+// In base64, x is eA==, y is eQ==, and 1 is MQ==.
+INSTANTIATE_TEST_SUITE_P(
+    ByHand, OtherClientsOfEtcd,
+    testing::Values(HandWrite{"Delete",
+                              "etcd",
+                              {{"kv/deleterange", R"({"key":"eA=="})"}},
+                              "all(size(store) == 0)"},
+                    HandWrite{"DeleteOnOneMember",
+                              "etcd nodes=1",
+                              {{"kv/deleterange", R"({"key":"eA=="})"}},
+                              "all(size(store) == 0)"},
+                    HandWrite{"Range",
+                              "etcd",
+                              {{"kv/deleterange", R"({"key":"AA==","range_end":"AA=="})"}},
+                              "all(size(store) == 0)"},
+                    HandWrite{"KnownValue",
+                              "etcd",
+                              {{"kv/put", R"({"key":"eA==","value":"MQ=="})"}},
+                              "all(store.x == 1)"},
+                    HandWrite{"FailedSwap",
+                              "etcd",
+                              {{"kv/txn",
+                                R"({"compare":[{"key":"eQ==","target":"VALUE","value":"MQ=="}],)"
+                                R"("success":[{"request_put":{"key":"eQ=="}}],)"
+                                R"("failure":[{"request_delete_range":{"key":"eA=="}}]})"}},
+                              "all(size(store) == 0)"},
+                    HandWrite{"Lease",
+                              "etcd",
+                              {{"lease/grant", R"({"ID":7,"TTL":600})"},
+                               {"kv/put", R"({"key":"eA==","ignore_value":true,"lease":7})"},
+                               {"lease/revoke", R"({"ID":7})"}},
+                              "all(size(store) == 0)"}),
+    [](const auto& each) { return each.param.name; });
+
+TEST_F(OtherClients, LeaveEtcdsOldestKeysOnTheBoardOrItsStoreUnknown)
+{
+    ASSERT_NO_FATAL_FAILURE(start("etcd nodes=1"));
+    request("put x 1");
+    for (int i = 1; i <= 20; ++i) {
+        request("put k" + std::to_string(i) + " 1");
+    }
+    request("put x 2");
+    sees("n1.store.x == 2 and size(n1.store) == 16");
+    post("kv/deleterange", R"({"key":"eA=="})");
+    sees("n1.store.k16 == 1 and size(n1.store) == 16");
+    post("auth/user/add", R"({"name":"root","password":"open sesame"})");
+    post("auth/user/grant", R"({"user":"root","role":"root"})");
+    post("auth/enable", "{}");
+    sees("n1.store == none and n1.age == 0s");
+}
+
+TEST_F(OtherClients, GetRedisNoAccusation)
+{
+    for (const auto& words : std::vector<std::vector<std::string_view>>{
+             {"DEL", "x"}, {"SET", "x", "1"}, {"FLUSHALL"}, {"RENAME", "x", "y"}}) {
+        ASSERT_NO_FATAL_FAILURE(start("redis replicas=0 sentinels=0"));
+        request("put x 1");
+        request("cas x 1 2");
+        request("delete y");
+        command({"GET", "x"});
+        EXPECT_EQ(history(), judge::Standing::Holds);
+        EXPECT_FALSE(judge::hasOutsideWrite(events(), {}, last()));
+        command(words);
+        request("get x");
+        EXPECT_EQ(history(), judge::Standing::Suspect) << words.front();
+    }
+}
+
+TEST_F(OtherClients, StopAMemberThatSendsNoMessageAndItsStateGetsOld)
+{
+    ASSERT_NO_FATAL_FAILURE(start("redis replicas=0 sentinels=0"));
+    const auto process =
+        static_cast<pid_t>(redis::countIn(redis::infoValue(command({"INFO"}), "process_id")));
+    ASSERT_GT(process, 1);
+    ::kill(process, SIGSTOP);
+    sees("n1.age >= 1s");
+    ::kill(process, SIGCONT);
+    sees("n1.age == 0s");
+}
+
+} // namespace
+} // namespace lightcone::systems

@@ -1,0 +1,215 @@
+#include "engine/describe/described.h"
+#include "engine/real/systems/watch/news.h"
+#include "engine/session/runner/recording.h"
+#include "engine/session/watching/flight_entries.h"
+#include "engine/session/watching/polled_record.h"
+#include "engine/trace/event_text.h"
+#include "tests/engine/real/systems/watch/foreign.h"
+
+#include <gmock/gmock.h>
+
+namespace lightcone::systems {
+
+namespace polled_sample {
+
+enum class Role : std::uint8_t { Follower, Leader };
+BOOST_DESCRIBE_ENUM(Role, Follower, Leader)
+
+struct State
+{
+    Role role = Role::Follower;
+    std::uint64_t term = 0;
+    std::uint64_t index = 0;
+    std::vector<std::string> alarms{};
+};
+BOOST_DESCRIBE_STRUCT(State, (), (role, term, index, alarms))
+
+constexpr auto facets(describe::Tag<State>)
+{
+    using describe::Facet;
+    using describe::FieldFacet;
+    return std::array{FieldFacet{"role", Facet::Role}, FieldFacet{"term", Facet::Epoch},
+                      FieldFacet{"index", Facet::Committed}, FieldFacet{"alarms", Facet::Badge}};
+}
+
+} // namespace polled_sample
+
+namespace {
+
+using session::Poll;
+using session::PolledRecord;
+using session::PolledRun;
+
+using namespace std::chrono_literals;
+
+class PolledForLong : public testing::Test
+{
+protected:
+    using State = polled_sample::State;
+    using Role = polled_sample::Role;
+
+    PolledForLong()
+    {
+        about.card.id = "sample";
+        about.card.state = describe::shapeOf<State>();
+        about.card.timers = {"poll"};
+        about.members = {{NodeId(1), "n1", ""}, {NodeId(2), "n2", ""}};
+    }
+
+    PolledRecord& begin() { return record.emplace(about, began, Instant{}, settings); }
+
+    /// A round each second. Each index is the number of its second.
+    void watch(int rounds, bool leaderAnswers = true)
+    {
+        for (int i = 0; i < rounds; ++i) {
+            const Instant at(1s * ++second);
+            record->take(leaderAnswers ? Poll{at, about.members[0],
+                                              describe::toValue(State{Role::Leader, 7, second})}
+                                       : Poll{at, about.members[0], {}, "gives no answer"});
+            record->take({at, about.members[1],
+                          describe::toValue(State{Role::Follower, 7, second, alarms})});
+            record->shorten(needed);
+            record->flush(at);
+            mostBytes = std::max(mostBytes, record->run().bytes());
+        }
+    }
+
+    /// Each state stands at the time of day at which it was polled.
+    void expectTrueTimes(const trace::Trace& trace, const trace::StateSource& states) const
+    {
+        // The first three events repeat what was known before.
+        for (EventId event(4); event.value <= trace.size(); ++event.value) {
+            const auto& at = trace[event];
+            if (at.kind == trace::Kind::Timer) {
+                const auto index = states.at(event).node(at.node)->state.find("index")->asUInt();
+                ASSERT_EQ(trace::timeOfDay(trace::beginningOf(trace), at.at), began + 1s * index);
+            }
+        }
+    }
+
+    [[nodiscard]] std::vector<session::FlightEntry> files(session::FlightEntry::Kind kind) const
+    {
+        auto entries = session::flightEntries(settings.folder);
+        std::erase_if(entries, [&](const auto& each) { return each.kind != kind; });
+        return entries;
+    }
+
+    Foreign place;
+    trace::About about;
+    trace::TimeOfDay began{std::chrono::years(55)};
+    session::WatchSettings settings{.folder = place.folder / "flights"};
+    std::optional<PolledRecord> record;
+    std::uint64_t second = 0;
+    std::vector<std::string> alarms;
+    bool needed = false;
+    std::uint64_t mostBytes = 0;
+};
+
+TEST_F(PolledForLong, TheMemoryIsBoundedAndTheTimeOfDayGoesOn)
+{
+    settings = {.mostEvents = 400};
+    begin();
+    watch(5000);
+    const auto& run = record->run();
+    EXPECT_GT(record->status().shortenings, 20U);
+    EXPECT_THAT(run.last().value, testing::AllOf(testing::Ge(100U), testing::Le(400U)));
+    expectTrueTimes(*run.trace(), *run.states());
+
+    alarms = {std::string(3000, 'x')};
+    watch(1000);
+    EXPECT_LT(mostBytes, 410 * PolledRun::usualEventBytes) << "large states count more";
+
+    alarms.clear();
+    watch(400);
+    needed = true;
+    const auto before = record->status().shortenings;
+    watch(500);
+    EXPECT_EQ(record->status().shortenings, before);
+    watch(400);
+    EXPECT_EQ(record->status().shortenings, before + 1);
+}
+
+TEST_F(PolledForLong, APartThatWasNeverFinishedHasAllStatesAndRoles)
+{
+    begin();
+    watch(10);
+    watch(2, false);
+    const auto growing = files(session::FlightEntry::Kind::Growing);
+    ASSERT_EQ(growing.size(), 1U);
+    const auto opened = session::openRecording(growing[0].path).value();
+    ASSERT_EQ(opened.trace->size(), record->run().last().value);
+    expectTrueTimes(*opened.trace, *opened.states);
+    const auto end = opened.states->at(record->run().last());
+    EXPECT_EQ(end.nodes[0].life, trace::Life::Crashed);
+    EXPECT_FALSE(end.nodes[0].state.exists());
+    ASSERT_EQ(opened.trace->lanes().size(), 3U);
+    EXPECT_EQ(opened.trace->lanes()[0].epoch, 7U);
+    EXPECT_EQ(std::filesystem::status(growing[0].path.parent_path()).permissions(),
+              std::filesystem::perms::owner_all);
+}
+
+TEST_F(PolledForLong, PartsAreWholeAndTheOldestAreRemoved)
+{
+    settings.partEvents = 50;
+    settings.mostBytes = 40'000;
+    begin();
+    watch(1000);
+    record->take({Instant(1s * second), {NodeId(3), "new", ""}, {}, "gives no answer"});
+    record.reset();
+    const auto parts = files(session::FlightEntry::Kind::Part);
+    ASSERT_THAT(parts.size(), testing::AllOf(testing::Gt(2U), testing::Lt(20U)));
+    for (const auto& part : parts) {
+        const auto opened = session::openRecording(part.path).value();
+        EXPECT_EQ(opened.damage, std::nullopt);
+        EXPECT_EQ(opened.trace->about().members.size(), part.path == parts[0].path ? 3U : 2U);
+        expectTrueTimes(*opened.trace, *opened.states);
+    }
+}
+
+TEST_F(PolledForLong, ATriggerKeepsTheStretchAroundALostLeader)
+{
+    const std::string text = "count(role == leader) == 0";
+    begin().stretches().setTrigger(
+        {text, 5s, 3s},
+        query::Query::parse(text, query::Context::of(about, query::Scope::Both)).value());
+    watch(20);
+    watch(10, false);
+    record.reset();
+    const auto kept = files(session::FlightEntry::Kind::Kept);
+    ASSERT_EQ(kept.size(), 1U);
+    const auto opened = session::openRecording(kept[0].path).value();
+    expectTrueTimes(*opened.trace, *opened.states);
+    EXPECT_EQ(trace::beginningOf(*opened.trace), began + 15s);
+    EXPECT_EQ((*opened.trace)[EventId(opened.trace->size())].at, Instant(9s));
+    const auto& note =
+        (*opened.trace)[EventId(trace::eventAt(*opened.trace, Instant(6s)).value - 1)];
+    EXPECT_EQ(trace::textOf(note), "kept because: " + text);
+}
+
+TEST_F(PolledForLong, ARecorderThatCannotWriteSaysSoAndTriesAgain)
+{
+    ASSERT_TRUE(writeFile(settings.folder, "in the way"));
+    begin();
+    watch(2);
+    EXPECT_THAT(record->status().problem, testing::HasSubstr("cannot write"));
+    std::filesystem::remove(settings.folder);
+    watch(10);
+    EXPECT_EQ(record->status().problem, "");
+    EXPECT_EQ(files(session::FlightEntry::Kind::Growing).size(), 1U);
+}
+
+TEST_F(PolledForLong, OnlyRolesEpochsAndAlarmsAreNews)
+{
+    const auto news = [&](const State& before, const State& after) {
+        return newsBetween(about, describe::toValue(before), describe::toValue(after));
+    };
+    EXPECT_THAT(news({Role::Follower, 1, 1}, {Role::Follower, 1, 9}), testing::IsEmpty());
+    EXPECT_THAT(
+        news({Role::Follower, 1, 1, {"full"}}, {Role::Leader, 2, 1}),
+        testing::ElementsAre("reports role: leader", "reports term: 2", "reports alarms: none"));
+    EXPECT_THAT(newsBetween(about, {}, describe::toValue(State{Role::Leader, 2, 1, {"a", "b"}})),
+                testing::ElementsAre("reports alarms: a, b"));
+}
+
+} // namespace
+} // namespace lightcone::systems

@@ -1,0 +1,213 @@
+#include "engine/render/drawing/palette.h"
+#include "engine/render/topology/topology.h"
+#include "tests/engine/render/cluster.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cmath>
+#include <fstream>
+#include <iterator>
+#include <string>
+#include <vector>
+
+/// What lights up while a text is read, and what is covered while a question is open.
+namespace lightcone::picture {
+namespace {
+
+using namespace std::chrono_literals;
+using sample::FixedMeasure;
+
+TopologyOptions shown()
+{
+    TopologyOptions options;
+    options.width = 1000;
+    options.height = 420;
+    options.now = Instant(437ms);
+    return options;
+}
+
+Drawing drawn(const TopologyOptions& options, const trace::ClusterState& state = sample::cluster())
+{
+    return topology(sample::about(5), state, nullptr, options, FixedMeasure());
+}
+
+std::vector<TextItem> textsOf(const Drawing& drawing, NodeId node)
+{
+    std::vector<TextItem> texts;
+    for (const auto& item : drawing.items) {
+        const auto* text = std::get_if<TextItem>(&item.shape);
+        if (text != nullptr && item.subject.kind == Subject::Kind::Node
+            && item.subject.node == node) {
+            texts.push_back(*text);
+        }
+    }
+    return texts;
+}
+
+bool has(const std::vector<TextItem>& texts, const std::string& wanted)
+{
+    return std::ranges::count(texts, wanted, &TextItem::text) > 0;
+}
+
+bool glows(const Drawing& drawing, NodeId node)
+{
+    return std::ranges::any_of(drawing.items, [&](const Item& item) {
+        const auto* rect = std::get_if<RectItem>(&item.shape);
+        return rect != nullptr && item.subject.kind == Subject::Kind::Node
+            && item.subject.node == node && rect->stroked && rect->stroke.ink == Ink::Cursor
+            && rect->stroke.width > 2;
+    });
+}
+
+double brightness(double channel)
+{
+    const double share = channel / 255;
+    return share <= 0.03928 ? share / 12.92 : std::pow((share + 0.055) / 1.055, 2.4);
+}
+
+/// WCAG 2.1: the contrast of a text of that opacity on its background.
+double contrast(Rgb text, Rgb ground, double opacity)
+{
+    const auto mixed = [&](std::uint8_t over, std::uint8_t under) {
+        return brightness(under + (over - under) * opacity);
+    };
+    const double one = 0.2126 * mixed(text.red, ground.red)
+        + 0.7152 * mixed(text.green, ground.green) + 0.0722 * mixed(text.blue, ground.blue);
+    const double other = 0.2126 * brightness(ground.red) + 0.7152 * brightness(ground.green)
+        + 0.0722 * brightness(ground.blue);
+    return (std::max(one, other) + 0.05) / (std::min(one, other) + 0.05);
+}
+
+TEST(TopologyLight, ALitNodeGlowsAndTheOthersStayReadable)
+{
+    auto options = shown();
+    options.lit.nodes = {NodeId(3)};
+    const auto drawing = drawn(options);
+    EXPECT_TRUE(glows(drawing, NodeId(3)));
+    EXPECT_FALSE(glows(drawing, NodeId(5)));
+    std::ifstream in(LIGHTCONE_SOURCE_DIR "/resources/theme/tokens.json");
+    const std::string tokens{std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
+    for (const auto shade : {Shade::Dark, Shade::Light}) {
+        const auto palette = Palette::read(tokens, shade);
+        ASSERT_TRUE(palette.has_value());
+        for (const auto& text : textsOf(drawing, NodeId(5))) {
+            EXPECT_GE(contrast(palette->of(text.ink), palette->of(Ink::Raised), text.opacity), 4.5)
+                << text.text;
+        }
+    }
+}
+
+TEST(TopologyLight, WithoutFocusNothingIsDimmed)
+{
+    for (const auto& text : textsOf(drawn(shown()), NodeId(5))) {
+        EXPECT_EQ(text.opacity, 1) << text.text;
+    }
+}
+
+TEST(TopologyLight, ALitMessageIsBrightAndLightsItsLink)
+{
+    auto options = shown();
+    options.lit.messages = {EventId(3)};
+    const auto drawing = drawn(options);
+    std::size_t bright = 0;
+    std::size_t quiet = 0;
+    bool link = false;
+    for (const auto& item : drawing.items) {
+        if (const auto* text = std::get_if<TextItem>(&item.shape);
+            text != nullptr && item.subject.kind == Subject::Kind::Flight) {
+            const bool lit = item.subject.event == EventId(3);
+            bright += lit && text->ink == Ink::Panel ? 1 : 0;
+            quiet += !lit && text->ink == Ink::Strong ? 1 : 0;
+        }
+        const auto* line = std::get_if<LineItem>(&item.shape);
+        link = link
+            || (line != nullptr && item.subject.kind == Subject::Kind::Link
+                && item.subject.node == NodeId(3) && item.subject.peer == NodeId(4)
+                && line->stroke.ink == Ink::Cursor);
+    }
+    EXPECT_EQ(bright, 1U);
+    EXPECT_EQ(quiet, 2U) << "the others are outlines";
+    EXPECT_TRUE(link);
+}
+
+TEST(TopologyLight, ALitMessageStaysWhenItHasArrivedOrIsLost)
+{
+    using trace::Kind;
+    sample::Author author(5);
+    const auto ask = node::makePayload(sample::Message(sample::Ask{3}));
+    const auto one = author.put(1ms, NodeId(4), Kind::Send, {}, NodeId(2), 0, ask);
+    const auto other = author.put(1ms, NodeId(4), Kind::Send, {}, NodeId(5), 0, ask);
+    author.put(2ms, NodeId(2), Kind::Deliver, one, NodeId(4), 0, ask);
+    auto state = sample::cluster();
+    state.flights.clear();
+    state.event = author.put(3ms, NodeId(4), Kind::Drop, other, NodeId(5), 0, ask);
+    auto options = shown();
+    options.lit.messages = {one, other, EventId(99)};
+    std::vector<std::string> said;
+    for (const auto& item :
+         topology(sample::about(5), state, author.trace().get(), options, FixedMeasure()).items) {
+        const auto* text = std::get_if<TextItem>(&item.shape);
+        if (text != nullptr && item.subject.kind == Subject::Kind::Message) {
+            said.push_back(text->text);
+        }
+    }
+    EXPECT_EQ(said, (std::vector<std::string>{"Ask 3", "× Ask 3"}));
+}
+
+TEST(TopologyLight, ALinkLightsInEitherDirection)
+{
+    auto options = shown();
+    options.lit.links = {{NodeId(5), NodeId(3)}};
+    const auto drawing = drawn(options);
+    const bool lit = std::ranges::any_of(drawing.items, [](const Item& item) {
+        const auto* line = std::get_if<LineItem>(&item.shape);
+        return line != nullptr && item.subject.kind == Subject::Kind::Link
+            && item.subject.node == NodeId(3) && item.subject.peer == NodeId(5)
+            && line->stroke.ink == Ink::Cursor;
+    });
+    EXPECT_TRUE(lit);
+}
+
+TEST(TopologyCover, ARoleIsAQuestionMarkAndItsBorderDoesNotTell)
+{
+    auto options = shown();
+    options.covered = {"role"};
+    const auto drawing = drawn(options);
+    for (const std::uint32_t node : {2, 3, 4, 5}) {
+        const auto texts = textsOf(drawing, NodeId(node));
+        EXPECT_TRUE(has(texts, "?")) << node;
+        EXPECT_FALSE(has(texts, "follower"));
+        EXPECT_FALSE(has(texts, "candidate"));
+    }
+    EXPECT_TRUE(has(textsOf(drawing, NodeId(1)), "crashed")) << "everybody sees that";
+    for (const auto& item : drawing.items) {
+        const auto* rect = std::get_if<RectItem>(&item.shape);
+        if (rect != nullptr && rect->stroked && item.subject.kind == Subject::Kind::Node) {
+            EXPECT_NE(rect->stroke.ink, Ink::Strong);
+        }
+    }
+    // The "?" has the same size on all cards.
+    std::vector<double> widths;
+    for (const auto& item : drawing.items) {
+        const auto* rect = std::get_if<RectItem>(&item.shape);
+        if (rect != nullptr && rect->fill.ink == Ink::Line && rect->filled) {
+            widths.push_back(rect->rect.width);
+        }
+    }
+    ASSERT_EQ(widths.size(), 4U);
+    EXPECT_EQ(std::ranges::count(widths, widths.front()), 4);
+}
+
+TEST(TopologyCover, AnEpochIsAQuestionMarkAndOtherFieldsStayVisible)
+{
+    auto options = shown();
+    options.covered = {"term", "noSuchField"};
+    const auto texts = textsOf(drawn(options), NodeId(4));
+    EXPECT_TRUE(has(texts, "term ?"));
+    EXPECT_FALSE(has(texts, "term 3"));
+    EXPECT_TRUE(has(texts, "candidate"));
+}
+
+} // namespace
+} // namespace lightcone::picture

@@ -1,0 +1,24 @@
+#include "engine/scenario/pacing/news.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace lightcone::lesson {
+namespace {
+
+TEST(News, IsReadAsItWasWritten)
+{
+    const auto text = leaderNews("n3", true, "term", 2) + leaderNews("n1", false, "view", 0)
+        + roleNews("p1", "prepared")
+        + "n2 is leader now, with term 3. n3 crashes. n1 is elected. So.";
+    EXPECT_THAT(splitNews(text),
+                testing::ElementsAre("n3 is elected.", "It leads in term 2.", "n1 takes over.",
+                                     "p1 is prepared now.", "n2 is leader now, with term 3.",
+                                     "n3 crashes. n1 is elected. So."));
+    for (const auto* other : {"", ". ", "n1 is . So.", "n1 is the leader now. It waits."}) {
+        EXPECT_THAT(splitNews(other), testing::ElementsAre(other));
+    }
+}
+
+} // namespace
+} // namespace lightcone::lesson

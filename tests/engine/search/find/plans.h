@@ -1,0 +1,46 @@
+#pragma once
+
+#include "engine/search/find/search.h"
+#include "engine/search/find/shrink.h"
+
+#include <string>
+#include <variant>
+
+namespace lightcone::find {
+
+inline scenario::PlanPtr planOf(const std::string& text)
+{
+    return prepare(scenario::parseScenario(text, "test.scenario").value()).value();
+}
+
+/// Whether the scenario fails in this way when it is run.
+inline bool shows(const std::string& text, const Symptom& breach)
+{
+    const auto parsed = scenario::parseScenario(text);
+    const auto plan = parsed ? prepare(*parsed) : parsed.error();
+    if (!plan) {
+        return false;
+    }
+    const auto trial = tryOut(*plan, &breach);
+    return trial.breach && trial.breach->isLike(breach);
+}
+
+/// The first line, apart from narration, without which the scenario still fails in the same way.
+inline std::string needlessLine(const std::string& text, const Symptom& breach)
+{
+    const auto parsed = scenario::parseScenario(text).value();
+    Draft whole{parsed.cluster, parsed.lines};
+    std::erase_if(whole.lines, [](const scenario::Line& line) {
+        return std::holds_alternative<scenario::Say>(line.statement);
+    });
+    for (std::size_t i = 0; i < whole.lines.size(); ++i) {
+        auto without = whole;
+        without.lines.erase(without.lines.begin() + static_cast<std::ptrdiff_t>(i));
+        if (shows(textOf(without), breach)) {
+            return toText(whole.lines[i]);
+        }
+    }
+    return {};
+}
+
+} // namespace lightcone::find

@@ -1,0 +1,162 @@
+#include "tests/support/views/fake_session.h"
+#include "views/common/run/run_view.h"
+
+#include <QCoreApplication>
+#include <QSignalSpy>
+#include <QTest>
+
+#include <gtest/gtest.h>
+
+namespace lightcone::run {
+namespace {
+
+using testing_support::FakeSession;
+
+struct Opened
+{
+    Opened()
+    {
+        auto made = std::make_unique<FakeSession>();
+        session = made.get();
+        view.open(std::move(made));
+    }
+
+    void settle()
+    {
+        for (int i = 0; i < 5; ++i) {
+            view.soon();
+            QCoreApplication::processEvents();
+        }
+    }
+
+    RunView view;
+    FakeSession* session = nullptr;
+};
+
+TEST(RunView, ReportsNewEvents)
+{
+    Opened run;
+    EXPECT_EQ(run.view.events(), 18U);
+    const QSignalSpy grew(&run.view, &RunView::grew);
+    run.session->grow(5);
+    run.settle();
+    ASSERT_EQ(grew.count(), 1);
+    EXPECT_EQ(grew.at(0).at(0).toULongLong(), 19U);
+    EXPECT_EQ(grew.at(0).at(1).toULongLong(), 23U);
+}
+
+TEST(RunView, HasATimeForAnEventThatIsGone)
+{
+    Opened run;
+    const auto time = (*run.view.trace())[EventId(8)].at;
+    run.session->fork(EventId(8), "shorter");
+    run.settle();
+    EXPECT_TRUE(run.view.has(EventId(8)));
+    EXPECT_EQ(run.view.timeOf(EventId(8)), time);
+    EXPECT_FALSE(run.view.has(EventId(9)));
+    EXPECT_EQ(run.view.timeOf(EventId(9)), run.view.now());
+    EXPECT_FALSE(run.view.has({}));
+    EXPECT_EQ(run.view.timeOf({}), Instant{});
+}
+
+TEST(RunView, FetchesTheStateBeforeTheComparedOne)
+{
+    Opened run;
+    run.view.lookAt(EventId(11));
+    run.view.compareWith(EventId(10));
+    run.settle();
+    ASSERT_TRUE(run.view.state());
+    EXPECT_EQ(run.view.state()->event, EventId(11));
+    ASSERT_TRUE(run.view.before());
+    EXPECT_EQ(run.view.before()->event, EventId(10));
+}
+
+TEST(RunView, NewerRequestsReplaceOlderOnes)
+{
+    Opened run;
+    run.view.lookAt(EventId(3));
+    run.view.lookAt(EventId(4));
+    run.view.lookAt(EventId(9));
+    run.settle();
+    EXPECT_EQ(run.view.state()->event, EventId(9));
+}
+
+TEST(RunView, StartsOverOnAnotherBranch)
+{
+    Opened run;
+    run.view.cursor().setEvent(EventId(18), run.view.now());
+    run.settle();
+    const QSignalSpy changed(&run.view, &RunView::branchChanged);
+    QObject::connect(&run.view, &RunView::branchChanged, [&] {
+        EXPECT_EQ(run.view.state(), nullptr) << "the state of the other trace";
+        EXPECT_EQ(run.view.cursor().event(), EventId(8));
+    });
+    run.session->fork(EventId(8), "what if");
+    run.settle();
+    EXPECT_EQ(changed.count(), 1);
+    EXPECT_EQ(run.view.events(), 8U);
+    ASSERT_TRUE(run.view.state());
+    EXPECT_EQ(run.view.state()->event, EventId(8));
+}
+
+TEST(RunView, HidesWhatHasNotBeenTold)
+{
+    Opened run;
+    const auto now = run.view.now();
+    run.view.hideAfter(EventId(18), now);
+    run.session->grow(5);
+    run.settle();
+    EXPECT_EQ(run.view.events(), 18U);
+    EXPECT_EQ(run.view.now(), now);
+    const QSignalSpy grew(&run.view, &RunView::grew);
+    run.view.hideAfter(EventId(20), now);
+    EXPECT_EQ(run.view.events(), 20U);
+    run.view.hideNothing();
+    EXPECT_EQ(run.view.events(), 23U);
+    EXPECT_GT(run.view.now(), now);
+    EXPECT_EQ(grew.count(), 2);
+}
+
+TEST(RunView, AnotherBranchIsShownWhole)
+{
+    Opened run;
+    run.view.hideAfter(EventId(4), run.view.now());
+    EXPECT_EQ(run.view.events(), 4U);
+    run.session->fork(EventId(8), "what if");
+    run.settle();
+    EXPECT_EQ(run.view.events(), 8U);
+}
+
+TEST(RunView, ReportsErrorsOfActs)
+{
+    Opened run;
+    const QSignalSpy failed(&run.view, &RunView::failed);
+    run.session->syntaxError = "expected a node's name, found '7'";
+    run.view.act("crash 7");
+    ASSERT_EQ(failed.count(), 1);
+    EXPECT_EQ(failed.at(0).at(0).toString(), "expected a node's name, found '7'");
+}
+
+TEST(RunView, ActsAtTheEndByDefault)
+{
+    Opened run;
+    run.view.act("crash n3");
+    run.view.act("crash n2", EventId(7));
+    ASSERT_EQ(run.session->log.size(), 2U);
+    EXPECT_EQ(run.session->log[0], "act crash n3 @18");
+    EXPECT_EQ(run.session->log[1], "act crash n2 @7");
+}
+
+TEST(RunView, CanBeClosedDuringARequest)
+{
+    Opened run;
+    run.view.lookAt(EventId(5));
+    run.view.open(nullptr);
+    run.settle();
+    EXPECT_FALSE(run.view.isOpen());
+    EXPECT_FALSE(run.view.state());
+    EXPECT_EQ(run.view.events(), 0U);
+}
+
+} // namespace
+} // namespace lightcone::run

@@ -1,0 +1,274 @@
+#include "views/common/theme/painter.h"
+#include "views/common/theme/picture_file.h"
+#include "views/common/theme/theme.h"
+
+#include <QApplication>
+#include <QGlyphRun>
+#include <QImage>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPainter>
+#include <QRawFont>
+#include <QRegularExpression>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTextLayout>
+
+#include <gtest/gtest.h>
+
+namespace lightcone::theme {
+namespace {
+
+using picture::Ink;
+using picture::Typeface;
+
+TEST(Palette, NamesTheTokenThatIsMissing)
+{
+    const auto palette = Palette::read(R"({"dark": {"ground": "#0F131A"}})", Shade::Dark);
+    ASSERT_FALSE(palette.has_value());
+    EXPECT_NE(palette.error().message.find("dark.panel"), std::string::npos);
+}
+
+TEST(Palette, ReportsInvalidJson)
+{
+    const auto palette = Palette::read("{", Shade::Light);
+    ASSERT_FALSE(palette.has_value());
+    EXPECT_NE(palette.error().message.find("no JSON"), std::string::npos);
+}
+
+TEST(Palette, MixesAsATranslucentColourWould)
+{
+    EXPECT_EQ(mix(QColor("#000000"), QColor("#ffffff"), 0.5).red(), 128);
+    EXPECT_NEAR(contrast(QColor("#000000"), QColor("#ffffff")), 21.0, 0.01);
+    EXPECT_NEAR(contrast(QColor("#123456"), QColor("#123456")), 1.0, 0.001);
+}
+
+class Themed : public testing::TestWithParam<Mode>
+{
+protected:
+    Themed() { theme.setMode(GetParam()); }
+    Theme theme;
+};
+
+// WCAG 2.1 AA: 4.5 for text of any size.
+constexpr double readable = 4.5;
+
+TEST_P(Themed, TextHasEnoughContrast)
+{
+    for (const auto ink : {Ink::Text, Ink::Muted, Ink::Faint, Ink::Cursor, Ink::Calm, Ink::Good,
+                           Ink::Bad, Ink::Strong, Ink::Busy}) {
+        for (const auto surface : {Ink::Ground, Ink::Panel, Ink::Raised, Ink::Selected}) {
+            EXPECT_GE(contrast(theme.colour(ink), theme.colour(surface)), readable)
+                << Palette::tokenOf(ink).toStdString() << " on "
+                << Palette::tokenOf(surface).toStdString();
+        }
+    }
+    // Text on these fill colours, as in messages and the main button, uses the background colour.
+    for (const auto fill : {Ink::Cursor, Ink::Calm, Ink::Good, Ink::Bad, Ink::Strong, Ink::Busy}) {
+        EXPECT_GE(contrast(theme.colour(Ink::Ground), theme.colour(fill)), readable)
+            << Palette::tokenOf(fill).toStdString();
+    }
+}
+
+// Badges, changed fields and messages of the window have a tint of a colour as their background.
+TEST_P(Themed, TextOnTintsHasEnoughContrast)
+{
+    const auto tinted = [&](Ink under, Ink over, double share) {
+        return mix(theme.colour(under), theme.colour(over), share);
+    };
+    EXPECT_GE(contrast(theme.colour(Ink::Calm), tinted(Ink::Raised, Ink::Calm, 0.16)), readable);
+    EXPECT_GE(contrast(theme.colour(Ink::Faint), tinted(Ink::Raised, Ink::Faint, 0.16)), readable);
+    for (const auto ink : {Ink::Cursor, Ink::Muted}) {
+        EXPECT_GE(contrast(theme.colour(ink), tinted(Ink::Panel, Ink::Cursor, 0.13)), readable);
+    }
+    for (const auto tint : {Ink::Calm, Ink::Good, Ink::Bad}) {
+        EXPECT_GE(contrast(theme.colour(Ink::Text), tinted(Ink::Panel, tint, 0.2)), readable);
+        EXPECT_GE(contrast(theme.colour(Ink::Muted), tinted(Ink::Panel, tint, 0.15)), readable);
+    }
+}
+
+// Rules of the style sheet that set both colours.
+TEST_P(Themed, StyleSheetHasEnoughContrast)
+{
+    static const QRegularExpression rule(QStringLiteral("([^{}]+)\\{([^{}]*)\\}"));
+    static const QRegularExpression ink(QStringLiteral("(?<![-\\w])color: (#\\w{6})"));
+    static const QRegularExpression ground(QStringLiteral("(?<![-\\w])background: (#\\w{6})"));
+    int pairs = 0;
+    for (auto each = rule.globalMatch(theme.styleSheet()); each.hasNext();) {
+        const auto found = each.next();
+        const auto text = ink.match(found.captured(2));
+        const auto under = ground.match(found.captured(2));
+        if (text.hasMatch() && under.hasMatch()) {
+            EXPECT_GE(contrast(QColor(text.captured(1)), QColor(under.captured(1))), readable)
+                << found.captured(1).trimmed().toStdString();
+            ++pairs;
+        }
+    }
+    EXPECT_GE(pairs, 5);
+}
+
+// WCAG 2.1 AA: graphical objects need a contrast ratio of 3.
+TEST_P(Themed, OwnersStandOutAndDiffer)
+{
+    for (std::size_t i = 0; i < picture::ownerInks; ++i) {
+        const auto here = static_cast<Ink>(static_cast<std::size_t>(Ink::Owner0) + i);
+        EXPECT_GE(contrast(theme.colour(here), theme.colour(Ink::Ground)), 3.0) << i;
+        for (std::size_t j = 0; j < i; ++j) {
+            const auto other = static_cast<Ink>(static_cast<std::size_t>(Ink::Owner0) + j);
+            EXPECT_NE(theme.colour(here), theme.colour(other));
+        }
+    }
+}
+
+TEST_P(Themed, StyleSheetHasNoTokenLeft)
+{
+    const auto sheet = theme.styleSheet();
+    EXPECT_FALSE(sheet.contains('@'));
+    EXPECT_FALSE(sheet.contains('$'));
+    EXPECT_TRUE(sheet.contains(theme.colour(Ink::Panel).name()));
+}
+
+INSTANTIATE_TEST_SUITE_P(Shades, Themed, testing::Values(Mode::Dark, Mode::Light));
+
+TEST(Theme, SaysWhenItChanges)
+{
+    Theme theme;
+    theme.setMode(Mode::Dark);
+    const QSignalSpy spy(&theme, &Theme::changed);
+    const auto before = theme.colour(Ink::Ground);
+    theme.setMode(Mode::Light);
+    EXPECT_EQ(spy.count(), 1);
+    EXPECT_NE(theme.colour(Ink::Ground), before);
+    theme.setMode(Mode::Light);
+    EXPECT_EQ(spy.count(), 1);
+}
+
+TEST(Theme, OnlyTokensDefineColours)
+{
+    QFile sheet(QStringLiteral(":/theme/window.qss"));
+    ASSERT_TRUE(sheet.open(QIODevice::ReadOnly));
+    const QString text = QString::fromUtf8(sheet.readAll());
+    static const QRegularExpression colour(
+        QStringLiteral("#[0-9a-fA-F]{3,8}\\b|\\brgba?\\(|\\b(white|black|red|gray|grey)\\b"));
+    const auto match = colour.match(text);
+    EXPECT_FALSE(match.hasMatch()) << match.captured().toStdString();
+}
+
+TEST(Theme, MeasuresAsItsFontsDo)
+{
+    const Theme theme;
+    const FontMeasure measure(theme);
+    const auto narrow = measure.width("RequestVote", Typeface::Ui, 10.5);
+    const auto wide = measure.width("RequestVote", Typeface::Ui, 16);
+    EXPECT_GT(narrow, 20);
+    EXPECT_NEAR(wide / narrow, 16 / 10.5, 0.1);
+    const auto one = measure.width("i", Typeface::Data, 12.5);
+    EXPECT_NEAR(measure.width("W", Typeface::Data, 12.5), one, 0.01);
+}
+
+/// Whether the font draws the text as one glyph for each character.
+bool isDrawnAsTyped(const QFont& font, const QString& text)
+{
+    QTextLayout layout(text, font);
+    layout.beginLayout();
+    layout.createLine();
+    layout.endLayout();
+    QList<quint32> drawn;
+    for (const auto& run : layout.glyphRuns()) {
+        drawn += run.glyphIndexes();
+    }
+    return drawn == QRawFont::fromFont(font).glyphIndexesForString(text);
+}
+
+TEST(Theme, CodeHasNoLigatures)
+{
+    const Theme theme;
+    const auto data = theme.font(Typeface::Data, Type::title);
+    const auto hint = theme.font(Typeface::Ui, Type::body);
+    for (const auto* sign : {"==", "!=", "<=", ">=", "->", "&&", "||"}) {
+        EXPECT_TRUE(isDrawnAsTyped(data, QString::fromLatin1(sign))) << sign;
+        EXPECT_TRUE(isDrawnAsTyped(hint, QString::fromLatin1(sign))) << sign;
+    }
+}
+
+TEST(Theme, WidgetsDrawCodeAsTyped)
+{
+    Theme theme;
+    theme.applyTo(*static_cast<QApplication*>(QApplication::instance()));
+    QLineEdit field;
+    QLabel label;
+    label.setFont(theme.font(Typeface::Data, Type::small));
+    for (QWidget* each : {static_cast<QWidget*>(&field), static_cast<QWidget*>(&label)}) {
+        each->ensurePolished(); // the style sheet sets sizes
+        EXPECT_TRUE(isDrawnAsTyped(each->font(), QStringLiteral("n1 -> n2 == <=")));
+    }
+    static_cast<QApplication*>(QApplication::instance())->setStyleSheet({});
+}
+
+TEST(Theme, PicturesInSvgHaveNoLigatures)
+{
+    const Theme theme;
+    const QTemporaryDir folder;
+    const auto path = folder.filePath(QStringLiteral("code.svg"));
+    const auto written = writePicture(path, QSizeF(200, 40), [&](QPainter& painter) {
+        painter.setFont(theme.font(Typeface::Data, Type::body));
+        painter.drawText(10, 20, QStringLiteral("term == 2"));
+    });
+    ASSERT_TRUE(written) << written.error().message;
+    QFile file(path);
+    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+    const auto svg = QString::fromUtf8(file.readAll());
+    EXPECT_TRUE(svg.contains(QStringLiteral("<svg style=\"font-variant-ligatures:none\"")));
+    EXPECT_TRUE(svg.contains(QStringLiteral("term == 2")));
+}
+
+TEST(Theme, PaintsARoundedBoxAsQtDoes)
+{
+    const Theme theme;
+    Painter painter(theme);
+    picture::Drawing drawing;
+    drawing.width = 200;
+    drawing.height = 90;
+    drawing.add(picture::RectItem{{10, 12, 170, 60}, 9, {Ink::Calm}, true, {Ink::Bad, 2}, true});
+    for (const double ratio : {1.0, 1.5, 2.0}) {
+        const auto painted = painter.image(drawing, ratio);
+        auto plain = painted;
+        plain.fill(theme.colour(Ink::Ground));
+        QPainter on(&plain);
+        on.setRenderHint(QPainter::Antialiasing);
+        on.setPen(QPen(theme.colour(Ink::Bad), 2));
+        on.setBrush(theme.colour(Ink::Calm));
+        on.drawRoundedRect(QRectF(10, 12, 170, 60), 9, 9);
+        on.end();
+        int most = 0;
+        for (int y = 0; y < plain.height(); ++y) {
+            for (int x = 0; x < plain.width(); ++x) {
+                most = std::max(most,
+                                std::abs(qGreen(plain.pixel(x, y)) - qGreen(painted.pixel(x, y))));
+            }
+        }
+        EXPECT_LE(most, 8) << ratio;
+    }
+}
+
+TEST(Theme, TintsIcons)
+{
+    Theme theme;
+    theme.setMode(Mode::Dark);
+    const auto icon = theme.icon(QStringLiteral("play"), Ink::Cursor);
+    ASSERT_FALSE(icon.isNull());
+    const auto image = icon.pixmap(32, 32).toImage();
+    bool tinted = false;
+    for (int y = 0; y < image.height() && !tinted; ++y) {
+        for (int x = 0; x < image.width() && !tinted; ++x) {
+            tinted = image.pixelColor(x, y) == theme.colour(Ink::Cursor);
+        }
+    }
+    EXPECT_TRUE(tinted);
+    EXPECT_TRUE(theme.icon(QStringLiteral("no such icon")).isNull());
+}
+
+} // namespace
+} // namespace lightcone::theme

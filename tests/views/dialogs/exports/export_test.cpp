@@ -1,0 +1,333 @@
+#include "engine/session/native/open.h"
+#include "tests/views/real_run.h"
+#include "views/dialogs/exports/export_dialog.h"
+#include "views/dialogs/exports/preview.h"
+
+#include <QApplication>
+#include <QFile>
+#include <QImage>
+#include <QListWidget>
+#include <QMessageBox>
+#include <QPlainTextEdit>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace lightcone::exporting {
+namespace {
+
+using testing::HasSubstr;
+
+/// A real run, and the dialog over it.
+class ExportTest : public testing::Test
+{
+protected:
+    void SetUp() override
+    {
+        ASSERT_TRUE(folder.isValid());
+        auto opened = session::openScenario("cluster raft nodes=3 seed=7\n"
+                                            "until count(role == leader) == 1\n"
+                                            "request put x 1\n"
+                                            "until replied\n"
+                                            "stop\n",
+                                            "short.scenario");
+        ASSERT_TRUE(opened) << opened.error().text();
+        run.open(std::move(*opened));
+        run.session().play({session::Pace::Kind::Unbounded, 1});
+        ASSERT_TRUE(testing_support::waitUntil(
+            [this] { return !run.snapshot().running && run.events() > 20; }));
+        cursor.setEvent(EventId(10), (*run.trace())[EventId(10)].at);
+        View view{QStringLiteral("Timeline"), [] {
+                      picture::Drawing drawing;
+                      drawing.width = 40;
+                      drawing.height = 30;
+                      drawing.add(picture::RectItem{{0, 0, 40, 30}, 0, {picture::Ink::Bad}});
+                      return drawing;
+                  }};
+        dialog = std::make_unique<ExportDialog>(
+            theme, run,
+            std::vector{make.view(view),
+                        make.view({QStringLiteral("Lanes"), {}, picture::SvgOptions{}}),
+                        make.events()},
+            std::pair(Instant{}, cursor.instant()), nullptr);
+        dialog->setAttribute(Qt::WA_DeleteOnClose, false);
+        dialog->show();
+    }
+
+    [[nodiscard]] QListWidget& list() const { return *dialog->findChild<QListWidget*>(); }
+
+    void chooseOffer(const QString& title, const QString& format) const
+    {
+        dialog->choose(title);
+        ASSERT_EQ(list().currentItem()->text(), title);
+        choose(format);
+    }
+
+    template <class Widget>
+    [[nodiscard]] const Widget& previewed() const
+    {
+        const auto* preview = dialog->findChild<Preview*>();
+        EXPECT_TRUE(testing_support::waitUntil([&] { return preview->settled(); }));
+        EXPECT_TRUE(preview->findChild<Widget*>()->isVisible());
+        return *preview->findChild<Widget*>();
+    }
+
+    /// Sets the combo box that has this entry.
+    void choose(const QString& text) const
+    {
+        for (auto* box : dialog->findChildren<QComboBox*>()) {
+            const auto place = box->findText(text, Qt::MatchStartsWith);
+            if (place >= 0) {
+                box->setCurrentIndex(place);
+                return;
+            }
+        }
+        FAIL() << "nobody offers " << text.toStdString();
+    }
+
+    void filter(const QString& text) const
+    {
+        for (auto* line : dialog->findChildren<QLineEdit*>()) {
+            if (line->placeholderText().contains(QStringLiteral("kind"))) {
+                line->setText(text);
+            }
+        }
+    }
+
+    /// Presses Export and returns the content of the file.
+    QByteArray written(const QString& name)
+    {
+        const auto path = folder.filePath(name);
+        const auto edits = dialog->findChildren<QLineEdit*>();
+        edits.back()->setText(path);
+        EXPECT_TRUE(testing_support::waitUntil([this] { return writeButton()->isEnabled(); }));
+        writeButton()->click();
+        EXPECT_TRUE(testing_support::waitUntil([this] { return writeButton()->isEnabled(); }));
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+    [[nodiscard]] QPushButton* writeButton() const
+    {
+        for (auto* button : dialog->findChildren<QPushButton*>()) {
+            if (button->isDefault()) {
+                return button;
+            }
+        }
+        return nullptr;
+    }
+
+    [[nodiscard]] std::string complaint() const
+    {
+        for (const auto* label : dialog->findChildren<QLabel*>()) {
+            if (label->property("kind") == QStringLiteral("bad")) {
+                return label->text().toStdString();
+            }
+        }
+        return {};
+    }
+
+    QTemporaryDir folder;
+    theme::Theme theme;
+    run::RunView run;
+    theme::Cursor& cursor = run.cursor();
+    Offers make{theme, run};
+    std::unique_ptr<ExportDialog> dialog;
+};
+
+TEST_F(ExportTest, WritesEveryEventOfTheRun)
+{
+    chooseOffer("Events", "csv");
+    const auto lines = written(QStringLiteral("run.csv")).count('\n');
+    EXPECT_EQ(static_cast<std::uint64_t>(lines), run.events() + 1);
+}
+
+TEST_F(ExportTest, WritesOnlyWhatTheFilterAsksFor)
+{
+    chooseOffer("Events", "csv");
+    filter(QStringLiteral("kind == send"));
+    std::uint64_t sends = 0;
+    for (std::uint64_t number = 1; number <= run.events(); ++number) {
+        sends += (*run.trace())[EventId(number)].kind == trace::Kind::Send ? 1 : 0;
+    }
+    ASSERT_GT(sends, 0);
+    EXPECT_EQ(static_cast<std::uint64_t>(written(QStringLiteral("some.csv")).count('\n')),
+              sends + 1);
+}
+
+TEST_F(ExportTest, ChromesTraceHasTheCurvesOfTheStates)
+{
+    chooseOffer("Events", "chrome");
+    EXPECT_THAT(written(QStringLiteral("run.json")).toStdString(), HasSubstr("\"ph\":\"C\""));
+}
+
+TEST_F(ExportTest, SaysWhereAFilterIsWrong)
+{
+    chooseOffer("Events", "json");
+    filter(QStringLiteral("(kind == send"));
+    EXPECT_EQ(written(QStringLiteral("none.json")), QByteArray());
+    EXPECT_THAT(complaint(), HasSubstr("column 14"));
+}
+
+TEST_F(ExportTest, SaysWhatAFilterCannotJudge)
+{
+    chooseOffer("Events", "json");
+    filter(QStringLiteral("msg.key > 3"));
+    EXPECT_EQ(written(QStringLiteral("none.json")), QByteArray());
+    EXPECT_THAT(complaint(), HasSubstr("expected a number for '>', found \"x\" in msg.key"));
+}
+
+TEST_F(ExportTest, SaysWhichFileCannotBeWritten)
+{
+    chooseOffer("Events", "json");
+    written(QStringLiteral("no/such/folder.json"));
+    EXPECT_TRUE(testing_support::waitUntil([this] { return !complaint().empty(); }));
+    EXPECT_THAT(complaint(), HasSubstr("no/such/folder.json"));
+}
+
+TEST_F(ExportTest, WritesAPictureOfAView)
+{
+    chooseOffer("Timeline", "SVG");
+    EXPECT_THAT(written(QStringLiteral("view.svg")).toStdString(), HasSubstr("<svg"));
+    chooseOffer("Timeline", "PNG");
+    const auto image = QImage::fromData(written(QStringLiteral("view.png")));
+    ASSERT_FALSE(image.isNull());
+    EXPECT_EQ(image.width() * 30, image.height() * 40);
+    EXPECT_EQ(image.pixelColor(image.width() / 2, image.height() / 2),
+              theme.colour(picture::Ink::Bad));
+}
+
+TEST_F(ExportTest, ATimelineHasTheChosenRangeWithItsNotes)
+{
+    run.trace()->annotations().put({EventId(run.events()), {}, "finally"});
+    chooseOffer("Lanes", "SVG");
+    EXPECT_TRUE(written(QStringLiteral("whole.svg")).contains("finally"));
+    choose(QStringLiteral("What the timeline shows"));
+    const auto part = written(QStringLiteral("part.svg"));
+    EXPECT_TRUE(part.contains("n3"));
+    EXPECT_FALSE(part.contains("finally"));
+}
+
+TEST_F(ExportTest, WritesAWebPageAndAPdfOfTheEpisodes)
+{
+    dialog->offer(make.pages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+    chooseOffer("Web page", "HTML");
+    const auto page = written(QStringLiteral("run.html"));
+    EXPECT_TRUE(page.startsWith("<!DOCTYPE html>")) << complaint();
+    EXPECT_GE(page.count("<section"), 2);
+    chooseOffer("Slides", "PDF");
+    EXPECT_EQ(written(QStringLiteral("run.pdf")).count("/Type /Page\n"), 3)
+        << "the overview, the election and the end";
+    chooseOffer("Web page", "HTML");
+    choose(QStringLiteral("What the timeline shows"));
+    EXPECT_LT(written(QStringLiteral("part.html")).size(), page.size());
+}
+
+TEST_F(ExportTest, OffersAPlayablePageFirstWithWhatWasDoneByHand)
+{
+    QFile engine(folder.filePath(QStringLiteral("raft.wasm")));
+    ASSERT_TRUE(engine.open(QIODevice::WriteOnly) && engine.write("an engine") > 0);
+    engine.close();
+    const auto events = run.events();
+    ASSERT_TRUE(run.session().act("crash n2", EventId(events)));
+    ASSERT_TRUE(testing_support::waitUntil([&] { return run.events() > events; }));
+    qputenv("LIGHTCONE_WEB_ENGINES", folder.path().toUtf8());
+    dialog->offer(make.pages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+    const auto page = written(QStringLiteral("run.html"));
+    qunsetenv("LIGHTCONE_WEB_ENGINES");
+    EXPECT_EQ(list().currentItem()->text(), "Playable page");
+    EXPECT_TRUE(page.contains("var lightconeEngine") && page.contains(" crash n2")) << complaint();
+}
+
+TEST_F(ExportTest, DrawsTheNodesWithTheirBoardAtTheCursor)
+{
+    dialog->offer(make.pages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+    chooseOffer("Nodes and board", "SVG");
+    const auto early = written(QStringLiteral("early.svg"));
+    EXPECT_TRUE(early.contains("Logs") && !early.contains("x=1"));
+    cursor.setEvent(EventId(run.events()), run.now());
+    EXPECT_TRUE(written(QStringLiteral("late.svg")).contains("x=1"));
+    chooseOffer("One slide", "PNG");
+    EXPECT_EQ(QImage::fromData(written(QStringLiteral("slide.png"))).size(), QSize(2560, 1440));
+}
+
+TEST_F(ExportTest, GroupsItsOffersAndTheKeysSkipTheHeadings)
+{
+    dialog->offer(make.pages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+    QStringList rows;
+    for (int row = 0; row < list().count(); ++row) {
+        rows << list().item(row)->text();
+    }
+    EXPECT_EQ(rows.join(", ").toStdString(),
+              "FOR A TICKET, Report, PICTURES, Timeline, Lanes, Nodes and board, One slide, FOR "
+              "TEACHING, Playable page, Web page, Slides, FOR OTHER PROGRAMS, Events");
+    dialog->choose("Report");
+    while (list().currentItem()->text() != "Events") {
+        const auto* before = list().currentItem();
+        EXPECT_FALSE(previewed<QLabel>().pixmap().isNull()) << before->text().toStdString();
+        QTest::keyClick(&list(), Qt::Key_Down);
+        ASSERT_TRUE(list().currentItem() != before && list().currentItem()->isSelected());
+    }
+    QTest::mouseClick(list().viewport(), Qt::LeftButton, {}, {20, list().height() - 10});
+    EXPECT_TRUE(testing_support::waitUntil([&] { return list().selectedItems().size() == 1; }));
+}
+
+TEST_F(ExportTest, ThePreviewFollowsTheChoice)
+{
+    EXPECT_EQ(previewed<QLabel>().pixmap().toImage().pixelColor(20, 20),
+              theme.colour(picture::Ink::Bad));
+    chooseOffer("Events", "csv");
+    filter("(kind");
+    EXPECT_TRUE(previewed<QLabel>().text().contains("column 6"));
+    filter("kind == reply");
+    const auto shown = previewed<QPlainTextEdit>().toPlainText();
+    EXPECT_EQ(shown.toUtf8(), written("replies.csv").replace("\r", ""));
+}
+
+TEST_F(ExportTest, ItClosesWithoutWaitingForAJob)
+{
+    const auto phase = std::make_shared<std::atomic<int>>(0);
+    const Job endless = [phase](const Progress& progress) {
+        for (*phase = 1; *phase != 2 || !progress.cancelled();) {
+            std::this_thread::yield();
+        }
+        *phase = 3;
+        return Product{};
+    };
+    dialog->offer({{.title = "Endless",
+                    .formats = Offers::pictureFormats(),
+                    .isSuggested = true,
+                    .prepare = [&](const Choice&) { return Job(endless); }}});
+    ASSERT_TRUE(testing_support::waitUntil([&] { return *phase == 1; }));
+    dialog.reset();
+    *phase = 2;
+    EXPECT_TRUE(testing_support::waitUntil([&] { return *phase == 3; }));
+}
+
+TEST_F(ExportTest, TheScenarioOfAReportHasWhatWasDoneByHand)
+{
+    const auto events = run.events();
+    ASSERT_TRUE(run.session().act("crash n2", EventId(events)));
+    ASSERT_TRUE(testing_support::waitUntil([&] { return run.events() > events; }));
+    dialog->offer(make.pages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
+    chooseOffer("Report", "HTML");
+    EXPECT_THAT(QString(written("report.html")).section("<pre>", 1).toStdString(),
+                HasSubstr("crash n2"));
+}
+
+TEST_F(ExportTest, AsksBeforeItReplacesAFile)
+{
+    chooseOffer("Events", "csv");
+    const auto first = written(QStringLiteral("mine"));
+    chooseOffer("Events", "json");
+    for (const auto answer : {QMessageBox::No, QMessageBox::Yes}) {
+        QTimer::singleShot(0, dialog.get(),
+                           [&] { dialog->findChild<QMessageBox*>()->button(answer)->click(); });
+        EXPECT_EQ(written(QStringLiteral("mine")) == first, answer == QMessageBox::No);
+    }
+}
+
+} // namespace
+} // namespace lightcone::exporting

@@ -1,0 +1,207 @@
+#include "tests/support/waiting.h"
+#include "tests/views/pages/lesson/told.h"
+#include "views/pages/lesson/choices.h"
+#include "views/pages/lesson/heading.h"
+#include "views/pages/lesson/panel.h"
+#include "views/pages/lesson/strip.h"
+
+#include <QApplication>
+#include <QSignalSpy>
+#include <QTest>
+
+namespace lightcone::lessons {
+namespace {
+
+using Phase = Player::Phase;
+
+class ToldInPanel : public Told
+{
+protected:
+    ToldInPanel()
+    {
+        panel.resize(330, 760);
+        panel.show();
+        player.goTo(0);
+        player.tell();
+        panel.takeFocus();
+        settle();
+    }
+
+    [[nodiscard]] bool shows(const QString& text) const
+    {
+        const auto labels = panel.findChildren<QLabel*>();
+        return std::any_of(labels.begin(), labels.end(), [&](const QLabel* label) {
+            return label->isVisibleTo(&panel) && label->text().contains(text);
+        });
+    }
+
+    [[nodiscard]] QPushButton* button(const QString& text) const
+    {
+        for (auto* each : panel.findChildren<QPushButton*>()) {
+            if (each->isVisibleTo(&panel) && each->text().contains(text)) {
+                return each;
+            }
+        }
+        return nullptr;
+    }
+
+    void toQuestion()
+    {
+        player.goOn();
+        reach(1, 5);
+        skip();
+    }
+
+    Panel panel{theme, run, player};
+};
+
+TEST_F(ToldInPanel, KeysGoOnAndBack)
+{
+    EXPECT_TRUE(shows("Three nodes wait."));
+    QTest::keyClick(&panel, Qt::Key_Space);
+    EXPECT_EQ(player.phase(), Phase::Moving);
+    QTest::keyClick(&panel, Qt::Key_Left);
+    EXPECT_EQ(player.phase(), Phase::Standing);
+    QTest::keyClick(&panel, Qt::Key_Return);
+    EXPECT_EQ(player.phase(), Phase::Moving);
+    QTest::keyClick(button("Back"), Qt::Key_Left);
+    EXPECT_EQ(player.phase(), Phase::Standing) << "also while a button has the focus";
+}
+
+TEST_F(ToldInPanel, NumbersChooseAnAnswer)
+{
+    toQuestion();
+    ASSERT_EQ(player.phase(), Phase::Asking);
+    ASSERT_NE(button("n2"), nullptr);
+    EXPECT_TRUE(shows("Three nodes wait.")) << "the earlier text";
+    QTest::keyClick(&panel, Qt::Key_Space);
+    EXPECT_EQ(player.phase(), Phase::Asking) << "Space chooses nothing by accident";
+    QTest::keyClick(&panel, Qt::Key_3);
+    EXPECT_EQ(player.phase(), Phase::Asking) << "there is no third answer";
+    QTest::keyClick(&panel, Qt::Key_2);
+    EXPECT_EQ(session->log[session->log.size() - 2], "answer n2");
+}
+
+TEST_F(ToldInPanel, VerdictShowsAnswerReasonAndEvent)
+{
+    toQuestion();
+    button("n2")->click();
+    const auto decided = decide(1, "n2");
+    skip();
+    EXPECT_TRUE(shows("Who leads next?"));
+    EXPECT_TRUE(shows("You said: n2"));
+    EXPECT_TRUE(shows("n1"));
+    EXPECT_TRUE(shows("It has the votes."));
+    QSignalSpy wanted(&panel, &Panel::eventWanted);
+    for (auto* label : panel.findChildren<QLabel*>()) {
+        if (label->text().contains("href=\"event\"")) {
+            emit label->linkActivated("event");
+        }
+    }
+    ASSERT_EQ(wanted.count(), 1);
+    EXPECT_EQ(wanted[0][0].value<EventId>(), decided);
+}
+
+TEST_F(ToldInPanel, EndShowsTheScoreAndWhatComesNext)
+{
+    panel.setLesson({"An election",
+                     "Raft",
+                     1,
+                     24,
+                     "The leader crashes",
+                     "next.scenario",
+                     {"A majority elects."}});
+    toQuestion();
+    player.answer("n2");
+    decide(1, "n2");
+    skip();
+    player.goOn();
+    reach(2, 3);
+    skip();
+    player.goOn();
+    session->change([](auto& snapshot) { snapshot.finished = true; });
+    ASSERT_TRUE(
+        QTest::qWaitFor([&] { return player.phase() == Phase::Over; }, test::longestWait.count()));
+    EXPECT_TRUE(shows("A majority elects."));
+    EXPECT_TRUE(shows("Who leads next?")) << "to try again";
+    const QSignalSpy next(&panel, &Panel::nextWanted);
+    QTest::keyClick(&panel, Qt::Key_Return);
+    EXPECT_EQ(next.count(), 1);
+}
+
+TEST_F(ToldInPanel, ScreenReadersHearTheText)
+{
+    EXPECT_EQ(panel.accessibleDescription(), "Three nodes wait.");
+    toQuestion();
+    EXPECT_TRUE(panel.accessibleDescription().contains("Who leads next?"));
+    EXPECT_TRUE(panel.accessibleDescription().contains("with its key"));
+}
+
+TEST_F(Told, StripFollowsTheCursorWhileThePersonPlays)
+{
+    Strip strip(theme, cursor, run, player);
+    cursor.setEvent(EventId(3), run.now());
+    EXPECT_TRUE(strip.isHidden());
+    cursor.setEvent(EventId(6), run.now());
+    EXPECT_FALSE(strip.isHidden());
+    const auto labels = strip.findChildren<QLabel*>();
+    EXPECT_TRUE(std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
+        return label->text() == "Three nodes wait.";
+    }));
+    player.tell();
+    EXPECT_TRUE(strip.isHidden());
+}
+
+TEST_F(Told, StripAsksWhileThePersonPlays)
+{
+    Strip strip(theme, cursor, run, player);
+    cursor.setFollowsEnd(true);
+    reach(1, 3);
+    QList<QPushButton*> answers;
+    for (auto* each : strip.findChild<Choices*>()->findChildren<QPushButton*>()) {
+        answers << each;
+    }
+    ASSERT_EQ(answers.size(), 2);
+    const QSignalSpy answered(&strip, &Strip::answered);
+    answers[1]->click();
+    EXPECT_EQ(last(), "answer n2");
+    EXPECT_EQ(answered.count(), 1);
+}
+
+TEST(LessonChoices, LongAnswersAreStacked)
+{
+    Choices choices;
+    choices.show({"It is lost with the leader", "It survives in whoever wins"});
+    const auto buttons = choices.findChildren<QPushButton*>();
+    ASSERT_EQ(buttons.size(), 2);
+    EXPECT_LT(choices.minimumSizeHint().width(), 300);
+    choices.resize(1000, 100);
+    choices.show();
+    QCoreApplication::processEvents();
+    EXPECT_EQ(buttons[0]->y(), buttons[1]->y());
+    choices.resize(320, 160);
+    QCoreApplication::processEvents();
+    EXPECT_LT(buttons[0]->geometry().bottom(), buttons[1]->y());
+}
+
+TEST(LessonHeading, TimeLeftIsRounded)
+{
+    EXPECT_EQ(Heading::timeText(std::chrono::seconds(20)), "under 1 min left");
+    EXPECT_EQ(Heading::timeText(std::chrono::seconds(140)), "about 2 min left");
+}
+
+TEST(AnswerKeys, AreLettersWhereAnswersBeginWithNumbers)
+{
+    Choices choices;
+    const QSignalSpy chosen(&choices, &Choices::chosen);
+    choices.show({"5: the last one counts", "70"});
+    EXPECT_EQ(choices.findChildren<QPushButton*>().back()->text(), "B   70");
+    choices.press('1');
+    choices.press('C');
+    choices.press('B');
+    ASSERT_EQ(chosen.size(), 1);
+    EXPECT_EQ(chosen.front().front().toInt(), 1);
+}
+
+} // namespace
+} // namespace lightcone::lessons

@@ -1,0 +1,224 @@
+#include "tests/support/waiting.h"
+#include "tests/views/pages/lesson/told.h"
+
+#include <QTest>
+
+namespace lightcone::lessons {
+namespace {
+
+using Phase = Player::Phase;
+
+TEST(Story, HasAPlaceForEachTextQuestionAndVerdict)
+{
+    auto asked = askLine(5, "Who leads?", EventId(7));
+    asked.given = "n2";
+    asked.decidedAt = EventId(12);
+    LineResult expected;
+    expected.at = EventId(8);
+    const Story::Lines lines{sayLine(2, "One.", EventId(4)), asked, expected,
+                             sayLine(9, "Two.", EventId(10)), sayLine(11, "Three.")};
+    const Story story(lines, 20);
+    const std::vector<Stop> stops{{Stop::Kind::Text, 0, EventId(4)},
+                                  {Stop::Kind::Question, 1, EventId(7)},
+                                  {Stop::Kind::Text, 3, EventId(10)},
+                                  {Stop::Kind::Verdict, 1, EventId(12)}};
+    EXPECT_EQ(story.stops(), stops);
+    EXPECT_EQ(story.texts(), (std::vector<std::size_t>{0, 1, 3, 4}));
+    EXPECT_TRUE(story.hasMore());
+    EXPECT_EQ(story.placeAt(EventId(3)), stops.size());
+    EXPECT_EQ(story.placeAt(EventId(4)), 0U);
+    EXPECT_EQ(story.placeAt(EventId(11)), 2U);
+    EXPECT_EQ(Story(lines, 9).stops().size(), 2U) << "what is hidden is not told";
+}
+
+TEST(Story, CountsAnswersThatWereDecided)
+{
+    auto right = askLine(1, "a", EventId(1));
+    right.given = "n1";
+    right.decidedAt = EventId(2);
+    auto wrong = right;
+    wrong.given = "n2";
+    auto open = right;
+    open.decidedAt = {};
+    const Story::Lines lines{right, wrong, open, sayLine(9, "b", EventId(9))};
+    const auto score = course::scoreOf(lines, {});
+    EXPECT_EQ(score.decided, 2U);
+    EXPECT_EQ(score.right, 1U);
+    EXPECT_EQ(score.wrong, std::vector<std::size_t>{1});
+    EXPECT_EQ(course::scoreOf(lines, {{1, "n1"}}).right, 2U);
+}
+
+TEST(Story, SkippedTimeHasTwoDigits)
+{
+    EXPECT_EQ(rounded(std::chrono::microseconds(162'820)), std::chrono::milliseconds(160));
+    EXPECT_EQ(rounded(std::chrono::microseconds(11'988)), std::chrono::milliseconds(12));
+    EXPECT_EQ(rounded(Duration(7)), Duration(7));
+}
+
+TEST(Story, TimeLeftShrinksWithEachText)
+{
+    const Story::Lines lines{sayLine(1, "One two three four.", EventId(1)),
+                             sayLine(2, "One two three four."), askLine(3, "Who leads?")};
+    const Story story(lines, 9);
+    const course::Translate same = [](const std::string& text) { return text; };
+    EXPECT_GT(timeLeft(story, lines, 0, same), timeLeft(story, lines, 1, same));
+    EXPECT_GT(timeLeft(story, lines, 1, same), timeLeft(story, lines, 2, same));
+    EXPECT_EQ(timeLeft(story, lines, 3, same), Duration{});
+}
+
+TEST_F(Told, StandsAtEachTextUntilThePersonGoesOn)
+{
+    EXPECT_FALSE(player.isNarrating());
+    player.goTo(0);
+    player.tell();
+    EXPECT_EQ(player.phase(), Phase::Standing);
+    EXPECT_EQ(player.line()->text, "Three nodes wait.");
+    EXPECT_EQ(cursor.event(), EventId(4));
+    session->log.clear();
+    settle();
+    EXPECT_TRUE(session->log.empty());
+    player.goOn();
+    EXPECT_EQ(last(), "tell on");
+    EXPECT_EQ(player.phase(), Phase::Moving);
+}
+
+TEST_F(Told, EventsAppearOnlyWhenTheyAreTold)
+{
+    player.tell();
+    player.goOn();
+    const auto end = reach(1, 40);
+    EXPECT_EQ(player.phase(), Phase::Moving);
+    EXPECT_LT(run.events(), end.value);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return run.events() > 20; }, test::longestWait.count()));
+    EXPECT_EQ(cursor.event(), EventId(run.events())) << "the cursor moves with the story";
+    player.goOn();
+    EXPECT_EQ(run.events(), end.value) << "going on while the picture moves jumps to the text";
+    EXPECT_EQ(player.phase(), Phase::Asking);
+}
+
+TEST_F(Told, AnswerLeadsToTheEventThatDecides)
+{
+    player.tell();
+    player.goOn();
+    reach(1, 5);
+    skip();
+    ASSERT_EQ(player.phase(), Phase::Asking);
+    EXPECT_EQ(player.covered(), std::vector<std::string>{"role"});
+    session->log.clear();
+    player.goOn();
+    EXPECT_TRUE(session->log.empty()) << "a question waits for its answer";
+    player.answer("n2");
+    EXPECT_EQ(session->log, (std::vector<std::string>{"answer n2", "tell on"}));
+    const auto decided = decide(1, "n2");
+    EXPECT_TRUE(player.covered().empty());
+    skip();
+    ASSERT_NE(player.stop(), nullptr);
+    EXPECT_EQ(player.stop()->kind, Stop::Kind::Verdict);
+    EXPECT_EQ(cursor.event(), decided);
+    EXPECT_EQ(player.score().wrong, std::vector<std::size_t>{1});
+}
+
+TEST_F(Told, QuestionCanBeTriedAgainWithoutSeeingWhatCame)
+{
+    player.tell();
+    player.goOn();
+    const auto asked = reach(1, 5);
+    skip();
+    player.answer("n2");
+    decide(1, "n2");
+    skip();
+    const auto end = run.events();
+    player.askAgain(1);
+    EXPECT_EQ(player.phase(), Phase::Asking);
+    EXPECT_EQ(run.events(), asked.value);
+    EXPECT_EQ(player.covered(), std::vector<std::string>{"role"});
+    session->log.clear();
+    player.answer("n1");
+    EXPECT_TRUE(session->log.empty()) << "the run is known";
+    skip();
+    EXPECT_EQ(player.stop()->kind, Stop::Kind::Verdict);
+    EXPECT_EQ(player.given(1), "n1");
+    EXPECT_EQ(player.score().right, 0U) << "the first answer counts";
+    EXPECT_EQ(run.events(), end);
+}
+
+TEST_F(Told, BackShowsTheTextBefore)
+{
+    player.tell();
+    player.goOn();
+    reach(1, 5);
+    skip();
+    player.goBack();
+    EXPECT_EQ(player.line()->text, "Three nodes wait.");
+    EXPECT_EQ(cursor.event(), EventId(4));
+    player.goBack();
+    EXPECT_EQ(player.line()->text, "Three nodes wait.") << "there is nothing before it";
+    player.goOn();
+    EXPECT_EQ(player.phase(), Phase::Moving);
+    player.goBack();
+    EXPECT_EQ(player.line()->text, "Three nodes wait.") << "back from the way";
+}
+
+TEST_F(Told, EndsWhenNothingMoreIsTold)
+{
+    player.tell();
+    player.goOn();
+    reach(2, 5);
+    skip();
+    player.goOn();
+    session->change([](auto& snapshot) { snapshot.finished = true; });
+    EXPECT_TRUE(
+        QTest::qWaitFor([&] { return player.phase() == Phase::Over; }, test::longestWait.count()));
+    player.goBack();
+    EXPECT_EQ(player.line()->text, "That was all.");
+}
+
+TEST_F(Told, ExploringReturnsToTheSamePlace)
+{
+    player.goTo(0);
+    player.tell();
+    player.explore();
+    EXPECT_FALSE(player.isNarrating());
+    cursor.setEvent(EventId(12), run.now());
+    player.tell();
+    EXPECT_EQ(player.phase(), Phase::Standing);
+    EXPECT_EQ(cursor.event(), EventId(4));
+}
+
+TEST_F(Told, ReturningLeavesWhatThePersonTriedOnItsBranch)
+{
+    player.goTo(0);
+    player.tell();
+    player.explore();
+    run.act("crash n1");
+    settle();
+    player.tell();
+    EXPECT_EQ(last(), "fork @18 lesson");
+    settle();
+    EXPECT_EQ(player.phase(), Phase::Standing);
+    EXPECT_EQ(player.line()->text, "Three nodes wait.");
+}
+
+TEST_F(Told, AutomaticPaceGivesATextItsTime)
+{
+    player.goTo(0);
+    player.tell();
+    EXPECT_EQ(player.read(), 0);
+    player.setAutomatic(true);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return player.read() > 0; }, test::longestWait.count()));
+    EXPECT_EQ(player.phase(), Phase::Standing);
+    EXPECT_TRUE(QTest::qWaitFor([&] { return player.phase() == Phase::Moving; },
+                                test::longestWait.count()));
+}
+
+TEST_F(Told, ReducedMotionJumps)
+{
+    theme.setReducedMotion(true);
+    player.tell();
+    player.goOn();
+    reach(1, 40);
+    EXPECT_EQ(player.phase(), Phase::Asking);
+}
+
+} // namespace
+} // namespace lightcone::lessons

@@ -1,0 +1,127 @@
+#pragma once
+
+#include "tests/support/views/fake_session.h"
+#include "views/pages/lesson/player.h"
+
+#include <QCoreApplication>
+
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <string>
+
+namespace lightcone::lessons {
+
+using session::LineResult;
+
+inline LineResult sayLine(std::size_t line, const std::string& text, EventId at = {})
+{
+    LineResult said;
+    said.line = line;
+    said.text = text;
+    said.kind = LineResult::Kind::Say;
+    said.state = at ? LineResult::State::Told : LineResult::State::Ahead;
+    said.at = at;
+    return said;
+}
+
+inline LineResult askLine(std::size_t line, const std::string& text, EventId at = {})
+{
+    auto asked = sayLine(line, text, at);
+    asked.kind = LineResult::Kind::Ask;
+    asked.choices = {"n1", "n2"};
+    asked.answer = "n1";
+    asked.because = "It has the votes.";
+    asked.judged = true;
+    asked.covered = {"role"};
+    return asked;
+}
+
+/// A lesson of two texts with a question between them. The first text stands at event 4, the end of
+/// the run is event 18.
+class Told : public testing::Test
+{
+protected:
+    Told()
+    {
+        auto made = std::make_unique<testing_support::FakeSession>();
+        session = made.get();
+        session->change([](session::Snapshot& snapshot) {
+            snapshot.lessons = {sayLine(2, "Three nodes wait.", EventId(4)),
+                                askLine(5, "Who leads next?"), sayLine(9, "That was all.")};
+        });
+        // Like the window's transport.
+        const auto follow = [this] {
+            if (cursor.followsEnd()) {
+                cursor.setInstant(EventId(run.events()), run.now());
+            }
+        };
+        QObject::connect(&run, &run::RunView::changed, &cursor, follow);
+        run.open(std::move(made));
+        settle();
+    }
+
+    void settle()
+    {
+        for (int i = 0; i < 6; ++i) {
+            run.soon();
+            QCoreApplication::processEvents();
+        }
+    }
+
+    [[nodiscard]] std::string last() const
+    {
+        return session->log.empty() ? "" : session->log.back();
+    }
+
+    /// The engine reaches a line of the lesson after that many events.
+    EventId reach(std::size_t line, std::uint64_t events)
+    {
+        session->grow(events);
+        const EventId at(session->snapshot().branch().events);
+        session->change([&](session::Snapshot& snapshot) {
+            auto& lesson = snapshot.lessons[line];
+            lesson.at = at;
+            lesson.state = LineResult::State::Told;
+            if (lesson.kind == LineResult::Kind::Ask) {
+                lesson.state = LineResult::State::Waiting;
+                snapshot.question = session::Question{lesson.line, lesson.text, lesson.choices};
+            }
+        });
+        settle();
+        return at;
+    }
+
+    /// The event that decides the question.
+    EventId decide(std::size_t line, const std::string& given)
+    {
+        session->grow(3);
+        const EventId at(session->snapshot().branch().events);
+        session->change([&](session::Snapshot& snapshot) {
+            auto& lesson = snapshot.lessons[line];
+            lesson.given = given;
+            lesson.decidedAt = at;
+            lesson.state =
+                given == lesson.answer ? LineResult::State::Held : LineResult::State::Failed;
+        });
+        settle();
+        return at;
+    }
+
+    /// Goes to the next text and skips the transition.
+    void skip()
+    {
+        if (player.phase() == Player::Phase::Moving) {
+            player.goOn();
+        }
+        settle();
+    }
+
+    theme::Theme theme;
+    run::RunView run;
+    theme::Cursor& cursor = run.cursor();
+    Player player{theme, cursor, run};
+    testing_support::FakeSession* session = nullptr;
+};
+
+} // namespace lightcone::lessons

@@ -1,0 +1,214 @@
+#include "engine/render/drawing/label.h"
+#include "engine/render/timeline/recent.h"
+#include "engine/trace/formats/lightcone_file.h"
+#include "tests/support/flaws.h"
+#include "tests/views/real_run.h"
+#include "views/panels/timeline/timeline.h"
+
+#include <QMenu>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <gmock/gmock.h>
+
+namespace lightcone::timeline {
+namespace {
+
+using picture::Subject;
+using testing_support::waitUntil;
+
+/// n3 misses a write, and then asks for votes in vain.
+class StepsInTheWindow : public testing::Test
+{
+protected:
+    StepsInTheWindow()
+    {
+        timeline.resize(980, 420);
+        timeline.show();
+        testing_support::perform(run,
+                                 "cluster raft nodes=3 seed=7\nrun 10ms\nfire n1 election\nrun "
+                                 "100ms\nisolate n3\nrequest put x 1\nrun 60ms\ncrash n1\nheal\n"
+                                 "fire n3 election\nrun 900ms");
+        settle();
+    }
+
+    void settle()
+    {
+        ASSERT_TRUE(waitUntil([&] { return canvas.settled(); }));
+    }
+
+    void goTo(EventId event)
+    {
+        cursor.setEvent(event, (*run.trace())[event].at);
+        settle();
+    }
+
+    [[nodiscard]] EventId refusal() const
+    {
+        for (EventId id(1); id.value <= run.events(); id = EventId(id.value + 1)) {
+            if ((*run.trace())[id].kind == trace::Kind::Send
+                && picture::reasonOf(*run.trace(), id)) {
+                return id;
+            }
+        }
+        throw std::logic_error("nobody refuses");
+    }
+
+    /// The label that stands for an event, or with none the first label of that kind.
+    [[nodiscard]] QPoint labelOf(Subject::Kind kind, EventId event = {}) const
+    {
+        for (const auto& item : canvas.prepared()->drawing.items) {
+            const auto* text = std::get_if<picture::TextItem>(&item.shape);
+            if (text != nullptr && item.subject.kind == kind
+                && (event ? item.subject.event == event : item.subject.count > 0)) {
+                return QPointF(text->at.x + 12, text->at.y - 4).toPoint();
+            }
+        }
+        throw std::logic_error("no such label");
+    }
+
+    [[nodiscard]] double xOf(EventId id) const
+    {
+        return canvas.scale().x(id, (*run.trace())[id].at);
+    }
+
+    QToolButton& button(const char* name) { return *timeline.findChild<QToolButton*>(name); }
+
+    theme::Theme theme;
+    run::RunView run;
+    theme::Cursor& cursor = run.cursor();
+    Timeline timeline{theme, cursor, run};
+    Canvas& canvas = timeline.canvas();
+};
+
+TEST_F(StepsInTheWindow, ButtonsChooseTheAxisAndLongStretchesAreShownInTime)
+{
+    EXPECT_TRUE(button("steps").isChecked() && canvas.prepared()->scale.steps);
+    canvas.fit();
+    settle();
+    EXPECT_TRUE(button("time").isChecked() && !canvas.prepared()->scale.steps);
+    const auto at = (*run.trace())[refusal()].at;
+    canvas.show(at, at);
+    EXPECT_TRUE(button("steps").isChecked());
+    button("time").click();
+    canvas.show(at, at);
+    EXPECT_FALSE(button("steps").isChecked()) << "the user's choice stays";
+}
+
+TEST_F(StepsInTheWindow, AClickOnARefusalSelectsItsStepAndSaysWhy)
+{
+    const auto send = refusal();
+    const auto why = QString::fromStdString(picture::reasonOf(*run.trace(), send)->text);
+    goTo(send);
+    const auto before = xOf(send);
+    const auto label = labelOf(Subject::Kind::Message, send);
+    EXPECT_TRUE(canvas.describe(canvas.subjectAt(label)).contains("refused: " + why));
+    QTest::mouseClick(&canvas, Qt::LeftButton, {}, label);
+    settle();
+    EXPECT_EQ(cursor.event(), (*run.trace())[send].cause);
+    EXPECT_NEAR(xOf(send), before, 0.01) << "a click moves nothing";
+    EXPECT_TRUE(
+        canvas.accessibleName().contains(QStringLiteral("event %1").arg(cursor.event().value)))
+        << canvas.accessibleName().toStdString();
+}
+
+TEST_F(StepsInTheWindow, TheButtonClocksStampsTheEventsAndBringsTheStepsBack)
+{
+    const auto hasVector = [&] {
+        return std::ranges::any_of(allTexts(canvas.prepared()->drawing), [](const auto& text) {
+            return QString::fromStdString(text).contains(QRegularExpression("^\\d+,\\d+,\\d+"));
+        });
+    };
+    button("time").click();
+    settle();
+    const auto choices = button("clocks").menu()->actions();
+    choices.at(2)->trigger();
+    settle();
+    EXPECT_TRUE(canvas.showsSteps() && hasVector());
+    choices.at(0)->trigger();
+    settle();
+    EXPECT_FALSE(hasVector());
+}
+
+TEST_F(StepsInTheWindow, PansAndUnfolds)
+{
+    const auto send = refusal();
+    goTo(send);
+    const auto before = xOf(send);
+    canvas.pan(-60);
+    settle();
+    EXPECT_NEAR(xOf(send), before + 60, 0.01);
+    canvas.goToEnd();
+    settle();
+    const auto hidden = canvas.subjectAt(labelOf(Subject::Kind::Fold));
+    QTest::mouseClick(&canvas, Qt::LeftButton, {}, labelOf(Subject::Kind::Fold));
+    settle();
+    EXPECT_TRUE(canvas.scale().steps->isKnot(EventId(hidden.event.value + 2)));
+}
+
+TEST_F(StepsInTheWindow, ALessonShowsWhatItsExportShows)
+{
+    const auto send = refusal();
+    const picture::Lit lit{.nodes = {NodeId(3)}, .messages = {send}};
+    timeline.setLesson(true);
+    timeline.setLit(lit);
+    goTo(send);
+    picture::TimelineIndex index(run.trace());
+    index.grow();
+    const picture::RecentOptions recent{double(canvas.width()), double(canvas.height()), send,
+                                        cursor.instant(), lit};
+    const auto exported = picture::recentSteps(index, recent, theme::FontMeasure(theme));
+    EXPECT_EQ(allTexts(canvas.prepared()->drawing), allTexts(exported));
+    EXPECT_FALSE(timeline.findChild<Minimap*>()->isVisible());
+    const auto* filter = timeline.findChild<QLineEdit*>();
+    EXPECT_FALSE(filter->isVisible());
+    button("filter").click();
+    EXPECT_TRUE(filter->isVisible());
+    timeline.setLesson(false);
+    EXPECT_TRUE(timeline.findChild<Minimap*>()->isVisible() && button("overview").isVisible());
+}
+
+class PaintCounter final : public QObject
+{
+public:
+    int paints = 0;
+    bool eventFilter(QObject*, QEvent* event) override
+    {
+        paints += event->type() == QEvent::Paint ? 1 : 0;
+        return false;
+    }
+};
+
+TEST_F(StepsInTheWindow, GlidesToTheNextStepAndThenDrawsNothing)
+{
+    timeline.resize(600, 420);
+    timeline.setLesson(true);
+    goTo(EventId(refusal().value - 1));
+    const auto before = canvas.prepared();
+    goTo(refusal());
+    Glide glide;
+    glide.go(before, *canvas.prepared());
+    EXPECT_GT(glide.offset(), 0) << "the new label needs room";
+    EXPECT_TRUE(waitUntil([&] { return glide.offset() == 0; }));
+    QTest::qWait(50);
+    PaintCounter counter;
+    canvas.installEventFilter(&counter);
+    QTest::qWait(150);
+    EXPECT_EQ(counter.paints, 0);
+}
+
+TEST_F(StepsInTheWindow, ARecordingOpensOnItsWholeRun)
+{
+    const QTemporaryDir folder;
+    const auto path = folder.filePath("run.lightcone").toStdString();
+    ASSERT_TRUE(trace::formats::saveLightcone(path, *run.trace(), EventId(run.events())));
+    run.open(session::openFile(path).value());
+    ASSERT_TRUE(waitUntil([&] { return run.events() > 0 && canvas.settled(); }));
+    ASSERT_TRUE(run.isRecorded());
+    EXPECT_GE(xOf(EventId(1)), canvas.scale().gutter);
+    EXPECT_LE(xOf(EventId(run.events())), canvas.width());
+}
+
+} // namespace
+} // namespace lightcone::timeline

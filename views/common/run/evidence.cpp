@@ -1,0 +1,73 @@
+#include "views/common/run/evidence.h"
+
+#include "engine/trace/capabilities.h"
+#include "engine/trace/guessed_causes.h"
+#include "engine/trace/logged.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+#include <QFileInfo>
+
+namespace lightcone::run {
+
+QString Evidence::guessedCause(const trace::Trace& trace, EventId id)
+{
+    if (!trace::isCauseGuessed(trace, id)) {
+        return {};
+    }
+    const auto& cause = trace[trace[id].cause];
+    return tr("Its cause is a guess: %1 from %2 is only the newest message that %3 had received.")
+        .arg(cause.payload ? q(std::string(cause.payload->name())) : QString(),
+             q(trace.about().nameOf(cause.peer)), q(trace.about().nameOf(cause.node)));
+}
+
+QString Evidence::place(const trace::Trace& trace, EventId id)
+{
+    const auto logged = trace::loggedOf(trace[id]);
+    if (!logged || logged->file.empty()) {
+        return {};
+    }
+    auto text = QFileInfo(q(logged->file)).fileName();
+    if (logged->line > 0) {
+        text = tr("%1, line %2").arg(text, Wording::count(logged->line));
+    }
+    if (logged->inferred) {
+        return tr("inferred from %1").arg(text);
+    }
+    if (logged->moved == Duration{} || !trace::capabilitiesOf(trace.about()).seesTimes) {
+        return text;
+    }
+    const auto by = Wording::time(std::chrono::abs(logged->moved));
+    return logged->moved > Duration{}
+        ? tr("%1, drawn %2 later than its time stamp").arg(text, by)
+        : tr("%1, drawn %2 earlier than its time stamp").arg(text, by);
+}
+
+QStringList Evidence::linesOf(const trace::Trace& trace, EventId id, EventId end)
+{
+    QStringList lines{guessedCause(trace, id), place(trace, id)};
+    if (end) {
+        lines << place(trace, end);
+    }
+    if (trace[id].kind == trace::Kind::Send && trace::isInferred(trace, id)) {
+        lines << tr("This arrow is inferred: the log does not state both of its ends.");
+    }
+    lines.removeAll(QString());
+    lines.removeDuplicates();
+    return lines;
+}
+
+QString Evidence::whyFixed(const trace::TracePtr& trace)
+{
+    if (trace && !trace::capabilitiesOf(trace->about()).seesRequests) {
+        return tr(
+            "Lightcone only reads the status of this cluster. It causes no fault and sends no "
+            "request.");
+    }
+    return trace && trace::capabilitiesOf(trace->about()).readsLines
+        ? tr("This run was read from files. Its nodes do not run here, so it cannot go on or be "
+             "changed.")
+        : QString();
+}
+
+} // namespace lightcone::run

@@ -1,0 +1,89 @@
+#include "views/common/run/glossary.h"
+
+#include "engine/modules/modules.h"
+
+#include <QLocale>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+#include <vector>
+
+namespace lightcone::run {
+
+namespace {
+
+using PhrasesPtr = std::shared_ptr<const language::Phrases>;
+
+struct Read
+{
+    QString folder;
+    std::map<std::pair<std::string, QString>, PhrasesPtr> phrases; ///< by protocol and language
+};
+
+Read& whatWasRead()
+{
+    static Read read;
+    return read;
+}
+
+/// A protocol's id can come from anybody's file, and must not lead out of the folder.
+bool isFolderName(const std::string& protocol)
+{
+    return std::ranges::all_of(protocol, [](char c) {
+        return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')
+            || c == '_' || c == '-';
+    });
+}
+
+} // namespace
+
+void Glossary::setFolder(const QString& folder)
+{
+    whatWasRead() = {folder, {}};
+}
+
+std::shared_ptr<const language::Phrases> Glossary::of(const std::string& protocol)
+{
+    auto& read = whatWasRead();
+    const auto language = QLocale().name();
+    if (read.folder.isEmpty() || language.startsWith(QStringLiteral("en"))) {
+        return nullptr;
+    }
+    const auto [place, isNew] = read.phrases.try_emplace({protocol, language});
+    if (isNew && isFolderName(protocol)) {
+        std::vector<Error> errors;
+        auto phrases =
+            language::phrasesOf(read.folder.toStdString(), protocol, language.toStdString(), errors,
+                                modules::lessonsOf(protocol));
+        for (const auto& error : errors) {
+            qWarning("%s", error.text().c_str());
+        }
+        place->second = phrases.empty()
+            ? nullptr
+            : std::make_shared<const language::Phrases>(std::move(phrases));
+    }
+    return place->second;
+}
+
+QString Glossary::text(const std::string& protocol, const std::string& text)
+{
+    const auto phrases = of(protocol);
+    return QString::fromStdString(phrases ? (*phrases)(text) : text);
+}
+
+QString Glossary::field(const std::string& protocol, const std::string& path)
+{
+    const auto phrases = of(protocol);
+    QStringList parts;
+    for (const auto& part : QString::fromStdString(path).split(QLatin1Char('.'))) {
+        const auto word = phrases ? phrases->find(part.toStdString()) : std::nullopt;
+        if (!word) {
+            return QString::fromStdString(path);
+        }
+        parts << QString::fromStdString(*word);
+    }
+    return parts.join(QStringLiteral(" · "));
+}
+
+} // namespace lightcone::run

@@ -1,0 +1,37 @@
+#include "views/common/run/lesson_search.h"
+
+#include <QHash>
+#include <QLocale>
+
+#include <algorithm>
+
+namespace lightcone::run {
+
+bool hasIdeographs(const QString& text)
+{
+    return std::ranges::any_of(text, [](QChar each) { return each.script() == QChar::Script_Han; });
+}
+
+int rankOf(const QString& typed, const Findable& lesson, const QString& path)
+{
+    static QHash<QStringList, std::vector<course::SearchTerm>> known;
+    const auto language = QLocale().name();
+    auto& terms = known[QStringList{language, lesson.file, path, lesson.title, lesson.summary}
+                        + lesson.topics];
+    if (terms.empty() && !typed.isEmpty()) {
+        course::Findable read{
+            {},
+            {lesson.title.toStdString(), lesson.englishTitle.toStdString()},
+            path.toStdString(),
+            lesson.summary.toStdString(),
+            course::narrationIn(lesson.file.toStdString(), language.toStdString()),
+            lesson.core};
+        for (const auto& topic : lesson.topics) {
+            read.topics.push_back(topic.toStdString());
+        }
+        terms = termsOf(read);
+    }
+    return course::rankOf(typed.toStdString(), terms);
+}
+
+} // namespace lightcone::run

@@ -1,0 +1,34 @@
+#pragma once
+
+#include "engine/lessons/search.h"
+
+#include <QString>
+#include <QStringList>
+
+namespace lightcone::run {
+
+/// What a search reads of a lesson.
+struct Findable
+{
+    QString title{};
+    QString englishTitle{};
+    QString summary{};
+    QStringList topics{};
+    bool core = false;
+    QString file{};
+
+    /// From any type that has these members.
+    static Findable of(const auto& lesson, const QString& file)
+    {
+        return {lesson.title,  lesson.englishTitle, lesson.summary,
+                lesson.topics, lesson.core,         file};
+    }
+};
+
+/// course::rankOf() for a lesson of the path with that title. It reads each file once.
+int rankOf(const QString& typed, const Findable& lesson, const QString& path);
+
+/// Whether the text has Chinese characters.
+bool hasIdeographs(const QString& text);
+
+} // namespace lightcone::run

@@ -1,0 +1,36 @@
+#include "views/common/run/local_time.h"
+
+#include "engine/render/timeline/guesses.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/logged.h"
+#include "engine/trace/time_of_day.h"
+#include "views/common/run/wording.h"
+
+#include <QDateTime>
+
+namespace lightcone::run {
+
+QString localTime(const trace::Trace& trace, Instant at)
+{
+    const auto time = trace::timeOfDay(trace::beginningOf(trace), at);
+    if (!time) {
+        return {};
+    }
+    return QDateTime::fromMSecsSinceEpoch(time->time_since_epoch() / std::chrono::milliseconds(1))
+        .toString(QStringLiteral("HH:mm:ss.zzz"));
+}
+
+QString timeIn(const trace::Trace& trace, Instant at)
+{
+    return trace::capabilitiesOf(trace.about()).seesTimes
+        ? Wording::at(at)
+        : Wording::tr("step %1").arg(Wording::count(picture::stepAt(at)));
+}
+
+QString bothTimes(const trace::Trace& trace, Instant at)
+{
+    const auto local = localTime(trace, at);
+    return local.isEmpty() ? timeIn(trace, at) : Wording::at(at) + QStringLiteral(" · ") + local;
+}
+
+} // namespace lightcone::run

@@ -1,0 +1,438 @@
+#include "views/common/run/run_view.h"
+
+#include "engine/trace/capabilities.h"
+#include "engine/trace/counterpart.h"
+#include "views/common/run/selection.h"
+#include "views/common/run/staged_run.h"
+#include "views/common/run/story_worker.h"
+
+#include <QThreadPool>
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace lightcone::run {
+namespace {
+
+// The times between two frames, in milliseconds. They grow while the run rests.
+constexpr int movingInterval = 16; ///< for steps and drags
+constexpr int hurryingInterval = 66; ///< no message can be followed at this pace
+constexpr int seldomInterval = 500;
+constexpr int hiddenInterval = 1000;
+
+/// Freeing a million events takes 100 ms, so another thread does it. Only for simulations: the
+/// processes and connections of other runs must end at once.
+template <class... Parts>
+void freeElsewhere(QObject& owner, session::Snapshot snapshot, Parts... parts)
+{
+    constexpr std::uint64_t longRun = 100'000;
+    const auto& branches = snapshot.branches;
+    if (std::ranges::any_of(branches, [](const auto& each) { return !each.can.repeat; })
+        || std::ranges::all_of(branches, [](const auto& each) { return each.events < longRun; })) {
+        return;
+    }
+    auto* pool = owner.findChild<QThreadPool*>();
+    const auto run = std::make_shared<std::tuple<session::Snapshot, Parts...>>(std::move(snapshot),
+                                                                               std::move(parts)...);
+    (pool != nullptr ? pool : new QThreadPool(&owner))->start([run] { *run = {}; });
+}
+
+} // namespace
+
+RunView::RunView(QObject* parent)
+    : QObject(parent)
+    , m_staged(std::make_shared<StagedRun>(*this))
+    , m_selection(std::make_shared<Selection>(*this))
+{
+    m_timer.setTimerType(Qt::PreciseTimer);
+    connect(&m_timer, &QTimer::timeout, this, &RunView::poll);
+    connect(&m_cursor, &theme::Cursor::changed, this, [this] {
+        m_staged->announce();
+        m_selection->followCursor();
+        lookAt(m_cursor.event());
+    });
+}
+
+RunView::~RunView()
+{
+    // Ends the session's callbacks, which post to this object, before its members are destroyed.
+    delete findChild<QThreadPool*>();
+    m_session.reset();
+}
+
+session::Abilities RunView::can() const
+{
+    return m_snapshot.branches.empty() ? session::Abilities{} : m_snapshot.branch().can;
+}
+
+bool RunView::takesActs() const
+{
+    return isOpen() && trace() && (can().grow || !session().whyNot("heal"));
+}
+
+void RunView::open(std::unique_ptr<session::Session> session)
+{
+    m_timer.stop();
+    auto oldSession = std::exchange(m_session, std::move(session));
+    auto oldSnapshot = std::move(m_snapshot);
+    auto oldDesk = std::move(m_desk);
+    auto oldStoryWorker = std::move(m_storyWorker);
+    auto oldShown = m_shown;
+    m_snapshot = m_session ? m_session->snapshot() : session::Snapshot{};
+    m_desk = m_session ? std::make_unique<session::LinearizabilityChecker>() : nullptr;
+    m_storyWorker = m_session ? std::make_shared<StoryWorker>() : nullptr;
+    m_limit.reset();
+    m_fetches.clear();
+    m_staged->m_showsEverything = false;
+    Shown next;
+    if (!m_snapshot.branches.empty()) {
+        const auto& branch = m_snapshot.branch();
+        next = {branch.story, branch.trace, branch.events, branch.now};
+    }
+    if (m_session) {
+        m_timer.start(movingInterval);
+    }
+    show(std::move(next), true);
+    // Only now the views have let go of the old run.
+    freeElsewhere(*this, std::move(oldSnapshot), std::move(oldSession), std::move(oldDesk),
+                  std::move(oldStoryWorker), std::move(oldShown));
+    emit changed();
+}
+
+void RunView::show(Shown next, bool anotherRun)
+{
+    if (m_desk) {
+        m_desk->look(next.trace, next.events);
+        next.linearizability = m_desk->newest();
+    }
+    m_shown = std::move(next);
+    m_selection->forget();
+    ++m_generation;
+    m_asking = false;
+    m_cursor.m_message = {};
+    if (anotherRun) {
+        m_cursor.m_event = {};
+        m_cursor.m_instant = {};
+        m_cursor.m_node = {};
+    }
+    keepCursorWithin();
+    m_shown.wanted = m_cursor.event();
+    // Followed logs get a new trace several times a second, and their states are cheap.
+    if (showsRealNodes() && trace() && trace::capabilitiesOf(trace()->about()).readsLines) {
+        m_shown.state = std::make_shared<const trace::ClusterState>(m_snapshot.branch().states->at(
+            m_cursor.followsEnd() ? EventId(events()) : m_shown.wanted));
+    }
+    const bool restaged = m_staged->update();
+    {
+        // A view may move the cursor now. The others hear of it when all have started over.
+        const QSignalBlocker later(m_cursor);
+        if (anotherRun) {
+            emit opened();
+        }
+        emit branchChanged();
+    }
+    if (restaged) {
+        emit stagingChanged();
+    }
+    emit linearizabilityChanged();
+    emit storyChanged();
+    emit selectionChanged();
+    emit m_cursor.changed();
+    emit stateChanged();
+    ask();
+}
+
+/// The cursor keeps its event's number if the trace has it. Otherwise it goes to the end.
+void RunView::keepCursorWithin()
+{
+    const auto event = m_cursor.m_event;
+    if (event.value > events()) {
+        m_cursor.m_event = EventId(events());
+        m_cursor.m_instant = now();
+        m_cursor.m_followsEnd = true;
+        return;
+    }
+    const auto from = event ? (*trace())[event].at : Instant{};
+    const auto to = event.value < events() ? (*trace())[EventId(event.value + 1)].at : now();
+    if (m_cursor.m_instant < from || m_cursor.m_instant > to) {
+        m_cursor.m_instant = from;
+    }
+}
+
+void RunView::soon()
+{
+    m_timer.setInterval(movingInterval);
+    QMetaObject::invokeMethod(this, &RunView::poll, Qt::QueuedConnection);
+}
+
+bool RunView::addBranch(const std::string& scenario, const QString& name)
+{
+    const bool added = m_session && m_session->addBranch(scenario, name.toStdString());
+    poll();
+    return added;
+}
+
+void RunView::setSeldom(bool seldom)
+{
+    if (std::exchange(m_seldom, seldom) != seldom) {
+        soon();
+    }
+}
+
+void RunView::setHidden(bool hidden)
+{
+    if (std::exchange(m_hidden, hidden) != hidden) {
+        soon();
+    }
+}
+
+int RunView::frameInterval() const
+{
+    if (m_seldom || m_hidden) {
+        return m_hidden ? hiddenInterval : seldomInterval;
+    }
+    const auto& pace = m_snapshot.pace;
+    if (!m_snapshot.running || pace.kind != session::Pace::Kind::Scaled) {
+        return movingInterval;
+    }
+    const bool followsMessages = m_snapshot.status.kind == session::Status::Kind::Running;
+    return followsMessages || pace.factor < 1 ? playingInterval : hurryingInterval;
+}
+
+void RunView::poll()
+{
+    if (!m_session) {
+        return;
+    }
+    ask();
+    m_session->setFrameInterval(std::chrono::milliseconds(frameInterval()));
+    auto snapshot = m_session->snapshot();
+    if (snapshot.revision == m_snapshot.revision && !m_snapshot.branches.empty()) {
+        judge();
+        const bool rests = !m_snapshot.running && !m_asking && m_fetches.empty() && judged();
+        m_timer.setInterval(std::max(
+            rests ? std::min(m_timer.interval() * 5 / 4, seldomInterval) : 0, frameInterval()));
+        return;
+    }
+    m_snapshot = std::move(snapshot);
+    m_timer.setInterval(frameInterval());
+    if (m_snapshot.branches.empty()) {
+        emit changed();
+        return;
+    }
+    take();
+}
+
+/// Shows the current branch's newest part, as far as it may be seen.
+void RunView::take()
+{
+    const auto& branch = m_snapshot.branch();
+    if (branch.trace != m_shown.trace) {
+        m_limit.reset();
+    }
+    const auto events = m_limit ? std::min(branch.events, m_limit->first.value) : branch.events;
+    const auto now = m_limit ? std::min(branch.now, m_limit->second) : branch.now;
+    if (branch.trace != trace() || events < m_shown.events) {
+        Shown next{branch.story, branch.trace, events, now};
+        if (branch.trace == trace() && state() && state()->event.value <= events) {
+            next.state = state();
+        }
+        // Another scenario has other nodes and texts. Real nodes can get more members, and their
+        // polls have other states than their steps.
+        const auto isPolled = [](const trace::TracePtr& each) {
+            return each && !trace::capabilitiesOf(each->about()).seesRequests;
+        };
+        const bool sameStory =
+            branch.story == m_shown.story && isPolled(branch.trace) == isPolled(trace());
+        const bool otherMembers = trace() && branch.trace
+            && branch.trace->about().members.size() != trace()->about().members.size();
+        auto looksAt = m_cursor.followsEnd() ? EventId() : m_cursor.event();
+        // Late inputs give the events of a live run other numbers.
+        const bool isRebuilt = sameStory && trace() && branch.trace && branch.trace != trace()
+            && !branch.can.fork
+            && trace::capabilitiesOf(branch.trace->about()).seesStart
+                == trace::capabilitiesOf(trace()->about()).seesStart;
+        if (isRebuilt) {
+            looksAt = trace::counterpartOf(*trace(), looksAt, *branch.trace);
+        }
+        show(std::move(next), !sameStory || otherMembers);
+        if (sameStory && (otherMembers || isRebuilt) && looksAt && looksAt.value <= events) {
+            m_cursor.setEvent(looksAt, (*trace())[looksAt].at);
+        }
+    } else {
+        m_shown.now = now;
+        if (const auto before = std::exchange(m_shown.events, events); events > before) {
+            emit grew(before + 1, events);
+        }
+    }
+    judge();
+    emit changed();
+}
+
+void RunView::hideAfter(EventId event, Instant instant)
+{
+    if (m_snapshot.branches.empty()) {
+        return;
+    }
+    m_limit.emplace(event, instant);
+    take();
+}
+
+void RunView::hideNothing()
+{
+    if (m_limit) {
+        m_limit.reset();
+        take();
+    }
+}
+
+void RunView::judge()
+{
+    if (!m_desk) {
+        return;
+    }
+    m_desk->look(m_shown.trace, m_shown.events);
+    auto newest = m_desk->newest();
+    if (newest != m_shown.linearizability) {
+        m_shown.linearizability = std::move(newest);
+        emit linearizabilityChanged();
+    }
+    if (!m_shown.trace || m_snapshot.branches.empty()
+        || m_snapshot.branch().trace != m_shown.trace) {
+        return;
+    }
+    auto branch = m_snapshot.branch();
+    branch.events = m_shown.events;
+    branch.now = m_shown.now;
+    m_storyWorker->look(branch);
+    if (auto [story, outline] = m_storyWorker->newest(); story != m_shown.happened) {
+        m_shown.happened = std::move(story);
+        m_shown.outline = std::move(outline);
+        emit storyChanged();
+    }
+    m_selection->take();
+}
+
+bool RunView::judged() const
+{
+    if (!m_desk) {
+        return true;
+    }
+    const bool isTold = !m_shown.trace
+        || (m_storyWorker->settled() && m_shown.happened
+            && m_shown.happened == m_storyWorker->newest().story);
+    return isTold && m_desk->settled() && m_shown.linearizability == m_desk->newest();
+}
+
+void RunView::lookAt(EventId event)
+{
+    event = std::min(event, EventId(m_shown.events));
+    if (event == m_shown.wanted && (m_shown.haveState || m_asking)) {
+        return;
+    }
+    m_shown.wanted = event;
+    m_shown.haveState = false;
+    ask();
+}
+
+void RunView::compareWith(EventId event)
+{
+    if (event == m_shown.wantedBefore && (m_shown.haveBefore || m_asking)) {
+        return;
+    }
+    m_shown.wantedBefore = event;
+    m_shown.haveBefore = false;
+    m_shown.before.reset();
+    ask();
+}
+
+// Asks for one state at a time, because the session drops an older request for a newer one.
+void RunView::ask()
+{
+    const bool mine = !m_shown.haveState || !m_shown.haveBefore;
+    if (!m_session || m_asking || m_snapshot.branches.empty() || (!mine && m_fetches.empty())) {
+        return;
+    }
+    m_asking = true;
+    const auto event = !mine ? m_fetches.front().event
+        : m_shown.haveState  ? m_shown.wantedBefore
+                             : m_shown.wanted;
+    const auto branch = mine ? m_snapshot.current : m_fetches.front().branch;
+    const auto generation = m_generation;
+    const bool compares = mine && m_shown.haveState;
+    m_session->stateAt(
+        branch, event, [this, mine, compares, event, generation](session::StatePtr state) {
+            QMetaObject::invokeMethod(
+                this,
+                [this, mine, compares, event, generation, state = std::move(state)] {
+                    if (!m_snapshot.running && generation == m_generation) {
+                        poll(); // after an undo, the answer may be about another trace already
+                    }
+                    if (generation == m_generation) {
+                        // A state for comparison is older, and must not stand in for a new state().
+                        answered(mine, event, compares && !m_shown.haveState ? nullptr : state);
+                    }
+                },
+                Qt::QueuedConnection);
+        });
+}
+
+void RunView::fetch(session::BranchId branch, EventId event,
+                    std::function<void(const session::StatePtr&)> done)
+{
+    m_fetches.push_back({branch, event, std::move(done)});
+    ask();
+}
+
+void RunView::answered(bool mine, EventId event, const session::StatePtr& state)
+{
+    m_asking = false;
+    if (!state) {
+        return; // a newer request replaced it; the next tick asks again
+    }
+    if (!mine) {
+        const auto fetch = std::move(m_fetches.front());
+        m_fetches.pop_front();
+        fetch.done(state);
+    } else if (!m_shown.haveState) {
+        // While the user drags the cursor, outdated states are shown too.
+        m_shown.haveState = event == m_shown.wanted;
+        m_shown.state = state;
+        emit stateChanged();
+    } else if (event == m_shown.wantedBefore) {
+        m_shown.haveBefore = true;
+        m_shown.before = state;
+        emit beforeChanged();
+    }
+    ask();
+}
+
+std::optional<std::string> RunView::whyNot(const std::string& line, EventId at) const
+{
+    if (!m_session) {
+        return std::nullopt;
+    }
+    // The session judges a line by the nodes' newest state.
+    return m_session->whyNot(at.value < m_shown.events ? "heal" : line);
+}
+
+void RunView::act(const std::string& line, EventId at)
+{
+    if (!m_session) {
+        return;
+    }
+    if (const auto done = m_session->act(line, at); !done) {
+        emit failed(QString::fromStdString(done.error().message));
+    } else {
+        emit acted();
+    }
+    soon();
+}
+
+void RunView::act(const std::string& line)
+{
+    act(line, EventId(m_shown.events));
+}
+
+} // namespace lightcone::run

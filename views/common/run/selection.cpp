@@ -1,0 +1,383 @@
+#include "views/common/run/selection.h"
+
+#include "engine/explain/episodes/focus.h"
+#include "views/common/run/run_view.h"
+#include "views/common/run/story_worker.h"
+
+#include <algorithm>
+#include <set>
+
+namespace lightcone::run {
+namespace {
+
+std::vector<EventId> stopsOfEpisode(const episodes::Episode& episode, const picture::Strand& strand,
+                                    const trace::Trace& trace)
+{
+    std::set stops{focusOf(episode, trace).event};
+    if (episode.is(episodes::Type::Request) && !episode.dropped) {
+        stops.insert(episode.event); // it precedes the request's first message
+    }
+    for (const auto& row : strand.rows) {
+        if (row.kind != picture::Strand::Row::Kind::Wait) {
+            stops.insert({row.event, row.end});
+        }
+    }
+    stops.erase(EventId{});
+    return {stops.begin(), stops.end()};
+}
+
+/// Halfway from the incident's last fault to the recovery that follows it.
+Instant instantUnderFaults(const incidents::Incident& incident)
+{
+    TimeRange span{incident.begins, incident.range.to};
+    for (const auto& line : incident.lines) {
+        if (line.episode.kind == episodes::Kind::Fault) {
+            span = {line.at, incident.range.to};
+        } else if (line.episode.kind == episodes::Kind::Recovery) {
+            span.to = std::min(span.to, line.at);
+        }
+    }
+    return span.from + (span.to - span.from) / 2;
+}
+
+/// A request can take effect after its client has given up.
+bool mayHaveGoneOn(const episodes::RequestStory& story, const RunView& run)
+{
+    const auto read = story.strand.last;
+    return story.sequel && read.value < run.events()
+        && (!run.snapshot().running || run.now() - run.timeOf(read) > std::chrono::seconds(1));
+}
+
+} // namespace
+
+Selection::Selection(RunView& run)
+    : m_run(run)
+{
+}
+
+std::vector<Selection::Level> Selection::path() const
+{
+    std::vector<Level> levels;
+    if (!m_run.trace()) {
+        return levels;
+    }
+    if (range()) {
+        levels.push_back(m_range ? Level::Range : Level::Incident);
+    }
+    if (m_request || m_episode) {
+        levels.push_back(m_request ? Level::Request : Level::Episode);
+    }
+    if (const auto& cursor = m_run.cursor(); !cursor.followsEnd() && cursor.event() != anchor()) {
+        levels.push_back(Level::Step);
+    }
+    return levels;
+}
+
+EventId Selection::anchor() const
+{
+    return m_request || m_episode ? m_figureAnchor
+        : range()                 ? m_rangeAnchor
+                                  : EventId(m_run.events());
+}
+
+const incidents::Incident* Selection::incident() const
+{
+    if (m_incident && m_run.outline()) {
+        for (const auto& entry : m_run.outline()->entries) {
+            const auto* each = std::get_if<incidents::Incident>(&entry);
+            if (each != nullptr && each->event == m_incident) {
+                return each;
+            }
+        }
+    }
+    return nullptr;
+}
+
+std::optional<TimeRange> Selection::range() const
+{
+    const auto* selected = incident();
+    return selected != nullptr ? TimeRange{selected->range.from, selected->range.to} : m_range;
+}
+
+std::optional<TimeRange> Selection::innerRange() const
+{
+    if (m_request) {
+        const auto& request = m_request->request;
+        return TimeRange{m_run.timeOf(request.first),
+                         request.isOpen() ? m_run.now() : m_run.timeOf(request.end)};
+    }
+    if (m_episode) {
+        return TimeRange{m_episode->from, m_episode->open ? m_run.now() : m_episode->to};
+    }
+    return range();
+}
+
+void Selection::selectRange(Instant from, Instant to)
+{
+    if (!m_run.trace()) {
+        return;
+    }
+    forget();
+    const TimeRange clamped{std::clamp(std::min(from, to), Instant{}, m_run.now()),
+                            std::clamp(std::max(from, to), Instant{}, m_run.now())};
+    if (clamped.from < clamped.to) {
+        const auto middle = clamped.from + (clamped.to - clamped.from) / 2;
+        m_range = clamped;
+        m_rangeAnchor = std::min(trace::eventAt(*m_run.trace(), middle), EventId(m_run.events()));
+        m_run.cursor().setEvent(m_rangeAnchor, middle);
+        m_run.cursor().setNode({});
+    }
+    emit m_run.selectionChanged();
+}
+
+void Selection::selectIncident(EventId id)
+{
+    forget();
+    m_incident = id;
+    if (const auto* selected = incident()) {
+        const auto worst = trace::eventAt(*m_run.trace(), instantUnderFaults(*selected));
+        m_announcedRange = range();
+        m_rangeAnchor = std::min(worst, EventId(m_run.events()));
+        m_run.cursor().setEvent(m_rangeAnchor, m_run.timeOf(m_rangeAnchor));
+        m_run.cursor().setNode({});
+    }
+    emit m_run.selectionChanged();
+}
+
+void Selection::leave()
+{
+    if (const auto depth = path().size(); depth > 0) {
+        truncate(depth - 1);
+    }
+}
+
+void Selection::truncate(std::size_t depth)
+{
+    if (depth >= path().size()) {
+        return;
+    }
+    auto& cursor = m_run.cursor();
+    if (depth == 0) {
+        forget();
+        cursor.setMessage({});
+        cursor.setInstant(EventId(m_run.events()), m_run.now());
+        cursor.setFollowsEnd(true);
+    } else {
+        if (depth == 1 && range()) {
+            forgetFigure();
+        }
+        cursor.setEvent(anchor(), m_run.timeOf(anchor()));
+    }
+    cursor.setNode(m_request ? m_request->request.id.client : NodeId{});
+    m_isAlone = m_figure && m_figure->hasMessages() && holdsCursor();
+    emit m_run.selectionChanged();
+}
+
+void Selection::pick(const episodes::RequestPick& wanted)
+{
+    if (m_run.trace()) {
+        m_restored.reset();
+        m_restoredStep = {};
+        m_run.judge();
+        m_isPicking = true;
+        m_run.m_storyWorker->ask(wanted);
+        m_run.soon();
+    }
+}
+
+void Selection::selectEpisode(const episodes::Episode& episode, EventId step)
+{
+    forgetFigure();
+    m_episode = episode;
+    m_figureAnchor = step;
+    m_run.cursor().setEvent(step, m_run.timeOf(step));
+    retell();
+    m_isPicking = true;
+    emit m_run.selectionChanged();
+}
+
+void Selection::selectStep(EventId event)
+{
+    if (m_run.has(event)) {
+        m_run.cursor().setNode(m_request ? (*m_run.trace())[event].node : NodeId{});
+        m_run.cursor().setEvent(event, m_run.timeOf(event));
+    }
+}
+
+void Selection::retell()
+{
+    if (m_isPicking || (!m_request && !m_episode)) {
+        return;
+    }
+    m_isOutdated = false;
+    m_run.m_storyWorker->ask(m_episode ? StoryWorker::Topic(*m_episode)
+                                       : episodes::RequestPick{m_request->request.begin});
+    m_run.soon();
+}
+
+void Selection::clear()
+{
+    forget();
+    emit m_run.selectionChanged();
+}
+
+void Selection::forget()
+{
+    m_range.reset();
+    m_incident = {};
+    forgetFigure();
+}
+
+void Selection::forgetFigure()
+{
+    m_restored.reset();
+    m_request.reset();
+    m_episode.reset();
+    m_figure.reset();
+    m_stops.clear();
+    m_isAlone = m_isPicking = m_isOutdated = false;
+    if (m_run.m_storyWorker) {
+        m_run.m_storyWorker->ask(std::nullopt);
+    }
+}
+
+/// Its figure stands still while the run plays, so that people can read it.
+void Selection::followEpisode()
+{
+    for (const auto& each : m_run.story()->episodes) {
+        if (each.event == m_episode->event && each.kind == m_episode->kind
+            && each.name() == m_episode->name()) {
+            m_isOutdated = std::exchange(*m_episode, each) != each || m_isOutdated;
+            break;
+        }
+    }
+    if (m_isOutdated && !m_run.snapshot().running) {
+        retell();
+    }
+}
+
+void Selection::followIncident()
+{
+    if (m_incident && std::exchange(m_announcedRange, range()) != range()) {
+        emit m_run.selectionChanged();
+    }
+}
+
+void Selection::take()
+{
+    if (m_restored && m_run.story() && m_run.story()->last.value == m_run.events()) {
+        finishRestoring();
+    }
+    followIncident();
+    if (m_episode && m_run.story()) {
+        followEpisode();
+    }
+    const auto told = m_run.m_storyWorker->answer();
+    if (!told) {
+        return;
+    }
+    if (told->figure == m_figure && !m_isPicking) {
+        if (m_request && mayHaveGoneOn(*m_request, m_run)) {
+            retell();
+        }
+        return;
+    }
+    if (!told->figure) {
+        forgetFigure();
+        emit m_run.selectionChanged();
+        return;
+    }
+    m_request = told->request;
+    m_figure = told->figure;
+    m_stops =
+        m_request ? m_request->stops : stopsOfEpisode(*m_episode, m_figure->strand, *m_run.trace());
+    const bool isNew = std::exchange(m_isPicking, false);
+    if (!m_request) {
+        m_isAlone = m_figure->hasMessages() && (isNew || m_isAlone) && holdsCursor();
+    } else if (isNew) {
+        m_episode.reset();
+        if (const auto outer = range(), inner = innerRange();
+            outer && (inner->to < outer->from || inner->from > outer->to)) {
+            m_range.reset();
+            m_incident = {};
+        }
+        // The requests around it say more if it has no messages, or if it contradicts them.
+        const auto& judged = m_run.linearizability();
+        m_isAlone = !m_request->shown.nodes.empty()
+            && !(judged && judged->places
+                 && judged->places->impossibleAt(m_request->request.begin) != nullptr);
+        goToItsEnd();
+        m_run.cursor().setNode(told->request->request.id.client);
+        selectStep(std::exchange(m_restoredStep, {}));
+    }
+    emit m_run.selectionChanged();
+    if (isNew && told->request) {
+        emit m_run.requestPicked();
+    }
+}
+
+void Selection::goToItsEnd()
+{
+    if (!m_request) {
+        return m_run.cursor().setEvent(m_stops.back(), m_run.timeOf(m_stops.back()));
+    }
+    const auto end = m_request->request.isOpen() ? EventId(m_run.events()) : m_request->request.end;
+    m_figureAnchor = end;
+    if (!m_request->request.isOpen() || !m_run.cursor().followsEnd()) {
+        m_run.cursor().setEvent(end, m_run.timeOf(end));
+    }
+}
+
+bool Selection::holdsCursor() const
+{
+    const auto event = m_run.cursor().event();
+    if (!m_request) {
+        return !m_stops.empty() && event >= m_stops.front() && event <= m_stops.back();
+    }
+    const auto& request = m_request->request;
+    return event >= request.first && (request.isOpen() || event <= request.end);
+}
+
+void Selection::followCursor()
+{
+    if ((m_range || m_incident) && m_run.cursor().followsEnd()) {
+        m_range.reset();
+        m_incident = {};
+        emit m_run.selectionChanged();
+    }
+    if (m_isAlone && (!holdsCursor() || m_run.cursor().cone())) {
+        showAlone(false);
+    }
+}
+
+void Selection::showAlone(bool alone)
+{
+    if (m_stops.empty() || m_isAlone == alone) {
+        return;
+    }
+    if (alone) {
+        m_run.cursor().setCone(false);
+        if (!holdsCursor()) {
+            goToItsEnd();
+        }
+    }
+    m_isAlone = alone && m_figure;
+    emit m_run.selectionChanged();
+}
+
+EventId Selection::step(bool forward) const
+{
+    if (!m_isAlone) {
+        return {};
+    }
+    // Steps lead out of an episode at its ends.
+    const auto event = m_run.cursor().event();
+    if (!forward) {
+        const auto next = std::ranges::lower_bound(m_stops, event);
+        return next != m_stops.begin() ? *std::prev(next) : m_request ? event : EventId{};
+    }
+    const auto next = std::ranges::upper_bound(m_stops, event);
+    return next != m_stops.end() ? *next : m_request ? m_request->request.end : EventId{};
+}
+
+} // namespace lightcone::run

@@ -1,0 +1,78 @@
+#include "views/common/run/staged_run.h"
+
+#include "views/common/run/run_view.h"
+
+#include <utility>
+
+namespace lightcone::run {
+
+StagedRun::StagedRun(RunView& run)
+    : m_run(run)
+{
+}
+
+void StagedRun::setTranslate(scenario::StageDirector::Translate translate)
+{
+    m_translate = std::move(translate);
+    m_trace.reset();
+    announce();
+}
+
+void StagedRun::setTelling(bool telling, bool finished)
+{
+    m_telling = telling;
+    m_finished = finished;
+    announce();
+}
+
+void StagedRun::showEverything(bool everything)
+{
+    m_showsEverything = everything;
+    announce();
+}
+
+std::vector<picture::Gauge> StagedRun::gauges()
+{
+    const auto& state = m_run.state();
+    if (!m_run.staging() || !state) {
+        return {};
+    }
+    const auto& cursor = m_run.cursor();
+    return m_director->gaugesAt(*state,
+                                state->event == cursor.event() ? cursor.instant() : state->now);
+}
+
+bool StagedRun::update()
+{
+    const auto trace = m_telling ? m_run.trace() : nullptr;
+    const bool sameTrace = std::exchange(m_trace, trace) == trace;
+    if (!trace) {
+        m_director.reset();
+    } else if (!sameTrace) {
+        m_director.emplace(trace, m_translate);
+    }
+    const bool hasStage = m_director && !m_director->empty();
+    picture::StagingPtr staging;
+    if (hasStage && !m_showsEverything) {
+        m_director->setFinished(m_finished);
+        staging = m_director->stagingAt(m_run.cursor().event());
+    }
+    if (staging == m_run.m_staging && hasStage == m_hasStage) {
+        return false;
+    }
+    if (sameTrace && beforeChange) {
+        beforeChange();
+    }
+    m_hasStage = hasStage;
+    m_run.m_staging = std::move(staging);
+    return true;
+}
+
+void StagedRun::announce()
+{
+    if (update()) {
+        emit m_run.stagingChanged();
+    }
+}
+
+} // namespace lightcone::run

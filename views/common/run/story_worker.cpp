@@ -1,0 +1,87 @@
+#include "views/common/run/story_worker.h"
+
+#include "views/common/run/wording.h"
+
+namespace lightcone::run {
+
+StoryWorker::StoryWorker()
+    : m_worker([this](const Order& order) { return work(order); })
+{
+}
+
+void StoryWorker::look(const session::Branch& branch)
+{
+    if (branch.trace
+        && (branch.trace != m_asked.branch.trace || branch.events != m_asked.branch.events
+            || branch.now != m_asked.branch.now)) {
+        m_asked.branch = branch;
+        m_worker.order(m_asked);
+    }
+}
+
+void StoryWorker::ask(std::optional<Topic> topic)
+{
+    m_asked.question.reset();
+    if (topic && m_asked.branch.trace) {
+        m_asked.question =
+            std::make_shared<Question>(Question{std::move(*topic), m_asked.branch.events});
+        Wording::translate(m_asked.question->words, m_asked.branch.trace->about().card.id);
+        m_worker.order(m_asked);
+    }
+}
+
+std::optional<StoryWorker::Answer> StoryWorker::answer() const
+{
+    const std::scoped_lock lock(m_mutex);
+    return m_asked.question ? m_asked.question->answer : std::nullopt;
+}
+
+void StoryWorker::tell(Question& question, const trace::Trace& trace, Instant now)
+{
+    const auto known = question.answer ? question.answer->request : nullptr;
+    if (question.answer && !(known && known->request.isOpen())) {
+        return;
+    }
+    Answer told;
+    if (const auto* pick = std::get_if<episodes::RequestPick>(&question.topic)) {
+        told.request =
+            m_reader.requestStory(known ? episodes::RequestPick{known->request.begin} : *pick);
+        if (told.request) {
+            told.figure = std::make_shared<episodes::Figure>(
+                episodes::figureOf(*told.request, trace, question.words));
+        }
+    } else {
+        told.figure = std::make_shared<episodes::Figure>(
+            episodes::figureOf(std::get<episodes::Episode>(question.topic), m_reader.finder(),
+                               trace, now, question.words));
+    }
+    const std::scoped_lock lock(m_mutex);
+    question.answer = std::move(told);
+}
+
+bool StoryWorker::work(const Order& order)
+{
+    const auto& branch = order.branch;
+    const bool isDone = m_reader.read(branch);
+    auto story = std::make_shared<const episodes::Story>(m_reader.story());
+    if (order.question && story->last.value >= order.question->events) {
+        tell(*order.question, *branch.trace, story->now);
+    }
+    auto outline =
+        std::make_shared<const incidents::Outline>(incidents::outlineOf(m_reader.finder(), *story));
+    const std::scoped_lock lock(m_mutex);
+    m_trace = branch.trace;
+    m_told = {std::move(story), std::move(outline)};
+    return !isDone;
+}
+
+StoryWorker::Told StoryWorker::newest() const
+{
+    const std::scoped_lock lock(m_mutex);
+    return m_told.story && m_trace == m_asked.branch.trace
+            && m_told.story->last.value <= m_asked.branch.events
+        ? m_told
+        : Told{};
+}
+
+} // namespace lightcone::run

@@ -1,0 +1,72 @@
+#pragma once
+
+#include "engine/explain/episodes/figure/figure.h"
+#include "engine/explain/episodes/story_reader.h"
+#include "engine/explain/incidents/incident.h"
+#include "views/common/run/worker.h"
+
+#include <memory>
+#include <mutex>
+#include <variant>
+
+namespace lightcone::run {
+
+/// Finds the episodes of the branch that is shown, and the figure of what is selected, on a thread
+/// of its own.
+class StoryWorker
+{
+public:
+    StoryWorker();
+
+    /// The branch has the events and the time that are shown.
+    void look(const session::Branch& branch);
+
+    struct Told
+    {
+        std::shared_ptr<const episodes::Story> story{};
+        std::shared_ptr<const incidents::Outline> outline{};
+    };
+
+    /// The newest of the last look()'s trace; nullptr if there is none yet.
+    [[nodiscard]] Told newest() const;
+    [[nodiscard]] bool settled() const { return m_worker.idle(); }
+
+    using Topic = std::variant<episodes::RequestPick, episodes::Episode>;
+    struct Answer
+    {
+        std::shared_ptr<const episodes::RequestStory> request{};
+        std::shared_ptr<const episodes::Figure> figure{}; ///< nullptr: no request fits
+    };
+
+    /// Asks about the last look()'s branch, in the window's language; nothing: ends the question.
+    void ask(std::optional<Topic> topic);
+
+    /// Nothing while it is being found. A request is told anew until it ends.
+    [[nodiscard]] std::optional<Answer> answer() const;
+
+private:
+    struct Question
+    {
+        Topic topic;
+        std::uint64_t events = 0; ///< that must be read first
+        picture::Words words{};
+        std::optional<Answer> answer{}; ///< guarded by m_mutex
+    };
+    struct Order
+    {
+        session::Branch branch{};
+        std::shared_ptr<Question> question{};
+    };
+
+    bool work(const Order& order);
+    void tell(Question& question, const trace::Trace& trace, Instant now);
+
+    Order m_asked; ///< for the window's thread
+    session::StoryReader m_reader; ///< for the worker's thread
+    mutable std::mutex m_mutex; ///< guards the next two members
+    trace::TracePtr m_trace;
+    Told m_told;
+    Worker<Order> m_worker; ///< last, because it uses the members above
+};
+
+} // namespace lightcone::run

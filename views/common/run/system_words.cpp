@@ -1,0 +1,37 @@
+#include "views/common/run/system_words.h"
+
+#include "engine/modules/modules.h"
+#include "engine/real/systems/module.h"
+#include "engine/trace/capabilities.h"
+
+#include <algorithm>
+
+namespace lightcone::run {
+
+QString SystemWords::cut(bool loses)
+{
+    return loses ? tr("A cut loses messages: they never arrive.")
+                 : tr("A cut holds bytes back: they arrive when it heals, unless a node has closed "
+                      "the connection.");
+}
+
+QString SystemWords::cut(const trace::About& about)
+{
+    if (!trace::capabilitiesOf(about).proxiesLinks || !modules::load<systems::Module>()) {
+        return {};
+    }
+    static const auto offers = modules::loaded<systems::Module>().offeredSystems();
+    const auto offer = std::ranges::find_if(
+        offers, [&](const session::SystemOffer& each) { return each.card->id == about.card.id; });
+    return offer != offers.end() ? cut(offer->cutsLose) : QString();
+}
+
+std::optional<Duration> SystemWords::ageOf(const trace::NodeState& node)
+{
+    const auto* age = node.state.exists() ? node.state.find("age") : nullptr;
+    return age != nullptr && age->kind() == describe::ShapeKind::Duration
+        ? std::optional(age->asDuration())
+        : std::nullopt;
+}
+
+} // namespace lightcone::run

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "engine/render/timeline/timeline.h"
+#include "views/common/run/run_view.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lightcone::run {
+
+/// The scale on which the overview and the strip show the whole run.
+inline picture::Scale wholeRunScale(const RunView& run, picture::Scale scale)
+{
+    const auto end = std::max(run.now(), Instant(std::chrono::milliseconds(1)));
+    auto length = static_cast<double>(end.time_since_epoch().count());
+    // A growing run gets its room in steps, so that the picture stands still between them.
+    if (!run.isRecorded()) {
+        constexpr double step = 1.15;
+        length = std::max(length, run.showsRealNodes() ? 10e9 : 0.0);
+        length = std::pow(step, std::ceil(std::log(length) / std::log(step)));
+    }
+    scale.first = {};
+    scale.nanosecondsPerPixel = length / std::max(1.0, scale.plotWidth() - 8);
+    return scale;
+}
+
+} // namespace lightcone::run

@@ -1,0 +1,388 @@
+#include "views/common/run/transport.h"
+
+#include "engine/scenario/pacing/pacing.h"
+#include "views/common/run/evidence.h"
+#include "views/common/run/selection.h"
+#include "views/common/run/wording.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+namespace lightcone::window {
+
+using session::Pace;
+
+namespace {
+
+struct Step
+{
+    double factor;
+    const char* text;
+};
+
+constexpr std::array steps{Step{0.001, "1/1000"},
+                           Step{0.002, "1/500"},
+                           Step{0.005, "1/200"},
+                           Step{0.01, "1/100"},
+                           Step{session::lessonPace.factor, ""},
+                           Step{0.02, "1/50"},
+                           Step{0.05, "1/20"},
+                           Step{0.1, "1/10"},
+                           Step{0.2, "1/5"},
+                           Step{0.5, "1/2"},
+                           Step{1.0, "1"},
+                           Step{2.0, "2"},
+                           Step{5.0, "5"},
+                           Step{10.0, "10"}};
+static_assert(steps.size() + 1 == Transport::paceCount);
+static_assert(steps[Transport::defaultPace].factor == session::lessonPace.factor);
+static_assert(steps[Transport::realPace].factor == 1);
+
+} // namespace
+
+Transport::Transport(theme::Cursor& cursor, run::RunView& run, QObject* parent)
+    : QObject(parent)
+    , m_cursor(cursor)
+    , m_run(run)
+{
+    m_replay.setTimerType(Qt::PreciseTimer);
+    connect(&m_replay, &QTimer::timeout, this, &Transport::tick);
+    connect(&run, &run::RunView::opened, this, [this] {
+        m_replay.stop();
+        m_byHand = false;
+        m_acted = false;
+        m_pace = chosenPace();
+        m_isProposed = false;
+        m_cursor.setFollowsEnd(true);
+        follow();
+        emit changed();
+    });
+    connect(&run, &run::RunView::branchChanged, this, [this] {
+        m_replay.stop();
+        if (m_acted) {
+            m_acted = false;
+            m_cursor.setFollowsEnd(true);
+        }
+        follow();
+    });
+    // After an act, the user wants to see its result at the end of the run.
+    connect(&run, &run::RunView::acted, this, [this] { m_acted = true; });
+    connect(&run, &run::RunView::grew, this, [this] {
+        if (std::exchange(m_isStepping, false) && !m_steps->empty()) {
+            m_steps->rbegin()->second = EventId(m_run.events());
+        }
+        if (m_acted) {
+            m_acted = false;
+            m_replay.stop();
+            m_cursor.setFollowsEnd(true);
+        }
+    });
+    connect(&run, &run::RunView::changed, this, [this] {
+        follow();
+        emit changed();
+    });
+}
+
+Pace Transport::paceAt(int place)
+{
+    if (place >= paceCount - 1) {
+        return {Pace::Kind::Unbounded, 1.0};
+    }
+    const auto index = static_cast<std::size_t>(std::max(place, 0));
+    return {Pace::Kind::Scaled, steps[index].factor};
+}
+
+QString Transport::paceText(int place)
+{
+    if (place >= paceCount - 1) {
+        return tr("as fast as possible");
+    }
+    const auto index = static_cast<std::size_t>(std::max(place, 0));
+    return place == defaultPace ? tr("as in lessons")
+                                : tr("×%1 speed").arg(QString::fromLatin1(steps[index].text));
+}
+
+Instant Transport::replayed(int place, const std::vector<trace::TracePtr>& traces, Instant now,
+                            Instant end, Duration wall)
+{
+    const auto pace = paceAt(place);
+    if (pace == session::lessonPace) {
+        return lesson::replayedUntil(traces, now, end, wall);
+    }
+    const auto step = Duration(std::llround(static_cast<double>(wall.count()) * pace.factor));
+    return pace.kind == Pace::Kind::Unbounded ? end : std::min(now + step, end);
+}
+
+Pace Transport::wanted() const
+{
+    return m_byHand ? Pace{Pace::Kind::ByHand, 1.0} : paceAt(m_pace);
+}
+
+void Transport::setPace(int place)
+{
+    changePace(std::clamp(place, 0, paceCount - 1), false);
+}
+
+void Transport::proposePace(int place)
+{
+    if (chosenPace() == defaultPace) {
+        changePace(place, true);
+    }
+}
+
+void Transport::changePace(int place, bool isProposed)
+{
+    if (place == m_pace) {
+        return;
+    }
+    m_isProposed = isProposed;
+    m_pace = place;
+    if (m_run.isOpen() && m_run.snapshot().running && !m_byHand) {
+        m_run.session().play(wanted());
+        m_run.soon();
+    }
+    emit changed();
+}
+
+void Transport::setByHand(bool byHand)
+{
+    if (byHand == m_byHand) {
+        return;
+    }
+    m_byHand = byHand;
+    m_replay.stop();
+    if (m_run.isOpen()) {
+        if (byHand) {
+            m_run.session().play(wanted());
+        } else {
+            m_run.session().pause();
+        }
+        m_run.soon();
+    }
+    emit changed();
+}
+
+bool Transport::atEnd() const
+{
+    return m_cursor.event().value >= m_run.events();
+}
+
+bool Transport::followsRealNodes() const
+{
+    return atEnd() && !m_run.can().changePace && !m_byHand;
+}
+
+bool Transport::isPlaying() const
+{
+    return m_replay.isActive() || (m_run.isOpen() && m_run.snapshot().running && !m_byHand);
+}
+
+QString Transport::whyNotPlay() const
+{
+    if (!m_run.isOpen()) {
+        return tr("Open a run first.");
+    }
+    const auto& snapshot = m_run.snapshot();
+    if (!atEnd()) {
+        return {};
+    }
+    if (snapshot.question) {
+        return tr("Answer the question first.");
+    }
+    if (m_run.isRecorded()) {
+        return tr("This is the end of the recording.");
+    }
+    if (snapshot.finished && m_run.can().judgeAtEnd) {
+        return tr("The run is over: step back and fork, or run it again.");
+    }
+    return snapshot.finished ? tr("No further events are possible: send a request or step back.")
+                             : QString();
+}
+
+QString Transport::whyNotRequest() const
+{
+    if (!m_run.isOpen() || !m_run.trace()) {
+        return tr("Open a run first.");
+    }
+    if (auto why = run::Evidence::whyFixed(m_run.trace()); !why.isEmpty()) {
+        return why;
+    }
+    const auto& requests = m_run.trace()->about().card.requests;
+    if (requests.empty()) {
+        return tr("This protocol takes no requests.");
+    }
+    const auto why = m_run.session().whyNot("request " + requests.front().sample);
+    return why ? run::Wording::said(m_run.trace()->about(), *why) : QString();
+}
+
+void Transport::playPause()
+{
+    if (isPlaying()) {
+        pause();
+    } else {
+        play();
+    }
+}
+
+void Transport::play()
+{
+    if (!m_run.isOpen()) {
+        return;
+    }
+    m_isStepping = false;
+    emit started();
+    if (!atEnd() && paceAt(m_pace).kind != Pace::Kind::Unbounded) {
+        m_cursor.setFollowsEnd(false);
+        m_since.start();
+        m_replay.start(m_run.frameInterval());
+    } else {
+        m_cursor.setFollowsEnd(true);
+        follow();
+        if (!m_run.isRecorded() && !m_run.snapshot().question) {
+            m_byHand = false;
+            m_run.session().play(paceAt(m_pace));
+            m_run.soon();
+        }
+    }
+    emit changed();
+}
+
+void Transport::pause()
+{
+    m_replay.stop();
+    if (m_run.isOpen() && m_run.snapshot().running) {
+        m_run.session().pause();
+        m_run.soon();
+    }
+    emit changed();
+}
+
+// Moves the cursor through the recorded part. At its end the engine takes over.
+void Transport::tick()
+{
+    if (m_cursor.followsEnd()) { // the user has left the selected step
+        return toEnd();
+    }
+    const auto passed = std::chrono::nanoseconds(m_since.nsecsElapsed());
+    m_since.restart();
+    m_replay.setInterval(std::max(m_run.frameInterval(), run::RunView::playingInterval));
+    const auto next = replayed(m_pace, {m_run.trace()}, m_cursor.instant(), m_run.now(), passed);
+    if (next >= m_run.now() || m_run.events() == 0) {
+        m_replay.stop();
+        m_cursor.setFollowsEnd(true);
+        follow();
+        play();
+        return;
+    }
+    m_cursor.setInstant(std::max(m_cursor.event(), lastBy(next)), next);
+}
+
+EventId Transport::lastBy(Instant instant) const
+{
+    const auto& trace = *m_run.trace();
+    auto low = std::uint64_t{0};
+    auto high = m_run.events();
+    while (low < high) {
+        const auto middle = low + (high - low + 1) / 2;
+        if (trace[EventId(middle)].at <= instant) {
+            low = middle;
+        } else {
+            high = middle - 1;
+        }
+    }
+    return EventId(low);
+}
+
+void Transport::follow()
+{
+    if (m_cursor.followsEnd()) {
+        m_cursor.setInstant(EventId(m_run.events()), m_run.now());
+    }
+}
+
+void Transport::goTo(EventId event)
+{
+    if (!m_run.trace()) {
+        return;
+    }
+    m_replay.stop();
+    event = std::min(event, EventId(m_run.events()));
+    m_cursor.setEvent(event, event ? (*m_run.trace())[event].at : Instant{});
+    emit changed();
+}
+
+void Transport::stepForward()
+{
+    if (!m_run.isOpen()) {
+        return;
+    }
+    if (isPlaying()) {
+        pause();
+    }
+    const auto event = m_cursor.event();
+    if (const auto own = m_run.selection().step(true)) {
+        m_run.selection().selectStep(own);
+        emit changed();
+    } else if (!atEnd()) {
+        const auto known = m_steps->find(event);
+        goTo(std::max(EventId(event.value + 1), known != m_steps->end() ? known->second : event));
+    } else if (!m_run.isRecorded() && !m_run.snapshot().question) {
+        m_cursor.setFollowsEnd(true);
+        (*m_steps)[event] = event;
+        m_isStepping = true;
+        m_run.session().step(1);
+        m_run.soon();
+    }
+}
+
+void Transport::stepBack()
+{
+    if (isPlaying()) {
+        pause();
+    }
+    const auto event = m_cursor.event();
+    const auto later = m_steps->lower_bound(event);
+    if (const auto own = m_run.selection().step(false)) {
+        m_run.selection().selectStep(own);
+        emit changed();
+    } else if (later != m_steps->begin() && std::prev(later)->second == event) {
+        goTo(std::prev(later)->first);
+    } else if (event) {
+        goTo(EventId(event.value - 1));
+    }
+}
+
+void Transport::toStart()
+{
+    pause();
+    goTo({});
+}
+
+void Transport::toEnd()
+{
+    m_replay.stop();
+    m_cursor.setFollowsEnd(true);
+    follow();
+    emit changed();
+}
+
+void Transport::nextOfNode()
+{
+    for (auto id = m_cursor.event().value + 1; m_run.trace() && id <= m_run.events(); ++id) {
+        if ((*m_run.trace())[EventId(id)].node == m_cursor.node()) {
+            return goTo(EventId(id));
+        }
+    }
+}
+
+void Transport::previousOfNode()
+{
+    for (auto id = m_cursor.event().value; m_run.trace() && id > 1; --id) {
+        if ((*m_run.trace())[EventId(id - 1)].node == m_cursor.node()) {
+            return goTo(EventId(id - 1));
+        }
+    }
+}
+
+} // namespace lightcone::window

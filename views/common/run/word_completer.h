@@ -1,0 +1,31 @@
+#pragma once
+
+#include "engine/analysis/query/query.h"
+#include "views/common/run/run_view.h"
+
+#include <QCompleter>
+#include <QLineEdit>
+#include <QStringListModel>
+
+namespace lightcone::run {
+
+/// Completes the word at the cursor of a query's field, with the words of the open run. The field
+/// owns it.
+class WordCompleter final : public QCompleter
+{
+public:
+    WordCompleter(QLineEdit& field, const RunView& run, query::Scope scope);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    [[nodiscard]] QString wordBeforeCursor() const;
+    void offer();
+    void insert(const QString& word);
+
+    QLineEdit& m_field;
+    QStringListModel m_words;
+};
+
+} // namespace lightcone::run

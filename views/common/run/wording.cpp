@@ -1,0 +1,359 @@
+#include "views/common/run/wording.h"
+
+#include "engine/describe/text.h"
+#include "engine/render/drawing/absence.h"
+#include "engine/render/drawing/label.h"
+#include "engine/render/drawing/sentence.h"
+#include "engine/render/drawing/staging.h"
+#include "engine/scenario/pacing/news.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/late_record.h"
+#include "engine/trace/queues.h"
+#include "views/common/run/glossary.h"
+#include "views/common/theme/text.h"
+
+#include <QLocale>
+
+namespace lightcone::run {
+
+using trace::Kind;
+
+namespace {
+
+QString name(const trace::About& about, NodeId node)
+{
+    return node ? q(about.nameOf(node)) : QString();
+}
+
+/// Whether the event's text is natural language. The text of an act or an expectation is code.
+bool isSaid(Kind kind)
+{
+    return kind == Kind::Note || kind == Kind::Violation || kind == Kind::Ask || kind == Kind::Gap;
+}
+
+bool isMessage(Kind kind)
+{
+    return kind == Kind::Send || kind == Kind::Deliver || kind == Kind::Drop
+        || kind == Kind::Duplicate || kind == Kind::Request || kind == Kind::Reply;
+}
+
+} // namespace
+
+QString Wording::count(std::uint64_t number)
+{
+    return QLocale().toString(static_cast<qulonglong>(number));
+}
+
+QString Wording::kind(Kind kind)
+{
+    switch (kind) {
+    case Kind::Start:
+        return tr("start");
+    case Kind::Crash:
+        return tr("crash");
+    case Kind::Restart:
+        return tr("restart");
+    case Kind::Pause:
+        return tr("pause");
+    case Kind::Resume:
+        return tr("resume");
+    case Kind::Send:
+        return tr("send");
+    case Kind::Deliver:
+        return tr("deliver");
+    case Kind::Drop:
+        return tr("drop");
+    case Kind::Duplicate:
+        return tr("duplicate");
+    case Kind::Timer:
+        return tr("timer");
+    case Kind::Write:
+        return tr("write");
+    case Kind::Sync:
+        return tr("sync");
+    case Kind::Request:
+        return tr("request");
+    case Kind::Reply:
+        return tr("reply");
+    case Kind::Note:
+        return tr("note");
+    case Kind::Cut:
+        return tr("cut");
+    case Kind::Heal:
+        return tr("heal");
+    case Kind::Rule:
+        return tr("message rule");
+    case Kind::Link:
+        return tr("link");
+    case Kind::Clock:
+        return tr("clock");
+    case Kind::Disk:
+        return tr("disk");
+    case Kind::Cpu:
+        return tr("processor");
+    case Kind::Act:
+        return tr("act");
+    case Kind::Say:
+        return tr("say");
+    case Kind::Ask:
+        return tr("ask");
+    case Kind::Expect:
+        return tr("expect");
+    case Kind::Violation:
+        return tr("violation");
+    case Kind::Gap:
+        return tr("gap");
+    }
+    return {};
+}
+
+QString Wording::said(const trace::About& about, const std::string& text)
+{
+    return Glossary::text(about.card.id, text);
+}
+
+QString Wording::narration(const trace::About& about, const std::string& text)
+{
+    if (!Glossary::of(about.card.id)) {
+        return q(text);
+    }
+    QString told;
+    for (const auto part : lesson::splitNews(text)) {
+        told += said(about, std::string(part));
+    }
+    return told;
+}
+
+void Wording::translate(picture::Words& words, const std::string& protocol)
+{
+    words = picture::Words::in(Glossary::of(protocol));
+}
+
+QString Wording::life(const trace::Trace& trace, const trace::NodeState& node, EventId now)
+{
+    if (node.life == trace::Life::Up || node.life == trace::Life::Paused) {
+        return life(node.life);
+    }
+    picture::Words words;
+    translate(words);
+    return QString::fromStdString(
+        node.life == trace::Life::NotStarted
+            ? unstartedWords(trace.about(), &trace, node.id, now, words)
+            : absenceWords(trace.about(), &trace, node.id, now, words).state);
+}
+
+QString Wording::life(trace::Life life)
+{
+    switch (life) {
+    case trace::Life::NotStarted:
+        return tr("not started");
+    case trace::Life::Up:
+        return tr("up");
+    case trace::Life::Paused:
+        return tr("paused");
+    case trace::Life::Crashed:
+        return tr("crashed");
+    }
+    return {};
+}
+
+QString Wording::reason(const trace::Event& drop)
+{
+    if (trace::hasUnknownFate(drop)) {
+        return tr("not known whether it arrived");
+    }
+    if (drop.detail == trace::droppedUnsent) {
+        return tr("the sender crashed before it had left");
+    }
+    if (drop.detail == trace::droppedByOverflow) {
+        return tr("the receiver's queue is full");
+    }
+    switch (static_cast<trace::DropReason>(drop.detail)) {
+    case trace::DropReason::Loss:
+        return tr("lost on the way");
+    case trace::DropReason::Cut:
+        return tr("the link is cut");
+    case trace::DropReason::Down:
+        return tr("the receiver is down");
+    case trace::DropReason::Rule:
+        return tr("a message rule");
+    case trace::DropReason::Hand:
+        return tr("dropped by hand");
+    }
+    return {};
+}
+
+QString Wording::content(const trace::About& about, const trace::Event& event)
+{
+    if (event.kind == Kind::Timer) {
+        return event.tag < about.card.timers.size() ? said(about, about.card.timers[event.tag])
+                                                    : QString::number(event.tag);
+    }
+    if (event.kind == Kind::Violation && event.tag < about.card.invariants.size()) {
+        return said(about, about.card.invariants[event.tag].name);
+    }
+    if (!event.payload) {
+        return {};
+    }
+    if (auto text = textOf(event); !text.empty()) {
+        return event.kind == Kind::Say ? narration(about, text)
+            : isSaid(event.kind)       ? said(about, text)
+                                       : q(text);
+    }
+    if (auto condition = picture::conditionOf(event); !condition.empty()) {
+        return q(condition);
+    }
+    picture::Words words;
+    words.refused = tr("refused: {}").toStdString();
+    words.phrases = Glossary::of(about.card.id);
+    return q(words.content(*event.payload, about.names()));
+}
+
+QString Wording::words(const trace::Trace& trace, EventId id)
+{
+    picture::Words words;
+    translate(words, trace.about().card.id);
+    const auto kind = trace[id].kind;
+    QStringList parts;
+    if (isMessage(kind)) {
+        parts << q(picture::labelOf(trace, id, words).text);
+    }
+    // The label of a refusal has its reason already.
+    if (const auto reason = kind == Kind::Send ? std::nullopt : picture::reasonOf(trace, id)) {
+        parts << q(picture::textOf(*reason, words));
+    }
+    return parts.join(QStringLiteral(" · "));
+}
+
+QString Wording::sentence(const trace::Trace& trace, EventId id, bool plain)
+{
+    if (!plain) {
+        return sentenceIn(nullptr, trace, id);
+    }
+    picture::Words words;
+    translate(words, trace.about().card.id);
+    return sentenceIn(&words, trace, id);
+}
+
+QString Wording::sentenceIn(const picture::Words* words, const trace::Trace& trace, EventId id)
+{
+    const auto& event = trace[id];
+    const auto renamed = words != nullptr && words->staging
+        ? picture::withShownNames(trace.about(), *words)
+        : std::nullopt;
+    const auto& about = renamed ? *renamed : trace.about();
+    const auto node = name(about, event.node);
+    const auto peer = name(about, event.peer);
+    auto what = content(about, event);
+    if (words != nullptr && event.payload && isMessage(event.kind)) {
+        const auto label = picture::labelOf(trace, id, *words).text;
+        what = label.empty() ? tr("a message") : QStringLiteral("“%1”").arg(q(label));
+    } else if (words != nullptr && words->staging && event.kind == Kind::Note) {
+        what = q(words->said(textOf(event)));
+    }
+    switch (event.kind) {
+    case Kind::Start:
+        return tr("%1 starts").arg(node);
+    case Kind::Crash:
+        return tr("%1 crashes").arg(node);
+    case Kind::Restart:
+        return tr("%1 restarts from its disk").arg(node);
+    case Kind::Pause:
+        return tr("%1 is paused").arg(node);
+    case Kind::Resume:
+        return tr("%1 goes on").arg(node);
+    case Kind::Send:
+        return tr("%1 sends %2 to %3").arg(node, what, peer);
+    case Kind::Deliver:
+        return tr("%1 gets %2 from %3").arg(node, what, peer);
+    case Kind::Drop:
+        return trace::hasUnknownFate(event)
+            ? tr("%1 from %2 to %3 may have arrived").arg(what, node, peer)
+            : tr("%1 from %2 to %3 is lost: %4").arg(what, node, peer, reason(event));
+    case Kind::Duplicate:
+        return tr("a second copy of %1 from %2 to %3").arg(what, node, peer);
+    case Kind::Timer:
+        return !trace::capabilitiesOf(about).seesRequests
+            ? tr("%1 is asked for its status").arg(node)
+            : tr("%1: the %2 timer fires").arg(node, what);
+    case Kind::Write:
+        return tr("%1 writes %2").arg(node, what);
+    case Kind::Sync:
+        return tr("%1: its writes are durable").arg(node);
+    case Kind::Request:
+        return tr("%1 asks %2: %3").arg(node, peer, what);
+    case Kind::Reply:
+        return what.isEmpty() ? tr("%1 gets no answer").arg(node)
+                              : tr("%1 is answered: %2").arg(node, what);
+    case Kind::Cut:
+        return tr("the link from %1 to %2 is cut").arg(node, peer);
+    case Kind::Heal:
+        return tr("the link from %1 to %2 is healed").arg(node, peer);
+    case Kind::Violation:
+        return tr("%1 is broken: %2").arg(what, said(about, textOf(event)));
+    case Kind::Note:
+        if (trace::isNotJudged(event) && event.tag < about.card.invariants.size()) {
+            return tr("%1 is no longer judged: %2")
+                .arg(said(about, about.card.invariants[event.tag].name), what);
+        }
+        return q(picture::noteOf(about, event.node, textOf(event), what.toStdString()));
+    case Kind::Clock:
+        return tr("the clock of %1: %2").arg(node, what);
+    case Kind::Disk:
+        return tr("the disk of %1: %2").arg(node, what);
+    case Kind::Cpu:
+        return tr("the processor of %1: %2").arg(node, what);
+    case Kind::Link:
+        return node.isEmpty() ? tr("all links: %1").arg(what)
+                              : tr("the link from %1 to %2: %3").arg(node, peer, what);
+    default:
+        return node.isEmpty() ? what : node + QStringLiteral(": ") + what;
+    }
+}
+
+QString Wording::because(const trace::Trace& trace, EventId step)
+{
+    const auto& about = trace.about();
+    const auto& event = trace[step];
+    switch (event.kind) {
+    case Kind::Deliver: {
+        const auto names = about.names();
+        const auto what =
+            event.payload ? q(describe::toText(event.payload->describe(), names)) : QString();
+        return tr("%1 from %2").arg(what, name(about, event.peer));
+    }
+    case Kind::Timer:
+        return !trace::capabilitiesOf(about).seesRequests
+            ? tr("it was asked for its status")
+            : tr("the %1 timer fired").arg(content(about, event));
+    case Kind::Start:
+        return tr("it started");
+    case Kind::Restart:
+        return tr("it restarted from its disk");
+    case Kind::Gap:
+        return sentence(trace, step);
+    default:
+        if (event.kind == Kind::Crash
+            && event.detail == static_cast<std::uint8_t>(trace::CrashReason::DiskFull)) {
+            return tr("its disk is full");
+        }
+        if (event.cause && trace[event.cause].kind == Kind::Act) {
+            return tr("somebody ran “%1”").arg(content(about, trace[event.cause]));
+        }
+        return event.cause ? sentence(trace, event.cause) : QString();
+    }
+}
+
+describe::Tone Wording::toneOf(const node::PayloadPtr& payload)
+{
+    if (!payload) {
+        return describe::Tone::Neutral;
+    }
+    const auto& shape = *payload->shape();
+    if (shape.kind == describe::ShapeKind::Variant && payload->tag() < shape.fields.size()) {
+        return shape.fields[payload->tag()].shape->tone;
+    }
+    return shape.tone;
+}
+
+} // namespace lightcone::run

@@ -1,0 +1,119 @@
+#include "views/common/theme/damage.h"
+
+#include <QPolygonF>
+
+#include <algorithm>
+#include <cmath>
+
+namespace lightcone::theme {
+namespace {
+
+/// A timeline has lines beyond the range of an int.
+constexpr QRectF anyScreen(0, 0, 32000, 32000);
+
+QRectF widened(const QRectF& box, double by)
+{
+    return box.normalized().adjusted(-by, -by, by, by);
+}
+
+QRectF squareAround(picture::Point centre, double reach)
+{
+    return widened({centre.x, centre.y, 0, 0}, reach);
+}
+
+struct ShapeBounds
+{
+    QRectF operator()(const picture::LineItem& line) const
+    {
+        constexpr double arrowhead = 3;
+        return widened({QPointF(line.from.x, line.from.y), QPointF(line.to.x, line.to.y)},
+                       line.stroke.width + arrowhead);
+    }
+    QRectF operator()(const picture::PathItem& path) const
+    {
+        QPolygonF points;
+        for (const auto& point : path.points) {
+            points.append(QPointF(point.x, point.y));
+        }
+        return widened(points.boundingRect(), path.stroke.width);
+    }
+    QRectF operator()(const picture::RectItem& item) const
+    {
+        const auto& rect = item.rect;
+        return widened({rect.x, rect.y, rect.width, rect.height}, item.stroke.width);
+    }
+    QRectF operator()(const picture::EllipseItem& disc) const
+    {
+        return squareAround(disc.centre, std::max(disc.rx, disc.ry) + disc.stroke.width);
+    }
+    QRectF operator()(const picture::ArcItem& arc) const
+    {
+        return squareAround(arc.centre, arc.radius + arc.stroke.width);
+    }
+    QRectF operator()(const picture::TextItem& text) const
+    {
+        // Measuring would cost what this saves. A glyph is at most 1.1 em wide for each byte.
+        const double width = 1.1 * text.size * static_cast<double>(text.text.size());
+        const double left = text.align == picture::Align::Left ? 0
+            : text.align == picture::Align::Centre             ? width / 2
+                                                               : width;
+        return widened({text.at.x - left, text.at.y - text.size, width, text.size}, text.size / 2);
+    }
+    QRectF operator()(const picture::MarkItem& mark) const
+    {
+        return squareAround(mark.centre, mark.size / 2 + 2);
+    }
+};
+
+} // namespace
+
+QRect boundsOf(const picture::Shape& shape)
+{
+    constexpr double antialiasing = 2; // and rounding to whole pixels
+    return widened(std::visit(ShapeBounds{}, shape), antialiasing)
+        .intersected(anyScreen)
+        .toAlignedRect();
+}
+
+QRegion damageBetween(const picture::Drawing& before, const picture::Drawing& after)
+{
+    constexpr std::ptrdiff_t mostChanges = 128; // beyond it, clipping costs more than it saves
+    const auto all = anyScreen.toRect();
+    if (before.width != after.width || before.height != after.height) {
+        return all;
+    }
+    // Equal items are matched in their order, because the order decides what covers what.
+    std::vector<QRect> changed;
+    auto old = before.items.begin();
+    const auto dropUpTo = [&](auto end) {
+        for (; old != end; ++old) {
+            changed.push_back(boundsOf(old->shape));
+        }
+    };
+    for (const auto& item : after.items) {
+        const auto end = old + std::min(mostChanges, before.items.end() - old);
+        const auto match = std::find_if(old, end, [&](const picture::Item& each) {
+            return each.dimmed == item.dimmed && each.shape == item.shape;
+        });
+        if (match == end) {
+            changed.push_back(boundsOf(item.shape));
+        } else {
+            dropUpTo(match);
+            ++old;
+        }
+        if (std::ssize(changed) > mostChanges) {
+            return all;
+        }
+    }
+    if (before.items.end() - old > mostChanges) {
+        return all;
+    }
+    dropUpTo(before.items.end());
+    QRegion region;
+    for (const auto& box : changed) {
+        region += box;
+    }
+    return region;
+}
+
+} // namespace lightcone::theme

@@ -1,0 +1,16 @@
+#pragma once
+
+#include "engine/render/drawing/drawing.h"
+
+#include <QRegion>
+
+/// Most frames of a playing run change few items. Only their pixels need to be painted again.
+namespace lightcone::theme {
+
+/// Contains all pixels in which two drawings differ. If many items do, it is the whole area.
+QRegion damageBetween(const picture::Drawing& before, const picture::Drawing& after);
+
+/// Contains all pixels of the shape.
+QRect boundsOf(const picture::Shape& shape);
+
+} // namespace lightcone::theme

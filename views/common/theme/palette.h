@@ -1,0 +1,39 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/render/drawing/drawing.h"
+
+#include <QByteArray>
+#include <QColor>
+
+#include <array>
+
+namespace lightcone::theme {
+
+/// The two colour schemes.
+enum class Shade : std::uint8_t { Dark, Light };
+
+/// The colours of one scheme, from resources/theme/tokens.json. No other code names colours.
+class Palette
+{
+public:
+    /// The error names a token that is missing or invalid.
+    static Result<Palette> read(const QByteArray& json, Shade shade);
+
+    [[nodiscard]] QColor colour(picture::Ink ink) const;
+
+    /// The token of an ink: "ground", "muted". Empty for owners,
+    /// which are a list.
+    [[nodiscard]] static QString tokenOf(picture::Ink ink);
+
+private:
+    std::array<QColor, picture::inkCount> m_colours{};
+};
+
+/// Mixes two colours: `share` of `over` on `under`.
+QColor mix(const QColor& under, const QColor& over, double share);
+
+/// The contrast ratio of two colours, from 1 to 21 (WCAG 2.1).
+double contrast(const QColor& one, const QColor& other);
+
+} // namespace lightcone::theme

@@ -1,0 +1,105 @@
+#include "views/common/theme/picture_file.h"
+
+#include "engine/core/output_file.h"
+
+#include <QBuffer>
+#include <QFileInfo>
+#include <QImage>
+#include <QPageSize>
+#include <QPainter>
+#include <QPdfWriter>
+#include <QSvgGenerator>
+
+namespace lightcone::theme {
+namespace {
+
+constexpr double sharpness = 2;
+constexpr double dotsPerInch = 96;
+constexpr double pointsPerInch = 72;
+
+Error cannotDraw(const QString& path)
+{
+    return Error{"the picture cannot be drawn in this size", path.toStdString()};
+}
+
+Result<void> write(const QString& path, const QByteArray& bytes)
+{
+    return writeFile(path.toStdString(), {bytes.data(), static_cast<std::size_t>(bytes.size())});
+}
+
+Result<void> writePng(const QString& path, QSizeF size, const Paint& paint)
+{
+    QImage image((size * sharpness).toSize(), QImage::Format_ARGB32_Premultiplied);
+    image.setDevicePixelRatio(sharpness);
+    image.fill(Qt::transparent);
+    QPainter painter(&image);
+    paint(painter);
+    painter.end();
+    QBuffer picture;
+    return image.save(&picture, "PNG") ? write(path, picture.data()) : cannotDraw(path);
+}
+
+Result<void> writeSvg(const QString& path, QSizeF size, const Paint& paint)
+{
+    QBuffer picture;
+    QSvgGenerator generator;
+    generator.setOutputDevice(&picture);
+    generator.setSize(size.toSize());
+    generator.setViewBox(QRectF(QPointF(), size));
+    generator.setResolution(static_cast<int>(dotsPerInch));
+    generator.setTitle(QStringLiteral("Lightcone"));
+    QPainter painter(&generator);
+    paint(painter);
+    if (!painter.end()) {
+        return cannotDraw(path);
+    }
+    // Viewers choose the glyphs themselves and would join "==" to one sign.
+    auto text = picture.data();
+    text.replace(text.indexOf("<svg "), 5, "<svg style=\"font-variant-ligatures:none\" ");
+    return write(path, text);
+}
+
+} // namespace
+
+Result<void> writePdf(const QString& path, QSizeF size, const std::vector<Paint>& pages)
+{
+    QBuffer picture;
+    picture.open(QIODevice::WriteOnly);
+    QPdfWriter writer(&picture);
+    writer.setPageSize(
+        QPageSize(size * pointsPerInch / dotsPerInch, QPageSize::Point, {}, QPageSize::ExactMatch));
+    writer.setPageMargins({});
+    writer.setResolution(static_cast<int>(dotsPerInch));
+    QPainter painter(&writer);
+    for (const auto& paint : pages) {
+        if (&paint != &pages.front() && !writer.newPage()) {
+            return cannotDraw(path);
+        }
+        paint(painter);
+    }
+    return painter.end() ? write(path, picture.data()) : cannotDraw(path);
+}
+
+bool isPictureEnding(const QString& ending)
+{
+    return ending == QStringLiteral("svg") || ending == QStringLiteral("png")
+        || ending == QStringLiteral("pdf");
+}
+
+Result<void> writePicture(const QString& path, QSizeF size, const Paint& paint)
+{
+    const auto ending = QFileInfo(path).suffix().toLower();
+    if (ending == QStringLiteral("png")) {
+        return writePng(path, size, paint);
+    }
+    if (ending == QStringLiteral("pdf")) {
+        return writePdf(path, size, {paint});
+    }
+    if (ending == QStringLiteral("svg")) {
+        return writeSvg(path, size, paint);
+    }
+    return fail(path.toStdString()
+                + " cannot be written as a picture: its name must end in .png, .pdf or .svg.");
+}
+
+} // namespace lightcone::theme

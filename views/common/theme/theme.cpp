@@ -1,0 +1,328 @@
+#include "views/common/theme/theme.h"
+
+#include "engine/core/check.h"
+#include "views/common/theme/icon.h"
+
+#include <QApplication>
+#include <QDir>
+#include <QFile>
+#include <QFontDatabase>
+#include <QFontMetricsF>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QProxyStyle>
+#include <QRegularExpression>
+#include <QScreen>
+
+#include <unordered_map>
+
+namespace lightcone::theme {
+namespace {
+
+using picture::Ink;
+
+/// Qt guesses whether a label's text is HTML, also in its own dialogs. People's text stays text, so
+/// a label shows HTML only if it asks for that. Tooltips have plainTip().
+class PlainLabelStyle final : public QProxyStyle
+{
+public:
+    PlainLabelStyle()
+        : QProxyStyle(QStringLiteral("Fusion"))
+    {
+    }
+
+    using QProxyStyle::polish;
+    void polish(QWidget* widget) override
+    {
+        auto* label = qobject_cast<QLabel*>(widget);
+        if (label != nullptr && label->textFormat() == Qt::AutoText
+            && label->windowType() != Qt::ToolTip) {
+            label->setTextFormat(Qt::PlainText);
+        }
+        QProxyStyle::polish(widget);
+    }
+};
+using picture::Typeface;
+
+QByteArray resource(const QString& path)
+{
+    QFile file(path);
+    const bool opened = file.open(QIODevice::ReadOnly);
+    check(opened, "a resource that the program carries");
+    return file.readAll();
+}
+
+/// The archive brings its fonts along. Returns those of the system too.
+QStringList loadFontFamilies()
+{
+    const QDir folder(QCoreApplication::applicationDirPath()
+                      + QStringLiteral("/../share/lightcone/fonts"));
+    for (const auto& name : folder.entryList(QDir::Files)) {
+        QFontDatabase::addApplicationFont(folder.filePath(name));
+    }
+    return QFontDatabase::families();
+}
+
+QStringList present(const QStringList& wanted, const QString& otherwise)
+{
+    static const auto families = loadFontFamilies();
+    QStringList found;
+    for (const auto& family : wanted) {
+        if (families.contains(family)) {
+            found << family;
+        }
+    }
+    return found << otherwise;
+}
+
+// Qt assumes 96 dots per inch by default, and accepts fractional sizes only in points.
+double pointsOf(double pixels)
+{
+    const auto* screen = QGuiApplication::primaryScreen();
+    const double dpi = screen != nullptr ? screen->logicalDotsPerInchY() : 96.0;
+    return pixels * 72.0 / dpi;
+}
+
+} // namespace
+
+Theme::Theme(QObject* parent)
+    : QObject(parent)
+{
+    const auto tokens = resource(QStringLiteral(":/theme/tokens.json"));
+    for (const auto shade : {Shade::Dark, Shade::Light}) {
+        auto palette = Palette::read(tokens, shade);
+        check(palette.has_value(), "the theme's own tokens");
+        m_palettes[static_cast<std::size_t>(shade)] = *palette;
+    }
+    const auto ui = QFontDatabase::systemFont(QFontDatabase::GeneralFont).family();
+    const auto data = QFontDatabase::systemFont(QFontDatabase::FixedFont).family();
+    const QString chinese = QStringLiteral("Noto Sans CJK SC");
+    m_families[0] = present({QStringLiteral("Inter"), chinese}, ui);
+    m_families[1] = present({QStringLiteral("JetBrains Mono"), chinese}, data);
+    const auto window = QGuiApplication::palette().color(QPalette::Window);
+    m_system = window.lightnessF() < 0.5F ? Shade::Dark : Shade::Light;
+    settle();
+}
+
+void Theme::setMode(Mode mode)
+{
+    if (m_mode != mode) {
+        m_mode = mode;
+        settle();
+        dress();
+        emit changed();
+    }
+}
+
+void Theme::setSystemShade(Shade shade)
+{
+    m_system = shade;
+    if (m_mode == Mode::System && m_shade != shade) {
+        settle();
+        dress();
+        emit changed();
+    }
+}
+
+void Theme::setReducedMotion(bool reduced)
+{
+    if (m_reducedMotion != reduced) {
+        m_reducedMotion = reduced;
+        dress();
+        emit changed();
+    }
+}
+
+void Theme::settle()
+{
+    switch (m_mode) {
+    case Mode::System:
+        m_shade = m_system;
+        break;
+    case Mode::Dark:
+        m_shade = Shade::Dark;
+        break;
+    case Mode::Light:
+        m_shade = Shade::Light;
+        break;
+    }
+}
+
+QColor Theme::colour(Ink ink) const
+{
+    return m_palettes[static_cast<std::size_t>(m_shade)].colour(ink);
+}
+
+QColor Theme::colour(Ink ink, double opacity) const
+{
+    auto result = colour(ink);
+    result.setAlphaF(static_cast<float>(opacity));
+    return result;
+}
+
+QFont Theme::font(Typeface face, double pixels) const
+{
+    QFont font;
+    font.setFamilies(m_families[face == Typeface::Data ? 1 : 0]);
+    font.setPointSizeF(pointsOf(pixels));
+    font.setWeight(face == Typeface::UiBold ? QFont::DemiBold : QFont::Normal);
+    font.setHintingPreference(QFont::PreferNoHinting);
+    // Ligatures merge "==", "<=" and "->" into one glyph, which hides what to type. Scenario lines
+    // also appear in menus, hints and messages. Only large text is never code.
+    if (face == Typeface::Data || pixels <= Type::body) {
+        font.setStyleStrategy(QFont::PreferNoShaping);
+    }
+    return font;
+}
+
+QIcon Theme::icon(const QString& name, Ink ink) const
+{
+    return tintedIcon(QStringLiteral(":/icons/") + name + QStringLiteral(".svg"), colour(ink),
+                      colour(Ink::Faint));
+}
+
+QPalette Theme::qtPalette() const
+{
+    QPalette palette;
+    const auto set = [&](QPalette::ColorRole role, Ink ink) {
+        palette.setColor(role, colour(ink));
+    };
+    set(QPalette::Window, Ink::Panel);
+    set(QPalette::WindowText, Ink::Text);
+    set(QPalette::Base, Ink::Panel);
+    set(QPalette::AlternateBase, Ink::Raised);
+    set(QPalette::ToolTipBase, Ink::Raised);
+    set(QPalette::ToolTipText, Ink::Text);
+    set(QPalette::PlaceholderText, Ink::Muted);
+    set(QPalette::Text, Ink::Text);
+    set(QPalette::Button, Ink::Raised);
+    set(QPalette::ButtonText, Ink::Text);
+    set(QPalette::BrightText, Ink::Bad);
+    set(QPalette::Highlight, Ink::Selected);
+    set(QPalette::HighlightedText, Ink::Text);
+    set(QPalette::Link, Ink::Calm);
+    set(QPalette::LinkVisited, Ink::Strong);
+    set(QPalette::Light, Ink::Line);
+    set(QPalette::Midlight, Ink::Line);
+    set(QPalette::Mid, Ink::Line);
+    set(QPalette::Dark, Ink::Line);
+    set(QPalette::Shadow, Ink::Ground);
+    for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText}) {
+        palette.setColor(QPalette::Disabled, role, colour(Ink::Faint));
+    }
+    return palette;
+}
+
+// The style sheet uses tokens: @panel is a colour, @calm@20 is 20 % of it over the panel colour,
+// and $12.5 is a font size in pixels.
+QString Theme::styleSheet() const
+{
+    static const QRegularExpression comment(QStringLiteral("/\\*.*?\\*/"),
+                                            QRegularExpression::DotMatchesEverythingOption);
+    auto sheet = QString::fromUtf8(resource(QStringLiteral(":/theme/window.qss")));
+    sheet.remove(comment);
+    static const QRegularExpression token(
+        QStringLiteral("@([a-z]+)(?:@([0-9]+))?|\\$([0-9.]*[0-9])"));
+    QString result;
+    qsizetype done = 0;
+    for (auto each = token.globalMatch(sheet); each.hasNext();) {
+        const auto match = each.next();
+        result += QStringView(sheet).mid(done, match.capturedStart() - done);
+        done = match.capturedEnd();
+        if (match.hasCaptured(3)) {
+            result +=
+                QString::number(pointsOf(match.captured(3).toDouble())) + QStringLiteral("pt");
+            continue;
+        }
+        bool known = false;
+        for (int ink = 0; ink <= static_cast<int>(Ink::Busy) && !known; ++ink) {
+            if (Palette::tokenOf(static_cast<Ink>(ink)) == match.captured(1)) {
+                auto shown = colour(static_cast<Ink>(ink));
+                if (match.hasCaptured(2)) {
+                    shown = mix(colour(Ink::Panel), shown, match.captured(2).toDouble() / 100);
+                }
+                result += shown.name();
+                known = true;
+            }
+        }
+        check(known, "a token of the theme in window.qss");
+    }
+    result += QStringView(sheet).mid(done);
+    return result;
+}
+
+void Theme::applyTo(QApplication& application)
+{
+    m_application = &application;
+    QApplication::setStyle(new PlainLabelStyle);
+    dress();
+}
+
+void Theme::dress()
+{
+    if (m_application == nullptr) {
+        return;
+    }
+    // Qt replaces one style sheet by another six times as slowly: it restyles each widget once for
+    // each of its ancestors.
+    m_application->setStyleSheet({});
+    QApplication::setFont(font(Typeface::Ui, Type::body));
+    QApplication::setPalette(qtPalette());
+    QApplication::setEffectEnabled(Qt::UI_AnimateMenu, false);
+    QApplication::setEffectEnabled(Qt::UI_AnimateTooltip, !m_reducedMotion);
+    m_application->setStyleSheet(styleSheet());
+}
+
+struct FontMeasure::Faces
+{
+    explicit Faces(const Theme& given)
+    {
+        for (std::size_t i = 0; i < fonts.size(); ++i) {
+            fonts[i] = given.font(static_cast<Typeface>(i), Type::body);
+        }
+        pointsPerPixel = fonts[0].pointSizeF() / Type::body;
+    }
+
+    std::array<QFont, 3> fonts;
+    double pointsPerPixel = 0.75;
+    std::mutex mutex;
+
+    struct Face
+    {
+        QFontMetricsF metrics;
+        std::unordered_map<std::string, double> widths{}; ///< pictures use the same words
+                                                          ///< repeatedly
+    };
+    static constexpr std::size_t mostWidths = 4096;
+    std::map<std::pair<Typeface, double>, Face> faces;
+};
+
+FontMeasure::FontMeasure(const Theme& theme)
+    : m_faces(std::make_unique<Faces>(theme))
+{
+}
+
+FontMeasure::~FontMeasure() = default;
+
+double FontMeasure::width(const std::string& text, Typeface face, double size) const
+{
+    const std::scoped_lock lock(m_faces->mutex);
+    auto found = m_faces->faces.find({face, size});
+    if (found == m_faces->faces.end()) {
+        auto font = m_faces->fonts[static_cast<std::size_t>(face)];
+        font.setPointSizeF(size * m_faces->pointsPerPixel);
+        found =
+            m_faces->faces.emplace(std::pair(face, size), Faces::Face{QFontMetricsF(font)}).first;
+    }
+    auto& [metrics, widths] = found->second;
+    const auto known = widths.find(text);
+    if (known != widths.end()) {
+        return known->second;
+    }
+    if (widths.size() >= Faces::mostWidths) {
+        widths.clear();
+    }
+    return widths[text] = metrics.horizontalAdvance(QString::fromStdString(text));
+}
+
+} // namespace lightcone::theme

@@ -1,0 +1,114 @@
+#pragma once
+
+#include "engine/describe/facet.h"
+#include "engine/render/drawing/drawing.h"
+#include "views/common/theme/palette.h"
+
+#include <QFont>
+#include <QIcon>
+#include <QObject>
+#include <QPalette>
+#include <QString>
+
+#include <array>
+#include <map>
+#include <memory>
+#include <mutex>
+
+class QApplication;
+
+namespace lightcone::theme {
+
+/// The user's choice.
+enum class Mode : std::uint8_t { System, Dark, Light };
+
+/// Font sizes in pixels.
+struct Type
+{
+    static constexpr double tiny = 10.5;
+    static constexpr double small = 11.5;
+    static constexpr double body = 12.5;
+    static constexpr double large = 14;
+    static constexpr double title = 16;
+};
+
+/// Distances in pixels.
+struct Space
+{
+    static constexpr int tight = 4;
+    static constexpr int small = 8;
+    static constexpr int medium = 12;
+    static constexpr int wide = 16;
+    static constexpr int section = 24;
+};
+
+/// The appearance of the program: colours, fonts, icons and the style sheet. All views share one
+/// object and redraw on changed().
+class Theme final : public QObject
+{
+    Q_OBJECT
+
+public:
+    explicit Theme(QObject* parent = nullptr);
+
+    [[nodiscard]] Mode mode() const { return m_mode; }
+    void setMode(Mode mode);
+
+    /// What Mode::System selects.
+    void setSystemShade(Shade shade);
+
+    /// The colour scheme that the mode currently selects.
+    [[nodiscard]] Shade shade() const { return m_shade; }
+
+    /// Whether to avoid animations.
+    [[nodiscard]] bool reducedMotion() const { return m_reducedMotion; }
+    void setReducedMotion(bool reduced);
+
+    [[nodiscard]] QColor colour(picture::Ink ink) const;
+    [[nodiscard]] QColor colour(picture::Ink ink, double opacity) const;
+
+    /// A font with that size in pixels and a Chinese font as fallback. Code and small text are
+    /// drawn without ligatures.
+    [[nodiscard]] QFont font(picture::Typeface face, double pixels) const;
+
+    /// resources/icons/NAME.svg in that colour, sharp at any scale, grey if disabled. An empty icon
+    /// if there is no such file.
+    [[nodiscard]] QIcon icon(const QString& name, picture::Ink ink = picture::Ink::Text) const;
+
+    [[nodiscard]] QPalette qtPalette() const;
+    [[nodiscard]] QString styleSheet() const;
+
+    /// Applies style, palette, font and style sheet to the program, now and after each change.
+    void applyTo(QApplication& application);
+
+signals:
+    void changed();
+
+private:
+    void settle();
+    void dress();
+
+    Mode m_mode = Mode::System;
+    Shade m_shade = Shade::Dark;
+    Shade m_system = Shade::Dark;
+    bool m_reducedMotion = false;
+    std::array<Palette, 2> m_palettes;
+    std::array<QStringList, 2> m_families; ///< for the interface and for data
+    QApplication* m_application = nullptr;
+};
+
+/// Measures with the theme's fonts. Thread-safe.
+class FontMeasure final : public picture::TextMeasure
+{
+public:
+    explicit FontMeasure(const Theme& theme);
+    ~FontMeasure() override;
+    [[nodiscard]] double width(const std::string& text, picture::Typeface face,
+                               double size) const override;
+
+private:
+    struct Faces;
+    std::unique_ptr<Faces> m_faces;
+};
+
+} // namespace lightcone::theme

@@ -1,0 +1,232 @@
+#include "views/dialogs/connect/connect_dialog.h"
+
+#include "engine/modules/modules.h"
+#include "views/common/run/glossary.h"
+#include "views/common/theme/room.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/connect/form_fields.h"
+
+#include <QDialogButtonBox>
+#include <QRegularExpression>
+#include <QVBoxLayout>
+
+namespace lightcone::connecting {
+
+using theme::Space;
+
+namespace {
+
+QStringList addressesIn(const QString& text)
+{
+    static const QRegularExpression between(QStringLiteral("[,;\\s]+"));
+    return text.split(between, Qt::SkipEmptyParts);
+}
+
+} // namespace
+
+ConnectDialog::ConnectDialog(const theme::Theme& /*theme*/, const Remembered& last, QWidget* parent)
+    : QDialog(parent)
+    , m_system(new QComboBox(this))
+    , m_own(new QWidget(this))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Connect to nodes"));
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
+    column->setSpacing(Space::medium);
+    column->addWidget(m_system);
+    column->addWidget(m_own);
+    makeOwnForm(last);
+    makeWatchForms(last);
+    m_error = new QLabel(this);
+    m_error->setWordWrap(true);
+    m_error->setTextFormat(Qt::PlainText);
+    m_error->setProperty("kind", "muted");
+    column->addWidget(m_error);
+    column->addStretch(1);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_go = buttons->addButton(tr("Co&nnect"), QDialogButtonBox::AcceptRole);
+    m_go->setDefault(true);
+    column->addWidget(buttons);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_go, &QPushButton::clicked, this, &ConnectDialog::tryIt);
+    setMinimumWidth(560);
+    for (auto* each : {m_file, m_addresses, m_authority, m_certificate, m_key, m_token}) {
+        connect(each, &QLineEdit::textChanged, this, &ConnectDialog::check);
+    }
+    connect(m_addresses, &QLineEdit::textEdited, this, &ConnectDialog::followScheme);
+    connect(m_system, &QComboBox::currentIndexChanged, this, [this] {
+        check();
+        layout()->activate();
+        resize(width(), layout()->totalHeightForWidth(width()));
+    });
+    check();
+    m_file->selectAll(); // so that typing replaces the last file name
+    (chosenWatch() != nullptr ? static_cast<QWidget*>(chosenWatch()) : m_file)->setFocus();
+}
+
+void ConnectDialog::makeOwnForm(const Remembered& last)
+{
+    auto& form = *FormFields::formOf(*m_own);
+    m_file =
+        FormFields::file(form, tr("Cluster &file"), tr("Clusters (*.toml);;All files (*)"), "file");
+    m_file->setPlaceholderText(tr("operator/cluster.toml, as lightcone-node init writes it"));
+    auto* either =
+        new QLabel(tr("or, without such a file, the address of one node's control port:"), this);
+    either->setProperty("kind", "muted");
+    form.addRow(either);
+    m_addresses =
+        FormFields::text(form, tr("&Addresses"), QStringLiteral("127.0.0.1:7201"), "addresses");
+    m_authority = FormFields::pemFile(form, tr("A&uthority"), "authority");
+    m_certificate = FormFields::pemFile(form, tr("&Certificate"), "certificate");
+    m_key = FormFields::pemFile(form, tr("&Key"), "key");
+    m_token = FormFields::text(
+        form, tr("&Token"),
+        tr("only on this machine and without certificates; it is not remembered"), "token");
+    m_token->setEchoMode(QLineEdit::Password);
+    m_oldest = new QCheckBox(tr("Start with the oldest events that the nodes &remember"), this);
+    form.addRow(m_oldest);
+    m_file->setText(last.file);
+    m_addresses->setText(last.addresses);
+    m_authority->setText(last.authority);
+    m_certificate->setText(last.certificate);
+    m_key->setText(last.key);
+    m_oldest->setChecked(last.fromOldest);
+}
+
+void ConnectDialog::makeWatchForms(const Remembered& last)
+{
+    m_system->setAccessibleName(tr("What the nodes run"));
+    m_system->addItem(tr("Lightcone's own nodes"));
+    const auto module = modules::load<systems::Module>();
+    const auto environment = [](const std::string& name) {
+        return qEnvironmentVariable(name.c_str()).toStdString();
+    };
+    for (auto& system :
+         module ? (*module)->watchableSystems(environment) : std::vector<systems::Watchable>()) {
+        const auto id = q(system.id);
+        m_system->addItem(run::Glossary::text(system.id, system.title), id);
+        const auto before = last.watches.find(id);
+        auto* form = m_watches.emplace_back(
+            new WatchForm(std::move(system),
+                          before != last.watches.end() ? before->second : RememberedWatch(), this));
+        layout()->addWidget(form);
+        connect(form, &WatchForm::changed, this, [this, form] {
+            if (form == chosenWatch()) {
+                check();
+            }
+        });
+    }
+    m_system->setCurrentIndex(std::max(m_system->findData(last.system), 0));
+    m_system->setHidden(m_watches.empty());
+}
+
+void ConnectDialog::followScheme(const QString& addresses)
+{
+    for (auto* form : m_watches) {
+        if (form->takeOver(addresses)) {
+            m_addresses->clear();
+            m_system->setCurrentIndex(m_system->findData(form->system()));
+            form->setFocus();
+            return;
+        }
+    }
+}
+
+WatchForm* ConnectDialog::chosenWatch() const
+{
+    const auto index = static_cast<std::size_t>(m_system->currentIndex());
+    return index > 0 ? m_watches.at(index - 1) : nullptr;
+}
+
+Remembered ConnectDialog::remembered() const
+{
+    Remembered now;
+    if (const auto* watch = chosenWatch()) {
+        now.system = watch->system();
+        now.watches[now.system] = watch->remembered();
+        return now;
+    }
+    return {m_file->text().trimmed(),      m_addresses->text().trimmed(),
+            m_authority->text().trimmed(), m_certificate->text().trimmed(),
+            m_key->text().trimmed(),       m_oldest->isChecked()};
+}
+
+QString ConnectDialog::wrong() const
+{
+    if (const auto* watch = chosenWatch()) {
+        return watch->wrong();
+    }
+    const auto now = remembered();
+    if (!now.file.isEmpty()) {
+        return FormFields::whyNoFiles({now.file});
+    }
+    const auto addresses = addressesIn(now.addresses);
+    if (addresses.isEmpty()) {
+        return tr("Choose a cluster file, or enter the address of a node's control port.");
+    }
+    for (const auto& address : addresses) {
+        const auto why = modules::loaded<cluster::Module>().wrongAddress(address.toStdString());
+        if (!why.empty()) {
+            return q(why);
+        }
+    }
+    const int given = static_cast<int>(!now.authority.isEmpty())
+        + static_cast<int>(!now.certificate.isEmpty()) + static_cast<int>(!now.key.isEmpty());
+    if (given != 0 && given != 3) {
+        return tr("An authority, a certificate and its key are needed together.");
+    }
+    return FormFields::whyNoFiles({now.authority, now.certificate, now.key});
+}
+
+void ConnectDialog::check()
+{
+    m_own->setHidden(chosenWatch() != nullptr);
+    for (auto* form : m_watches) {
+        form->setHidden(form != chosenWatch());
+    }
+    const bool file = !m_file->text().trimmed().isEmpty();
+    for (auto* each : {m_addresses, m_authority, m_certificate, m_key, m_token}) {
+        each->setEnabled(!file);
+    }
+    const auto why = wrong();
+    m_error->setText(why);
+    theme::makeRoom(*this);
+    m_go->setEnabled(why.isEmpty());
+}
+
+session::ConnectPlan ConnectDialog::plan() const
+{
+    session::ConnectPlan plan;
+    for (const auto& address : addressesIn(m_addresses->text())) {
+        plan.addresses.push_back(address.toStdString());
+    }
+    plan.authority = m_authority->text().trimmed().toStdString();
+    plan.certificate = m_certificate->text().trimmed().toStdString();
+    plan.key = m_key->text().trimmed().toStdString();
+    plan.token = m_token->text().toStdString();
+    return plan;
+}
+
+void ConnectDialog::tryIt()
+{
+    if (const auto* watch = chosenWatch()) {
+        emit watchWanted(watch->plan());
+        return;
+    }
+    auto plan = this->plan();
+    if (const auto file = m_file->text().trimmed(); !file.isEmpty()) {
+        auto read = modules::loaded<cluster::Module>().readConnectPlan(file.toStdString());
+        if (!read) {
+            m_error->setText(q(read.error().text()));
+            theme::makeRoom(*this);
+            return;
+        }
+        plan = std::move(*read);
+    }
+    plan.fromOldest = m_oldest->isChecked();
+    emit wanted(plan);
+    accept();
+}
+
+} // namespace lightcone::connecting

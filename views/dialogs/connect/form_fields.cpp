@@ -1,0 +1,89 @@
+#include "views/dialogs/connect/form_fields.h"
+
+#include "views/common/run/glossary.h"
+#include "views/common/theme/theme.h"
+
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QToolButton>
+
+namespace lightcone::connecting {
+
+QFormLayout* FormFields::formOf(QWidget& widget)
+{
+    auto* form = new QFormLayout(&widget);
+    form->setContentsMargins(0, 0, 0, 0);
+    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    return form;
+}
+
+QString FormFields::titleOf(const std::string& system, const std::string& title, QString& taken)
+{
+    auto english = QString::fromStdString(title);
+    english.replace(0, 1, english.left(1).toUpper());
+    auto shown = run::Glossary::text(system, english.toStdString());
+    for (const auto letter : std::as_const(english)) {
+        if (letter.isLetter() && !taken.contains(letter, Qt::CaseInsensitive)) {
+            taken += letter;
+            return shown == english ? shown.insert(shown.indexOf(letter), u'&')
+                                    : shown + QStringLiteral("(&%1)").arg(letter.toUpper());
+        }
+    }
+    return shown;
+}
+
+QLineEdit* FormFields::text(QFormLayout& form, const QString& title, const QString& hint,
+                            const char* name)
+{
+    auto* made = new QLineEdit(form.parentWidget());
+    made->setObjectName(QLatin1String(name));
+    made->setPlaceholderText(hint);
+    form.addRow(title, made);
+    return made;
+}
+
+QLineEdit* FormFields::file(QFormLayout& form, const QString& title, const QString& filter,
+                            const char* name)
+{
+    auto* row = new QWidget(form.parentWidget());
+    auto* line = new QHBoxLayout(row);
+    line->setContentsMargins(0, 0, 0, 0);
+    line->setSpacing(theme::Space::small);
+    auto* made = new QLineEdit(row);
+    made->setObjectName(QLatin1String(name));
+    auto* browse = new QToolButton(row);
+    browse->setText(tr("…"));
+    browse->setAccessibleName(tr("Choose a file"));
+    line->addWidget(made, 1);
+    line->addWidget(browse);
+    auto* label = new QLabel(title, form.parentWidget());
+    label->setBuddy(made);
+    form.addRow(label, row);
+    QObject::connect(browse, &QToolButton::clicked, made, [made, filter] {
+        const auto path = QFileDialog::getOpenFileName(made, made->window()->windowTitle(),
+                                                       QFileInfo(made->text()).path(), filter);
+        if (!path.isEmpty()) {
+            made->setText(path);
+        }
+    });
+    return made;
+}
+
+QLineEdit* FormFields::pemFile(QFormLayout& form, const QString& title, const char* name)
+{
+    return file(form, title, tr("Certificates and keys (*.pem *.crt *.key);;All files (*)"), name);
+}
+
+QString FormFields::whyNoFiles(const QStringList& paths)
+{
+    for (const auto& path : paths) {
+        if (!path.isEmpty() && !QFileInfo(path).isFile()) {
+            return tr("There is no file %1.").arg(path);
+        }
+    }
+    return {};
+}
+
+} // namespace lightcone::connecting

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "engine/real/cluster/module.h"
+#include "views/common/theme/theme.h"
+
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTreeWidget>
+
+namespace lightcone::connecting {
+
+/// A cluster's health at a glance, and a line for requests. It deletes itself when it is closed.
+class HealthDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    /// A non-empty `notice` is shown at the top.
+    HealthDialog(const theme::Theme& theme, const session::ConnectPlan& plan, const QString& notice,
+                 QWidget* parent = nullptr);
+
+private:
+    void refresh();
+    void showMembers(const session::ClusterHealth& health);
+
+    const theme::Theme& m_theme;
+    std::unique_ptr<session::ClusterMonitor> m_monitor;
+    QLabel* m_verdict;
+    QTreeWidget* m_members;
+    QLabel* m_problems;
+    QLineEdit* m_request;
+    QPushButton* m_send;
+    QLabel* m_answer;
+};
+
+} // namespace lightcone::connecting

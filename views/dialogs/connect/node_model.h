@@ -1,0 +1,42 @@
+#pragma once
+
+#include "engine/session/session.h"
+#include "views/common/theme/theme.h"
+
+#include <QAbstractTableModel>
+
+#include <map>
+#include <vector>
+
+namespace lightcone::connecting {
+
+/// The real nodes of a run and the state of their connections.
+class NodeModel final : public QAbstractTableModel
+{
+    Q_OBJECT
+
+public:
+    enum Column : std::uint8_t { Name, State, Address, Offset, Age, ColumnCount };
+
+    explicit NodeModel(const theme::Theme& theme, QObject* parent = nullptr);
+
+    /// ages: of the nodes' polled states.
+    void show(const std::vector<session::LiveNode>& nodes, std::map<NodeId, Duration> ages = {});
+    [[nodiscard]] int connected() const;
+
+    [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation,
+                                      int role) const override;
+
+private:
+    [[nodiscard]] QString stateText(const session::LiveNode& node) const;
+    [[nodiscard]] QString tip(const session::LiveNode& node) const;
+
+    const theme::Theme& m_theme;
+    std::vector<session::LiveNode> m_nodes;
+    std::map<NodeId, Duration> m_ages;
+};
+
+} // namespace lightcone::connecting

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+#include "views/common/theme/theme.h"
+#include "views/dialogs/connect/node_model.h"
+
+#include <QLabel>
+#include <QTreeView>
+#include <QWidget>
+
+namespace lightcone::connecting {
+
+class ProgramLog;
+
+/// The panel of real nodes: which are connected, and why others are not. Programs that were
+/// started here have their logs beside that.
+class Nodes final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    Nodes(const theme::Theme& theme, run::RunView& run, QWidget* parent = nullptr);
+
+    [[nodiscard]] const NodeModel& model() const { return m_model; }
+
+private:
+    void refresh();
+    [[nodiscard]] QStringList notes() const;
+
+    run::RunView& m_run;
+    NodeModel m_model;
+    QTreeView* m_list;
+    QLabel* m_none;
+    QLabel* m_notes;
+    ProgramLog* m_log;
+};
+
+} // namespace lightcone::connecting

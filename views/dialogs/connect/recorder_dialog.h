@@ -1,0 +1,56 @@
+#pragma once
+
+#include "engine/session/watching/flight_entries.h"
+#include "views/common/run/run_view.h"
+
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSpinBox>
+#include <QTreeWidget>
+
+namespace lightcone::connecting {
+
+/// nullptr unless the open run is one of real nodes.
+session::LiveWatch* watchOf(const run::RunView& run);
+
+/// When the file was last written, in local time.
+QString writtenAt(const session::FlightEntry& entry);
+
+/// The files of the flight recorder, and the trigger of the open run. It deletes itself when it is
+/// closed.
+class RecorderDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    RecorderDialog(run::RunView& run, std::filesystem::path folder, QWidget* parent = nullptr);
+
+signals:
+    void wanted(const QString& path);
+
+private:
+    QWidget* makeTrigger();
+    void setTrigger();
+    void refresh();
+    void showFiles();
+    void openChosen();
+    void removeChosen();
+    [[nodiscard]] const session::FlightEntry* chosen() const;
+
+    run::RunView& m_run;
+    std::filesystem::path m_folder;
+    std::vector<session::FlightEntry> m_entries;
+    QString m_error;
+    QLineEdit* m_query = new QLineEdit(this);
+    QSpinBox* m_before = new QSpinBox(this);
+    QSpinBox* m_after = new QSpinBox(this);
+    QWidget* m_trigger = makeTrigger();
+    QLabel* m_status = new QLabel(this);
+    QTreeWidget* m_files = new QTreeWidget(this);
+    QPushButton* m_open = new QPushButton(tr("&Open"), this);
+    QPushButton* m_remove = new QPushButton(tr("&Delete"), this);
+};
+
+} // namespace lightcone::connecting

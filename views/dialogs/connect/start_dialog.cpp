@@ -1,0 +1,256 @@
+#include "views/dialogs/connect/start_dialog.h"
+
+#include "engine/modules/modules.h"
+#include "engine/real/cluster/module.h"
+#include "views/common/run/glossary.h"
+#include "views/common/theme/room.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/connect/form_fields.h"
+
+#include <QDialogButtonBox>
+#include <QDir>
+#include <QFileDialog>
+#include <QFormLayout>
+#include <QHBoxLayout>
+#include <QRegularExpression>
+#include <QSignalBlocker>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace lightcone::connecting {
+
+using theme::Space;
+
+namespace {
+
+std::optional<session::LocalPlan> clusterIn(const QString& directory)
+{
+    return modules::loaded<cluster::Module>().localClusterIn(directory.toStdString());
+}
+
+bool hasFiles(const QString& directory)
+{
+    return QDir(directory).exists() && !QDir(directory).isEmpty();
+}
+
+/// Whether the directory is free, or has the cluster that is wanted.
+bool suits(const QString& directory, const StartPlan& wanted)
+{
+    const auto held = clusterIn(directory);
+    if (!held) {
+        return !hasFiles(directory);
+    }
+    return q(held->protocol) == wanted.protocol
+        && (held->nodes == 0 || held->nodes == wanted.nodes);
+}
+
+/// "cluster-paxos-5" beside "cluster", or beside a directory that was named in this way.
+QString directoryFor(const QString& home, const StartPlan& wanted)
+{
+    const auto held = clusterIn(home);
+    if (!held || suits(home, wanted)) {
+        return home;
+    }
+    auto stem = home;
+    stem.remove(QRegularExpression(
+        QStringLiteral("-%1(-[0-9]+)*$").arg(QRegularExpression::escape(q(held->protocol)))));
+    if (clusterIn(stem) && suits(stem, wanted)) {
+        return stem;
+    }
+    stem += u'-' + wanted.protocol;
+    stem += wanted.nodes == 0 ? QString() : QStringLiteral("-%1").arg(wanted.nodes);
+    auto directory = stem;
+    for (int number = 2; !suits(directory, wanted); ++number) {
+        directory = stem + QStringLiteral("-%1").arg(number);
+    }
+    return directory;
+}
+
+} // namespace
+
+StartDialog::StartDialog(const theme::Theme& /*theme*/, std::vector<Offer> offers,
+                         const StartPlan& last, QWidget* parent,
+                         const std::vector<session::SystemOffer>& systems)
+    : QDialog(parent)
+    , m_offers(std::move(offers))
+    , m_protocol(new QComboBox(this))
+    , m_what(new QLabel(this))
+    , m_own(new QWidget(this))
+    , m_nodes(new QSpinBox(m_own))
+    , m_directory(new QLineEdit(m_own))
+    , m_note(new QLabel(this))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Start a real cluster here"));
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
+    column->setSpacing(Space::medium);
+    for (auto* label : {m_what, m_note}) {
+        label->setWordWrap(true);
+        label->setTextFormat(Qt::PlainText);
+        label->setProperty("kind", "muted");
+    }
+    m_note->setObjectName(QStringLiteral("note"));
+    m_note->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_protocol->setAccessibleName(tr("What the nodes run"));
+    m_protocol->setMaxVisibleItems(20);
+    column->addWidget(m_protocol);
+    column->addWidget(m_what);
+    column->addWidget(m_own);
+    makeOwnForm(last);
+    makeSystemForms(systems, last.system);
+    column->addWidget(m_note);
+    column->addStretch(1);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_go = buttons->addButton(tr("&Start"), QDialogButtonBox::AcceptRole);
+    m_go->setDefault(true);
+    column->addWidget(buttons);
+    setMinimumWidth(520);
+    connect(m_directory, &QLineEdit::textChanged, this, &StartDialog::followDirectory);
+    connect(m_protocol, &QComboBox::currentIndexChanged, this, &StartDialog::followChoice);
+    connect(m_nodes, &QSpinBox::valueChanged, this, &StartDialog::followChoice);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_go, &QPushButton::clicked, this, &StartDialog::start);
+    followDirectory();
+    if (const auto index = m_protocol->findData(last.system.section(u' ', 1, 1)); index >= 0) {
+        m_protocol->setCurrentIndex(index);
+    }
+}
+
+void StartDialog::makeOwnForm(const StartPlan& last)
+{
+    auto* form = FormFields::formOf(*m_own);
+    for (const auto& offer : m_offers) {
+        m_protocol->addItem(run::Glossary::text(offer.id.toStdString(), offer.title.toStdString()),
+                            offer.id);
+    }
+    m_protocol->setCurrentIndex(std::max(m_protocol->findData(last.protocol), 0));
+    m_nodes->setRange(1, 50);
+    m_nodes->setValue(last.nodes);
+    form->addRow(tr("&Nodes"), m_nodes);
+    auto* row = new QHBoxLayout;
+    m_directory->setText(last.directory);
+    m_directory->setObjectName(QStringLiteral("directory"));
+    auto* browse = new QToolButton(m_own);
+    browse->setText(tr("…"));
+    browse->setAccessibleName(tr("Choose a directory"));
+    row->addWidget(m_directory, 1);
+    row->addWidget(browse);
+    auto* where = new QLabel(tr("&Data directory"), m_own);
+    where->setBuddy(m_directory);
+    form->addRow(where, row);
+    connect(browse, &QToolButton::clicked, this, [this] {
+        const auto path =
+            QFileDialog::getExistingDirectory(this, windowTitle(), m_directory->text());
+        if (!path.isEmpty()) {
+            m_directory->setText(path);
+        }
+    });
+}
+
+void StartDialog::makeSystemForms(const std::vector<session::SystemOffer>& systems,
+                                  const QString& last)
+{
+    if (!systems.empty() && !m_offers.empty()) {
+        m_protocol->insertSeparator(m_protocol->count());
+    }
+    for (const auto& offer : systems) {
+        const auto title = run::Glossary::text(offer.card->id, offer.card->title);
+        m_protocol->addItem(offer.missing.empty() ? tr("%1, the real program").arg(title)
+                                                  : tr("%1, not installed").arg(title),
+                            q(offer.card->id));
+        auto* form = m_systems.emplace_back(new SystemForm(offer, last, this));
+        layout()->addWidget(form);
+        connect(form, &SystemForm::changed, this, &StartDialog::check);
+    }
+}
+
+SystemForm* StartDialog::chosenSystem() const
+{
+    const auto found =
+        std::ranges::find(m_systems, m_protocol->currentData().toString(), &QObject::objectName);
+    return found != m_systems.end() ? *found : nullptr;
+}
+
+void StartDialog::start()
+{
+    if (const auto* system = chosenSystem(); system == nullptr) {
+        emit wanted(plan());
+    } else if (const auto chosen = system->plan()) {
+        emit systemWanted(*chosen, system->line());
+    }
+    accept();
+}
+
+StartPlan StartDialog::plan() const
+{
+    const auto index = static_cast<std::size_t>(std::max(m_protocol->currentIndex(), 0));
+    const bool counts = index < m_offers.size() && m_offers[index].counts;
+    return {m_protocol->currentData().toString(), counts ? m_nodes->value() : 0,
+            QDir::cleanPath(m_directory->text().trimmed())};
+}
+
+void StartDialog::followChoice()
+{
+    const QSignalBlocker quiet(m_directory);
+    if (chosenSystem() == nullptr) {
+        m_directory->setText(directoryFor(m_home, plan()));
+    }
+    check();
+    if (isVisible()) {
+        layout()->activate();
+        resize(width(), layout()->totalHeightForWidth(width()));
+    }
+}
+
+void StartDialog::followDirectory()
+{
+    m_home = plan().directory;
+    if (const auto held = clusterIn(m_home)) {
+        const QSignalBlocker quietProtocol(m_protocol);
+        const QSignalBlocker quietNodes(m_nodes);
+        if (const auto index = m_protocol->findData(q(held->protocol)); index >= 0) {
+            m_protocol->setCurrentIndex(index);
+        }
+        m_nodes->setValue(held->nodes == 0 ? m_nodes->value() : held->nodes);
+    }
+    check();
+}
+
+void StartDialog::check()
+{
+    const auto* system = chosenSystem();
+    m_own->setHidden(system != nullptr);
+    for (auto* form : m_systems) {
+        form->setHidden(system == nullptr || form != system);
+    }
+    if (system != nullptr) {
+        m_what->setText(
+            tr("The unchanged programs on this machine, with a proxy on each link. They "
+               "end when another run is opened or the window closes, and their data is "
+               "removed."));
+        m_note->setText(system->note());
+        theme::makeRoom(*this);
+        m_go->setEnabled(system->plan().has_value());
+        return;
+    }
+    m_what->setText(tr("Real processes on this machine, with real sockets and disks. They end when "
+                       "another run is opened or the window closes; their data stays."));
+    const auto wanted = plan();
+    const auto& directory = wanted.directory;
+    const bool full = !suits(directory, wanted);
+    const bool again = !full && hasFiles(directory);
+    m_nodes->setEnabled(wanted.nodes != 0);
+    const bool absolute = QDir::isAbsolutePath(directory);
+    m_note->setText(again ? tr("The cluster in this directory is restarted with its data.")
+                        : full
+                        ? tr("This directory contains other files: choose an empty or a new one.")
+                        : !absolute ? tr("Choose a directory.")
+                                    : tr("Certificates and data of the nodes will be there."));
+    theme::makeRoom(*this);
+    m_go->setEnabled(absolute && !full && !m_offers.empty());
+}
+
+} // namespace lightcone::connecting

@@ -1,0 +1,74 @@
+#pragma once
+
+#include "views/common/theme/theme.h"
+#include "views/dialogs/connect/system_form.h"
+
+#include <QComboBox>
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSpinBox>
+
+#include <vector>
+
+namespace lightcone::connecting {
+
+/// A protocol that can run as a real cluster.
+struct Offer
+{
+    QString id; ///< "raft"
+    QString title; ///< "Raft"
+    bool counts = true; ///< whether it has the parameter `nodes`
+};
+
+/// A cluster to start on this machine.
+struct StartPlan
+{
+    QString protocol{};
+    int nodes = 3; ///< 0: the protocol's default
+    QString directory{};
+    QString system{}; ///< the cluster line of a real system, if that is wanted instead
+};
+
+/// Asks which cluster to start on this machine. A directory keeps the cluster that it has, so the
+/// choice follows the directory, and another choice gets a directory beside it. A real system
+/// has a SystemForm, and no directory.
+class StartDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    StartDialog(const theme::Theme& theme, std::vector<Offer> offers, const StartPlan& last,
+                QWidget* parent = nullptr, const std::vector<session::SystemOffer>& systems = {});
+
+    [[nodiscard]] StartPlan plan() const;
+
+signals:
+    void wanted(const StartPlan& plan);
+    void systemWanted(const session::SystemPlan& plan, const QString& line);
+
+private:
+    void makeOwnForm(const StartPlan& last);
+    void makeSystemForms(const std::vector<session::SystemOffer>&, const QString& last);
+    void start();
+
+    /// nullptr while a protocol is chosen.
+    [[nodiscard]] SystemForm* chosenSystem() const;
+    void followChoice();
+    void followDirectory();
+    void check();
+
+    std::vector<Offer> m_offers;
+    QString m_home; ///< the last directory that the user has named
+    QComboBox* m_protocol;
+    QLabel* m_what;
+    QWidget* m_own;
+    std::vector<SystemForm*> m_systems;
+    QSpinBox* m_nodes;
+    QLineEdit* m_directory;
+    QLabel* m_note;
+    QPushButton* m_go;
+};
+
+} // namespace lightcone::connecting

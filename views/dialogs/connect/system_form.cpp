@@ -1,0 +1,117 @@
+#include "views/dialogs/connect/system_form.h"
+
+#include "engine/describe/text.h"
+#include "engine/modules/modules.h"
+#include "views/common/run/glossary.h"
+#include "views/common/run/system_words.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/connect/form_fields.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace lightcone::connecting {
+
+namespace {
+
+QString joinedNames(const std::vector<std::string>& names, const QString& between)
+{
+    QStringList all;
+    for (const auto& name : names) {
+        all << q(name);
+    }
+    return all.join(between);
+}
+
+int endOr(const node::RangeEnd& end, int otherwise)
+{
+    const auto* number = std::get_if<std::int64_t>(&end);
+    return number != nullptr ? static_cast<int>(*number) : otherwise;
+}
+
+} // namespace
+
+SystemForm::SystemForm(session::SystemOffer offer, const QString& last, QWidget* parent)
+    : QWidget(parent)
+    , m_offer(std::move(offer))
+{
+    const auto& card = *m_offer.card;
+    setObjectName(q(card.id));
+    auto& form = *FormFields::formOf(*this);
+    auto mnemonics = QStringLiteral("MS"); // More settings, Start
+    QStringList others;
+    QStringList help;
+    for (const auto& parameter : card.parameters) {
+        const auto text = run::Glossary::text(card.id, parameter.text);
+        if (std::ranges::count(m_offer.counts, parameter.name) == 0) {
+            others << q(parameter.name + "=" + describe::toText(parameter.byDefault)).remove(u' ');
+            help << others.back() + QStringLiteral(": ") + text;
+            continue;
+        }
+        auto* box = m_counts.emplace_back(new QSpinBox(this));
+        box->setObjectName(q(parameter.name));
+        box->setRange(endOr(parameter.range.from, 0), endOr(parameter.range.to, 9));
+        box->setValue(static_cast<int>(parameter.byDefault.asReal()));
+        box->setToolTip(plainTip(text));
+        form.addRow(FormFields::titleOf(card.id, parameter.name, mnemonics), box);
+    }
+    m_more = FormFields::text(form, tr("&More settings"), others.mid(0, 2).join(u' '), "more");
+    m_more->setToolTip(plainTip(help.join(u'\n')));
+    fillIn(last);
+    for (auto* box : m_counts) {
+        connect(box, &QSpinBox::valueChanged, this, &SystemForm::check);
+    }
+    connect(m_more, &QLineEdit::textChanged, this, &SystemForm::check);
+    setEnabled(m_offer.missing.empty());
+    check();
+}
+
+void SystemForm::fillIn(const QString& line)
+{
+    const auto beginning = QStringLiteral("cluster %1 ").arg(objectName());
+    if (!line.startsWith(beginning)) {
+        return;
+    }
+    auto rest = line.mid(beginning.size());
+    for (auto* box : m_counts) {
+        const auto found =
+            QRegularExpression(QStringLiteral("^%1=(\\d+) ?").arg(box->objectName())).match(rest);
+        if (found.hasMatch()) {
+            box->setValue(found.captured(1).toInt());
+            rest.remove(0, found.capturedLength());
+        }
+    }
+    m_more->setText(rest);
+}
+
+QString SystemForm::line() const
+{
+    QStringList words{QStringLiteral("cluster"), objectName()};
+    for (const auto* box : m_counts) {
+        words << QStringLiteral("%1=%2").arg(box->objectName()).arg(box->value());
+    }
+    words << m_more->text().replace(u'\n', u' ').replace(u'\r', u' ');
+    return words.join(u' ').trimmed();
+}
+
+void SystemForm::check()
+{
+    const auto& card = *m_offer.card;
+    const auto read = scenario::parseScenario(line().toStdString() + "\n");
+    const auto plan = read ? modules::loaded<systems::Module>().planSystem(*read) : read.error();
+    m_plan = plan ? std::optional(*plan) : std::nullopt;
+    if (plan) {
+        m_note = tr("This starts %1.").arg(joinedNames(plan->files, QStringLiteral(", "))) + u'\n'
+            + run::SystemWords::cut(m_offer.cutsLose);
+    } else if (!m_offer.missing.empty()) {
+        m_note = tr("%1 is not installed. On Debian or Ubuntu: sudo apt install %2")
+                     .arg(run::Glossary::text(card.id, card.title),
+                          joinedNames(m_offer.missing, QStringLiteral(" ")));
+    } else {
+        m_note = run::Glossary::text(card.id, plan.error().message);
+    }
+    emit changed();
+}
+
+} // namespace lightcone::connecting

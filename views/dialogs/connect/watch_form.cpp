@@ -1,0 +1,166 @@
+#include "views/dialogs/connect/watch_form.h"
+
+#include "engine/modules/modules.h"
+#include "views/common/run/glossary.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/connect/form_fields.h"
+
+#include <QLabel>
+
+namespace lightcone::connecting {
+
+namespace {
+
+auto endpointsIn(const std::string& system, const QString& addresses)
+{
+    return modules::loaded<systems::Module>().readEndpoints(system, addresses.toStdString());
+}
+
+} // namespace
+
+WatchForm::WatchForm(systems::Watchable system, const RememberedWatch& last, QWidget* parent)
+    : QWidget(parent)
+    , m_system(std::move(system))
+{
+    setObjectName(this->system());
+    auto& form = *FormFields::formOf(*this);
+    const auto note = [&](const QString& text) {
+        auto* label = new QLabel(text, this);
+        label->setProperty("kind", "muted");
+        label->setWordWrap(true);
+        form.addRow(label);
+    };
+    note(
+        tr("Lightcone only reads the members' status, twice a second. It writes nothing, causes no "
+           "fault, and sees neither their messages nor your data."));
+    m_addresses = FormFields::text(form, tr("&Addresses"), q(m_system.example), "endpoints");
+    m_user = FormFields::text(form, tr("Us&er"), {}, "user");
+    m_password = FormFields::text(form, tr("&Password"), tr("it is not remembered"), "password");
+    auto mnemonics = QStringLiteral("AEPUCKRMN"); // of the other fields, and Connect
+    const auto ownField = [&](const systems::Watchable::Field& field, const char* name) {
+        const auto title = FormFields::titleOf(m_system.id, field.title, mnemonics);
+        auto* edit =
+            FormFields::text(form, title, run::Glossary::text(m_system.id, field.hint), name);
+        form.setRowVisible(edit, !field.title.empty());
+        return edit;
+    };
+    m_otherPassword = ownField(m_system.otherPassword, "otherPassword");
+    m_group = ownField(m_system.group, "group");
+    m_password->setEchoMode(QLineEdit::Password);
+    m_otherPassword->setEchoMode(QLineEdit::Password);
+    m_authority = FormFields::pemFile(form, tr("A&uthority"), "watchAuthority");
+    m_authority->setPlaceholderText(tr("for TLS; without one, those of this machine"));
+    m_certificate = FormFields::pemFile(form, tr("&Certificate"), "watchCertificate");
+    m_key = FormFields::pemFile(form, tr("&Key"), "watchKey");
+    m_serverName =
+        FormFields::text(form, tr("Se&rver name"),
+                         tr("only if the certificates do not name the hosts"), "serverName");
+    m_finds =
+        new QCheckBox(tr("Also ask the &members that they name, with the same password"), this);
+    form.addRow(m_finds);
+    form.setRowVisible(m_finds, m_system.namesMembers);
+    if (!m_system.variables.empty()) {
+        QStringList names;
+        for (const auto& name : m_system.variables) {
+            names << q(name);
+        }
+        note(tr("Filled in from %1.").arg(names.join(QStringLiteral(", "))));
+    }
+    fillIn(last);
+    setFocusProxy(m_addresses);
+    for (auto* each : findChildren<QLineEdit*>()) {
+        connect(each, &QLineEdit::textChanged, this, &WatchForm::changed);
+    }
+}
+
+void WatchForm::fillIn(const RememberedWatch& last)
+{
+    const auto& given = m_system.fromEnvironment;
+    // The files and the user of one cluster are of no use for another.
+    const bool isAnother = !given.addresses.empty();
+    const auto fill = [&](QLineEdit* field, const std::string& now, const QString& before) {
+        field->setText(now.empty() && !isAnother ? before : q(now));
+    };
+    fill(m_addresses, given.addresses, last.addresses);
+    fill(m_user, given.credentials.user, last.user);
+    fill(m_password, given.credentials.password, {});
+    fill(m_authority, given.authority, last.authority);
+    fill(m_certificate, given.certificate, last.certificate);
+    fill(m_key, given.key, last.key);
+    fill(m_serverName, given.serverName, last.serverName);
+    fill(m_group, given.group, last.group);
+    m_finds->setChecked(last.findsMembers);
+}
+
+QString WatchForm::system() const
+{
+    return q(m_system.id);
+}
+
+systems::WatchPlan WatchForm::plan() const
+{
+    const auto text = [](const QLineEdit* field) { return field->text().trimmed().toStdString(); };
+    systems::WatchPlan plan{m_system.id, text(m_addresses), text(m_authority), text(m_certificate),
+                            text(m_key)};
+    plan.serverName = text(m_serverName);
+    plan.credentials = {text(m_user), m_password->text().toStdString()};
+    // People also write "user:password", as for etcdctl.
+    if (const auto colon = plan.credentials.user.find(':'); colon != std::string::npos) {
+        if (plan.credentials.password.empty()) {
+            plan.credentials.password = plan.credentials.user.substr(colon + 1);
+        }
+        plan.credentials.user.resize(colon);
+    }
+    plan.otherPassword = m_otherPassword->text().toStdString();
+    plan.group = text(m_group);
+    plan.findsMembers = m_finds->isChecked();
+    return plan;
+}
+
+RememberedWatch WatchForm::remembered() const
+{
+    const auto now = plan();
+    auto user = now.credentials.user;
+    QStringList addresses;
+    if (const auto endpoints = endpointsIn(m_system.id, m_addresses->text())) {
+        for (const auto& each : *endpoints) {
+            addresses << q(each.shown);
+            user = user.empty() ? each.credentials.user : user;
+        }
+    }
+    return {addresses.join(QStringLiteral(", ")),
+            q(user),
+            q(now.authority),
+            q(now.certificate),
+            q(now.key),
+            q(now.serverName),
+            q(now.group),
+            now.findsMembers};
+}
+
+QString WatchForm::wrong() const
+{
+    const auto now = plan();
+    if (now.addresses.empty()) {
+        return tr("Enter the address at which clients reach one member, or several.");
+    }
+    if (const auto endpoints = endpointsIn(m_system.id, m_addresses->text()); !endpoints) {
+        return run::Glossary::text(m_system.id, endpoints.error().message);
+    }
+    if (now.certificate.empty() != now.key.empty()) {
+        return tr("A certificate and its key are needed together.");
+    }
+    return FormFields::whyNoFiles({q(now.authority), q(now.certificate), q(now.key)});
+}
+
+bool WatchForm::takeOver(const QString& addresses)
+{
+    const auto endpoints = endpointsIn(m_system.id, addresses);
+    const bool fits = endpoints && !endpoints->front().scheme.empty();
+    if (fits) {
+        m_addresses->setText(addresses);
+    }
+    return fits;
+}
+
+} // namespace lightcone::connecting

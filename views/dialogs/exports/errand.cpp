@@ -1,0 +1,119 @@
+#include "views/dialogs/exports/errand.h"
+
+#include "engine/core/output_file.h"
+#include "views/common/theme/painter.h"
+#include "views/common/theme/picture_file.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/exports/offers.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QPainter>
+
+namespace lightcone::exporting {
+
+Job painted(Job job, const theme::Theme& theme, double width)
+{
+    return [job = std::move(job), painter = std::make_shared<theme::Painter>(theme),
+            width](const Progress& progress) {
+        constexpr std::size_t mostPages = 6;
+        constexpr double mostHeight = 30'000; // Qt paints no larger image
+        auto product = job(progress);
+        if (!product || product->pages.empty() || progress.cancelled()) {
+            return product;
+        }
+        auto pages = std::exchange(product->pages, {});
+        pages.resize(std::min(pages.size(), mostPages));
+        picture::Drawing all{pages.front().width, 0, {}};
+        for (auto& page : pages) {
+            const double top = all.height > 0 ? all.height + 24 : 0;
+            all.height = top + page.height;
+            all.place(std::move(page), {0, top});
+        }
+        if (all.height > mostHeight) {
+            all.enlarge(mostHeight / all.height, {});
+            all.width = std::max(all.width * mostHeight / all.height, 1.0);
+            all.height = mostHeight;
+        }
+        // Qt takes no pixel ratio below 1.
+        const double factor = std::min(
+            {2.0, width / std::max(all.width, 1.0), mostHeight / std::max(all.height, 1.0)});
+        product->image = painter->image(all, std::max(factor, 1.0));
+        if (factor < 1) {
+            product->image =
+                product->image.scaledToWidth(qRound(all.width * factor), Qt::SmoothTransformation);
+        }
+        return product;
+    };
+}
+
+void copyToClipboard(const Product& product)
+{
+    if (product.image.isNull()) {
+        QGuiApplication::clipboard()->setText(q("```mermaid\n" + product.text + "```\n"));
+    } else {
+        QGuiApplication::clipboard()->setImage(product.image);
+    }
+}
+
+Result<void> writeProduct(const Product& product, const theme::Theme& theme, const QString& path)
+{
+    if (product.pages.empty()) {
+        return product.text.empty() ? Result<void>() : writeFile(path.toStdString(), product.text);
+    }
+    theme::Painter painter(theme);
+    const QSizeF size(product.pages.front().width, product.pages.front().height);
+    std::vector<theme::Paint> pages;
+    for (const auto& drawing : product.pages) {
+        pages.emplace_back([&](QPainter& out) {
+            out.fillRect(QRectF(QPointF(), size), theme.colour(picture::Ink::Ground));
+            painter.paint(out, drawing);
+        });
+    }
+    return pages.size() == 1 ? theme::writePicture(path, size, pages.front())
+                             : theme::writePdf(path, size, pages);
+}
+
+Errand::Errand(Job job, QObject& parent, QObject& receiver,
+               std::function<void(const Result<Product>&)> done)
+    : QObject(&parent)
+    , m_done(std::move(done))
+{
+    connect(&receiver, &QObject::destroyed, this, [this] {
+        cancel();
+        m_done = nullptr;
+    });
+    m_thread = std::thread([this, job = std::move(job)] {
+        Progress progress;
+        progress.report = [this](double share) { m_share = share; };
+        progress.cancelled = [this] { return isCancelled(); };
+        try {
+            m_result = job(progress);
+        } catch (const std::bad_alloc&) {
+            m_result =
+                fail(Offers::tr("There is too little memory for this export.").toStdString());
+        } catch (const std::exception& error) {
+            m_result = fail(error.what());
+        } catch (const Error& error) {
+            m_result = error;
+        }
+        const auto deliver = [this] {
+            m_thread.join();
+            if (const auto tell = std::exchange(m_done, nullptr)) {
+                tell(m_result);
+            }
+            deleteLater();
+        };
+        QMetaObject::invokeMethod(this, deliver, Qt::QueuedConnection);
+    });
+}
+
+Errand::~Errand()
+{
+    cancel();
+    if (m_thread.joinable()) {
+        m_thread.join();
+    }
+}
+
+} // namespace lightcone::exporting

@@ -1,0 +1,60 @@
+#pragma once
+
+#include "engine/core/error.h"
+#include "engine/core/progress.h"
+#include "engine/render/drawing/drawing.h"
+#include "views/common/theme/theme.h"
+
+#include <QImage>
+#include <QObject>
+
+#include <atomic>
+#include <functional>
+#include <thread>
+
+namespace lightcone::exporting {
+
+/// What an export has made. It is empty if the job has written the file itself.
+struct Product
+{
+    std::vector<picture::Drawing> pages{};
+    std::string text{};
+    QString warning{};
+    QImage image{}; ///< see painted()
+};
+
+/// Runs on another thread, so it owns all that it reads.
+using Job = std::function<Result<Product>(const Progress&)>;
+
+/// The job, which also paints its first pages below each other, at most that many pixels wide.
+Job painted(Job job, const theme::Theme& theme, double width = 8000);
+
+/// Puts the image on the clipboard, or else the text as a Mermaid block of Markdown.
+void copyToClipboard(const Product& product);
+
+/// Writes the text, or the pages in the format that the path's extension names.
+Result<void> writeProduct(const Product& product, const theme::Theme& theme, const QString& path);
+
+/// A job on its own thread. It deletes itself when it is done, and only its parent ever waits for
+/// it. So a dialog closes at once, also in the middle of a long job.
+class Errand final : public QObject
+{
+public:
+    /// The end of `receiver` cancels the job. `done` is not called then.
+    Errand(Job job, QObject& parent, QObject& receiver,
+           std::function<void(const Result<Product>&)> done);
+    ~Errand() override;
+
+    void cancel() { m_cancelled = true; }
+    [[nodiscard]] bool isCancelled() const { return m_cancelled; }
+    [[nodiscard]] double share() const { return m_share; }
+
+private:
+    std::atomic<bool> m_cancelled = false;
+    std::atomic<double> m_share = 0;
+    Result<Product> m_result;
+    std::function<void(const Result<Product>&)> m_done;
+    std::thread m_thread;
+};
+
+} // namespace lightcone::exporting

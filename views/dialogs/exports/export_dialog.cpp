@@ -1,0 +1,365 @@
+#include "views/dialogs/exports/export_dialog.h"
+
+#include "engine/analysis/query/query.h"
+#include "views/common/run/selection.h"
+#include "views/common/run/word_completer.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/exports/preview.h"
+
+#include <QDialogButtonBox>
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QFormLayout>
+#include <QHBoxLayout>
+#include <QListWidget>
+#include <QMessageBox>
+#include <QPointer>
+#include <QVBoxLayout>
+
+namespace lightcone::exporting {
+
+using theme::Space;
+
+ExportDialog::ExportDialog(const theme::Theme& theme, run::RunView& run, std::vector<Offer> offers,
+                           std::optional<std::pair<Instant, Instant>> visible, QWidget* parent)
+    : QDialog(parent)
+    , m_theme(theme)
+    , m_run(run)
+    , m_visible(visible)
+    , m_what(new QListWidget(this))
+    , m_text(new QLabel(this))
+    , m_preview(new Preview(
+          theme, run, [this] { return job(); }, this))
+    , m_form(new QFormLayout)
+    , m_format(new QComboBox(this))
+    , m_range(new QComboBox(this))
+    , m_filter(new QLineEdit(this))
+    , m_solutions(new QCheckBox(tr("With the solutions of tasks"), this))
+    , m_path(new QLineEdit(this))
+    , m_error(new QLabel(this))
+    , m_progress(new QProgressBar(this))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Export"));
+    m_what->setAccessibleName(tr("What"));
+    m_what->setFixedWidth(220);
+    m_what->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_text->setWordWrap(true);
+    m_error->setWordWrap(true);
+    m_error->setTextFormat(Qt::PlainText);
+    m_error->setProperty("kind", "bad");
+    m_progress->setRange(0, 1000);
+    m_progress->setTextVisible(false);
+    m_progress->hide();
+    buildForm();
+
+    auto* right = new QVBoxLayout;
+    right->addWidget(m_text);
+    right->addWidget(m_preview, 1);
+    right->addLayout(m_form);
+    right->addWidget(m_error);
+    right->addWidget(m_progress);
+    auto* both = new QHBoxLayout;
+    both->addWidget(m_what);
+    both->addLayout(right, 1);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
+    layout->setSpacing(Space::medium);
+    layout->addLayout(both, 1);
+    layout->addWidget(makeButtons());
+    resize(1060, 680);
+
+    m_tick.setInterval(50);
+    connect(&m_tick, &QTimer::timeout, this,
+            [this] { m_progress->setValue(qRound(1000 * m_errand->share())); });
+    connect(m_what, &QListWidget::currentRowChanged, this, &ExportDialog::showOffer);
+    // A click below the list would take the mark from the chosen offer.
+    connect(
+        m_what, &QListWidget::itemSelectionChanged, this,
+        [this] {
+            if (m_what->selectedItems().isEmpty()) {
+                choose(chosen().title);
+            }
+        },
+        Qt::QueuedConnection);
+    connect(&run, &run::RunView::selectionChanged, m_preview, &Preview::invalidate);
+    connect(&run, &run::RunView::opened, this, &QWidget::close); // the offers were for another run
+    offer(std::move(offers));
+}
+
+void ExportDialog::buildForm()
+{
+    m_form->addRow(tr("Format"), m_format);
+    m_range->addItems(
+        {tr("The whole run"), tr("What the timeline shows"), tr("Around the cursor")});
+    if (m_run.selection().innerRange()) {
+        m_range->addItem(tr("The selection"));
+        m_range->setCurrentIndex(static_cast<int>(Range::Selected));
+    }
+    m_form->addRow(tr("Range"), m_range);
+    m_filter->setFont(m_theme.font(picture::Typeface::Data, theme::Type::small));
+    m_filter->setPlaceholderText(tr("all events, or such as kind == drop"));
+    new run::WordCompleter(*m_filter, m_run, query::Scope::Events);
+    m_form->addRow(tr("Filter"), m_filter);
+    m_solutions->setChecked(true);
+    m_form->addRow(QString(), m_solutions);
+    auto* row = new QHBoxLayout;
+    m_path->setAccessibleName(tr("File"));
+    row->addWidget(m_path, 1);
+    auto* browse = new QPushButton(tr("Choose…"), this);
+    browse->setAutoDefault(false);
+    row->addWidget(browse);
+    m_form->addRow(tr("File"), row);
+    connect(browse, &QPushButton::clicked, this, &ExportDialog::browse);
+    connect(m_format, &QComboBox::currentIndexChanged, this, &ExportDialog::showFormat);
+    connect(m_range, &QComboBox::currentIndexChanged, m_preview, &Preview::invalidate);
+    connect(m_filter, &QLineEdit::textChanged, m_preview, &Preview::invalidate);
+}
+
+QWidget* ExportDialog::makeButtons()
+{
+    auto* buttons = new QDialogButtonBox(this);
+    const auto* cancel = buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
+    m_write = buttons->addButton(tr("Export"), QDialogButtonBox::AcceptRole);
+    m_write->setDefault(true);
+    m_copy = buttons->addButton(tr("Copy"), QDialogButtonBox::ActionRole);
+    m_copy->setObjectName(QStringLiteral("copy"));
+    connect(m_write, &QPushButton::clicked, this, &ExportDialog::write);
+    connect(m_copy, &QPushButton::clicked, this, &ExportDialog::copy);
+    connect(cancel, &QPushButton::clicked, this, [this] {
+        if (m_errand != nullptr) {
+            m_errand->cancel();
+        } else {
+            close();
+        }
+    });
+    return buttons;
+}
+
+void ExportDialog::offer(std::vector<Offer> offers)
+{
+    const auto suggested = std::ranges::find(offers, true, &Offer::isSuggested);
+    const auto title = suggested != offers.end() ? suggested->title
+        : m_offers.empty()                       ? offers.front().title
+                                                 : chosen().title;
+    m_what->clear();
+    std::ranges::move(offers, std::back_inserter(m_offers));
+    std::ranges::stable_sort(m_offers, {}, &Offer::purpose);
+    const QStringList headings{tr("FOR A TICKET"), tr("PICTURES"), tr("FOR TEACHING"),
+                               tr("FOR OTHER PROGRAMS")};
+    for (std::size_t i = 0; i < m_offers.size(); ++i) {
+        if (const auto purpose = m_offers[i].purpose;
+            i == 0 || purpose != m_offers[i - 1].purpose) {
+            auto* heading = new QListWidgetItem(headings[static_cast<int>(purpose)], m_what);
+            heading->setFlags(Qt::NoItemFlags);
+            heading->setFont(m_theme.font(picture::Typeface::UiBold, 10.5));
+            heading->setForeground(m_theme.colour(picture::Ink::Muted));
+            heading->setData(Qt::TextAlignmentRole, (Qt::AlignLeft | Qt::AlignBottom).toInt());
+            heading->setSizeHint({0, i == 0 ? 24 : 38});
+        }
+        auto* item = new QListWidgetItem(m_offers[i].title, m_what);
+        item->setData(Qt::UserRole, static_cast<uint>(i));
+        item->setSizeHint({0, 28});
+    }
+    choose(title);
+}
+
+void ExportDialog::choose(const QString& title)
+{
+    for (auto* item : m_what->findItems(title, Qt::MatchExactly)) {
+        m_what->setCurrentItem(item, QItemSelectionModel::ClearAndSelect);
+    }
+}
+
+void ExportDialog::suggest(const QString& path)
+{
+    m_path->setText(path + u'.' + format().ending);
+}
+
+const Format& ExportDialog::format() const
+{
+    return chosen().formats.at(static_cast<std::size_t>(m_format->currentIndex()));
+}
+
+void ExportDialog::showOffer()
+{
+    const auto place = m_what->currentIndex().data(Qt::UserRole);
+    if (!place.isValid()) {
+        return;
+    }
+    m_chosen = place.toUInt();
+    const QSignalBlocker quiet(m_format);
+    const auto before = m_format->count() > 1 ? m_format->currentText() : QString();
+    m_format->clear();
+    for (const auto& each : chosen().formats) {
+        m_format->addItem(each.title);
+    }
+    m_format->setCurrentText(before);
+    m_text->setText(chosen().text);
+    m_form->setRowVisible(m_format, m_format->count() > 1);
+    m_form->setRowVisible(m_range, chosen().takesRange);
+    m_form->setRowVisible(m_filter, chosen().takesFilter);
+    m_form->setRowVisible(m_solutions, chosen().takesSolutions);
+    m_copy->setVisible(chosen().canBeCopied);
+    showFormat();
+}
+
+void ExportDialog::showFormat()
+{
+    if (const QFileInfo info(m_path->text()); !m_path->text().isEmpty()) {
+        suggest(info.path() + u'/' + info.completeBaseName());
+    }
+    say({});
+    m_preview->invalidate();
+}
+
+void ExportDialog::browse()
+{
+    const auto path = QFileDialog::getSaveFileName(this, tr("Export"), m_path->text(),
+                                                   QStringLiteral("*.") + format().ending, nullptr,
+                                                   QFileDialog::DontConfirmOverwrite);
+    if (!path.isEmpty()) {
+        m_path->setText(path);
+    }
+}
+
+Result<Choice> ExportDialog::choice() const
+{
+    constexpr std::uint64_t around = 500;
+    const auto& trace = m_run.trace();
+    const auto range =
+        chosen().takesRange ? static_cast<Range>(m_range->currentIndex()) : Range::All;
+    Choice choice{format(), EventId(1), EventId(m_run.events()), range == Range::All};
+    choice.solutions = !chosen().takesSolutions || m_solutions->isChecked();
+    auto times = range == Range::Visible ? m_visible : std::nullopt;
+    if (const auto selected = m_run.selection().innerRange();
+        selected && range == Range::Selected) {
+        times.emplace(selected->from, selected->to);
+    }
+    if (times && trace) {
+        choice.first = EventId(eventAt(*trace, times->first - Duration(1)).value + 1);
+        choice.last = std::min(choice.last, eventAt(*trace, times->second));
+    } else if (range == Range::Around) {
+        const auto here = m_run.cursor().event().value;
+        choice.first = EventId(here > around ? here - around : 1);
+        choice.last = std::min(choice.last, EventId(here + around));
+    }
+    if (!trace || (chosen().takesRange && choice.first > choice.last)) {
+        return fail(tr("There is no event in this range.").toStdString());
+    }
+    choice.filter = chosen().takesFilter ? m_filter->text().trimmed().toStdString() : "";
+    if (!choice.filter.empty()) {
+        const auto context = query::Context::of(trace->about(), query::Scope::Events);
+        if (const auto parsed = query::Query::parse(choice.filter, context); !parsed) {
+            return fail(tr("Filter, column %1: %2")
+                            .arg(parsed.error().column)
+                            .arg(q(parsed.error().message))
+                            .toStdString());
+        }
+    }
+    return choice;
+}
+
+Job ExportDialog::job(const QString& path) const
+{
+    auto made = choice();
+    if (!made) {
+        return [error = made.error()](const Progress&) { return error; };
+    }
+    made->path = path.toStdString();
+    return chosen().prepare(*made);
+}
+
+void ExportDialog::say(const QString& sentence)
+{
+    m_error->setText(sentence);
+    m_error->setVisible(!sentence.isEmpty());
+}
+
+bool ExportDialog::mayReplace(QWidget* parent, const QString& title, const QString& path)
+{
+    if (!QFileInfo(path).isFile()) {
+        return true;
+    }
+    QMessageBox box(QMessageBox::Warning, title, tr("%1 exists. Replace it?").arg(path),
+                    QMessageBox::Yes | QMessageBox::No, parent);
+    box.setTextFormat(Qt::PlainText);
+    box.setDefaultButton(QMessageBox::No);
+    return box.exec() == QMessageBox::Yes;
+}
+
+void ExportDialog::write()
+{
+    auto path = m_path->text().trimmed();
+    if (path.startsWith(QStringLiteral("~/"))) {
+        path.replace(0, 1, QDir::homePath());
+    }
+    if (const auto made = choice(); !made || path.isEmpty()) {
+        say(made ? tr("Choose a file first.") : q(made.error().text()));
+        return;
+    }
+    if (!mayReplace(this, tr("Export"), path)) {
+        return;
+    }
+    if (const auto writeNow = chosen().write) {
+        const QPointer alive(this); // a long write lets the window work
+        if (const auto result = writeNow(path); alive) {
+            finish(result, path);
+        }
+        return;
+    }
+    begin(job(path), [this, path](const Product& product) {
+        finish(writeProduct(product, m_theme, path), path, product.warning);
+    });
+}
+
+void ExportDialog::copy()
+{
+    begin(painted(job(), m_theme), [this](const Product& product) {
+        copyToClipboard(product);
+        emit copied();
+        close();
+    });
+}
+
+void ExportDialog::begin(Job job, std::function<void(const Product&)> use)
+{
+    say({});
+    setBusy(true);
+    m_errand = new Errand(std::move(job), m_run, *this,
+                          [this, use = std::move(use)](const Result<Product>& product) {
+                              setBusy(false);
+                              const bool isWritten = product && product->pages.empty()
+                                  && product->text.empty() && product->image.isNull();
+                              if (std::exchange(m_errand, nullptr)->isCancelled() && !isWritten) {
+                                  say(tr("Cancelled; nothing was written."));
+                              } else if (product) {
+                                  use(*product);
+                              } else {
+                                  say(q(product.error().text()));
+                              }
+                          });
+}
+
+void ExportDialog::setBusy(bool busy)
+{
+    m_progress->setValue(0);
+    m_progress->setVisible(busy);
+    m_write->setEnabled(!busy);
+    m_copy->setEnabled(!busy);
+    busy ? m_tick.start() : m_tick.stop();
+}
+
+void ExportDialog::finish(const Result<void>& result, const QString& path, const QString& warning)
+{
+    say(result ? warning : q(result.error().text()));
+    if (result) {
+        emit written(path);
+    }
+    if (result && warning.isEmpty()) {
+        close();
+    }
+}
+
+} // namespace lightcone::exporting

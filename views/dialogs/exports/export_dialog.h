@@ -1,0 +1,94 @@
+#pragma once
+
+#include "views/dialogs/exports/offers.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QTimer>
+
+#include <optional>
+#include <utility>
+#include <vector>
+
+class QFormLayout;
+class QListWidget;
+
+namespace lightcone::exporting {
+
+class Preview;
+
+/// Lists offers by their purpose, shows a preview of the chosen one, and writes or copies it.
+class ExportDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    /// `offers`: at least one. `visible`: the time that the timeline shows.
+    ExportDialog(const theme::Theme& theme, run::RunView& run, std::vector<Offer> offers,
+                 std::optional<std::pair<Instant, Instant>> visible, QWidget* parent);
+
+    /// Adds to the ends of their groups, and goes to the first that is suggested.
+    void offer(std::vector<Offer> offers);
+    /// Goes to the offer with that title.
+    void choose(const QString& title);
+
+    /// The suggested file name without its extension.
+    void suggest(const QString& path);
+    void suggestFilter(const QString& query) { m_filter->setText(query); }
+
+    /// Asks, if the file exists.
+    static bool mayReplace(QWidget* parent, const QString& title, const QString& path);
+
+signals:
+    void written(const QString& path);
+    void copied();
+
+private:
+    enum class Range : std::uint8_t { All, Visible, Around, Selected };
+
+    void buildForm();
+    QWidget* makeButtons();
+    void showOffer();
+    void showFormat();
+    void browse();
+    void write();
+    void copy();
+    /// `use` gets the product on this thread.
+    void begin(Job job, std::function<void(const Product&)> use);
+    void setBusy(bool busy);
+    void finish(const Result<void>& result, const QString& path, const QString& warning = {});
+    [[nodiscard]] const Offer& chosen() const { return m_offers.at(m_chosen); }
+    [[nodiscard]] const Format& format() const;
+    [[nodiscard]] Result<Choice> choice() const;
+    /// It fails if the choice is wrong.
+    [[nodiscard]] Job job(const QString& path = {}) const;
+    void say(const QString& sentence);
+
+    const theme::Theme& m_theme;
+    run::RunView& m_run;
+    std::vector<Offer> m_offers;
+    std::size_t m_chosen = 0;
+    std::optional<std::pair<Instant, Instant>> m_visible;
+    QListWidget* m_what;
+    QLabel* m_text;
+    Preview* m_preview;
+    QFormLayout* m_form;
+    QComboBox* m_format;
+    QComboBox* m_range;
+    QLineEdit* m_filter;
+    QCheckBox* m_solutions;
+    QLineEdit* m_path;
+    QLabel* m_error;
+    QProgressBar* m_progress;
+    QPushButton* m_write = nullptr;
+    QPushButton* m_copy = nullptr;
+    QTimer m_tick;
+    Errand* m_errand = nullptr;
+};
+
+} // namespace lightcone::exporting

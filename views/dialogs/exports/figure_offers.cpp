@@ -1,0 +1,160 @@
+// The offers of requests and episodes.
+
+#include "engine/explain/episodes/figure/figure.h"
+#include "engine/explain/episodes/figure/imprint.h"
+#include "engine/trace/formats/writers.h"
+#include "views/common/run/selection.h"
+#include "views/common/run/wording.h"
+#include "views/dialogs/exports/offers.h"
+
+namespace lightcone::exporting {
+namespace {
+
+using FigureList = std::vector<episodes::Figure>;
+
+/// What a job keeps of the open run.
+struct KeptRun
+{
+    explicit KeptRun(run::RunView& run)
+        : trace(run.trace())
+        , states(run.states())
+        , last(run.events())
+        , now(run.now())
+        , scenario(scenarioOf(run))
+    {
+        run::Wording::translate(words, trace->about().card.id);
+    }
+
+    [[nodiscard]] episodes::Figures read(const Progress& progress) const
+    {
+        return {trace, states, last, now, words, progress};
+    }
+
+    trace::TracePtr trace;
+    std::shared_ptr<const trace::StateSource> states;
+    EventId last;
+    Instant now;
+    std::string scenario;
+    std::string version = QCoreApplication::applicationVersion().toStdString();
+    picture::Words words;
+};
+
+using FindFigures = std::function<Result<FigureList>(const KeptRun&, const Progress&)>;
+
+Job figureJob(const theme::Theme& theme, const KeptRun& run, const Format& format,
+              const FindFigures& find)
+{
+    return [=, measure = std::make_shared<theme::FontMeasure>(theme)](
+               const Progress& progress) -> Result<Product> {
+        const auto figures = find(run, progress);
+        if (progress.cancelled()) {
+            return fail("cancelled");
+        }
+        if (!figures) {
+            return figures.error();
+        }
+        const auto imprint =
+            session::imprintOf(run.trace->about(), run.scenario, run.version, run.words);
+        if (format.ending != Offers::mermaid().ending) {
+            return Product{{episodes::drawFigures(*figures, imprint, *measure)}};
+        }
+        Product product{.text = episodes::mermaidOf(*figures, imprint)};
+        if (product.text.size() > trace::formats::mostMermaidCharacters) {
+            product.warning = Offers::tr("Written, but Mermaid may refuse a diagram of this "
+                                         "length. A shorter range writes less.");
+        }
+        return product;
+    };
+}
+
+Offer figureOffer(const QString& title, const QString& text)
+{
+    Offer offer{Purpose::Ticket, title, text, Offers::pictureFormats()};
+    offer.formats.push_back(Offers::mermaid());
+    offer.canBeCopied = true;
+    return offer;
+}
+
+} // namespace
+
+Format Offers::mermaid()
+{
+    return {"Mermaid", "mmd"};
+}
+
+std::optional<Offer> Offers::selection() const
+{
+    FindFigures find;
+    const auto request = m_run.selection().request();
+    if (const auto* shown = m_run.selection().figure();
+        shown != nullptr && (request || m_run.selection().isAlone())) {
+        find = [figure = *shown](const KeptRun&, const Progress&) { return FigureList{figure}; };
+    } else if (const auto& selected = m_run.selection().episode()) {
+        find = [episode = *selected](KeptRun run, const Progress& progress) {
+            run.states = nullptr; // they only serve to find episodes, and are slow to read
+            return FigureList{run.read(progress).of(episode)};
+        };
+    } else if (const auto* incident = m_run.selection().incident();
+               incident != nullptr && !incident->episodes.empty()) {
+        find = [story = m_run.story(), indices = incident->episodes](KeptRun run,
+                                                                     const Progress& progress) {
+            run.states = nullptr;
+            const auto figures = run.read(progress);
+            FigureList all;
+            for (std::size_t i = 0; i < indices.size() && !progress.cancelled(); ++i) {
+                all.push_back(figures.of(story->episodes[indices[i]]));
+            }
+            return all;
+        };
+    } else {
+        return std::nullopt;
+    }
+    auto offer = figureOffer(
+        request                           ? tr("The selected request")
+            : m_run.selection().episode() ? tr("The selected episode")
+                                          : tr("The selected incident"),
+        tr("Its story and its messages, with long waits shortened and repeats folded."));
+    offer.isSuggested = true;
+    offer.prepare = [*this, find, run = KeptRun(m_run)](const Choice& choice) {
+        return figureJob(m_theme, run, choice.format, find);
+    };
+    return offer;
+}
+
+Offer Offers::allEpisodes() const
+{
+    auto offer = figureOffer(
+        tr("All episodes"),
+        tr("A figure for each. For only one, select an episode or a request before you export."));
+    offer.takesRange = true;
+    offer.prepare = [*this](const Choice& choice) {
+        KeptRun kept(m_run);
+        kept.now = choice.last < kept.last ? m_run.timeOf(choice.last) : kept.now;
+        kept.last = choice.last;
+        return figureJob(m_theme, kept, choice.format,
+                         [first = choice.first](const KeptRun& run, const Progress& progress) {
+                             const auto figures = run.read(progress);
+                             FigureList all;
+                             for (const auto& each : figures.episodesFrom(first)) {
+                                 if (progress.cancelled()) {
+                                     break;
+                                 }
+                                 all.push_back(figures.of(each));
+                             }
+                             return all.empty()
+                                 ? fail(tr("There is no episode in this range.").toStdString())
+                                 : Result<FigureList>(std::move(all));
+                         });
+    };
+    return offer;
+}
+
+Job Offers::named(const std::string& request, const std::string& episode) const
+{
+    return figureJob(m_theme, KeptRun(m_run), {},
+                     [request, episode](const KeptRun& run, const Progress& progress) {
+                         return run.read(progress).named(request, episode);
+                     });
+}
+
+} // namespace lightcone::exporting

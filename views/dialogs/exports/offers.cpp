@@ -1,0 +1,184 @@
+// The offers of views and of data.
+
+#include "views/dialogs/exports/offers.h"
+
+#include "engine/analysis/query/query.h"
+#include "engine/core/output_file.h"
+#include "engine/trace/formats/format.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+#include <sstream>
+
+namespace lightcone::exporting {
+namespace {
+
+using Where = std::function<bool(EventId, const trace::Event&)>;
+
+/// Whether an event matches the query; an empty function for an empty query.
+Result<Where> whereOf(const std::string& text, const trace::TracePtr& trace)
+{
+    if (text.empty()) {
+        return Where();
+    }
+    const auto context = query::Context::of(trace->about(), query::Scope::Events);
+    const auto question = query::Query::parse(text, context);
+    if (!question) {
+        return question.error();
+    }
+    // The filter reads the trace in order because the query may refer to earlier events. The
+    // answers are kept because a format may ask about an event more than once.
+    struct Judged
+    {
+        query::EventFilter filter;
+        std::vector<bool> answers;
+    };
+    auto judged = std::make_shared<Judged>(Judged{query::EventFilter(*question, trace), {}});
+    while (question->mayFail() && judged->answers.size() < trace->size()) {
+        judged->answers.push_back(judged->filter.next()); // find errors before writing the file
+    }
+    if (const auto& problem = judged->filter.problem()) {
+        return *problem;
+    }
+    return Where([judged](EventId id, const trace::Event&) {
+        while (judged->answers.size() < id.value) {
+            judged->answers.push_back(judged->filter.next());
+        }
+        return static_cast<bool>(judged->answers[id.value - 1]);
+    });
+}
+
+Job jobWith(Product product)
+{
+    return [product = std::move(product)](const Progress&) { return product; };
+}
+
+Result<Product> beginningOf(const trace::formats::Format& format, trace::formats::Excerpt excerpt)
+{
+    auto id = excerpt.first;
+    for (int left = 60; id < excerpt.last && left > 0 && !excerpt.progress.cancelled();
+         ++id.value) {
+        left -= !excerpt.where || excerpt.where(id, (*excerpt.trace)[id]) ? 1 : 0;
+    }
+    const bool goesOn = std::exchange(excerpt.last, id) > id;
+    std::ostringstream out;
+    if (const auto done = format.write(excerpt, out); !done) {
+        return done.error();
+    }
+    return Product{.text = out.str() + (goesOn ? "…" : "")};
+}
+
+Result<Product> exportEvents(const trace::TracePtr& trace, const trace::StateSource* states,
+                             const Choice& choice, const Progress& progress)
+{
+    const auto& format = *trace::formats::findFormat(choice.format.title.toStdString());
+    const auto where = whereOf(choice.filter, trace);
+    if (!where) {
+        return where.error();
+    }
+    trace::formats::Excerpt excerpt{trace.get(), states, choice.first,
+                                    choice.last, *where, progress};
+    if (choice.path.empty()) {
+        return beginningOf(format, excerpt);
+    }
+    Product product;
+    excerpt.tooLong = [&](std::size_t written, std::size_t most) {
+        product.warning =
+            Offers::tr("Written, but it has %1 characters, and %2 draws at most %3 by default. A "
+                       "shorter range or a filter writes less.")
+                .arg(run::Wording::count(written), choice.format.title, run::Wording::count(most));
+    };
+    auto out = OutputFile::open(choice.path);
+    const auto done = out ? out->finish(format.write(excerpt, out->stream())) : out.error();
+    return done ? Result<Product>(product) : done.error();
+}
+
+} // namespace
+
+std::string scenarioOf(run::RunView& run)
+{
+    const auto repeated = run.session().asScenario();
+    return repeated ? *repeated : run.trace()->about().scenario;
+}
+
+std::vector<Format> Offers::pictureFormats()
+{
+    return {{"PNG", "png"}, {"SVG", "svg"}, {"PDF", "pdf"}};
+}
+
+Offer Offers::view(const View& shown) const
+{
+    Offer offer{Purpose::Picture, shown.title, tr("As the window draws it."), pictureFormats()};
+    offer.takesRange = offer.takesFilter = shown.timeline.has_value();
+    offer.canBeCopied = true;
+    offer.prepare = [*this, shown,
+                     its = std::weak_ptr(m_run.trace())](const Choice& choice) -> Job {
+        if (!shown.timeline) {
+            return jobWith({{shown.draw()}});
+        }
+        auto options = *shown.timeline;
+        if (its.lock() != m_run.trace()) {
+            options.look = {.words = options.look.words};
+            options.folds.clear();
+        }
+        options.first = choice.first;
+        options.last = choice.last;
+        return [options, measure = std::make_shared<theme::FontMeasure>(m_theme),
+                filter = choice.filter,
+                trace = m_run.trace()](const Progress&) mutable -> Result<Product> {
+            const auto where = whereOf(filter, trace);
+            options.where = where ? *where : Where();
+            auto drawing = where ? timelinePicture(trace, options, *measure) : where.error();
+            return drawing ? Result<Product>(Product{{std::move(*drawing)}}) : drawing.error();
+        };
+    };
+    return offer;
+}
+
+Offer Offers::events() const
+{
+    Offer offer{Purpose::Data, tr("Events"),
+                tr("Each event, for scripts (json), spreadsheets (csv), Perfetto (chrome), ShiViz "
+                   "or Mermaid.")};
+    for (const auto& format : trace::formats::formats()) {
+        offer.formats.push_back({q(std::string(format.name)), q(std::string(format.extension))});
+    }
+    offer.takesRange = offer.takesFilter = true;
+    offer.prepare = [*this](const Choice& choice) -> Job {
+        return [choice, trace = m_run.trace(), states = m_run.states()](const Progress& progress) {
+            return exportEvents(trace, states.get(), choice, progress);
+        };
+    };
+    return offer;
+}
+
+Offer Offers::recording(Write write) const
+{
+    Offer offer{Purpose::Ticket,
+                tr("Recorded run (.lightcone)"),
+                tr("All events and states of this branch. Others open it in Lightcone."),
+                {{"Lightcone", "lightcone"}}};
+    offer.prepare = [*this](const Choice&) {
+        const auto size = tr("Nodes: %1 · Events: %2")
+                              .arg(m_run.trace()->about().members.size())
+                              .arg(run::Wording::count(m_run.events()));
+        return jobWith({.text = size.toStdString() + "\n\n" + scenarioOf(m_run)});
+    };
+    offer.write = std::move(write);
+    return offer;
+}
+
+Offer Offers::chart(const QString& title, std::function<QImage()> grab, Write write)
+{
+    Offer offer{Purpose::Picture, title, tr("As the window draws it, or its numbers."),
+                pictureFormats()};
+    offer.formats.push_back({"CSV", "csv"});
+    offer.prepare = [grab = std::move(grab)](const Choice&) {
+        const auto image = grab();
+        return image.isNull() ? Job() : jobWith({.image = image});
+    };
+    offer.write = std::move(write);
+    return offer;
+}
+
+} // namespace lightcone::exporting

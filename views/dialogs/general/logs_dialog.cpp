@@ -1,0 +1,128 @@
+#include "views/dialogs/general/logs_dialog.h"
+
+#include "engine/core/output_file.h"
+#include "engine/modules/modules.h"
+#include "views/common/run/glossary.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/exports/ask_where.h"
+#include "views/dialogs/general/program_dialogs.h"
+
+#include <QBoxLayout>
+#include <QDialogButtonBox>
+#include <QFileDialog>
+
+#include <utility>
+
+namespace lightcone::window {
+
+LogsDialog::LogsDialog(const QString& list, QString folder, QWidget* parent)
+    : QDialog(parent)
+    , m_folder(std::move(folder))
+    , m_list(new QPlainTextEdit(list, this))
+    , m_problem(new QLabel(this))
+{
+    setWindowTitle(tr("Open logs"));
+    resize(640, 360);
+    auto* hint = new QLabel(
+        tr("One on each line: a file, a folder, or a node with the command that prints its log."),
+        this);
+    for (auto* label : {hint, m_problem}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setWordWrap(true);
+    }
+    m_problem->setObjectName(QStringLiteral("problem"));
+    m_problem->setProperty("kind", "small");
+    m_problem->setProperty("tone", "bad");
+    m_list->setAccessibleName(hint->text());
+    m_list->setTabChangesFocus(true);
+    m_list->setPlaceholderText(QStringLiteral(
+        "/var/log/etcd\nn1 = ssh a journalctl -f -u etcd\nn2 = kubectl logs -f etcd-2"));
+    auto* tools = new QHBoxLayout;
+    const auto addTool = [&](const QString& text, auto act) {
+        auto* button = new QPushButton(text, this);
+        button->setAutoDefault(false);
+        connect(button, &QPushButton::clicked, this, act);
+        tools->addWidget(button);
+        return button;
+    };
+    addTool(tr("&Add files…"),
+            [this] { add(QFileDialog::getOpenFileNames(this, windowTitle(), m_folder)); });
+    addTool(tr("Add a fol&der…"),
+            [this] { add({QFileDialog::getExistingDirectory(this, windowTitle(), m_folder)}); });
+    tools->addStretch();
+    m_save = addTool(tr("&Save the list…"), [this] { save(); });
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_follow = buttons->addButton(tr("&Follow"), QDialogButtonBox::AcceptRole);
+    m_read = buttons->addButton(tr("&Read once"), QDialogButtonBox::AcceptRole);
+    m_follow->setObjectName(QStringLiteral("follow"));
+    m_read->setObjectName(QStringLiteral("read"));
+    auto* column = new QVBoxLayout(this);
+    column->addWidget(hint);
+    column->addWidget(m_list);
+    column->addLayout(tools);
+    column->addWidget(m_problem);
+    column->addWidget(buttons);
+    connect(m_follow, &QPushButton::clicked, this, [this] { done(Follow); });
+    connect(m_read, &QPushButton::clicked, this, [this] { done(ReadOnce); });
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(m_list, &QPlainTextEdit::textChanged, this, &LogsDialog::validate);
+    validate();
+}
+
+void LogsDialog::add(const QStringList& paths)
+{
+    for (const auto& path : paths) {
+        if (path.contains(u'\n') || QTextDocument(path).toPlainText() != path) {
+            // The rest of such a name could be read as a command.
+            m_problem->setText(
+                tr("The name %1 does not fit on a line.").arg(spelledOut(path.toStdString())));
+        } else if (!path.isEmpty()) {
+            m_list->appendPlainText(path);
+        }
+    }
+}
+
+void LogsDialog::validate()
+{
+    const auto plan = modules::loaded<importing::Module>().parseFollowPlan(list().toStdString(),
+                                                                           m_folder.toStdString());
+    m_plan = plan ? *plan : importing::FollowPlan{};
+    m_problem->clear();
+    if (!plan && !list().trimmed().isEmpty()) {
+        const auto why = run::Glossary::text({}, plan.error().message);
+        const auto line = plan.error().line;
+        m_problem->setText(line == 0 ? why : tr("Line %1: %2").arg(line).arg(why));
+    }
+    m_save->setEnabled(plan.has_value());
+    m_follow->setEnabled(plan.has_value());
+    m_read->setEnabled(plan && plan->commands.empty());
+}
+
+void LogsDialog::save()
+{
+    const auto path =
+        exporting::askWhere(this, windowTitle(), m_folder + QStringLiteral("/logs.follow"),
+                            tr("Lists of logs (*.follow)"));
+    if (!path.isEmpty()) {
+        const auto written = writeFile(path.toStdString(), list().toStdString() + '\n');
+        m_problem->setText(written ? QString() : q(written.error().text()));
+    }
+}
+
+bool LogsDialog::allows(const QString& file, const importing::FollowPlan& plan, QWidget* parent)
+{
+    QStringList lines;
+    for (const auto& command : plan.commands) {
+        QStringList words{spelledOut(command.node) + u':',
+                          spelledOut(command.program.file.string())};
+        for (const auto& argument : command.program.arguments) {
+            words << spelledOut(argument);
+        }
+        lines << words.join(u' ');
+    }
+    const auto wish = tr("%1 wants to start a program for each log (%2), in its own folder.")
+                          .arg(spelledOut(file.toStdString()), QString::number(lines.size()));
+    return lines.isEmpty() || ConsentDialog(wish, lines.join(u'\n'), parent).exec() == Accepted;
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,44 @@
+#pragma once
+
+#include "engine/real/logs/module.h"
+
+#include <QDialog>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QPushButton>
+
+namespace lightcone::window {
+
+/// Asks for files, folders and commands, and whether to read them once or to follow them.
+class LogsDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    /// Results of exec(), besides Rejected.
+    enum Choice { ReadOnce = Accepted, Follow };
+
+    /// list: as in a .follow file in that folder.
+    LogsDialog(const QString& list, QString folder, QWidget* parent);
+
+    void add(const QStringList& paths);
+    [[nodiscard]] QString list() const { return m_list->toPlainText(); }
+    [[nodiscard]] const importing::FollowPlan& plan() const { return m_plan; }
+
+    /// Shows the commands that a file wants to start. Returns whether the user allows them.
+    static bool allows(const QString& file, const importing::FollowPlan& plan, QWidget* parent);
+
+private:
+    void validate();
+    void save();
+
+    QString m_folder;
+    importing::FollowPlan m_plan;
+    QPlainTextEdit* m_list;
+    QLabel* m_problem;
+    QPushButton* m_save = nullptr;
+    QPushButton* m_read = nullptr;
+    QPushButton* m_follow = nullptr;
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,78 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+#include "views/common/theme/theme.h"
+#include "views/panels/logs/digest.h"
+#include "views/panels/timeline/canvas.h"
+
+#include <QDialog>
+#include <QLabel>
+#include <QMenu>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTimer>
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lightcone::window {
+
+/// Lets people say how a log is read. They mark words in sample lines, or edit the mapping's text,
+/// and the timeline of the first lines follows each change.
+class MappingDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    /// file: where the mapping is saved unless the person says otherwise.
+    MappingDialog(const theme::Theme& theme, const importing::Module& module,
+                  logs::InputsPtr inputs, const QString& mapping, QString file, QWidget* parent);
+
+    /// The mapping as it would be saved.
+    [[nodiscard]] QString text() const { return m_source->toPlainText(); }
+
+    /// The run of the first lines; closed while the mapping reads none.
+    [[nodiscard]] const run::RunView& preview() const { return m_preview; }
+
+    void accept() override;
+    ~MappingDialog() override;
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    QWidget* makeSamples();
+    QWidget* makeSource();
+    QLayout* makeButtons();
+    void fillMeanings();
+    void offerMeanings(const QPoint& at);
+    [[nodiscard]] std::optional<std::pair<std::size_t, importing::Marked>> selection() const;
+    void mark(const std::string& meaning);
+    void replaceText(const QString& text);
+    void apply();
+    void showSamples();
+    void showPreview();
+    void say(const QString& text, const char* kind);
+    void load();
+    void save();
+
+    const theme::Theme& m_theme;
+    const importing::Module& m_module;
+    logs::InputsPtr m_inputs;
+    QString m_file;
+    std::optional<importing::Mapping> m_mapping; ///< nothing while the text has an error
+    std::vector<importing::Sample> m_samples; ///< one for each row of m_lines
+    std::pair<std::string, std::uint64_t> m_lookedAt; ///< the file and line that was marked last
+    run::RunView m_preview;
+    QTimer m_typing;
+    timeline::Canvas* m_canvas = nullptr;
+    QPlainTextEdit* m_lines = nullptr;
+    QLabel* m_key = nullptr;
+    QPlainTextEdit* m_source = nullptr;
+    QLabel* m_status = nullptr;
+    QMenu* m_meanings = nullptr;
+    QPushButton* m_open = nullptr;
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,147 @@
+#include "views/dialogs/general/rule_dialog.h"
+
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+#include "views/common/theme/theme.h"
+
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QVBoxLayout>
+
+namespace lightcone::window {
+
+RuleDialog::RuleDialog(const run::RunView& run, QWidget* parent)
+    : QDialog(parent)
+    , m_run(run)
+    , m_type(new QComboBox(this))
+    , m_from(new QComboBox(this))
+    , m_to(new QComboBox(this))
+    , m_fate(new QComboBox(this))
+    , m_delay(new QLineEdit(QStringLiteral("500ms"), this))
+    , m_share(new QSpinBox(this))
+    , m_preview(new QLabel(this))
+{
+    setWindowTitle(tr("Message rules"));
+    setMinimumWidth(420);
+    auto* column = new QVBoxLayout(this);
+    column->setSpacing(theme::Space::small);
+    column->addLayout(makeForm());
+    m_preview->setProperty("kind", "small");
+    m_preview->setTextFormat(Qt::PlainText);
+    m_preview->setWordWrap(true);
+    column->addWidget(m_preview);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_add = buttons->addButton(tr("Add the message rule"), QDialogButtonBox::AcceptRole);
+    column->addWidget(buttons);
+    m_add->setDefault(true);
+    if (m_run.session().whyNot(line().toStdString())) {
+        m_fate->setCurrentIndex(Delay); // a stream cannot lose a message
+    }
+    listRules();
+    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    for (auto* box : {m_type, m_from, m_to, m_fate}) {
+        connect(box, &QComboBox::currentIndexChanged, this, &RuleDialog::refresh);
+    }
+    connect(m_fate, &QComboBox::currentIndexChanged, this,
+            [this](int fate) { m_share->setValue(fate == Reorder ? 50 : 100); });
+    connect(m_delay, &QLineEdit::textChanged, this, &RuleDialog::refresh);
+    connect(m_share, &QSpinBox::valueChanged, this, &RuleDialog::refresh);
+    refresh();
+}
+
+QLayout* RuleDialog::makeForm()
+{
+    const auto& about = m_run.trace()->about();
+    for (const auto& shape : {about.card.message, about.card.request, about.card.reply}) {
+        if (!shape || shape->kind != describe::ShapeKind::Variant) {
+            continue;
+        }
+        for (const auto& type : shape->fields) {
+            if (const auto word = q(type.name); m_type->findData(word) < 0) {
+                m_type->addItem(word, word);
+            }
+        }
+    }
+    m_type->addItem(tr("Every type"), QStringLiteral("any"));
+    for (auto* box : {m_from, m_to}) {
+        box->addItem(tr("Anybody"));
+        for (const auto& member : about.members) {
+            box->addItem(q(member.name));
+        }
+    }
+    m_fate->setObjectName(QStringLiteral("fate"));
+    m_fate->addItems({tr("Lose them"), tr("Delay them"), tr("Duplicate them"),
+                      tr("Reorder them: some are late"), tr("Hold the next one"),
+                      tr("Hold them all")});
+    m_share->setRange(1, 100);
+    m_share->setValue(100);
+    m_share->setSuffix(QStringLiteral(" %"));
+    auto* form = new QFormLayout;
+    form->addRow(tr("Type"), m_type);
+    form->addRow(tr("From"), m_from);
+    form->addRow(tr("To"), m_to);
+    form->addRow(tr("Fault"), m_fate);
+    form->addRow(tr("Late by"), m_delay);
+    form->addRow(tr("Share of them"), m_share);
+    return form;
+}
+
+void RuleDialog::listRules()
+{
+    if (!m_run.state() || m_run.state()->rules.empty()) {
+        return;
+    }
+    auto* list = new QListWidget(this);
+    list->setAccessibleName(tr("Message rules in force"));
+    list->setMaximumHeight(100);
+    for (const auto& rule : m_run.state()->rules) {
+        list->addItem(q(rule));
+    }
+    list->setCurrentRow(0);
+    auto* end = new QPushButton(tr("End this message rule, and let go what it holds"), this);
+    end->setObjectName(QStringLiteral("endRule"));
+    end->setAutoDefault(false);
+    connect(end, &QPushButton::clicked, this, [this, list] {
+        m_ended = list->currentRow() + 1;
+        accept();
+    });
+    layout()->addWidget(new QLabel(list->accessibleName(), this));
+    layout()->addWidget(list);
+    layout()->addWidget(end);
+}
+
+QString RuleDialog::line() const
+{
+    if (m_ended > 0) {
+        return QStringLiteral("unrule %1").arg(m_ended);
+    }
+    const auto delay = QStringLiteral("delay ") + m_delay->text().remove(QLatin1Char(' '));
+    const QStringList verbs{"drop", delay, "duplicate", delay, "hold", "hold"};
+    QStringList words{"rule", verbs[m_fate->currentIndex()], m_type->currentData().toString()};
+    if (m_from->currentIndex() > 0) {
+        words << "from" << m_from->currentText();
+    }
+    if (m_to->currentIndex() > 0) {
+        words << "to" << m_to->currentText();
+    }
+    if (m_fate->currentIndex() == HoldOne) {
+        words << "times 1";
+    }
+    if (m_share->value() < 100) {
+        words << "chance" << QString::number(m_share->value() / 100.0);
+    }
+    return words.join(QLatin1Char(' '));
+}
+
+void RuleDialog::refresh()
+{
+    const auto fate = m_fate->currentIndex();
+    m_delay->setEnabled(fate == Delay || fate == Reorder);
+    m_share->setEnabled(fate != HoldOne && fate != HoldAll);
+    const auto why = m_run.session().whyNot(line().toStdString());
+    m_preview->setText(why ? run::Wording::said(m_run.trace()->about(), *why) : line());
+    m_add->setEnabled(!why);
+}
+
+} // namespace lightcone::window

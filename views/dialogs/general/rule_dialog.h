@@ -1,0 +1,45 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+
+#include <QComboBox>
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPushButton>
+#include <QSpinBox>
+
+namespace lightcone::window {
+
+/// Asks what happens to the messages of a type, or which rule is to end.
+class RuleDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    RuleDialog(const run::RunView& run, QWidget* parent);
+
+    /// The answer as a line of a scenario.
+    [[nodiscard]] QString line() const;
+
+private:
+    enum Fate : std::uint8_t { Lose, Delay, Duplicate, Reorder, HoldOne, HoldAll };
+
+    QLayout* makeForm();
+    void listRules();
+    void refresh();
+
+    const run::RunView& m_run;
+    QComboBox* m_type;
+    QComboBox* m_from;
+    QComboBox* m_to;
+    QComboBox* m_fate;
+    QLineEdit* m_delay;
+    QSpinBox* m_share;
+    QLabel* m_preview;
+    QPushButton* m_add = nullptr;
+    int m_ended = 0; ///< the number of the rule that is to end
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,223 @@
+#include "views/dialogs/general/until_dialog.h"
+
+#include "engine/analysis/query/moment.h"
+#include "engine/analysis/query/query.h"
+#include "views/common/run/examples.h"
+#include "views/common/run/local_time.h"
+#include "views/common/run/word_completer.h"
+#include "views/common/run/wording.h"
+#include "views/dialogs/general/progress_task.h"
+
+#include <QDialogButtonBox>
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QScopedValueRollback>
+#include <QStyle>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace lightcone::window {
+
+using picture::Typeface;
+using theme::Space;
+using theme::Type;
+
+UntilDialog::UntilDialog(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+                         const QStringList& history, const QString& question, QWidget* parent)
+    : QDialog(parent)
+    , m_cursor(cursor)
+    , m_run(run)
+    , m_field(new QComboBox(this))
+    , m_error(new QLabel(this))
+    , m_answer(new QLabel(this))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("Run until"));
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
+    layout->setSpacing(Space::small);
+    auto* label = new QLabel(tr("Run until this holds after a step:"), this);
+    layout->addWidget(label);
+    const auto data = theme.font(Typeface::Data, Type::body);
+    m_field->setEditable(true);
+    m_field->setInsertPolicy(QComboBox::NoInsert);
+    m_field->addItems(history);
+    m_field->setFont(data);
+    m_field->lineEdit()->setFont(data);
+    m_field->setEditText(question);
+    m_field->setMinimumWidth(460);
+    m_field->setAccessibleName(tr("Question"));
+    const auto examples = run.trace() ? run::Examples(run.trace()->about()) : run::Examples();
+    m_field->setCompleter(nullptr);
+    new run::WordCompleter(*m_field->lineEdit(), run, query::Scope::Both);
+    m_field->lineEdit()->setPlaceholderText(examples.count);
+    layout->addWidget(m_field);
+    m_error->setFont(data);
+    m_error->setProperty("kind", "bad");
+    m_error->setTextFormat(Qt::PlainText);
+    m_error->setWordWrap(false);
+    m_error->setContentsMargins(9, 0, 0, 0);
+    layout->addWidget(m_error);
+    auto* hint = new QLabel(
+        tr("Such as: %1 · %2 · %3").arg(examples.node, examples.event, examples.count), this);
+    hint->setProperty("kind", "small");
+    layout->addWidget(hint);
+    layout->addLayout(makeSearchRow());
+    layout->addWidget(m_answer);
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    auto* go = buttons->addButton(tr("Run"), QDialogButtonBox::AcceptRole);
+    go->setDefault(true);
+    auto* watches =
+        buttons->addButton(tr("&Watch below the timeline"), QDialogButtonBox::ActionRole);
+    watches->setObjectName("watch");
+    connect(watches, &QPushButton::clicked, this, &UntilDialog::watch);
+    layout->addWidget(buttons);
+    connect(buttons, &QDialogButtonBox::accepted, this, &UntilDialog::start);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    m_field->setFocus();
+}
+
+QLayout* UntilDialog::makeSearchRow()
+{
+    auto* row = new QHBoxLayout;
+    row->addWidget(new QLabel(tr("When was it true?"), this), 1);
+    const auto add = [&](const char* name, const QString& text, Search which) {
+        auto* button = new QPushButton(text, this);
+        button->setObjectName(name);
+        button->setAutoDefault(false);
+        connect(button, &QPushButton::clicked, this, [this, which] { search(which); });
+        row->addWidget(button);
+    };
+    add("first", tr("&First"), Search::First);
+    add("previous", tr("&Previous"), Search::Previous);
+    add("next", tr("&Next"), Search::Next);
+    m_answer->setObjectName("moment");
+    m_answer->setTextFormat(Qt::RichText);
+    m_answer->setWordWrap(true);
+    m_answer->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
+    connect(m_answer, &QLabel::linkActivated, this,
+            [this] { emit reached(m_field->currentText().trimmed(), *m_found); });
+    const auto forget = [this] {
+        *m_found = {};
+        m_answer->clear();
+    };
+    connect(m_field, &QComboBox::editTextChanged, this, forget);
+    connect(&m_run, &run::RunView::branchChanged, this, forget);
+    connect(&m_run, &run::RunView::opened, this, forget);
+    return row;
+}
+
+Result<std::optional<EventId>> UntilDialog::moment(Search which, EventId from)
+{
+    const auto question =
+        query::Query::parse(m_field->currentText().trimmed().toStdString(),
+                            query::Context::of(m_run.trace()->about(), query::Scope::Both));
+    if (!question) {
+        return question.error();
+    }
+    const auto states = m_run.states();
+    const query::Past past{m_run.trace(), states.get(), EventId(m_run.events())};
+    Result<std::optional<EventId>> found;
+    const QScopedValueRollback searching(m_searching, true);
+    ProgressTask(this, tr("Searching the recorded run…")).run([&](const Progress& progress) {
+        found = which == Search::Previous
+            ? momentBefore(*question, past, from, progress)
+            : momentAfter(*question, past, which == Search::First ? EventId{} : from, progress);
+    });
+    return found;
+}
+
+/// Moves neither the run nor the cursor.
+void UntilDialog::search(Search which)
+{
+    const auto trace = m_run.trace();
+    const auto found = moment(which, *m_found ? *m_found : m_cursor.event());
+    mark(found.has_error() ? std::optional(found.error()) : std::nullopt);
+    if (!found) {
+        return;
+    }
+    if (!*found) {
+        m_answer->setText(which == Search::First      ? tr("Never, in the recorded run.")
+                              : which == Search::Next ? tr("There is no later moment.")
+                                                      : tr("There is no earlier moment."));
+        return;
+    }
+    using run::Wording;
+    if (!m_found.take(trace, **found)) {
+        return;
+    }
+    const auto place =
+        tr("Event %1, at %2")
+            .arg(Wording::count(m_found->value), run::timeIn(*trace, (*trace)[*m_found].at));
+    m_answer->setText(QStringLiteral("<a href=\"go\">%1</a> · %2")
+                          .arg(place, Wording::sentence(*trace, *m_found).toHtmlEscaped()));
+}
+
+void UntilDialog::watch()
+{
+    const auto question = m_field->currentText().trimmed();
+    const auto parsed = query::Query::parse(
+        question.toStdString(), query::Context::of(m_run.trace()->about(), query::Scope::Both));
+    if (!parsed) {
+        mark(parsed.error());
+        return;
+    }
+    emit watched(question);
+    accept();
+}
+
+/// A search processes events, and the dialog must outlive it.
+void UntilDialog::done(int result)
+{
+    if (!m_searching) {
+        QDialog::done(result);
+    }
+}
+
+void UntilDialog::mark(const std::optional<Error>& error)
+{
+    m_field->lineEdit()->setProperty("wrong", error.has_value());
+    style()->unpolish(m_field->lineEdit());
+    style()->polish(m_field->lineEdit());
+    m_error->clear();
+    if (error) {
+        const auto column = std::max<std::size_t>(error->column, 1);
+        m_error->setText(QString(static_cast<qsizetype>(column) - 1, QLatin1Char(' '))
+                         + QStringLiteral("^\n") + QString::fromStdString(error->message));
+        m_field->lineEdit()->setCursorPosition(static_cast<int>(column) - 1);
+        m_field->setFocus();
+    }
+}
+
+/// The recorded events after the cursor come first. Only then does the run go on.
+void UntilDialog::start()
+{
+    const auto question = m_field->currentText().trimmed();
+    if (!m_cursor.followsEnd() && m_cursor.event().value < m_run.events()) {
+        const auto trace = m_run.trace();
+        const auto found = moment(Search::Next, m_cursor.event());
+        if (trace != m_run.trace()) {
+            return;
+        }
+        if (!found) {
+            mark(found.error());
+            return;
+        }
+        if (*found) {
+            emit reached(question, **found);
+            accept();
+            return;
+        }
+    }
+    if (const auto done = m_run.session().runUntil(question.toStdString()); !done) {
+        mark(done.error());
+        return;
+    }
+    emit started(question);
+    m_run.soon();
+    accept();
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,56 @@
+#pragma once
+
+#include "views/common/run/of_trace.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/cursor.h"
+#include "views/common/theme/theme.h"
+
+#include <QComboBox>
+#include <QDialog>
+#include <QLabel>
+
+#include <optional>
+
+namespace lightcone::window {
+
+/// Asks for a condition and runs until it holds, or finds in the recorded part when it began to
+/// hold. An error is marked at its column.
+class UntilDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    UntilDialog(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+                const QStringList& history, const QString& question, QWidget* parent);
+
+    void done(int result) override;
+
+signals:
+    /// The run continues until this condition holds.
+    void started(const QString& question);
+    /// The user wants to see this recorded event, at which the condition began to hold.
+    void reached(const QString& question, lightcone::EventId event);
+    /// The user wants this condition as a row below the timeline.
+    void watched(const QString& question);
+
+private:
+    enum class Search : std::uint8_t { First, Previous, Next };
+
+    QLayout* makeSearchRow();
+    void start();
+    void watch();
+    void search(Search which);
+    [[nodiscard]] Result<std::optional<EventId>> moment(Search which, EventId from);
+    void mark(const std::optional<Error>& error);
+
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    QComboBox* m_field;
+    QLabel* m_error;
+    QLabel* m_answer;
+    /// The moment that is shown; the next search begins there.
+    run::OfTrace<EventId> m_found{m_run};
+    bool m_searching = false;
+};
+
+} // namespace lightcone::window

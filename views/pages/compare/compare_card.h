@@ -1,0 +1,31 @@
+#pragma once
+
+#include "views/common/theme/theme.h"
+
+#include <QHBoxLayout>
+#include <QWidget>
+
+namespace lightcone::window {
+
+/// A panel on the stage of a comparison: a title with room beside it, and the content below.
+class CompareCard : public QWidget
+{
+public:
+    CompareCard(const theme::Theme& theme, const QString& title, const QString& subtitle,
+                QWidget* parent);
+
+    [[nodiscard]] QHBoxLayout& head() { return *m_head; }
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+    [[nodiscard]] QHBoxLayout& body() { return *m_body; }
+    [[nodiscard]] const theme::Theme& theme() const { return m_theme; }
+
+private:
+    const theme::Theme& m_theme;
+    QHBoxLayout* m_head;
+    QHBoxLayout* m_body;
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,269 @@
+#include "views/pages/compare/compare_charts.h"
+
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+#include "views/pages/compare/compare_words.h"
+#include "views/pages/compare/node_diff.h"
+
+#include <QGridLayout>
+#include <QHeaderView>
+#include <QScrollArea>
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+namespace lightcone::window {
+
+using charts::Panel;
+using charts::Topic;
+using measure::Chart;
+using run::Wording;
+using theme::Space;
+
+namespace {
+
+constexpr int panelWidth = 380;
+constexpr int panelHeight = 200;
+
+} // namespace
+
+CompareCharts::CompareCharts(const theme::Theme& theme, std::shared_ptr<const Compared> compared,
+                             const std::array<run::RunView*, 2>& runs, QWidget* parent)
+    : CompareCard(
+        theme, tr("Both runs"),
+        tr("solid (left): %1 · dashed (right): %2").arg(compared->names[0], compared->names[1]),
+        parent)
+    , m_compared(std::move(compared))
+    , m_runs(runs)
+    , m_model(new DifferencesModel(theme, this))
+    , m_grid(new QWidget)
+    , m_table(new QTableView(m_grid))
+    , m_log(new QToolButton(this))
+    , m_stateWorker([this](const auto& order) { return measureStates(*order); })
+{
+    m_log->setText(tr("Log"));
+    m_log->setCheckable(true);
+    m_log->setToolTip(tr("Uses a logarithmic scale (L)"));
+    head().addWidget(m_log);
+    auto* grid = new QGridLayout(m_grid);
+    grid->setContentsMargins(Space::small, 0, Space::small, 0);
+    grid->setSpacing(Space::medium);
+    auto* scroll = new QScrollArea(this);
+    scroll->setWidget(m_grid);
+    scroll->setWidgetResizable(true);
+    m_grid->setAutoFillBackground(false);
+    scroll->viewport()->setAutoFillBackground(false);
+    body().addWidget(scroll);
+    addTable();
+    for (auto* run : runs) {
+        connect(run, &run::RunView::stateChanged, this, &CompareCharts::showDifferences);
+    }
+}
+
+void CompareCharts::addPanel(const Topic& topic)
+{
+    auto* panel = m_panels.emplace_back(new Panel(theme(), topic, m_grid));
+    panel->setMinimumHeight(panelHeight);
+    panel->setMoment(m_runs[0]->cursor().instant());
+    connect(m_log, &QToolButton::toggled, panel, &Panel::setLog);
+    connect(panel, &Panel::picked, this, &CompareCharts::picked);
+    connect(panel, &Panel::told, this, &CompareCharts::told);
+    connect(panel, &Panel::exportWanted, this, [this, panel] { emit exportWanted(panel); });
+    connect(panel, &Panel::closed, this, [this, panel] {
+        std::erase(m_panels, panel);
+        panel->deleteLater();
+        layPanels();
+    });
+}
+
+void CompareCharts::addTable()
+{
+    m_model->setTitles(m_compared->names[0], m_compared->names[1]);
+    m_table->setModel(m_model);
+    m_table->setAccessibleName(tr("What differs"));
+    m_table->setMinimumHeight(panelHeight + 60);
+    m_table->verticalHeader()->hide();
+    m_table->verticalHeader()->setDefaultSectionSize(24);
+    m_table->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
+    m_table->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    m_table->setShowGrid(false);
+    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+}
+
+/// Lists the topics for which both runs have values.
+std::vector<Topic> CompareCharts::topics() const
+{
+    std::vector<Topic> all{{Topic::Kind::Plot, Chart::Latency, {}},
+                           {Topic::Kind::Plot, Chart::Throughput, {}}};
+    std::size_t gauges = 0;
+    if (m_compared->runs.aligned.sameProtocol()) {
+        const auto& card = m_compared->run(0).trace().about().card;
+        for (const auto& topic : charts::usualTopics(card.state, card.id)) {
+            if (topic.kind == Topic::Kind::Gauge && gauges++ == 0) {
+                all.push_back(topic);
+            }
+        }
+    }
+    if (gauges == 0) {
+        all.push_back({Topic::Kind::Plot, Chart::Waiting, {}});
+    }
+    all.push_back({Topic::Kind::Distribution, Chart::Latency, {}});
+    all.push_back({Topic::Kind::Plot, Chart::Messages, {}});
+    all.push_back({Topic::Kind::Plot, Chart::Writes, {}});
+    all.push_back({Topic::Kind::Share, Chart::Latency, {}});
+    return all;
+}
+
+/// Arranges the charts in as many columns as fit. The table comes right below their first row.
+void CompareCharts::layPanels()
+{
+    constexpr int mostColumns = 4;
+    auto* grid = static_cast<QGridLayout*>(m_grid->layout());
+    while (grid->count() > 0) {
+        delete grid->takeAt(0);
+    }
+    const auto columns = std::clamp(width() / panelWidth, 1, mostColumns);
+    for (int place = 0; auto* panel : m_panels) {
+        const auto row = place / columns;
+        grid->addWidget(panel, row == 0 ? 0 : row + 1, place++ % columns);
+    }
+    for (int i = 0; i < mostColumns; ++i) {
+        grid->setColumnStretch(i, i < columns ? 1 : 0);
+    }
+    grid->addWidget(m_table, 1, 0, 1, columns);
+}
+
+void CompareCharts::showEvent(QShowEvent* /*event*/)
+{
+    if (!m_measurers[0]) {
+        startMeasuring();
+    }
+    showDifferences();
+}
+
+void CompareCharts::resizeEvent(QResizeEvent* /*event*/)
+{
+    layPanels();
+}
+
+void CompareCharts::startMeasuring()
+{
+    for (const auto& topic : topics()) {
+        addPanel(topic);
+    }
+    layPanels();
+    const auto& aligned = m_compared->runs.aligned;
+    for (std::size_t i = 0; i < 2; ++i) {
+        const auto& run = m_compared->run(i);
+        m_measurers.at(i) = std::make_unique<charts::Measurer>();
+        connect(m_measurers.at(i).get(), &charts::Measurer::surveyed, this,
+                [this, i](const charts::MeasurementsPtr& survey) { receive(i, survey); });
+        m_measurers.at(i)->order({.trace = run.recording.trace,
+                                  .events = run.last().value,
+                                  .states = run.recording.states,
+                                  .window = measure::Window{aligned.from, aligned.to + Duration(1)},
+                                  .topics = topics()});
+    }
+    m_stateWorker.order(m_compared);
+}
+
+/// Runs on the worker's thread.
+bool CompareCharts::measureStates(const Compared& compared)
+{
+    const Progress progress{.cancelled = [this] { return m_stateWorker.isStale(); }};
+    const StateFigures figures{session::measureStates(compared.runs.aligned, 0, progress),
+                               session::measureStates(compared.runs.aligned, 1, progress)};
+    const auto take = [this, figures] {
+        m_ofStates = figures;
+        showDifferences();
+    };
+    QMetaObject::invokeMethod(this, take, Qt::QueuedConnection);
+    return false;
+}
+
+void CompareCharts::receive(std::size_t side, const charts::MeasurementsPtr& survey)
+{
+    m_surveys.at(side) = survey;
+    if (m_surveys[0] && m_surveys[1]) {
+        for (auto* panel : m_panels) {
+            panel->show(m_surveys[0], m_surveys[1]);
+        }
+    }
+}
+
+void CompareCharts::setMoment(Instant moment)
+{
+    for (auto* panel : m_panels) {
+        panel->setMoment(moment);
+    }
+}
+
+bool CompareCharts::settled() const
+{
+    const auto complete = [](const auto& survey) { return survey && survey->complete; };
+    return !m_measurers[0] || (m_ofStates && std::ranges::all_of(m_surveys, complete));
+}
+
+void CompareCharts::showDifferences()
+{
+    if (!isVisible()) {
+        return;
+    }
+    const auto& runs = m_compared->runs;
+    std::vector<DifferencesModel::Row> others;
+    if (const auto event = runs.firstDifference) {
+        others.push_back({tr("first different event"),
+                          CompareWords::event(m_compared->run(0).trace(), *event),
+                          CompareWords::event(m_compared->run(1).trace(), *event),
+                          QStringLiteral("#") + Wording::count(event->value)});
+    }
+    addNodes(others);
+    std::array totals{runs.sides[0].totals, runs.sides[1].totals};
+    for (std::size_t i = 0; i < 2 && m_ofStates; ++i) {
+        totals.at(i).ofStates = m_ofStates->at(i);
+    }
+    m_model->show(measure::compareTotals(totals[0], totals[1]), std::move(others),
+                  m_compared->run(0).trace().about().card.id);
+}
+
+/// Differences between the nodes' states: by field; for lists and maps only their number.
+void CompareCharts::addNodes(std::vector<DifferencesModel::Row>& rows) const
+{
+    const auto& one = m_runs[0]->state();
+    const auto& other = m_runs[1]->state();
+    if (!m_compared->runs.aligned.sameProtocol() || !one || !other) {
+        return;
+    }
+    const auto& about = m_compared->run(0).trace().about();
+    const auto names = about.names();
+    const auto text = [&](const describe::Value& value) {
+        return value.exists() ? q(describe::toText(value, names)) : QStringLiteral("–");
+    };
+    for (const auto& diff : diffOf(*one, *other)) {
+        const auto name = q(about.nameOf(diff.node));
+        if (diff.one != diff.other) {
+            rows.push_back({name, Wording::life(diff.one), Wording::life(diff.other), {}});
+        }
+        std::map<std::string, std::uint64_t> inside;
+        for (const auto& change : diff.changes) {
+            const auto dot = change.path.find('.');
+            if (dot != std::string::npos) {
+                ++inside[change.path.substr(0, dot)];
+            } else {
+                rows.push_back({name + QLatin1Char(' ') + q(change.path),
+                                text(change.before),
+                                text(change.after),
+                                {}});
+            }
+        }
+        for (const auto& [field, count] : inside) {
+            rows.push_back({name + QLatin1Char(' ') + q(field),
+                            {},
+                            {},
+                            tr("in %1 places").arg(Wording::count(count))});
+        }
+    }
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,77 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+#include "views/pages/compare/compare_card.h"
+#include "views/pages/compare/compared.h"
+#include "views/pages/compare/differences_model.h"
+#include "views/panels/charts/measurer.h"
+#include "views/panels/charts/panel.h"
+
+#include <QTableView>
+#include <QToolButton>
+
+#include <array>
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace lightcone::window {
+
+/// The charts of both runs on one axis, and a table of the figures and states that differ. It
+/// measures on other threads, and only when it is first shown.
+class CompareCharts final : public CompareCard
+{
+    Q_OBJECT
+
+public:
+    /// The runs give the states at the moment that is shown.
+    CompareCharts(const theme::Theme& theme, std::shared_ptr<const Compared> compared,
+                  const std::array<run::RunView*, 2>& runs, QWidget* parent);
+
+    void setMoment(Instant moment);
+    void toggleLog() { m_log->toggle(); }
+
+    [[nodiscard]] const DifferencesModel& differences() const { return *m_model; }
+    [[nodiscard]] const std::vector<charts::Panel*>& panels() const { return m_panels; }
+
+    /// Whether everything has been measured, if it is shown.
+    [[nodiscard]] bool settled() const;
+
+signals:
+    void picked(lightcone::Instant moment);
+
+    /// The result of a chart's command.
+    void told(const QString& sentence);
+    void exportWanted(lightcone::charts::Panel* chart);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    using StateFigures = std::array<measure::OfStates, 2>;
+
+    [[nodiscard]] std::vector<charts::Topic> topics() const;
+    void addPanel(const charts::Topic& topic);
+    void addTable();
+    void layPanels();
+    void startMeasuring();
+    bool measureStates(const Compared& compared);
+    void receive(std::size_t side, const charts::MeasurementsPtr& survey);
+    void showDifferences();
+    void addNodes(std::vector<DifferencesModel::Row>& rows) const;
+
+    std::shared_ptr<const Compared> m_compared;
+    std::array<run::RunView*, 2> m_runs;
+    DifferencesModel* m_model;
+    QWidget* m_grid;
+    QTableView* m_table;
+    QToolButton* m_log;
+    std::vector<charts::Panel*> m_panels;
+    std::array<charts::MeasurementsPtr, 2> m_surveys;
+    std::optional<StateFigures> m_ofStates;
+    std::array<std::unique_ptr<charts::Measurer>, 2> m_measurers;
+    run::Worker<std::shared_ptr<const Compared>> m_stateWorker;
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,61 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+#include "views/common/theme/theme.h"
+#include "views/panels/library/library.h"
+
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
+
+#include <vector>
+
+namespace lightcone::window {
+
+/// Asks for a run to compare with: another branch, the same scenario with other settings, a
+/// scenario of the library, or a file.
+class CompareChoice final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    struct Choice
+    {
+        session::BranchId branch{}; ///< if set; otherwise `path` is used
+        QString path{};
+        QString title{};
+        QString settings{}; ///< for a scenario: "preVote=false seed=7"
+    };
+
+    /// path: the file of the open run; empty if it has none.
+    CompareChoice(const theme::Theme& theme, const run::RunView& run, const QString& path,
+                  const std::vector<library::ProtocolGroup>& shelves, QWidget* parent);
+
+    [[nodiscard]] Choice choice() const;
+
+    /// Shows only entries that contain these words.
+    void narrow(const QString& words);
+    [[nodiscard]] QListWidget& list() { return *m_list; }
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void add(const QString& text, const QString& hint, const Choice& choice);
+    void askFile();
+    void refresh();
+    void take();
+    [[nodiscard]] bool isItself() const;
+
+    std::vector<Choice> m_choices;
+    QString m_same; ///< the scenario of the open run
+    QLineEdit* m_search;
+    QListWidget* m_list;
+    QLabel* m_settingsLabel;
+    QLineEdit* m_settings;
+    QDialogButtonBox* m_buttons;
+};
+
+} // namespace lightcone::window

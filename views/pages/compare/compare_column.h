@@ -1,0 +1,68 @@
+#pragma once
+
+#include "engine/render/drawing/words.h"
+#include "engine/session/runner/linearizability.h"
+#include "views/common/theme/theme.h"
+#include "views/pages/compare/compared.h"
+
+#include <QFrame>
+#include <QGridLayout>
+#include <QLabel>
+#include <QVBoxLayout>
+
+#include <array>
+#include <memory>
+
+namespace lightcone::window {
+
+/// The words of a comparison: its question, the figures of both runs, and what happened in only one
+/// of them.
+class CompareColumn final : public QFrame
+{
+    Q_OBJECT
+
+public:
+    CompareColumn(const theme::Theme& theme, std::shared_ptr<const Compared> compared,
+                  QWidget* parent);
+
+    /// Room for buttons, below the texts.
+    [[nodiscard]] QVBoxLayout& foot() { return *m_foot; }
+
+    /// A story tells nothing before it has happened.
+    void setResultsShown(bool shown) { m_results->setVisible(shown); }
+
+    /// Counts it among the checks of a run.
+    void setLinearizability(std::size_t side, const session::LinearizabilityPtr& judged);
+
+signals:
+    void momentChosen(lightcone::Instant moment);
+    void divergenceChosen(const lightcone::measure::Divergence& found);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void addFigures();
+    void addFigure(QGridLayout& grid, const QString& name, const std::array<QString, 2>& values,
+                   int better);
+    void addSkipped();
+    void addEpisodes();
+    void addEpisode(const episodes::Episode& episode, std::size_t side, const char* group,
+                    const episodes::Episode* inOther = nullptr);
+    void addDivergences();
+    void addSection(const QString& title);
+    QWidget* addEntry(describe::Tone tone, const QString& title, const QString& time,
+                      const QString& text, Instant moment);
+    [[nodiscard]] QString instantText(Instant at, std::size_t side) const;
+    [[nodiscard]] QString timeText(Duration time, std::size_t side) const;
+
+    const theme::Theme& m_theme;
+    std::shared_ptr<const Compared> m_compared;
+    std::array<picture::Words, 2> m_words;
+    QWidget* m_results;
+    QVBoxLayout* m_list; ///< of m_results
+    QVBoxLayout* m_foot;
+    std::array<QLabel*, 2> m_checks{};
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,70 @@
+#pragma once
+
+#include "engine/analysis/metrics/plot.h"
+#include "engine/render/timeline/overview.h"
+#include "views/common/theme/theme.h"
+#include "views/pages/compare/compared.h"
+
+#include <QImage>
+#include <QWidget>
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lightcone::window {
+
+/// The overview of one of two runs. With the same size and span, both have the same axis.
+class CompareOverview final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    CompareOverview(const theme::Theme& theme, const Compared& compared, std::size_t which,
+                    QWidget* parent);
+
+    void setSpan(Instant from, Instant to);
+    void setMoment(Instant moment);
+
+    [[nodiscard]] picture::Scale scale() const;
+    [[nodiscard]] const picture::Drawing& drawing();
+
+    [[nodiscard]] QSize minimumSizeHint() const override { return {320, 120}; }
+
+signals:
+    void picked(lightcone::Instant moment);
+
+    /// The user wants the messages at the moment that was picked.
+    void opened();
+
+    /// The user has zoomed or scrolled.
+    void spanWanted(lightcone::Instant from, lightcone::Instant to);
+
+protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* /*event*/) override { invalidate(); }
+    void wheelEvent(QWheelEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override { mousePressEvent(event); }
+    void mouseDoubleClickEvent(QMouseEvent* /*event*/) override { emit opened(); }
+
+private:
+    void invalidate();
+
+    const theme::Theme& m_theme;
+    theme::FontMeasure m_measure;
+    std::shared_ptr<const picture::OverviewIndex> m_index;
+    std::shared_ptr<const picture::OverviewIndex> m_peer;
+    trace::TracePtr m_widest; ///< the run whose names need more room
+    picture::OverviewOptions m_options;
+    measure::Window m_whole;
+    measure::Window m_span;
+    Instant m_moment{};
+    std::optional<picture::Drawing> m_drawing; ///< nothing: it must be made again
+    std::vector<std::string> m_tips;
+    QImage m_image; ///< of m_drawing, so that a moving cursor costs little
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,237 @@
+#include "views/pages/compare/compare_page.h"
+
+#include "views/common/run/transport.h"
+#include "views/pages/compare/compare_words.h"
+
+#include <QHBoxLayout>
+#include <QPainter>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::window {
+
+using theme::Space;
+
+ComparePage::ComparePage(const theme::Theme& theme, Compared compared, QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+    , m_compared(std::make_shared<Compared>(std::move(compared)))
+    , m_column(new CompareColumn(theme, m_compared, this))
+    , m_sides{new CompareSide(theme, *m_compared, 0, this),
+              new CompareSide(theme, *m_compared, 1, this)}
+    , m_charts(new CompareCharts(theme, m_compared, {&m_sides[0]->run(), &m_sides[1]->run()}, this))
+    , m_pace(Transport::defaultPace)
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setAccessibleName(m_compared->heading);
+    addViewButtons();
+    addLeaveButtons();
+    addTransport();
+    layOut();
+    connectSides();
+    setFocusPolicy(Qt::StrongFocus);
+    begin();
+}
+
+void ComparePage::layOut()
+{
+    m_momentBar = makeMomentBar();
+    auto* stage = new QVBoxLayout;
+    stage->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::medium);
+    stage->setSpacing(Space::medium);
+    for (auto* card : std::initializer_list<QWidget*>{m_sides[0], m_sides[1], m_charts}) {
+        card->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+        stage->addWidget(card, 1);
+    }
+    stage->addWidget(m_momentBar);
+    auto* both = new QHBoxLayout(this);
+    both->setContentsMargins(0, 0, 0, 0);
+    both->setSpacing(0);
+    both->addWidget(m_column);
+    both->addLayout(stage, 1);
+}
+
+void ComparePage::addViewButtons()
+{
+    m_viewBar = new QWidget(this);
+    m_views = new QButtonGroup(this);
+    auto* row = new QHBoxLayout(m_viewBar);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(Space::tight);
+    for (const auto& text : {tr("Overview"), tr("Nodes, board"), tr("Messages"), tr("Charts")}) {
+        auto* button = new QToolButton(m_viewBar);
+        button->setText(text);
+        button->setProperty("control", true);
+        button->setMinimumWidth(button->sizeHint().width() + Space::wide);
+        button->setCheckable(true);
+        button->setFocusPolicy(Qt::TabFocus);
+        m_views->addButton(button, row->count());
+        row->addWidget(button);
+    }
+    connect(m_views, &QButtonGroup::idClicked, this,
+            [this](int id) { setView(static_cast<CompareView>(id)); });
+}
+
+void ComparePage::addLeaveButtons()
+{
+    auto* row = new QHBoxLayout;
+    if (m_compared->whatIf) {
+        auto* seeds = new QPushButton(tr("Try both with many seeds"), m_column);
+        seeds->setObjectName("seeds");
+        connect(seeds, &QPushButton::clicked, this, &ComparePage::seedsWanted);
+        m_column->foot().addWidget(seeds);
+        auto* keep = new QPushButton(tr("Keep the what-if"), m_column);
+        keep->setObjectName("keep");
+        keep->setToolTip(tr("Makes it a branch of this run, and goes there"));
+        connect(keep, &QPushButton::clicked, this, &ComparePage::keepWanted);
+        row->addWidget(keep);
+    }
+    auto* back =
+        new QPushButton(m_compared->lesson.isEmpty() ? tr("Close") : tr("Go back"), m_column);
+    back->setObjectName("back");
+    connect(back, &QPushButton::clicked, this, &QWidget::close);
+    row->addWidget(back);
+    m_column->foot().addLayout(row);
+}
+
+void ComparePage::connectSides()
+{
+    for (std::size_t i = 0; i < 2; ++i) {
+        auto* side = m_sides.at(i);
+        connect(side, &CompareSide::moved, this, [this, i](Instant moment) { follow(i, moment); });
+        connect(&side->overview(), &CompareOverview::picked, this, &ComparePage::choose);
+        connect(&side->overview(), &CompareOverview::opened, this,
+                [this] { setView(CompareView::Messages); });
+        for (auto* each : m_sides) {
+            connect(&side->overview(), &CompareOverview::spanWanted, &each->overview(),
+                    &CompareOverview::setSpan);
+        }
+        connect(&side->timeline(), &timeline::Canvas::shownChanged, this,
+                &ComparePage::matchScales);
+        connect(&side->run(), &run::RunView::linearizabilityChanged, this, [this, i, side] {
+            m_column->setLinearizability(i, side->run().linearizability());
+        });
+    }
+    connect(m_column, &CompareColumn::momentChosen, this, &ComparePage::choose);
+    connect(m_column, &CompareColumn::divergenceChosen, this, [this](const auto& found) {
+        setView(CompareView::Nodes);
+        lookAt(found);
+    });
+    connect(m_charts, &CompareCharts::picked, this, &ComparePage::choose);
+    connect(m_charts, &CompareCharts::told, m_status, &QLabel::setText);
+    connect(m_charts, &CompareCharts::exportWanted, this, &ComparePage::exportWanted);
+    connect(&m_theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+}
+
+void ComparePage::begin()
+{
+    const auto& runs = m_compared->runs;
+    if (m_compared->lesson.isEmpty()) {
+        for (auto* side : m_sides) {
+            side->timeline().chooseSteps(false); // steps have no common scale
+        }
+        setView(CompareView::Overview);
+        lookAt(runs.aligned.fork || m_compared->whatIf ? runs.aligned.from : end());
+        if (!runs.aligned.fork && !m_compared->whatIf && !runs.divergences.empty()) {
+            lookAt(runs.divergences.front());
+        }
+        return;
+    }
+    // A mistake that breaks no promise is played to the end of its own lines, where its answers
+    // are seen. Of a real run and its twin, the real one sets the pace.
+    const std::size_t paced = runs.aligned.sameProtocol() ? 1 : 0;
+    const auto& trace = m_compared->run(paced).recording.trace;
+    const auto broken = m_compared->broken(paced);
+    m_story.emplace(trace, EventId{},
+                    broken.empty() ? trace::eventAt(*trace, runs.aligned.endedAt.at(paced))
+                                   : broken.front().recorded);
+    setView(CompareView::Nodes);
+    lookAt(storyEnd());
+    for (auto* side : m_sides) {
+        side->timeline().setLesson(true); // what has just happened, and nothing that will
+    }
+    if (!m_theme.reducedMotion()) {
+        play();
+    }
+}
+
+void ComparePage::setView(CompareView view)
+{
+    const bool charts = view == CompareView::Charts;
+    m_views->button(static_cast<int>(view))->setChecked(true);
+    for (auto* side : m_sides) {
+        side->setView(view);
+        side->setVisible(!charts);
+    }
+    m_charts->setVisible(charts);
+    (charts ? m_charts->head() : m_sides[0]->head()).addWidget(m_viewBar);
+    m_viewBar->show();
+    m_momentBar->setVisible(view != CompareView::Overview);
+    if (view != CompareView::Overview && !m_story) {
+        QTimer::singleShot(0, this, &ComparePage::frameMessages); // when they have their size
+    }
+}
+
+/// Shows as much around the moment as leaves single messages visible in both runs.
+void ComparePage::frameMessages()
+{
+    constexpr std::uint64_t eventsAround = 120;
+    auto reach = std::max<Duration>(end() - Instant{}, std::chrono::milliseconds(1));
+    for (const auto* side : m_sides) {
+        const auto& trace = *side->trace();
+        const auto here = trace::eventAt(trace, m_moment).value;
+        const EventId last(std::min(trace.size(), std::max(here, eventsAround) + eventsAround));
+        if (last.value > 2 * eventsAround - 1) {
+            reach = std::min(reach,
+                             trace[last].at - trace[EventId(last.value + 1 - 2 * eventsAround)].at);
+        }
+    }
+    const auto first = std::max(Instant{}, std::min(m_moment - reach / 3, end() - reach));
+    for (auto* side : m_sides) {
+        side->timeline().show(first, first + reach);
+    }
+}
+
+/// Gives both timelines the scale of the one that the user moves.
+void ComparePage::matchScales()
+{
+    auto& second = m_sides[1]->timeline();
+    const bool secondLeads =
+        second.underMouse() || (second.hasFocus() && !m_sides[0]->timeline().underMouse());
+    const auto& leader = m_sides[secondLeads ? 1 : 0]->timeline();
+    auto& follower = m_sides[secondLeads ? 0 : 1]->timeline();
+    const std::pair wanted(leader.scale().first, leader.scale().nanosecondsPerPixel);
+    if (leader.showsSteps() || follower.showsSteps()
+        || std::exchange(m_sharedScale, wanted) == wanted) {
+        return;
+    }
+    follower.zoom(follower.scale().gutter, wanted.second / follower.scale().nanosecondsPerPixel);
+    follower.pan(follower.scale().x(wanted.first) - leader.scale().gutter);
+}
+
+/// Each run shows its own event, although they happen at different times.
+void ComparePage::lookAt(const measure::Divergence& found)
+{
+    choose(found.at);
+    if (found.events[0] && found.events[1]) {
+        m_sides[0]->lookAt(found.events[0]);
+        m_sides[1]->lookAt(found.events[1]);
+        m_event = found.events[0];
+    }
+    QStringList sides;
+    for (std::size_t i = 0; i < 2; ++i) {
+        sides << tr("%1: %2").arg(m_compared->names.at(i),
+                                  CompareWords::side(*m_compared, found, i));
+    }
+    m_status->setText(sides.join(QLatin1Char('\n')));
+}
+
+void ComparePage::paintEvent(QPaintEvent* /*event*/)
+{
+    QPainter(this).fillRect(rect(), m_theme.colour(picture::Ink::Ground));
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,111 @@
+#pragma once
+
+#include "engine/scenario/pacing/pacing.h"
+#include "views/pages/compare/compare_charts.h"
+#include "views/pages/compare/compare_column.h"
+#include "views/pages/compare/compare_side.h"
+
+#include <QButtonGroup>
+#include <QComboBox>
+#include <QElapsedTimer>
+#include <QLabel>
+#include <QPushButton>
+#include <QSlider>
+#include <QTimer>
+#include <QWidget>
+
+#include <array>
+#include <memory>
+#include <optional>
+
+namespace lightcone::window {
+
+/// Two runs, one above the other, with one axis and one cursor, and a column that says how they
+/// differ. It takes the place of the main window's column and stage. Closing deletes it.
+class ComparePage final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    enum class Align : std::uint8_t { Time, Event };
+
+    /// With a lesson, it plays both runs up to the promise that the second one breaks.
+    ComparePage(const theme::Theme& theme, Compared compared, QWidget* parent = nullptr);
+
+    void setView(CompareView view);
+    void setAlign(Align align);
+    void lookAt(Instant moment);
+    void lookAt(EventId event);
+
+    /// Plays both runs from the moment that is shown; at their end, from the fork or the start.
+    void play();
+    void pause();
+    [[nodiscard]] bool isPlaying() const { return m_frames.isActive(); }
+
+    /// Goes on as if that much time had passed on the wall clock.
+    void pass(Duration wall);
+
+    [[nodiscard]] const Compared& compared() const { return *m_compared; }
+    [[nodiscard]] CompareSide& side(std::size_t which) { return *m_sides.at(which); }
+    [[nodiscard]] CompareCharts& charts() { return *m_charts; }
+
+    /// Whether the charts are complete, if they are shown.
+    [[nodiscard]] bool settled() const { return m_charts->settled(); }
+
+signals:
+    /// The user wants the what-if as a branch.
+    void keepWanted();
+    void seedsWanted();
+    void exportWanted(lightcone::charts::Panel* chart);
+
+protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    void layOut();
+    void addViewButtons();
+    void addLeaveButtons();
+    void connectSides();
+    void begin();
+    void frameMessages();
+    void matchScales();
+    void lookAt(const measure::Divergence& found);
+
+    // The moment: compare_play.cpp
+    void addTransport();
+    QWidget* makeMomentBar();
+    void showPlaying();
+    void choose(Instant moment);
+    void follow(std::size_t side, Instant moment);
+    void move(int place);
+    void step(int by);
+    void refresh();
+    [[nodiscard]] std::function<void()> commandOf(const QKeyEvent& key);
+    [[nodiscard]] Instant storyEnd() const;
+    [[nodiscard]] Instant end() const { return m_compared->runs.aligned.to; }
+    [[nodiscard]] std::uint64_t events() const;
+
+    const theme::Theme& m_theme;
+    std::shared_ptr<Compared> m_compared;
+    CompareColumn* m_column;
+    std::array<CompareSide*, 2> m_sides;
+    CompareCharts* m_charts;
+    QWidget* m_viewBar = nullptr;
+    QButtonGroup* m_views = nullptr;
+    QWidget* m_momentBar = nullptr;
+    QComboBox* m_align = nullptr;
+    QSlider* m_slider = nullptr;
+    QLabel* m_status = nullptr;
+    QPushButton* m_play = nullptr;
+    int m_pace = 0; ///< a place of Transport
+    Align m_alignment = Align::Time;
+    Instant m_moment{};
+    EventId m_event{};
+    std::pair<Instant, double> m_sharedScale{}; ///< of the messages: their start, and their zoom
+    QTimer m_frames; ///< runs while both runs play
+    QElapsedTimer m_sinceFrame;
+    std::optional<lesson::Pacing> m_story; ///< of a lesson: up to where the runs part
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,317 @@
+#include "views/common/run/transport.h"
+#include "views/common/run/wording.h"
+#include "views/pages/compare/compare_page.h"
+
+#include <QActionGroup>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QMenu>
+#include <QSignalBlocker>
+
+#include <algorithm>
+
+/// The moment that both runs show: the controls, playing and stepping.
+namespace lightcone::window {
+
+using run::Wording;
+using theme::Space;
+
+namespace {
+
+constexpr int sliderSteps = 10'000;
+constexpr int comparisonFrame = 16; ///< in milliseconds
+
+} // namespace
+
+void ComparePage::addTransport()
+{
+    auto* row = new QHBoxLayout;
+    const auto addStep = [&](const QString& name, const char* icon, int by) {
+        auto* button = new QPushButton(m_column);
+        button->setAccessibleName(name);
+        button->setToolTip(name);
+        button->setAutoRepeat(true);
+        const auto dress = [this, button, icon] {
+            button->setIcon(m_theme.icon(QString::fromLatin1(icon)));
+        };
+        dress();
+        connect(&m_theme, &theme::Theme::changed, button, dress);
+        connect(button, &QPushButton::clicked, this, [this, by] { step(by); });
+        row->addWidget(button);
+    };
+    addStep(tr("Step back"), "step-back", -1);
+    m_play = new QPushButton(m_column);
+    m_play->setObjectName(QStringLiteral("play"));
+    m_play->setProperty("primary", true);
+    row->addWidget(m_play, 1);
+    addStep(tr("Step"), "step", 1);
+    auto* speed = new QPushButton(tr("Speed"), m_column);
+    auto* menu = new QMenu(speed);
+    auto* paces = new QActionGroup(menu);
+    for (int place = 0; place + 1 < Transport::paceCount; ++place) {
+        auto* pace =
+            menu->addAction(Transport::paceText(place), this, [this, place] { m_pace = place; });
+        pace->setCheckable(true);
+        pace->setChecked(place == m_pace);
+        paces->addAction(pace);
+    }
+    connect(speed, &QPushButton::clicked, menu, [speed, menu] {
+        menu->popup(speed->mapToGlobal(QPoint(0, -menu->sizeHint().height())));
+    });
+    row->addWidget(speed);
+    m_column->foot().addLayout(row);
+
+    connect(m_play, &QPushButton::clicked, this, [this] { isPlaying() ? pause() : play(); });
+    m_frames.setTimerType(Qt::PreciseTimer);
+    m_frames.setInterval(comparisonFrame);
+    connect(&m_frames, &QTimer::timeout, this, [this] {
+        const Duration wall(m_sinceFrame.nsecsElapsed());
+        m_sinceFrame.restart();
+        pass(wall);
+    });
+    connect(&m_theme, &theme::Theme::changed, this, &ComparePage::showPlaying);
+    showPlaying();
+}
+
+QWidget* ComparePage::makeMomentBar()
+{
+    auto* bar = new QWidget(this);
+    m_status = new QLabel(bar);
+    m_status->setTextFormat(Qt::PlainText);
+    m_status->setProperty("kind", "small");
+    m_status->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_slider = new QSlider(Qt::Horizontal, bar);
+    m_slider->setRange(0, sliderSteps);
+    m_slider->setAccessibleName(tr("The moment that both runs show"));
+    m_align = new QComboBox(bar);
+    m_align->addItem(tr("aligned by time"));
+    m_align->addItem(tr("aligned by event"));
+    m_align->setToolTip(
+        tr("Whether both runs are shown at the same moment or after the same number of events"));
+    m_align->setAccessibleName(tr("How the runs are aligned"));
+    auto* row = new QHBoxLayout(bar);
+    row->setContentsMargins(Space::small, 0, 0, 0);
+    row->setSpacing(Space::medium);
+    row->addWidget(m_status, 1);
+    row->addWidget(m_slider, 1);
+    row->addWidget(m_align);
+    bar->setFixedHeight(2 * Space::wide); // two lines of the status
+    connect(m_align, &QComboBox::currentIndexChanged, this,
+            [this](int index) { setAlign(index == 0 ? Align::Time : Align::Event); });
+    connect(m_slider, &QSlider::valueChanged, this, &ComparePage::move);
+    return bar;
+}
+
+void ComparePage::showPlaying()
+{
+    m_play->setText(QLatin1Char(' ') + (isPlaying() ? tr("Pause") : tr("Play")));
+    m_play->setIcon(m_theme.icon(isPlaying() ? QStringLiteral("pause") : QStringLiteral("play"),
+                                 picture::Ink::Ground));
+}
+
+Instant ComparePage::storyEnd() const
+{
+    return m_story ? m_story->instantAt(m_story->length()) : end();
+}
+
+std::uint64_t ComparePage::events() const
+{
+    return std::max(m_sides[0]->trace()->size(), m_sides[1]->trace()->size());
+}
+
+void ComparePage::play()
+{
+    setAlign(Align::Time);
+    if (m_moment == storyEnd() || m_moment == end()) {
+        lookAt(m_compared->runs.aligned.from);
+    }
+    m_sinceFrame.start();
+    m_frames.start();
+    showPlaying();
+    refresh();
+}
+
+void ComparePage::pause()
+{
+    if (isPlaying()) {
+        m_frames.stop();
+        showPlaying();
+        refresh();
+    }
+}
+
+void ComparePage::pass(Duration wall)
+{
+    const bool inStory = m_story && m_moment < storyEnd();
+    const auto goal = inStory ? storyEnd() : end();
+    // A story takes seconds however long its run is.
+    lookAt(inStory && m_pace == Transport::defaultPace
+               ? std::max(m_story->instantAt(m_story->elapsedAt(m_moment) + wall),
+                          m_moment + Duration(1))
+               : Transport::replayed(m_pace, {m_sides[0]->trace(), m_sides[1]->trace()}, m_moment,
+                                     goal, wall));
+    if (m_moment >= goal) {
+        pause();
+    }
+}
+
+void ComparePage::choose(Instant moment)
+{
+    pause();
+    setAlign(Align::Time);
+    lookAt(moment);
+    if (!m_story && m_sides[0]->timeline().isVisible()) {
+        frameMessages();
+    }
+}
+
+/// The side keeps the event that was chosen in it, although others may have the same instant.
+void ComparePage::follow(std::size_t side, Instant moment)
+{
+    pause();
+    if (m_alignment == Align::Event) {
+        lookAt(m_sides.at(side)->at());
+        return;
+    }
+    m_moment = std::clamp(moment, Instant{}, end());
+    m_sides.at(1 - side)->lookAt(m_moment);
+    m_event = m_sides[0]->at();
+    refresh();
+}
+
+void ComparePage::setAlign(Align align)
+{
+    if (m_alignment == align) {
+        return;
+    }
+    pause();
+    m_alignment = align;
+    const QSignalBlocker quiet(m_align);
+    m_align->setCurrentIndex(align == Align::Time ? 0 : 1);
+    if (align == Align::Time) {
+        lookAt(m_moment);
+    } else {
+        lookAt(m_sides[0]->at());
+    }
+}
+
+void ComparePage::lookAt(Instant moment)
+{
+    m_moment = std::clamp(moment, Instant{}, end());
+    for (auto* side : m_sides) {
+        side->lookAt(m_moment);
+    }
+    m_event = m_sides[0]->at();
+    refresh();
+}
+
+void ComparePage::lookAt(EventId event)
+{
+    m_event = std::min(event, EventId(events()));
+    for (auto* side : m_sides) {
+        side->lookAt(m_event);
+    }
+    m_moment = m_sides[0]->run().cursor().instant();
+    refresh();
+}
+
+void ComparePage::move(int place)
+{
+    pause();
+    const auto share = static_cast<double>(place) / sliderSteps;
+    if (m_alignment == Align::Time) {
+        const auto all = static_cast<double>(end().time_since_epoch().count());
+        lookAt(Instant(Duration(static_cast<std::int64_t>(all * share))));
+    } else {
+        lookAt(EventId(static_cast<std::uint64_t>(static_cast<double>(events()) * share)));
+    }
+}
+
+/// Moves to the next instant at which either run has an event or, if selected, by one event of
+/// both.
+void ComparePage::step(int by)
+{
+    pause();
+    if (m_alignment == Align::Event) {
+        lookAt(EventId(by > 0 ? m_event.value + 1 : std::max<std::uint64_t>(m_event.value, 1) - 1));
+        return;
+    }
+    auto next = by > 0 ? end() : Instant{};
+    for (const auto* side : m_sides) {
+        const auto& trace = *side->trace();
+        const EventId event(by > 0 ? trace::eventAt(trace, m_moment).value + 1
+                                   : trace::eventAt(trace, m_moment - Duration(1)).value);
+        if (event && event.value <= trace.size()) {
+            next = by > 0 ? std::min(next, trace[event].at) : std::max(next, trace[event].at);
+        }
+    }
+    lookAt(next);
+}
+
+void ComparePage::refresh()
+{
+    const QSignalBlocker quiet(m_slider);
+    const auto share = m_alignment == Align::Time
+        ? static_cast<double>(m_moment.time_since_epoch().count())
+            / std::max(1.0, static_cast<double>(end().time_since_epoch().count()))
+        : static_cast<double>(m_event.value) / std::max(1.0, static_cast<double>(events()));
+    m_slider->setValue(static_cast<int>(share * sliderSteps));
+    m_charts->setMoment(m_moment);
+    for (auto* side : m_sides) {
+        side->overview().setMoment(m_moment);
+    }
+    m_status->setText(m_alignment == Align::Time
+                          ? tr("Both runs at %1").arg(Wording::at(m_moment))
+                          : tr("Both runs after event %1").arg(Wording::count(m_event.value)));
+    m_column->setResultsShown(!m_story || !isPlaying() || m_moment >= storyEnd());
+}
+
+/// Empty if the key has no meaning here.
+std::function<void()> ComparePage::commandOf(const QKeyEvent& key)
+{
+    const bool shifted = key.modifiers() == Qt::ShiftModifier;
+    if (key.key() == Qt::Key_F8 && shifted) {
+        return [this] { step(-1); };
+    }
+    if ((key.modifiers() & ~Qt::KeypadModifier) != Qt::NoModifier) {
+        return {};
+    }
+    switch (key.key()) {
+    case Qt::Key_Space:
+    case Qt::Key_F5:
+        return [this] { m_play->click(); };
+    case Qt::Key_Left:
+        return [this] { step(-1); };
+    case Qt::Key_Right:
+    case Qt::Key_F8:
+        return [this] { step(1); };
+    case Qt::Key_Home:
+        return [this] { move(0); };
+    case Qt::Key_End:
+        return [this] { move(sliderSteps); };
+    case Qt::Key_L:
+        return [this] { m_charts->toggleLog(); };
+    case Qt::Key_Escape:
+        return [this] { close(); };
+    default:
+        return {};
+    }
+}
+
+/// The main window has shortcuts on the same keys, for the run that is hidden now.
+bool ComparePage::event(QEvent* event)
+{
+    const bool pressed = event->type() == QEvent::KeyPress;
+    if (pressed || event->type() == QEvent::ShortcutOverride) {
+        if (const auto command = commandOf(*static_cast<QKeyEvent*>(event))) {
+            event->accept();
+            if (pressed) {
+                command();
+            }
+            return true;
+        }
+    }
+    return QWidget::event(event);
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,75 @@
+#include "views/pages/compare/compare_side.h"
+
+#include "views/pages/compare/compare_words.h"
+
+#include <utility>
+
+namespace lightcone::window {
+
+namespace {
+
+/// The column names the cluster if both runs have the same.
+QString subtitleOfSide(const Compared& compared, std::size_t which)
+{
+    const auto own = CompareWords::cluster(compared.run(which).recording);
+    return own == CompareWords::cluster(compared.run(1 - which).recording) ? QString() : own;
+}
+
+} // namespace
+
+CompareSide::CompareSide(const theme::Theme& theme, Compared& compared, std::size_t which,
+                         QWidget* parent)
+    : CompareCard(theme, compared.names.at(which), subtitleOfSide(compared, which), parent)
+    , m_overview(new CompareOverview(theme, compared, which, this))
+    , m_topology(new topology::Topology(theme, m_run.cursor(), m_run, this))
+    , m_timeline(new timeline::Canvas(theme, m_run.cursor(), m_run, this))
+{
+    m_run.cursor().setFollowsEnd(false);
+    m_run.open(std::move(compared.sessions.at(which)));
+    const auto& name = compared.names.at(which);
+    m_overview->setAccessibleName(tr("Overview of %1").arg(name));
+    m_topology->setAccessibleName(name);
+    m_timeline->setAccessibleName(tr("Timeline of %1").arg(name));
+    for (auto* picture : std::initializer_list<QWidget*>{m_overview, m_topology, m_timeline}) {
+        // Both sides divide their room alike, whatever their pictures would like to have.
+        picture->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+        picture->setMinimumSize(picture->minimumSizeHint());
+        body().addWidget(picture, picture == m_topology ? 3 : 2);
+    }
+    connect(&m_run.cursor(), &theme::Cursor::changed, this, [this] {
+        if (std::exchange(m_given, m_run.cursor().instant()) != m_run.cursor().instant()) {
+            emit moved(m_given);
+        }
+    });
+}
+
+void CompareSide::setView(CompareView view)
+{
+    constexpr int wideCard = 1400;
+    m_view = view;
+    m_overview->setVisible(view == CompareView::Overview);
+    m_topology->setVisible(view == CompareView::Nodes);
+    m_timeline->setVisible(view == CompareView::Messages
+                           || (view == CompareView::Nodes && width() >= wideCard));
+}
+
+void CompareSide::resizeEvent(QResizeEvent* /*event*/)
+{
+    setView(m_view);
+}
+
+void CompareSide::lookAt(Instant moment)
+{
+    // Between two events there may be messages under way.
+    m_given = moment;
+    m_run.cursor().setInstant(trace::eventAt(*trace(), moment), moment);
+}
+
+void CompareSide::lookAt(EventId event)
+{
+    event = std::min(event, EventId(trace()->size()));
+    m_given = m_run.timeOf(event);
+    m_run.cursor().setEvent(event, m_given);
+}
+
+} // namespace lightcone::window

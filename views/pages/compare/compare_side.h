@@ -1,0 +1,55 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+#include "views/pages/compare/compare_card.h"
+#include "views/pages/compare/compare_overview.h"
+#include "views/pages/compare/compared.h"
+#include "views/panels/timeline/canvas.h"
+#include "views/panels/topology/topology.h"
+
+namespace lightcone::window {
+
+/// What the stage of a comparison shows.
+enum class CompareView : std::uint8_t { Overview, Nodes, Messages, Charts };
+
+/// One run of a comparison: its overview, its nodes and board, or its messages.
+class CompareSide final : public CompareCard
+{
+    Q_OBJECT
+
+public:
+    /// Takes the session of that run.
+    CompareSide(const theme::Theme& theme, Compared& compared, std::size_t which, QWidget* parent);
+
+    [[nodiscard]] const trace::TracePtr& trace() const { return m_run.trace(); }
+    [[nodiscard]] run::RunView& run() { return m_run; }
+    [[nodiscard]] EventId at() const { return m_run.cursor().event(); }
+    [[nodiscard]] CompareOverview& overview() { return *m_overview; }
+    [[nodiscard]] timeline::Canvas& timeline() { return *m_timeline; }
+
+    /// A wide card shows the messages beside the nodes.
+    void setView(CompareView view);
+
+    /// Shows the cluster after the last event at or before that instant.
+    void lookAt(Instant moment);
+
+    /// Shows the cluster right after an event.
+    void lookAt(EventId event);
+
+signals:
+    /// The user has chosen another moment in this side's nodes or messages.
+    void moved(lightcone::Instant moment);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    run::RunView m_run;
+    CompareOverview* m_overview;
+    topology::Topology* m_topology;
+    timeline::Canvas* m_timeline;
+    CompareView m_view = CompareView::Overview;
+    Instant m_given{}; ///< the moment that lookAt() has set
+};
+
+} // namespace lightcone::window

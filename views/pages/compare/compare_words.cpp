@@ -1,0 +1,143 @@
+#include "views/pages/compare/compare_words.h"
+
+#include "engine/session/library/real_lesson.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+namespace lightcone::window {
+
+using run::Wording;
+
+QString CompareWords::question(const scenario::Act& omitted)
+{
+    if (const auto* act = std::get_if<scenario::NodeAction>(&omitted)) {
+        const auto node = q(toText(act->node));
+        switch (act->verb) {
+        case acts::Verb::Crash:
+            return tr("What if you had not crashed %1?").arg(node);
+        case acts::Verb::Pause:
+            return tr("What if you had not paused %1?").arg(node);
+        case acts::Verb::Isolate:
+            return tr("What if you had not cut off %1?").arg(node);
+        default:
+            break;
+        }
+    }
+    if (const auto* cut = std::get_if<acts::LinkAction>(&omitted);
+        cut != nullptr && cut->verb == acts::Verb::Cut) {
+        return tr("What if you had not cut %1 from %2?")
+            .arg(q(toText(cut->from.value())), q(toText(cut->to.value())));
+    }
+    return std::holds_alternative<scenario::Partition>(omitted)
+        ? tr("What if you had not split the network?")
+        : tr("What if you had left out “%1”?").arg(q(toText(omitted)));
+}
+
+QString CompareWords::cluster(const session::Recording& recording)
+{
+    const auto& about = recording.trace->about();
+    QStringList parts{Wording::said(about, about.card.title),
+                      tr("%n nodes", nullptr, static_cast<int>(about.members.size()))};
+    if (session::realScenarioOf(recording)) {
+        parts << tr("real");
+    } else if (!about.scenario.empty()) {
+        parts << tr("seed %1").arg(about.seed);
+    }
+    return parts.join(QStringLiteral(" · "));
+}
+
+QStringList CompareWords::remarks(const Compared& compared)
+{
+    const auto& aligned = compared.runs.aligned;
+    QStringList remarks;
+    if (aligned.sameProtocol() && compared.lesson.isEmpty()) {
+        QStringList names;
+        for (const auto& name : session::settingsThatDiffer(compared.run(0).trace().about(),
+                                                            compared.run(1).trace().about())) {
+            names << q(name);
+        }
+        if (!names.isEmpty()) {
+            remarks << tr("Given differently: %1").arg(names.join(QStringLiteral(", ")));
+            remarks << tr("This is one seed, so chance may decide it. “What if…” tries many.");
+        }
+        if (!compared.runs.firstDifference) {
+            remarks << tr("No event differs.");
+        }
+    }
+    if (!aligned.overlap) {
+        return remarks << tr("The runs have no time in common, so each is measured whole.");
+    }
+    for (std::size_t i = 0; i < 2; ++i) {
+        const auto ended = aligned.endedAt.at(i);
+        if (ended < aligned.to) {
+            remarks << tr("“%1” had ended at %2, and was simulated up to %3.")
+                           .arg(compared.names.at(i), Wording::at(ended), Wording::at(aligned.to));
+        } else if (ended > aligned.to) {
+            remarks << tr("“%1” cannot go on after %2, so the rest of “%3” is left out.")
+                           .arg(compared.names.at(1 - i), Wording::at(aligned.to),
+                                compared.names.at(i));
+        }
+    }
+    return remarks;
+}
+
+QString CompareWords::breach(const Compared& compared, std::size_t side)
+{
+    const auto broken = compared.broken(side);
+    if (broken.empty()) {
+        return {};
+    }
+    const auto& trace = compared.run(side).trace();
+    const auto& about = trace.about();
+    const auto& first = broken.front();
+    QStringList lines{
+        tr("Broken check: %1. %2 (%3)")
+            .arg(Wording::said(about, first.card.name), Wording::said(about, first.card.text),
+                 q(first.card.source)),
+        tr("What happened at %1: %2")
+            .arg(Wording::at(trace[first.recorded].at), Wording::said(about, first.verdict.text))};
+    // Later violations are only named. Their descriptions would fill the column.
+    QStringList later;
+    for (std::size_t i = 1; i < broken.size(); ++i) {
+        later << Wording::said(about, broken[i].card.name);
+    }
+    if (!later.isEmpty()) {
+        lines << tr("Broken after that: %1").arg(later.join(QStringLiteral(", ")));
+    }
+    return lines.join(QLatin1Char('\n'));
+}
+
+QString CompareWords::event(const trace::Trace& trace, EventId id)
+{
+    return id.value > trace.size()
+        ? tr("no further event")
+        : Wording::at(trace[id].at) + QLatin1Char(' ') + Wording::sentence(trace, id);
+}
+
+QString CompareWords::name(measure::Divergence::Kind kind)
+{
+    const std::array names{tr("First different leader"), tr("First different answer"),
+                           tr("First different outcome"), tr("First broken check")};
+    return names.at(static_cast<std::size_t>(kind));
+}
+
+QString CompareWords::side(const Compared& compared, const measure::Divergence& found,
+                           std::size_t side)
+{
+    const auto id = found.events.at(side);
+    const auto& run = compared.run(side);
+    const auto& trace = run.trace();
+    if (!id) {
+        return tr("does not happen up to %1").arg(Wording::at(run.end));
+    }
+    if (found.role.empty()) {
+        return event(trace, id);
+    }
+    picture::Words words;
+    Wording::translate(words, trace.about().card.id);
+    return tr("%1 %2 becomes %3")
+        .arg(Wording::at(trace[id].at), q(trace.about().nameOf(trace[id].node)),
+             q(words.named(found.role)));
+}
+
+} // namespace lightcone::window

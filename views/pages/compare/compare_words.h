@@ -1,0 +1,37 @@
+#pragma once
+
+#include "views/pages/compare/compared.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+namespace lightcone::window {
+
+/// The sentences of a comparison.
+class CompareWords
+{
+    Q_DECLARE_TR_FUNCTIONS(lightcone::window::CompareWords)
+
+public:
+    /// "What if you had not crashed n4?"
+    static QString question(const scenario::Act& omitted);
+
+    /// "Raft · 5 nodes · seed 1"
+    static QString cluster(const session::Recording&);
+
+    /// What the runs were given differently, and which one was run on or cut for the comparison.
+    static QStringList remarks(const Compared&);
+
+    /// The promises that a run breaks, with the first one explained; empty if it keeps all.
+    static QString breach(const Compared&, std::size_t side);
+
+    /// "4 s n1 → n3: AppendEntries"
+    static QString event(const trace::Trace&, EventId);
+
+    static QString name(measure::Divergence::Kind);
+
+    /// What happens in one run at a divergence.
+    static QString side(const Compared&, const measure::Divergence&, std::size_t side);
+};
+
+} // namespace lightcone::window

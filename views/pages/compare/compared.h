@@ -1,0 +1,39 @@
+#pragma once
+
+#include "engine/explain/compare/run_comparison.h"
+#include "engine/render/timeline/overview_index.h"
+#include "engine/session/replay/what_if.h"
+
+#include <QString>
+
+#include <array>
+#include <memory>
+#include <vector>
+
+namespace lightcone::window {
+
+/// All that a comparison shows.
+struct Compared
+{
+    session::RunComparison runs{};
+    std::array<std::shared_ptr<const picture::OverviewIndex>, 2> indexes{};
+    std::array<std::unique_ptr<session::Session>, 2> sessions{}; ///< until the page takes them
+    std::array<QString, 2> names{}; ///< short: "main", "preVote=false", "Paxos"
+    QString heading{};
+    QString lesson{}; ///< for a learner: what the two runs are. They are then played as a story.
+    std::shared_ptr<const session::WhatIf> whatIf{}; ///< nullptr unless the second run is one
+
+    /// Fills `runs`, `indexes` and `sessions`. Slow, so not for the window's thread. The error says
+    /// that this was cancelled.
+    Result<void> read(session::RunSoFar first, session::RunSoFar second, const Progress& = {});
+
+    [[nodiscard]] const session::RunSoFar& run(std::size_t side) const
+    {
+        return runs.aligned.runs.at(side);
+    }
+
+    /// The checks that a run breaks, earliest first.
+    [[nodiscard]] std::vector<judge::Check> broken(std::size_t side) const;
+};
+
+} // namespace lightcone::window

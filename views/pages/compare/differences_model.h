@@ -1,0 +1,53 @@
+#pragma once
+
+#include "engine/analysis/metrics/comparison.h"
+#include "views/common/theme/theme.h"
+
+#include <QAbstractTableModel>
+#include <QString>
+
+#include <string>
+#include <vector>
+
+namespace lightcone::window {
+
+/// The differences between two runs: one row for each number, and the first different event. Equal
+/// values are left out.
+class DifferencesModel final : public QAbstractTableModel
+{
+    Q_OBJECT
+
+public:
+    struct Row
+    {
+        QString name;
+        QString left;
+        QString right;
+        QString difference;
+        int better = 0; ///< the right run is better (1) or worse (-1)
+    };
+
+    explicit DifferencesModel(const theme::Theme& theme, QObject* parent = nullptr);
+
+    void setTitles(const QString& left, const QString& right);
+
+    /// Shows the numbers, followed by the other rows. The protocol names its fields.
+    void show(const std::vector<measure::ComparedRow>& numbers, std::vector<Row> others,
+              const std::string& protocol = {});
+
+    [[nodiscard]] const std::vector<Row>& rows() const { return m_rows; }
+
+    [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation,
+                                      int role) const override;
+
+private:
+    const theme::Theme& m_theme;
+    std::array<QString, 2> m_titles;
+    std::vector<Row> m_rows;
+    bool m_measured = false;
+};
+
+} // namespace lightcone::window

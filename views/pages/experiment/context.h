@@ -1,0 +1,31 @@
+#pragma once
+
+#include "engine/search/experiment/module.h"
+#include "views/common/theme/text.h"
+#include "views/common/theme/theme.h"
+
+#include <QLabel>
+
+namespace lightcone::experiments {
+
+using StudyPtr = std::shared_ptr<const experiment::Study>;
+
+/// What the parts of the page share.
+struct Context
+{
+    const theme::Theme& theme;
+    const experiment::Module& engine;
+    experiment::Language say;
+};
+
+inline QLabel* plainLabel(const char* kind, const QString& text = {})
+{
+    auto* label = new QLabel(text);
+    label->setProperty("kind", kind);
+    label->setTextFormat(Qt::PlainText);
+    label->setWordWrap(true);
+    label->setMinimumWidth(1); // a very long word must not widen the column
+    return label;
+}
+
+} // namespace lightcone::experiments

@@ -1,0 +1,372 @@
+#include "views/pages/experiment/design_form.h"
+
+#include "engine/scenario/parser/named_nodes.h"
+
+#include <QMenu>
+#include <QStandardItemModel>
+#include <QVBoxLayout>
+
+namespace lightcone::experiments {
+namespace {
+
+constexpr int takesQueryRole = Qt::UserRole + 1;
+
+void fitToColumn(QComboBox& box, const QString& name)
+{
+    box.setAccessibleName(name);
+    box.setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    box.setMaxVisibleItems(20);
+}
+
+/// Both lists have the same settings, and each can be varied only once.
+void disableChoiceOf(const QComboBox& other, QComboBox& box)
+{
+    const auto* items = static_cast<QStandardItemModel*>(box.model());
+    for (int place = 0; place < box.count(); ++place) {
+        if (box.itemData(place).isValid()) {
+            items->item(place)->setEnabled(place != other.currentIndex());
+        }
+    }
+}
+
+std::vector<acts::NodeReference*> targetsIn(scenario::Line& line)
+{
+    auto* let = std::get_if<scenario::Let>(&line.statement);
+    return let != nullptr ? std::vector{&let->node}
+                          : scenario::referencesIn(std::get<acts::Act>(line.statement));
+}
+
+/// When a line is done, if the lines before it were done at `reached`; nothing if runs differ.
+std::optional<Duration> timeAfter(const scenario::Line& line, std::optional<Duration> reached)
+{
+    const auto when = line.when.value_or(scenario::When{scenario::When::Kind::After});
+    if (when.kind == scenario::When::Kind::Event
+        || std::holds_alternative<scenario::Until>(line.statement)
+        || (!reached && when.kind == scenario::When::Kind::After)) {
+        return std::nullopt;
+    }
+    const auto* run = std::get_if<scenario::RunFor>(&line.statement);
+    const auto before = reached.value_or(Duration());
+    return (when.kind == scenario::When::Kind::At ? std::max(before, when.time)
+                                                  : before + when.time)
+        + (run != nullptr ? run->time : Duration());
+}
+
+/// A "What if not?" measures from its fork on, where it reseeds and does the act in question.
+bool isAtFork(const experiment::Design& design, std::size_t line)
+{
+    const auto* act = lineInQuestion(design);
+    const auto* own = &design.lines[line];
+    return act != nullptr && experiment::isAtEvent(act->line) && design.from > Duration()
+        && (own == act || own + 1 == act);
+}
+
+} // namespace
+
+DesignForm::DesignForm(const Context& context, experiment::Design design, scenario::PlanPtr cluster)
+    : m_context(context)
+    , m_design(std::move(design))
+    , m_cluster(std::move(cluster))
+    , m_variables(context.engine.variablesOf(m_design, *m_cluster))
+    , m_keepsMeasure(!m_design.title.empty())
+{
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(theme::Space::tight);
+    addRow(0);
+    addRow(1);
+    addMeasure();
+    addLines();
+    if (m_design.variations.empty() && m_design.measure.name.empty()) {
+        m_rows[0].setting->setCurrentIndex(1);
+        propose(0);
+    }
+    refresh();
+}
+
+void DesignForm::addSection(const QString& title)
+{
+    auto* label = plainLabel("section", title);
+    label->setContentsMargins(0, theme::Space::tight, 0, 0);
+    layout()->addWidget(label);
+}
+
+void DesignForm::watch(QLineEdit& field)
+{
+    layout()->addWidget(&field);
+    connect(&field, &QLineEdit::editingFinished, this, [this, &field] {
+        if (field.isModified()) {
+            field.setModified(false);
+            change();
+        }
+    });
+}
+
+void DesignForm::addRow(std::size_t which)
+{
+    auto& box = *m_rows.at(which).setting;
+    auto& values = *m_rows.at(which).values;
+    if (!hasFork(m_design)) {
+        addSection(which == 0 ? tr("VARY") : tr("AND"));
+    }
+    box.setObjectName(QStringLiteral("setting"));
+    fitToColumn(box, which == 0 ? tr("First setting") : tr("Second setting"));
+    box.addItem(tr("nothing"));
+    for (bool hadWords = true; const auto& each : m_variables) {
+        const auto& card = each.card;
+        if (!each.isOffered
+            && std::ranges::count(m_design.variations, card.name, &experiment::Variation::key)
+                == 0) {
+            continue;
+        }
+        if (std::exchange(hadWords, !card.words.empty()) && card.words.empty()) {
+            box.insertSeparator(box.count());
+        }
+        box.addItem(q(card.words.empty() ? card.name : m_context.say(card.words)), q(card.name));
+        box.setItemData(box.count() - 1, plainTip(q(m_context.say(each.text))), Qt::ToolTipRole);
+    }
+    values.setObjectName(QStringLiteral("values"));
+    values.setAccessibleName(tr("Values, with commas between them"));
+    values.setPlaceholderText(values.accessibleName());
+    if (which < m_design.variations.size()) {
+        box.setCurrentIndex(box.findData(q(m_design.variations[which].key)));
+        values.setText(q(m_context.engine.valuesText(m_design.variations[which].values)));
+        values.setCursorPosition(0);
+    }
+    layout()->addWidget(&box);
+    watch(values);
+    connect(&box, &QComboBox::activated, this, [this, which] {
+        propose(which);
+        change();
+    });
+}
+
+void DesignForm::addMeasure()
+{
+    addSection(tr("MEASURE"));
+    m_measure->setObjectName(QStringLiteral("measure"));
+    fitToColumn(*m_measure, tr("Measure"));
+    for (const auto& card : m_context.engine.measureCards()) {
+        if (m_context.engine.checkMeasure(card, *m_cluster)) {
+            m_measure->addItem(q(m_context.say(card.words)), q(std::string(card.name)));
+            m_measure->setItemData(m_measure->count() - 1,
+                                   card.needs == experiment::MeasureCard::Needs::Query,
+                                   takesQueryRole);
+        }
+    }
+    m_measure->setCurrentIndex(std::max(m_measure->findData(q(m_design.measure.name)), 0));
+    m_query->setText(q(m_design.measure.query.text));
+    m_query->setCursorPosition(0);
+    m_query->setAccessibleName(tr("A query, such as all(up)"));
+    m_query->setPlaceholderText(m_query->accessibleName());
+    layout()->addWidget(m_measure);
+    watch(*m_query);
+    connect(m_measure, &QComboBox::activated, this, [this] {
+        m_keepsMeasure = true;
+        m_design.measure.takesMean = false;
+        change();
+    });
+}
+
+void DesignForm::addLines()
+{
+    addSection(tr("IN EACH RUN"));
+    m_lines->setObjectName(QStringLiteral("lines"));
+    m_lines->setTextFormat(Qt::RichText);
+    m_lines->setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
+    m_proposal->setText(tr("Add a crash"));
+    layout()->addWidget(m_lines);
+    layout()->addWidget(m_proposal);
+    m_proposal->setVisible(std::ranges::any_of(m_design.lines, &experiment::RunLine::isProposed));
+    connect(m_lines, &QLabel::linkActivated, this, &DesignForm::askTarget);
+    connect(&m_context.theme, &theme::Theme::changed, this, &DesignForm::refresh);
+    connect(m_proposal, &QCheckBox::clicked, this, [this](bool on) {
+        m_design.takesProposal = on;
+        m_keepsProposal = true;
+        change();
+    });
+}
+
+/// Fills in values for a row's setting, and chooses what it changes most.
+void DesignForm::propose(std::size_t which)
+{
+    const auto& row = m_rows.at(which);
+    auto wanted = m_design;
+    wanted.takesProposal = wanted.takesProposal && m_keepsProposal;
+    m_variables = m_context.engine.variablesOf(wanted, *m_cluster);
+    const auto chosen = std::ranges::find(m_variables, row.setting->currentData().toString(),
+                                          [](const auto& each) { return q(each.card.name); });
+    if (chosen == m_variables.end()) {
+        return;
+    }
+    const auto given =
+        std::ranges::find(m_design.variations, chosen->card.name, &experiment::Variation::key);
+    row.values->setText(
+        q(m_context.engine.valuesText(given != m_design.variations.end()
+                                          ? given->values
+                                          : m_context.engine.proposedValues(*chosen, *m_cluster))));
+    row.values->setCursorPosition(0);
+    if (const auto place = m_measure->findData(q(chosen->card.measure));
+        which == 0 && place >= 0 && !m_keepsMeasure) {
+        m_measure->setCurrentIndex(place);
+        m_design.takesProposal =
+            m_keepsProposal ? m_design.takesProposal : chosen->card.measure == "unavailable";
+    }
+}
+
+/// What a file says of its result belongs to its own question.
+void DesignForm::change()
+{
+    m_design.title.clear();
+    m_design.summary.clear();
+    m_design.published.clear();
+    m_design.expectations.clear();
+    refresh();
+    emit changed();
+}
+
+Result<experiment::Design> DesignForm::design() const
+{
+    auto made = m_design;
+    made.variations.clear();
+    made.measure = {};
+    QStringList lines{QStringLiteral("measure %1 %2")
+                          .arg(m_measure->currentData().toString(),
+                               m_query->isHidden() ? QString() : m_query->text())};
+    for (const auto& row : m_rows) {
+        if (row.setting->currentIndex() > 0) {
+            lines << QStringLiteral("vary %1=%2")
+                         .arg(row.setting->currentData().toString(),
+                              row.values->text().replace(u'，', u','));
+        }
+    }
+    for (const auto& line : lines) {
+        if (const auto added = m_context.engine.addLine(made, line.toStdString()); !added) {
+            return added.error();
+        }
+    }
+    made.measure.takesMean = m_design.measure.takesMean;
+    std::erase_if(made.lines, [&](const experiment::RunLine& each) {
+        return each.only
+            && std::ranges::count(made.variations, each.only->key, &experiment::Variation::key)
+            == 0;
+    });
+    return made;
+}
+
+QString DesignForm::targetText(const std::string& target) const
+{
+    const bool isRole = std::ranges::count(m_context.engine.targetsOf(*m_cluster), target) > 0
+        && !m_cluster->about.names().find(target);
+    return isRole ? tr("the %1").arg(q(m_context.say.protocol.named(target))) : q(target);
+}
+
+/// An act as markup, with a link for each node. The first use of a `let` shows what that means.
+QString DesignForm::actText(std::size_t line, std::map<std::string, std::size_t>& unused,
+                            std::string& newest) const
+{
+    auto shown = m_design.lines[line].line;
+    const auto targets = hasFork(m_design) ? std::vector<acts::NodeReference*>() : targetsIn(shown);
+    const auto link = [&](std::size_t at, std::size_t target, const acts::NodeReference& who) {
+        return QStringLiteral("<a href='%1 %2' style='text-decoration:none;color:%3'>%4&nbsp;▾</a>")
+            .arg(at)
+            .arg(target)
+            .arg(m_context.theme.colour(picture::Ink::Calm).name(),
+                 targetText(acts::toText(who)).toHtmlEscaped());
+    };
+    QStringList parts;
+    for (std::size_t i = 0; i < targets.size(); ++i) {
+        const auto who = std::exchange(*targets[i], {{"\n"}});
+        if (const auto let = unused.extract(who.words.text)) {
+            parts << link(
+                let.mapped(), 0,
+                std::get<scenario::Let>(m_design.lines[let.mapped()].line.statement).node);
+        } else {
+            parts << (who.words.text == newest && !m_cluster->about.names().find(newest)
+                              && targetText(newest) == q(newest) && !who.query
+                          ? tr("that node")
+                          : link(line, i, who));
+        }
+        newest = targets.size() == 1 ? who.words.text : "";
+    }
+    QString text;
+    for (const auto& piece : q(scenario::toText(shown.statement)).toHtmlEscaped().split(u'\n')) {
+        text += piece + (parts.isEmpty() ? QString() : parts.takeFirst());
+    }
+    return text;
+}
+
+QString DesignForm::conditionalText(const QString& text, const acts::Setting& only) const
+{
+    if (lineInQuestion(m_design) == nullptr) {
+        return tr("%1 (if %2)").arg(text, q(acts::toText(std::vector{only})).toHtmlEscaped());
+    }
+    return (only.value == "with" ? tr("%1 (in one half of the runs)")
+                                 : tr("%1 (in the other half)"))
+        .arg(text);
+}
+
+void DesignForm::refresh()
+{
+    constexpr qsizetype mostShown = 40;
+    for (const auto& row : m_rows) {
+        row.setting->setHidden(hasFork(m_design));
+        row.values->setHidden(hasFork(m_design) || row.setting->currentIndex() <= 0);
+    }
+    disableChoiceOf(*m_rows[0].setting, *m_rows[1].setting);
+    disableChoiceOf(*m_rows[1].setting, *m_rows[0].setting);
+    m_query->setVisible(m_measure->currentData(takesQueryRole).toBool());
+    m_proposal->setChecked(m_design.takesProposal);
+    QStringList rows;
+    std::optional<Duration> reached = Duration();
+    const auto addRow = [&](const QString& text) {
+        const auto when = reached
+            ? tr("%1 s").arg(std::chrono::duration<double>(*reached).count(), 0, 'f', 1)
+            : tr("then");
+        rows << QStringLiteral("<tr><td style='white-space:pre'>%1  </td><td>%2</td></tr>")
+                    .arg(when, text);
+    };
+    std::map<std::string, std::size_t> unused;
+    std::string newest;
+    for (std::size_t i = 0; i < m_design.lines.size(); ++i) {
+        const auto& each = m_design.lines[i];
+        if (const auto* until = std::get_if<scenario::Until>(&each.line.statement);
+            i == 0 && until != nullptr && until->query) {
+            reached = each.line.when.value_or(scenario::When()).time;
+            addRow(tr("wait until %1").arg(q(until->query->text).toHtmlEscaped()));
+        }
+        reached = isAtFork(m_design, i) ? m_design.from : timeAfter(each.line, reached);
+        if (const auto* let = std::get_if<scenario::Let>(&each.line.statement)) {
+            unused[let->name.text] = i;
+        } else if (experiment::formOf<acts::Reseed>(each.line) != nullptr) {
+            addRow(tr("the fork: each run gets its own seed"));
+        } else if (std::holds_alternative<acts::Act>(each.line.statement)
+                   && (!each.isProposed || m_design.takesProposal) && rows.size() <= mostShown) {
+            const auto text =
+                rows.size() == mostShown ? QStringLiteral("…") : actText(i, unused, newest);
+            addRow(each.only ? conditionalText(text, *each.only) : text);
+        }
+    }
+    if (reached) {
+        addRow(tr("the end"));
+    }
+    m_lines->setText("<table>" + rows.join(QString()) + "</table>");
+}
+
+void DesignForm::askTarget(const QString& link)
+{
+    auto* who = targetsIn(m_design.lines.at(link.section(u' ', 0, 0).toUInt()).line)
+                    .at(link.section(u' ', 1).toUInt());
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (const auto& target : m_context.engine.targetsOf(*m_cluster)) {
+        menu->addAction(plainEntry(targetText(target)), this, [this, who, target] {
+            *who = {{target}};
+            change();
+        });
+    }
+    menu->popup(m_lines->underMouse() ? QCursor::pos()
+                                      : m_lines->mapToGlobal(m_lines->rect().center()));
+}
+
+} // namespace lightcone::experiments

@@ -1,0 +1,61 @@
+#pragma once
+
+#include "views/pages/experiment/context.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLineEdit>
+
+namespace lightcone::experiments {
+
+/// What is varied, what is measured, and what happens in each run.
+class DesignForm final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// A design that neither varies nor measures anything gets the protocol's first variable.
+    DesignForm(const Context& context, experiment::Design design, scenario::PlanPtr cluster);
+
+    /// The error is about what people have typed.
+    [[nodiscard]] Result<experiment::Design> design() const;
+    void setSeeds(std::size_t seeds) { m_design.seeds = seeds; }
+
+signals:
+    void changed();
+
+private:
+    struct Row
+    {
+        QComboBox* setting = new QComboBox;
+        QLineEdit* values = new QLineEdit;
+    };
+
+    void addRow(std::size_t which);
+    void addMeasure();
+    void addLines();
+    void addSection(const QString& title);
+    void watch(QLineEdit& field);
+    void propose(std::size_t which);
+    void change();
+    [[nodiscard]] QString conditionalText(const QString& text, const acts::Setting& only) const;
+    void refresh();
+    [[nodiscard]] QString actText(std::size_t line, std::map<std::string, std::size_t>& unused,
+                                  std::string& newest) const;
+    [[nodiscard]] QString targetText(const std::string& target) const;
+    void askTarget(const QString& link);
+
+    const Context& m_context;
+    experiment::Design m_design;
+    scenario::PlanPtr m_cluster;
+    std::vector<experiment::Variable> m_variables;
+    std::array<Row, experiment::mostVariations> m_rows;
+    QComboBox* m_measure = new QComboBox;
+    QLineEdit* m_query = new QLineEdit;
+    QLabel* m_lines = plainLabel("");
+    QCheckBox* m_proposal = new QCheckBox;
+    bool m_keepsMeasure = false; ///< somebody has chosen it
+    bool m_keepsProposal = false;
+};
+
+} // namespace lightcone::experiments

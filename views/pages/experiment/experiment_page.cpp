@@ -1,0 +1,419 @@
+#include "views/pages/experiment/experiment_page.h"
+
+#include "engine/core/output_file.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/picture_file.h"
+#include "views/pages/experiment/design_form.h"
+#include "views/pages/experiment/run_story.h"
+#include "views/pages/experiment/study_chart.h"
+
+#include <QBoxLayout>
+#include <QFileInfo>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QTabBar>
+#include <QTreeWidget>
+
+namespace lightcone::experiments {
+
+using theme::Space;
+
+namespace {
+
+constexpr int tableTab = 2;
+constexpr int adoptWidth = 180; ///< for the text of a button of two columns
+
+QVBoxLayout* rowsOfNewFrame(const char* kind)
+{
+    auto* frame = new QFrame;
+    frame->setProperty("kind", kind);
+    auto* rows = new QVBoxLayout(frame);
+    rows->setContentsMargins(Space::wide, Space::small, Space::wide, Space::small);
+    rows->setSpacing(Space::tight);
+    return rows;
+}
+
+void showIfAny(QLabel& label, const QString& text)
+{
+    label.setText(text);
+    label.setHidden(text.isEmpty());
+}
+
+} // namespace
+
+ExperimentPage::ExperimentPage(Context context, const experiment::Design& design,
+                               const StudyPtr& known)
+    : m_context(std::move(context))
+    , m_runner(m_context.engine)
+    , m_form(new DesignForm(m_context, design, m_context.engine.clusterOf(design).value()))
+    , m_chart(new StudyChart(m_context))
+    , m_story(new RunStory(m_context))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setAttribute(Qt::WA_StyledBackground);
+    setObjectName(QStringLiteral("experiment"));
+    setFocusPolicy(Qt::StrongFocus);
+    auto* both = new QHBoxLayout(this);
+    both->setContentsMargins(0, 0, 0, 0);
+    both->setSpacing(0);
+    both->addWidget(makeColumn());
+    auto* stage = new QVBoxLayout;
+    stage->setContentsMargins(Space::medium, Space::medium, Space::medium, Space::medium);
+    stage->setSpacing(Space::medium);
+    stage->addWidget(makeResults(), 3);
+    stage->addWidget(makeRunCard(), 2);
+    both->addLayout(stage, 1);
+    connect(m_form, &DesignForm::changed, this, [this] { start(); });
+    connect(&m_runner, &StudyRunner::grew, this, [this](const StudyPtr& grown) {
+        m_study = grown;
+        m_isRunning = !grown->outcome.isJudged;
+        refresh();
+        emit studied(grown);
+    });
+    connect(&m_runner, &StudyRunner::failed, this, [this](const QString& why) {
+        m_problem = q(m_context.say(why.toStdString()));
+        m_isRunning = false;
+        refresh();
+    });
+    if (known && known->outcome.isJudged) {
+        m_study = known;
+        showTitle();
+        refresh();
+    } else {
+        start(known ? known->samples : experiment::Samples());
+    }
+}
+
+/// The parts use the context, and a field that loses the focus would start the runner.
+ExperimentPage::~ExperimentPage()
+{
+    m_form->disconnect(this);
+    if (auto* focused = focusWidget()) {
+        focused->clearFocus();
+    }
+    qDeleteAll(findChildren<QWidget*>(Qt::FindDirectChildrenOnly));
+}
+
+QWidget* ExperimentPage::makeColumn()
+{
+    auto* page = new QWidget;
+    auto* texts = new QVBoxLayout(page);
+    texts->setContentsMargins(0, 0, Space::small, 0);
+    texts->setSpacing(Space::small);
+    for (auto* part : std::initializer_list<QWidget*>{m_cluster, m_title, m_summary, m_form,
+                                                      rowsOfNewFrame("rule")->parentWidget(),
+                                                      m_remarks, m_checks, m_method}) {
+        texts->addWidget(part);
+    }
+    texts->addStretch(1);
+    auto* scroll = new QScrollArea;
+    scroll->setWidgetResizable(true);
+    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    scroll->setWidget(page);
+    page->setAutoFillBackground(false);
+    scroll->viewport()->setAutoFillBackground(false);
+    auto* rows = rowsOfNewFrame("column");
+    rows->setContentsMargins(Space::section, Space::wide, Space::medium, Space::wide);
+    rows->addWidget(scroll, 1);
+    rows->addLayout(makeButtons());
+    rows->parentWidget()->setFixedWidth(330);
+    return rows->parentWidget();
+}
+
+QLayout* ExperimentPage::makeButtons()
+{
+    auto* grid = new QGridLayout;
+    grid->setContentsMargins(0, Space::small, Space::small, 0);
+    grid->setSpacing(Space::small);
+    const auto add = [&](const char* name, const QString& text, int columns,
+                         const std::function<void()>& command) {
+        auto* button = new QPushButton(text);
+        button->setObjectName(name);
+        button->setProperty("control", true);
+        button->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+        grid->addWidget(button, grid->count() / 3, grid->count() % 3, 1, columns);
+        connect(button, &QPushButton::clicked, this, command);
+        return button;
+    };
+    m_more = add("more", {}, 1, [this] { goOn(); });
+    m_save = add("save", tr("Save…"), 1, [this] { emit fileWanted(false); });
+    m_save->setShortcut(QKeySequence::Save);
+    m_export = add("export", tr("Export…"), 1, [this] { emit fileWanted(true); });
+    add("close", tr("Close"), 1, [this] { close(); });
+    m_adopt = add("adopt", {}, 2, [this] {
+        if (const auto run = favourite()) {
+            const auto& made = m_study->experiment;
+            emit runWanted(q(m_context.engine.freeScenarioOf(made, *run)),
+                           q(m_context.engine.caseText(made, made.caseOf(*run), m_context.say)),
+                           true);
+        }
+    });
+    m_adopt->setProperty("primary", true);
+    return grid;
+}
+
+QWidget* ExperimentPage::makeResults()
+{
+    m_alarm->setObjectName(QStringLiteral("alarm"));
+    m_result->setObjectName(QStringLiteral("result"));
+    m_result->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_remarks->setObjectName(QStringLiteral("remarks"));
+    m_progress = new QProgressBar;
+    m_progress->setTextVisible(false);
+    m_tabs = new QTabBar;
+    m_tabs->setProperty("stage", true);
+    m_tabs->setUsesScrollButtons(false);
+    m_tabs->setMinimumWidth(220); // the chosen title is bold
+    m_tabs->setExpanding(false);
+    m_tabs->setDrawBase(false);
+    for (const auto& title : {tr("Curve"), tr("Distribution"), tr("Table")}) {
+        m_tabs->addTab(title);
+    }
+    m_key->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+    m_table = new QTreeWidget;
+    m_table->setAccessibleName(tr("Table"));
+    m_table->setRootIsDecorated(false);
+    m_table->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_tabs);
+    head->addWidget(m_key, 1);
+    auto* rows = rowsOfNewFrame("sheet");
+    rows->addSpacing(Space::tight);
+    rows->addWidget(m_alarm);
+    rows->addWidget(m_result);
+    rows->addWidget(m_progress);
+    rows->addLayout(head);
+    rows->addWidget(m_chart, 1);
+    rows->addWidget(m_table, 1);
+    m_chart->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    connect(m_tabs, &QTabBar::currentChanged, this, &ExperimentPage::refresh);
+    connect(m_chart, &StudyChart::picked, this, [this](std::size_t run) { select(run); });
+    connect(m_chart, &StudyChart::opened, this, &ExperimentPage::openSelected);
+    connect(m_table, &QTreeWidget::currentItemChanged, this, [this](const QTreeWidgetItem* item) {
+        if (item != nullptr && item->data(0, Qt::UserRole).isValid()) {
+            select(item->data(0, Qt::UserRole).toULongLong());
+        }
+    });
+    return rows->parentWidget();
+}
+
+QWidget* ExperimentPage::makeRunCard()
+{
+    m_runTitle->setObjectName(QStringLiteral("run"));
+    m_open = new QPushButton(tr("Open this run"));
+    m_open->setObjectName(QStringLiteral("open"));
+    auto* story = plainLabel("muted");
+    story->setObjectName(QStringLiteral("story"));
+    story->setAlignment(Qt::AlignTop);
+    story->setFixedHeight(2 * story->fontMetrics().lineSpacing() + Space::tight);
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_runTitle, 1);
+    head->addWidget(m_open);
+    auto* rows = rowsOfNewFrame("sheet");
+    rows->addLayout(head);
+    rows->addWidget(story);
+    rows->addWidget(m_story, 1);
+    connect(m_open, &QPushButton::clicked, this, &ExperimentPage::openSelected);
+    connect(m_story, &RunStory::told, story, [story](const QString& text) {
+        story->setText(
+            story->fontMetrics().elidedText(text, Qt::ElideRight, story->width() * 9 / 5));
+    });
+    return rows->parentWidget();
+}
+
+void ExperimentPage::start(experiment::Samples known)
+{
+    if (known.empty()) {
+        m_study.reset();
+        m_picked.reset();
+    }
+    m_problem.clear();
+    m_isRunning = true;
+    m_runner.start(m_form->design(), std::move(known));
+    showTitle();
+    refresh();
+}
+
+void ExperimentPage::showTitle()
+{
+    const auto design = m_form->design();
+    m_title->setText(design && !design->title.empty() ? q(m_context.say(design->title))
+                         : design && hasFork(*design) ? tr("What if not?")
+                                                      : tr("What if…"));
+    showIfAny(*m_summary, design ? q(m_context.say(design->summary)) : QString());
+}
+
+void ExperimentPage::goOn()
+{
+    if (m_isRunning) {
+        m_runner.stop();
+        return;
+    }
+    if (const auto& made = m_study->experiment; m_study->outcome.done == m_study->outcome.wanted) {
+        m_form->setSeeds(std::min(2 * made.design.seeds, experiment::mostRuns / made.cases.size()));
+    }
+    start(m_study->samples);
+}
+
+experiment::ChartKind ExperimentPage::chartKind() const
+{
+    return m_tabs->currentIndex() == 1 ? experiment::ChartKind::Distribution
+                                       : experiment::ChartKind::Curve;
+}
+
+void ExperimentPage::refresh()
+{
+    const bool isTable = m_tabs->currentIndex() == tableTab;
+    m_chart->setStudy(m_study, chartKind());
+    m_chart->setHidden(isTable);
+    m_table->setVisible(isTable);
+    m_key->setText(isTable ? tr("A row selects its worst run") : q(m_chart->shown().key));
+    m_progress->setVisible(m_isRunning);
+    m_progress->setMaximum(m_study ? static_cast<int>(m_study->outcome.wanted) : 1);
+    m_progress->setValue(m_study ? static_cast<int>(m_study->outcome.done) : 0);
+    m_more->setText(m_isRunning ? tr("Stop")
+                        : m_study && m_study->outcome.done < m_study->outcome.wanted
+                        ? tr("Continue")
+                        : tr("More seeds"));
+    m_more->setEnabled(m_isRunning || m_study);
+    m_save->setEnabled(m_study != nullptr);
+    m_export->setEnabled(m_study && !m_isRunning);
+    showTelling();
+    select(m_picked);
+}
+
+void ExperimentPage::showTelling()
+{
+    const auto told =
+        m_study ? m_context.engine.tellingOf(*m_study, m_context.say) : experiment::Telling();
+    const bool isBroken = m_study && m_study->outcome.broken > 0;
+    QStringList remarks;
+    std::ranges::transform(told.remarks, std::back_inserter(remarks), q);
+    if (m_study) {
+        m_cluster->setText(q(told.cluster));
+    }
+    showIfAny(*m_alarm, isBroken && m_problem.isEmpty() ? q(told.checks) : m_problem);
+    showIfAny(*m_result,
+              !m_isRunning   ? q(told.result)
+                  : !m_study ? tr("Starting…")
+                             : tr("%1 of %2 runs…")
+                                   .arg(run::Wording::count(m_study->outcome.done),
+                                        run::Wording::count(m_study->outcome.wanted)));
+    showIfAny(*m_remarks, remarks.join(u'\n'));
+    showIfAny(*m_checks, isBroken ? QString() : q(told.checks));
+    showIfAny(*m_method, q(told.method + "\n" + told.assumptions).trimmed());
+    showTable(told);
+}
+
+void ExperimentPage::showTable(const experiment::Telling& told)
+{
+    const QSignalBlocker quiet(m_table);
+    m_table->clear();
+    for (std::size_t row = 0; row < told.table.size(); ++row) {
+        QStringList cells;
+        std::ranges::transform(told.table[row], std::back_inserter(cells), q);
+        if (row == 0) {
+            m_table->setColumnCount(static_cast<int>(cells.size()));
+            m_table->setHeaderLabels(cells);
+            continue;
+        }
+        auto* item = new QTreeWidgetItem(m_table, cells);
+        if (const auto& own = m_study->outcome.cases[row - 1]; !own.ranked.empty()) {
+            item->setData(0, Qt::UserRole, qulonglong{own.worst});
+        }
+    }
+}
+
+std::optional<std::size_t> ExperimentPage::selected() const
+{
+    return m_picked || !m_study ? m_picked
+        : m_isRunning           ? m_study->outcome.firstBroken
+                                : m_study->outcome.worst;
+}
+
+/// A run of the case that people have picked, or else of the one that won.
+std::optional<std::size_t> ExperimentPage::favourite() const
+{
+    const auto isOfLines = [](const experiment::Variable& each) {
+        return each.of == experiment::Variable::Of::Lines;
+    };
+    if (!m_study || std::ranges::all_of(m_study->experiment.variables, isOfLines)) {
+        return std::nullopt;
+    }
+    return m_picked || !m_study->outcome.hasWinner ? m_picked : m_study->outcome.best;
+}
+
+void ExperimentPage::select(std::optional<std::size_t> run)
+{
+    m_picked = run;
+    const auto shown = selected();
+    const auto& engine = m_context.engine;
+    const auto title = shown ? q(engine.runText(*m_study, *shown, m_context.say))
+                             : tr("Click a dot to see its run.");
+    m_runTitle->setText(
+        shown && shown == m_study->outcome.worst ? tr("The worst run. %1").arg(title) : title);
+    m_open->setEnabled(shown.has_value());
+    m_chart->setSelected(shown);
+    m_story->setScenario(shown ? engine.scenarioOf(m_study->experiment, *shown) : std::string());
+    const auto liked = favourite();
+    m_adopt->setVisible(liked.has_value());
+    if (liked) {
+        const auto text =
+            tr("Go on with %1")
+                .arg(q(engine.caseText(m_study->experiment, m_study->experiment.caseOf(*liked),
+                                       m_context.say)));
+        m_adopt->setText(
+            plainEntry(m_adopt->fontMetrics().elidedText(text, Qt::ElideRight, adoptWidth)));
+        m_adopt->setToolTip(plainTip(text));
+    }
+}
+
+void ExperimentPage::openSelected()
+{
+    if (const auto run = selected()) {
+        emit runWanted(q(m_context.engine.scenarioOf(m_study->experiment, *run)),
+                       q(m_context.engine.runText(*m_study, *run, m_context.say)), false);
+    }
+}
+
+bool ExperimentPage::settled() const
+{
+    return !m_isRunning && m_story->settled();
+}
+
+Result<void> ExperimentPage::write(const QString& path) const
+{
+    const auto format = QFileInfo(path).suffix().toLower().toStdString();
+    if (format == "png" || format == "pdf") {
+        auto* sheet = m_chart->parentWidget();
+        return theme::writePicture(path, sheet->size(),
+                                   [sheet](QPainter& painter) { sheet->render(&painter); });
+    }
+    if (!m_study || std::ranges::count(experiment::fileFormats, format) == 0) {
+        return fail(tr("The name must end in .html, .svg, .png, .pdf, .csv, .json or .scenario.")
+                        .toStdString());
+    }
+    QFile tokens(QStringLiteral(":/theme/tokens.json"));
+    const auto colours = picture::Palette::read(
+        tokens.open(QIODevice::ReadOnly) ? tokens.readAll().toStdString() : "",
+        picture::Shade::Light);
+    return colours ? writeFile(
+               path.toStdString(),
+               m_context.engine.fileOf(*m_study, format, {*colours, chartKind(), m_context.say}))
+                   : colours.error();
+}
+
+void ExperimentPage::keyPressEvent(QKeyEvent* event)
+{
+    if (event->key() == Qt::Key_Escape) {
+        close();
+    } else {
+        QWidget::keyPressEvent(event);
+    }
+}
+
+} // namespace lightcone::experiments

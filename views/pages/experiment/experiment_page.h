@@ -1,0 +1,91 @@
+#pragma once
+
+#include "views/pages/experiment/study_runner.h"
+
+class QProgressBar;
+class QPushButton;
+class QTabBar;
+class QTreeWidget;
+
+namespace lightcone::experiments {
+
+class DesignForm;
+class RunStory;
+class StudyChart;
+
+/// An experiment: its design and result in a column, its chart, and one of its runs. It begins to
+/// run at once, and again after each change. Closing deletes it.
+class ExperimentPage final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// Requires a design whose cluster can start. `known` may be nullptr; if it has ended or was
+    /// stopped, it is only shown.
+    ExperimentPage(Context context, const experiment::Design& design, const StudyPtr& known);
+    ~ExperimentPage() override;
+
+    /// nullptr while there are no runs.
+    [[nodiscard]] const StudyPtr& study() const { return m_study; }
+    [[nodiscard]] bool settled() const;
+
+    /// The extension says the format.
+    Result<void> write(const QString& path) const;
+
+signals:
+    void studied(const lightcone::experiments::StudyPtr& study);
+    /// plays: it has no end, and people go on with it.
+    void runWanted(const QString& scenario, const QString& name, bool plays);
+    void fileWanted(bool ofResult);
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    QWidget* makeColumn();
+    QLayout* makeButtons();
+    QWidget* makeResults();
+    QWidget* makeRunCard();
+    void start(experiment::Samples known = {});
+    void showTitle();
+    void goOn();
+    void refresh();
+    void showTelling();
+    void showTable(const experiment::Telling& told);
+    void select(std::optional<std::size_t> run);
+    void openSelected();
+    [[nodiscard]] std::optional<std::size_t> selected() const;
+    [[nodiscard]] std::optional<std::size_t> favourite() const;
+    [[nodiscard]] experiment::ChartKind chartKind() const;
+
+    Context m_context;
+    StudyRunner m_runner;
+    StudyPtr m_study;
+    bool m_isRunning = false;
+    QString m_problem;
+    std::optional<std::size_t> m_picked; ///< a run
+
+    DesignForm* m_form;
+    StudyChart* m_chart;
+    RunStory* m_story;
+    QLabel* m_cluster = plainLabel("muted");
+    QLabel* m_title = plainLabel("lessonTitle");
+    QLabel* m_summary = plainLabel("muted");
+    QLabel* m_alarm = plainLabel("bad");
+    QLabel* m_result = plainLabel("episodeTitle");
+    QLabel* m_remarks = plainLabel("");
+    QLabel* m_checks = plainLabel("good");
+    QLabel* m_method = plainLabel("small");
+    QLabel* m_key = plainLabel("small");
+    QLabel* m_runTitle = plainLabel("title");
+    QProgressBar* m_progress = nullptr;
+    QTabBar* m_tabs = nullptr;
+    QTreeWidget* m_table = nullptr;
+    QPushButton* m_more = nullptr;
+    QPushButton* m_save = nullptr;
+    QPushButton* m_export = nullptr;
+    QPushButton* m_adopt = nullptr;
+    QPushButton* m_open = nullptr;
+};
+
+} // namespace lightcone::experiments

@@ -1,0 +1,117 @@
+#include "views/pages/experiment/run_story.h"
+
+#include "engine/analysis/requests/model.h"
+#include "engine/explain/episodes/finder.h"
+#include "engine/explain/episodes/overview.h"
+#include "views/common/theme/painter.h"
+#include "views/pages/experiment/memory_watch.h"
+
+#include <QPainter>
+
+namespace lightcone::experiments {
+
+namespace {
+
+/// All runs of a "What if not?" share the time before it.
+Instant timeOfReseed(const trace::Trace& trace)
+{
+    Instant time{};
+    const analysis::Model model(trace);
+    for (const auto& act : model.acts()) {
+        time = act.verb == acts::Verb::Reseed ? trace[act.event].at : time;
+    }
+    return time;
+}
+
+} // namespace
+
+RunStory::RunStory(const Context& context)
+    : m_context(context)
+    , m_measure(context.theme)
+    , m_worker([this](const std::string& text) { return simulate(text); })
+{
+    setMinimumHeight(120);
+}
+
+void RunStory::setScenario(const std::string& text)
+{
+    if (std::exchange(m_scenario, text) != text) {
+        m_index.reset();
+        m_worker.order(text);
+        emit told({});
+        update();
+    }
+}
+
+/// On the worker's thread.
+bool RunStory::simulate(const std::string& text)
+{
+    auto parsed = scenario::parseScenario(text);
+    const auto plan = parsed ? scenario::prepare(std::move(*parsed)) : parsed.error();
+    MemoryWatch memory;
+    const auto made = plan ? session::recordScenario(
+                          *plan, {.cancelled = [&] { return m_worker.isStale() || memory.poll(); }})
+                           : plan.error();
+    if (memory.isFull()) {
+        QMetaObject::invokeMethod(this, [this, text] {
+            if (text == m_scenario) {
+                m_scenario.clear();
+                emit told(q(m_context.say(MemoryWatch::problem)));
+            }
+        });
+    }
+    if (!made) {
+        return false;
+    }
+    const auto index = std::make_shared<picture::OverviewIndex>(made->trace);
+    index->grow();
+    const auto story =
+        episodes::storyOf(made->trace, made->states, made->run->last(), made->run->now());
+    QMetaObject::invokeMethod(this, [this, text, index, story, events = made->trace] {
+        if (text == m_scenario) {
+            m_trace = events;
+            m_index = index;
+            tell(story);
+        }
+    });
+    return false;
+}
+
+void RunStory::tell(const episodes::Story& story)
+{
+    const auto& words = m_context.say.protocol;
+    m_options = {.now = story.now, .words = words};
+    episodes::showInOverview(story, m_trace->about(), m_options);
+    QStringList parts;
+    const auto fork = timeOfReseed(*m_trace);
+    for (const auto& episode : story.episodes) {
+        const bool isPast = !episode.open && episode.from < fork && episode.to <= fork;
+        if ((episode.kind != episodes::Kind::Start && !isPast) || story.episodes.size() == 1) {
+            const auto wording = episodes::wordingOf(episode, m_trace->about(), words);
+            QStringList lines;
+            std::ranges::transform(wording.lines, std::back_inserter(lines), q);
+            parts << (lines.isEmpty() ? q(wording.title)
+                                      : tr("%1: %2").arg(q(wording.title), lines.join(u' ')));
+        }
+    }
+    emit told(parts.join(QStringLiteral(" · ")));
+    update();
+}
+
+void RunStory::paintEvent(QPaintEvent* /*event*/)
+{
+    if (m_index) {
+        const picture::OverviewRoom room{
+            {},
+            std::max(m_options.now, Instant(std::chrono::milliseconds(1))),
+            static_cast<double>(width()),
+            static_cast<double>(height())};
+        const auto scale =
+            picture::overviewScale(m_trace->about(), room, m_options.words, m_measure);
+        QPainter painter(this);
+        theme::Painter(m_context.theme)
+            .paint(painter, picture::overview(*m_index, scale, m_options, m_measure));
+    }
+}
+
+} // namespace lightcone::experiments

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "engine/explain/episodes/episode.h"
+#include "engine/render/timeline/overview.h"
+#include "views/common/run/worker.h"
+#include "views/pages/experiment/context.h"
+
+namespace lightcone::experiments {
+
+/// The overview of the one run that is selected. Only this run is recorded and explained.
+class RunStory final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit RunStory(const Context& context);
+
+    /// An empty one shows nothing.
+    void setScenario(const std::string& text);
+    [[nodiscard]] bool settled() const { return m_scenario.empty() || m_index; }
+
+signals:
+    void told(const QString& story);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    bool simulate(const std::string& text);
+    void tell(const episodes::Story& story);
+
+    const Context& m_context;
+    theme::FontMeasure m_measure;
+    std::string m_scenario;
+    trace::TracePtr m_trace;
+    std::shared_ptr<const picture::OverviewIndex> m_index;
+    picture::OverviewOptions m_options;
+    run::Worker<std::string> m_worker;
+};
+
+} // namespace lightcone::experiments

@@ -1,0 +1,47 @@
+#pragma once
+
+#include "views/pages/experiment/context.h"
+
+#include <QChartView>
+
+namespace lightcone::experiments {
+
+/// The curve or the distribution. Each dot is a run, which the mouse or the arrow keys choose.
+class StudyChart final : public QChartView
+{
+    Q_OBJECT
+
+public:
+    explicit StudyChart(const Context& context);
+
+    void setStudy(StudyPtr study, experiment::ChartKind kind);
+    void setSelected(std::optional<std::size_t> run);
+
+    [[nodiscard]] const experiment::Chart& shown() const { return m_chart; }
+    [[nodiscard]] QPointF placeOf(const experiment::Chart::Dot& dot) const;
+
+signals:
+    void picked(std::size_t run);
+    void opened();
+
+protected:
+    void drawForeground(QPainter* painter, const QRectF& rect) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void mouseDoubleClickEvent(QMouseEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    void rebuild();
+    [[nodiscard]] std::optional<std::size_t> runAt(QPointF point) const;
+
+    const Context& m_context;
+    theme::FontMeasure m_measure;
+    StudyPtr m_study;
+    experiment::Chart m_chart;
+    picture::Rect m_plot;
+    std::optional<std::size_t> m_selected;
+};
+
+} // namespace lightcone::experiments

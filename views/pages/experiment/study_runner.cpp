@@ -1,0 +1,64 @@
+#include "views/pages/experiment/study_runner.h"
+
+#include "views/pages/experiment/memory_watch.h"
+
+#include <QDeadlineTimer>
+
+namespace lightcone::experiments {
+
+StudyRunner::StudyRunner(const experiment::Module& engine)
+    : m_engine(engine)
+    , m_worker([this](Order& order) { return work(order); })
+{
+}
+
+void StudyRunner::start(Result<experiment::Design> design, experiment::Samples known)
+{
+    m_worker.order({++m_newest, std::move(design), {{}, std::move(known)}});
+}
+
+Result<void> StudyRunner::advance(Order& order)
+{
+    auto& study = order.study;
+    if (study.experiment.cases.empty()) {
+        auto prepared = order.design ? m_engine.prepare(*order.design) : order.design.error();
+        if (!prepared) {
+            return prepared.error();
+        }
+        study.experiment = std::move(*prepared);
+    }
+    // A report costs more with more runs.
+    const QDeadlineTimer slice(
+        static_cast<qint64>(study.outcome.done == 0 ? 100 : 300 + study.outcome.done / 100));
+    const auto isStopped = [&] { return m_stopped == order.number; };
+    MemoryWatch memory;
+    auto done = m_engine.runMissing(
+        study.experiment, study.samples, {.pauses = [&] { return slice.hasExpired(); }},
+        {.cancelled = [&] { return isStopped() || m_worker.isStale() || memory.poll(); }});
+    if (memory.isFull()) {
+        return fail(MemoryWatch::problem);
+    }
+    study.outcome =
+        m_engine.outcomeOf(study.experiment, study.samples, experiment::Judging::NotYet);
+    if (isStopped() || study.outcome.done == study.outcome.wanted) {
+        study.outcome =
+            m_engine.outcomeOf(study.experiment, study.samples, experiment::Judging::Now);
+    }
+    return done;
+}
+
+bool StudyRunner::work(Order& order)
+{
+    const auto done = advance(order);
+    const auto study = std::make_shared<const experiment::Study>(order.study);
+    QMetaObject::invokeMethod(this, [this, done, study, number = order.number] {
+        if (number == m_newest && done) {
+            emit grew(study);
+        } else if (number == m_newest) {
+            emit failed(q(done.error().message));
+        }
+    });
+    return done && !study->outcome.isJudged;
+}
+
+} // namespace lightcone::experiments

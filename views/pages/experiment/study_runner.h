@@ -1,0 +1,45 @@
+#pragma once
+
+#include "views/common/run/worker.h"
+#include "views/pages/experiment/context.h"
+
+#include <atomic>
+
+namespace lightcone::experiments {
+
+/// Does the runs of one experiment at a time on other threads, and reports while they arrive.
+class StudyRunner final : public QObject
+{
+    Q_OBJECT
+
+public:
+    explicit StudyRunner(const experiment::Module& engine);
+
+    /// Nothing more is reported of earlier ones. `known`: runs that are done already.
+    void start(Result<experiment::Design> design, experiment::Samples known = {});
+
+    /// The runs so far are judged, and reported once more.
+    void stop() { m_stopped = m_newest; }
+
+signals:
+    void grew(const lightcone::experiments::StudyPtr& study);
+    void failed(const QString& why);
+
+private:
+    struct Order
+    {
+        std::uint64_t number;
+        Result<experiment::Design> design;
+        experiment::Study study;
+    };
+
+    Result<void> advance(Order& order);
+    bool work(Order& order);
+
+    const experiment::Module& m_engine;
+    std::uint64_t m_newest = 0;
+    std::atomic<std::uint64_t> m_stopped = 0;
+    run::Worker<Order> m_worker;
+};
+
+} // namespace lightcone::experiments

@@ -1,0 +1,28 @@
+#pragma once
+
+#include "views/common/theme/theme.h"
+
+#include <QPushButton>
+
+namespace lightcone::lessons {
+
+/// The Continue button. A subtle line at its lower edge shows how much reading time has passed.
+class ContinueButton final : public QPushButton
+{
+    Q_OBJECT
+
+public:
+    explicit ContinueButton(const theme::Theme& theme, QWidget* parent = nullptr);
+
+    /// From 0 (no line) to 1.
+    void setProgress(double share);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    const theme::Theme& m_theme;
+    double m_share = 0;
+};
+
+} // namespace lightcone::lessons

@@ -1,0 +1,203 @@
+#include "views/pages/lesson/heading.h"
+
+#include "views/common/theme/text.h"
+
+#include <QGridLayout>
+#include <QHelpEvent>
+#include <QMouseEvent>
+#include <QPainter>
+#include <QToolTip>
+
+#include <algorithm>
+
+namespace lightcone::lessons {
+
+using picture::Ink;
+using theme::Space;
+
+namespace {
+
+constexpr double dotWidth = 7;
+constexpr double nowWidth = 18;
+constexpr double widestStep = 13;
+constexpr double widestRow = 170;
+
+/// The index of the current text, in scenario order.
+int textOf(const Player& player)
+{
+    const auto* stop = player.stop();
+    return stop == nullptr ? -1 : static_cast<int>(player.story().textOf(*stop));
+}
+
+} // namespace
+
+Dots::Dots(const theme::Theme& theme, Player& player, QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+    , m_player(player)
+{
+    setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    setCursor(Qt::PointingHandCursor);
+    connect(&player, &Player::changed, this, &Dots::refresh);
+    connect(&theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+    refresh();
+}
+
+void Dots::refresh()
+{
+    if ((!m_player.isTelling() || m_player.isReturning()) && m_count > 0) {
+        return; // the run is not the story's
+    }
+    const auto count = static_cast<int>(m_player.story().texts().size());
+    const bool over = m_player.phase() == Player::Phase::Over;
+    const int now = over ? count : textOf(m_player);
+    int told = 0;
+    for (const auto& stop : m_player.story().stops()) {
+        told += stop.kind == Stop::Kind::Verdict ? 0 : 1;
+    }
+    if (count == m_count && now == m_now && told == m_told) {
+        return;
+    }
+    if (count != m_count) {
+        m_count = count;
+        updateGeometry();
+    }
+    m_now = now;
+    m_told = told;
+    setAccessibleName(over ? tr("All %1 texts are told").arg(count)
+                           : tr("Text %1 of %2").arg(std::max(now, 0) + 1).arg(count));
+    update();
+}
+
+double Dots::step() const
+{
+    return m_count < 2 ? widestStep : std::min(widestStep, (widestRow - nowWidth) / (m_count - 1));
+}
+
+QSize Dots::sizeHint() const
+{
+    return {static_cast<int>(std::ceil(step() * std::max(m_count - 1, 0) + nowWidth + 2)), 20};
+}
+
+QRectF Dots::dotAt(int index) const
+{
+    const double wider = nowWidth - dotWidth;
+    const double x = 1 + index * step() + (m_now >= 0 && index > m_now ? wider : 0);
+    const double size = std::min(dotWidth, step() - 1);
+    return {x, (height() - size) / 2, index == m_now ? nowWidth : size, size};
+}
+
+int Dots::indexAt(QPointF at) const
+{
+    for (int i = 0; i < m_count; ++i) {
+        const auto dot = dotAt(i);
+        if (at.x() >= dot.left() - 3 && at.x() <= dot.right() + 3) {
+            return i;
+        }
+    }
+    return -1;
+}
+
+void Dots::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    for (int i = 0; i < m_count; ++i) {
+        const auto ink = i == m_now ? Ink::Cursor : i < m_told ? Ink::Good : Ink::Line;
+        const auto dot = dotAt(i);
+        painter.setBrush(m_theme.colour(ink));
+        painter.drawRoundedRect(dot, dot.height() / 2, dot.height() / 2);
+    }
+}
+
+bool Dots::event(QEvent* event)
+{
+    if (event->type() == QEvent::ToolTip) {
+        const auto* help = static_cast<QHelpEvent*>(event);
+        const int index = indexAt(help->pos());
+        const auto& texts = m_player.story().texts();
+        if (index >= 0 && index < m_told && m_player.isTelling()
+            && static_cast<std::size_t>(index) < texts.size()) {
+            const auto line = texts[static_cast<std::size_t>(index)];
+            QToolTip::showText(help->globalPos(),
+                               plainTip(m_player.translated(m_player.lines()[line].text)), this);
+        } else {
+            QToolTip::hideText();
+        }
+        return true;
+    }
+    return QWidget::event(event);
+}
+
+void Dots::mousePressEvent(QMouseEvent* event)
+{
+    const int index = indexAt(event->position());
+    if (index < 0 || event->button() != Qt::LeftButton || !m_player.isTelling()
+        || static_cast<std::size_t>(index) >= m_player.story().texts().size()) {
+        return;
+    }
+    const auto line = m_player.story().texts()[static_cast<std::size_t>(index)];
+    const auto& stops = m_player.story().stops();
+    const auto stop = std::ranges::find(stops, line, &Stop::line);
+    if (stop != stops.end()) {
+        m_player.goTo(static_cast<std::size_t>(stop - stops.begin()));
+    }
+}
+
+Heading::Heading(const theme::Theme& theme, Player& player, QWidget* parent)
+    : QWidget(parent)
+    , m_player(player)
+    , m_place(new QLabel(this))
+    , m_title(new QLabel(this))
+    , m_left(new QLabel(this))
+{
+    auto* grid = new QGridLayout(this);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setSpacing(Space::tight);
+    m_place->setProperty("kind", "muted");
+    m_title->setProperty("kind", "lessonTitle");
+    m_left->setProperty("kind", "small");
+    for (auto* label : {m_place, m_title, m_left}) {
+        label->setTextFormat(Qt::PlainText);
+    }
+    m_title->setWordWrap(true);
+    m_title->setMinimumWidth(1);
+    m_place->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    grid->addWidget(m_place, 0, 0, 1, 2);
+    grid->addWidget(m_title, 1, 0, 1, 2);
+    grid->addWidget(new Dots(theme, player, this), 2, 0, Qt::AlignLeft);
+    grid->addWidget(m_left, 2, 1, Qt::AlignRight);
+    connect(&player, &Player::changed, this, &Heading::refresh);
+    refresh();
+}
+
+void Heading::setLesson(const LessonCard& lesson)
+{
+    m_place->setVisible(!lesson.protocol.isEmpty());
+    const auto place = lesson.deeper ? tr("%1 · deeper, %2 of %3") : tr("%1 · %2 of %3");
+    m_place->setText(place.arg(lesson.protocol).arg(lesson.number).arg(lesson.count));
+    m_title->setText(lesson.title);
+    m_title->setToolTip(plainTip(lesson.title));
+    refresh();
+}
+
+void Heading::refresh()
+{
+    if (m_player.phase() == Player::Phase::Over || !m_player.isTelling()) {
+        m_left->clear();
+        return;
+    }
+    const int now = textOf(m_player);
+    m_left->setText(
+        timeText(timeLeft(m_player.story(), m_player.lines(),
+                          static_cast<std::size_t>(std::max(now, 0)), m_player.words().translate)));
+}
+
+QString Heading::timeText(Duration left)
+{
+    const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(left).count();
+    return seconds < 50 ? tr("under 1 min left") : tr("about %1 min left").arg((seconds + 30) / 60);
+}
+
+} // namespace lightcone::lessons

@@ -1,0 +1,63 @@
+#pragma once
+
+#include "views/pages/lesson/lesson_card.h"
+#include "views/pages/lesson/player.h"
+
+#include <QLabel>
+#include <QWidget>
+
+namespace lightcone::lessons {
+
+/// Shows a lesson's texts as dots: past, current and upcoming. A click on a past dot shows its
+/// text.
+class Dots final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    Dots(const theme::Theme& theme, Player& player, QWidget* parent = nullptr);
+
+    [[nodiscard]] QSize sizeHint() const override;
+    [[nodiscard]] QSize minimumSizeHint() const override { return sizeHint(); }
+
+protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+
+private:
+    void refresh();
+    [[nodiscard]] double step() const;
+    [[nodiscard]] QRectF dotAt(int index) const;
+    [[nodiscard]] int indexAt(QPointF at) const;
+
+    const theme::Theme& m_theme;
+    Player& m_player;
+    int m_count = 0;
+    int m_now = -1; ///< the present text; -1 before the first
+    int m_told = 0;
+};
+
+/// The top of the column: the lesson's number and title, its dots, and the time that is left.
+class Heading final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    Heading(const theme::Theme& theme, Player& player, QWidget* parent = nullptr);
+
+    void setLesson(const LessonCard& lesson);
+
+    /// "about 2 min left"
+    static QString timeText(Duration left);
+
+private:
+    void refresh();
+
+    Player& m_player;
+    QLabel* m_place;
+    QLabel* m_title;
+    QLabel* m_left;
+};
+
+} // namespace lightcone::lessons

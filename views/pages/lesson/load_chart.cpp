@@ -1,0 +1,162 @@
+#include "views/pages/lesson/load_chart.h"
+
+#include "views/common/run/wording.h"
+
+#include <QPainter>
+#include <QPainterPath>
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+
+namespace lightcone::lessons {
+
+using picture::Ink;
+using picture::Typeface;
+using run::Wording;
+using theme::Type;
+
+namespace {
+
+constexpr int refreshInterval = 100; ///< milliseconds
+constexpr Duration captionSpan = std::chrono::seconds(1);
+constexpr std::size_t buckets = 48;
+constexpr std::ptrdiff_t manyRequests = 100; ///< in the window
+
+const measure::Line* lineOf(const measure::Plot& plot, const char* name)
+{
+    const auto found = std::ranges::find(plot.lines, name, &measure::Line::name);
+    return found == plot.lines.end() ? nullptr : &*found;
+}
+
+} // namespace
+
+LoadChart::LoadChart(const theme::Theme& theme, run::RunView& run, Player& player, QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+    , m_run(run)
+    , m_player(player)
+{
+    setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    connect(&player, &Player::changed, this, &LoadChart::refresh);
+    connect(&player, &Player::ticked, this, [this] {
+        if (m_player.phase() == Player::Phase::Moving && m_drawn.elapsed() >= refreshInterval) {
+            refresh();
+        }
+    });
+    connect(&theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+    m_drawn.start();
+    refresh();
+}
+
+/// The time range from the previous text to the displayed moment.
+measure::Window LoadChart::window() const
+{
+    const auto& stops = m_player.story().stops();
+    const bool moves = m_player.phase() == Player::Phase::Moving;
+    const auto now = m_player.place() < stops.size() ? m_player.place() + (moves ? 1 : 0) : 0;
+    const auto from = now > 0 ? m_run.timeOf(stops[now - 1].at) : Instant{};
+    const auto to = !moves && now < stops.size() ? m_run.timeOf(stops[now].at) : m_run.now();
+    return {from, std::max(from, to)};
+}
+
+void LoadChart::refresh()
+{
+    m_drawn.start();
+    m_curves.clear();
+    if (!m_player.isTelling() || m_player.isReturning() || m_player.hasEnded() || !m_run.trace()
+        || m_run.events() == 0) {
+        hide();
+        return;
+    }
+    if (!m_meter || m_meter->trace() != m_run.trace()) {
+        m_meter = std::make_unique<measure::Meter>(m_run.trace());
+    }
+    if (m_meter->size().value < m_run.events()) {
+        m_meter->grow(EventId(m_run.events()));
+    }
+    const auto seen = window();
+    const auto end = seen.to + Duration(1);
+    if (std::ssize(m_meter->model().endedIn(seen.from, end)) < manyRequests) {
+        hide();
+        return;
+    }
+    // One bucket of a curve holds too few requests for a number.
+    const auto span = std::min(captionSpan, seen.to - seen.from);
+    const auto answers = measure::latencyIn(*m_meter, {end - span, end});
+    m_span = tr("Measured over the last %1").arg(Wording::time(rounded(span)));
+    const auto cut = measure::Cut::of(seen, buckets);
+    const auto latency = measure::plotOf(*m_meter, measure::Chart::Latency, cut);
+    if (const auto* slowest = lineOf(latency, "p99"); slowest != nullptr && answers.count() > 0) {
+        m_curves.push_back(
+            {tr("99 of 100 answers within %1").arg(Wording::time(rounded(answers.quantile(0.99)))),
+             slowest->values, Ink::Cursor});
+    }
+    const auto throughput = measure::plotOf(*m_meter, measure::Chart::Throughput, cut);
+    if (const auto* done = lineOf(throughput, "done"); done != nullptr && span > Duration{}) {
+        const auto rate =
+            static_cast<double>(answers.count()) / std::chrono::duration<double>(span).count();
+        m_curves.push_back(
+            {tr("%1 answers a second")
+                 .arg(Wording::count(static_cast<std::uint64_t>(std::llround(rate)))),
+             done->values, Ink::Calm});
+    }
+    QStringList words;
+    for (const auto& curve : m_curves) {
+        words << curve.words;
+    }
+    words << m_span;
+    setAccessibleName(words.join(QStringLiteral(", ")));
+    show();
+    update();
+}
+
+void LoadChart::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setFont(m_theme.font(Typeface::Ui, Type::small));
+    painter.setPen(m_theme.colour(Ink::Muted));
+    painter.drawText(rect(), Qt::AlignLeft | Qt::AlignBottom, m_span);
+    const double part = (height() - painter.fontMetrics().height())
+        / static_cast<double>(std::max<std::size_t>(m_curves.size(), 1));
+    for (std::size_t i = 0; i < m_curves.size(); ++i) {
+        draw(painter, m_curves[i],
+             QRectF(0, part * static_cast<double>(i), width(), part).adjusted(0, 0, 0, -6));
+    }
+}
+
+void LoadChart::draw(QPainter& painter, const Curve& curve, const QRectF& place) const
+{
+    painter.setFont(m_theme.font(Typeface::Ui, Type::small));
+    painter.setPen(m_theme.colour(Ink::Muted));
+    const double words = painter.fontMetrics().height();
+    painter.drawText(place, Qt::AlignLeft | Qt::AlignTop, curve.words);
+    const auto room = place.adjusted(1, words + 3, -1, -1);
+    double most = 0;
+    for (const double value : curve.values) {
+        most = std::isfinite(value) ? std::max(most, value) : most;
+    }
+    if (most <= 0 || curve.values.size() < 2) {
+        return;
+    }
+    QPainterPath path;
+    bool begun = false;
+    for (std::size_t i = 0; i < curve.values.size(); ++i) {
+        if (!std::isfinite(curve.values[i])) {
+            continue;
+        }
+        const double x = room.left()
+            + room.width() * static_cast<double>(i) / static_cast<double>(curve.values.size() - 1);
+        const QPointF point(x, room.bottom() - room.height() * curve.values[i] / most);
+        begun ? path.lineTo(point) : path.moveTo(point);
+        begun = true;
+    }
+    painter.setPen(QPen(m_theme.colour(Ink::Line), 1));
+    painter.drawLine(room.bottomLeft(), room.bottomRight());
+    painter.setBrush(Qt::NoBrush);
+    painter.setPen(QPen(m_theme.colour(curve.ink), 1.6));
+    painter.drawPath(path);
+}
+
+} // namespace lightcone::lessons

@@ -1,0 +1,53 @@
+#pragma once
+
+#include "engine/analysis/metrics/meter.h"
+#include "engine/analysis/metrics/plot.h"
+#include "views/pages/lesson/player.h"
+
+#include <QElapsedTimer>
+#include <QWidget>
+
+#include <memory>
+#include <vector>
+
+namespace lightcone::lessons {
+
+/// Latency and requests a second since the last text. Only shown where many requests pass, because
+/// single ones can be followed in the picture.
+class LoadChart final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    LoadChart(const theme::Theme& theme, run::RunView& run, Player& player,
+              QWidget* parent = nullptr);
+
+    [[nodiscard]] QSize sizeHint() const override { return {210, 112}; }
+    [[nodiscard]] QSize minimumSizeHint() const override { return {150, 112}; }
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    /// One curve with the words above it.
+    struct Curve
+    {
+        QString words;
+        std::vector<double> values{};
+        picture::Ink ink = picture::Ink::Calm;
+    };
+
+    void refresh();
+    [[nodiscard]] measure::Window window() const;
+    void draw(QPainter& painter, const Curve& curve, const QRectF& place) const;
+
+    const theme::Theme& m_theme;
+    run::RunView& m_run;
+    Player& m_player;
+    std::unique_ptr<measure::Meter> m_meter;
+    std::vector<Curve> m_curves;
+    QString m_span; ///< says over which time the curves' words are measured
+    QElapsedTimer m_drawn;
+};
+
+} // namespace lightcone::lessons

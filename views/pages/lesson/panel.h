@@ -1,0 +1,125 @@
+#pragma once
+
+#include "views/pages/lesson/choices.h"
+#include "views/pages/lesson/continue_button.h"
+#include "views/pages/lesson/heading.h"
+#include "views/pages/lesson/lesson_card.h"
+#include "views/pages/lesson/offer_list.h"
+#include "views/pages/lesson/player.h"
+
+#include <QCheckBox>
+#include <QFrame>
+#include <QLabel>
+
+#include <vector>
+
+class QBoxLayout;
+class QScrollArea;
+class QShortcut;
+
+namespace lightcone::lessons {
+
+/// The column beside the pictures: the heading; the text, the question or the verdict; what can be
+/// tried; and the buttons to go on and back, which keep their place.
+class Panel final : public QFrame
+{
+    Q_OBJECT
+
+public:
+    Panel(const theme::Theme& theme, run::RunView& run, Player& player, QWidget* parent = nullptr);
+
+    void setLesson(const LessonCard& lesson);
+
+    /// Shows a button for this command while it is possible.
+    void offer(QAction& action) { m_offers->offer(action); }
+
+    /// Where a message of the window can stand without moving the pictures.
+    [[nodiscard]] QBoxLayout& notices() const { return *m_notices; }
+
+    /// Whether the run plays while the story is set aside.
+    void setPlaying(bool playing);
+
+    /// What Space does: goes on. Beyond the story it plays and pauses.
+    void goOn();
+
+    /// Puts the keyboard focus where the next key is useful.
+    void takeFocus();
+
+signals:
+    /// The person wants to see what decided a question.
+    void eventWanted(lightcone::EventId event);
+    void nextWanted();
+    void againWanted();
+    void twinWanted();
+    void pauseWanted();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    /// What the scrolling part shows, from top to bottom. Empty parts are hidden.
+    struct Page
+    {
+        QString earlier{}; ///< muted: the text before, or what is being tried
+        QString given{}; ///< the person's answer, or how a task stands
+        const char* givenKind = "lessonAnswer";
+        QString right{}; ///< the right answer, or that a task is solved
+        QString text{};
+        bool past = false; ///< the picture has moved on from it
+        QStringList choices{};
+        QStringList requests{}; ///< the buttons of a task
+        QString more{}; ///< HTML: links, figures, what was learned
+    };
+
+    // panel.cpp
+    void build();
+    void buildButtons(QBoxLayout& column);
+    void refresh();
+    void refreshButtons();
+    void showPage(const Page& page);
+    void showRequests(const QStringList& labels);
+    void say(const QString& text);
+    void arrange();
+    void press();
+    void follow(const QString& link);
+    [[nodiscard]] QString emphasised(const QString& text) const;
+
+    // panel_pages.cpp
+    [[nodiscard]] Page page() const;
+    void draw(const course::Entry&, const course::Column&, Page&) const;
+    [[nodiscard]] QString warnings() const;
+    [[nodiscard]] QString howToAct() const;
+
+    const theme::Theme& m_theme;
+    run::RunView& m_run;
+    Player& m_player;
+    LessonCard m_lesson;
+    Heading* m_heading;
+    QScrollArea* m_scroll;
+    QLabel* m_earlier;
+    QLabel* m_given;
+    QLabel* m_right;
+    QFrame* m_rule;
+    QLabel* m_text;
+    Choices* m_choices;
+    QWidget* m_requests;
+    QStringList m_requestLabels;
+    QLabel* m_more;
+    QScrollArea* m_offerScroll;
+    OfferList* m_offers;
+    QBoxLayout* m_notices = nullptr;
+    ContinueButton* m_continue;
+    QPushButton* m_back;
+    QCheckBox* m_automatic;
+    QPushButton* m_next; ///< in the place of m_automatic beyond the story
+    QPushButton* m_explore;
+    std::vector<QShortcut*> m_numbers; ///< choose an answer
+    std::vector<scenario::OfferFlaw> m_typos;
+    QString m_said; ///< the text that a screen reader has heard
+    bool m_playing = false;
+    bool m_scrolls = false; ///< to a new text
+};
+
+} // namespace lightcone::lessons

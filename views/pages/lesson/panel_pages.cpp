@@ -1,0 +1,143 @@
+// The engine's column as the texts of the panel.
+
+#include "engine/render/drawing/staging.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+#include "views/pages/lesson/comparison.h"
+#include "views/pages/lesson/panel.h"
+
+#include <algorithm>
+
+namespace lightcone::lessons {
+
+using run::Wording;
+
+namespace {
+
+QString link(const QString& target, const QString& text)
+{
+    return QStringLiteral("<p><a href=\"%1\" style=\"text-decoration:none\">%2</a></p>")
+        .arg(target, text.toHtmlEscaped());
+}
+
+} // namespace
+
+/// For the lesson's author.
+QString Panel::warnings() const
+{
+    constexpr std::size_t most = 3;
+    QString all;
+    for (std::size_t i = 0; i < std::min(m_typos.size(), most); ++i) {
+        all += QStringLiteral("<p style=\"color:%1\"><small>%2</small></p>")
+                   .arg(m_theme.colour(picture::Ink::Bad).name(),
+                        tr("Line %1 of this lesson: %2")
+                            .arg(m_typos[i].line)
+                            .arg(q(m_typos[i].text))
+                            .toHtmlEscaped());
+    }
+    return all;
+}
+
+/// Only the picture of the nodes has menus and links.
+QString Panel::howToAct() const
+{
+    if (m_run.staging() && !m_run.staging()->nodesPicture) {
+        return tr("To act on a node or a link yourself, click “Show everything”.");
+    }
+    if (m_player.trial().task
+        && m_player.phase() == Player::Phase::Trying) { // it may forbid a crash
+        return tr("Right-click a node or a link to see what you can do to it.");
+    }
+    if (m_run.staging() && !m_run.staging()->shows("links")) {
+        return tr("Right-click a node to crash it or to send it a request.");
+    }
+    return tr("Right-click a node to crash it or to send it a request. Click a link to cut it. The "
+              "run then goes on and shows what follows.");
+}
+
+void Panel::draw(const course::Entry& entry, const course::Column& column, Page& page) const
+{
+    using Kind = course::Entry::Kind;
+    using picture::Ink;
+    const auto text = q(entry.text);
+    const auto add = [&](const char* form, Ink ink = Ink::Text) {
+        page.more += QString::fromUtf8(form)
+                         .replace(QStringLiteral("INK"), m_theme.colour(ink).name())
+                         .arg(text.toHtmlEscaped());
+    };
+    switch (entry.kind) {
+    case Kind::Earlier:
+        page.earlier = text;
+        break;
+    case Kind::Right:
+        page.right = QStringLiteral("✓  ") + text;
+        break;
+    case Kind::Wrong:
+    case Kind::Standing:
+        page.given = text;
+        page.givenKind = entry.kind == Kind::Wrong ? "lessonWrong" : "lessonAnswer";
+        break;
+    case Kind::Text:
+        page.text = text;
+        break;
+    case Kind::Choice:
+        page.choices << text;
+        break;
+    case Kind::Button:
+        page.requests << text;
+        break;
+    case Kind::Link:
+        page.more += link(q(entry.input), text);
+        break;
+    case Kind::Heading:
+        return add(R"(<p style="margin-bottom:2px"><b>%1</b></p>)");
+    case Kind::Item:
+        return add("<table><tr><td>•&nbsp;</td><td>%1</td></tr></table>");
+    case Kind::Note:
+        return add("<p>%1</p>");
+    case Kind::Alarm:
+        return add(R"(<p style="color:INK">%1</p>)", Ink::Bad);
+    case Kind::Paper:
+        return add(R"(<p style="color:INK"><small>%1</small></p>)", Ink::Muted);
+    case Kind::Bar:
+        page.more += barOf(m_player.machine().held().value_or(0), Ink::Calm, m_theme);
+        break;
+    case Kind::Figures:
+        page.more += comparisonOf(column.compared, m_theme);
+        break;
+    }
+}
+
+/// The links that it adds lead to other parts of the window.
+Panel::Page Panel::page() const
+{
+    course::ColumnHost host{.words = m_player.pictureWords(),
+                            .howToAct = m_run.isRecorded() ? "" : howToAct().toStdString(),
+                            .plays = m_playing};
+    for (const auto& text : m_lesson.learned) {
+        host.learned.push_back(text.toStdString());
+    }
+    const auto column = columnOf(m_player.machine(), host);
+    const auto phase = m_player.phase();
+    Page page{.text = m_lesson.title,
+              .past = column.entries.empty() || phase == Player::Phase::Moving};
+    if (phase == Player::Phase::Over && m_lesson.hasTwin) {
+        page.more = link(QStringLiteral("twin"), tr("Show it beside its simulated twin"));
+    }
+    for (const auto& entry : column.entries) {
+        draw(entry, column, page);
+    }
+    const auto* stop = m_player.stop();
+    if (phase == Player::Phase::Over) {
+        page.more += link(QStringLiteral("start"), tr("Start again"));
+    } else if (phase == Player::Phase::Standing && stop != nullptr
+               && stop->kind == Stop::Kind::Verdict && !m_player.peeked() && !m_run.staging()) {
+        // The timeline has words that a lesson with a stage may not have used yet.
+        page.more += link(
+            QStringLiteral("event"),
+            tr("Show what decided it: %1").arg(Wording::sentence(*m_run.trace(), stop->at, true)));
+    }
+    return page;
+}
+
+} // namespace lightcone::lessons

@@ -1,0 +1,208 @@
+#include "views/pages/lesson/player.h"
+
+#include "engine/trace/index.h"
+#include "views/common/run/staged_run.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+#include <QScopedValueRollback>
+
+#include <utility>
+
+namespace lightcone::lessons {
+
+using course::LessonJob;
+
+namespace {
+
+// In milliseconds.
+constexpr int readingInterval = 50;
+
+} // namespace
+
+Player::Player(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, QObject* parent)
+    : QObject(parent)
+    , m_theme(theme)
+    , m_sharedCursor(cursor)
+    , m_run(run)
+{
+    m_pool.setMaxThreadCount(2); // one judges, one compares
+    m_timer.setTimerType(Qt::PreciseTimer);
+    connect(&m_timer, &QTimer::timeout, this, [this] {
+        const Duration passed(m_sinceTick.nsecsElapsed());
+        m_sinceTick.start();
+        input(&Machine::advance, passed);
+        emit ticked();
+    });
+    connect(&run, &run::RunView::opened, this, &Player::look);
+    connect(&run, &run::RunView::branchChanged, this, &Player::look);
+    connect(&cursor, &theme::Cursor::changed, this, &Player::look);
+    connect(&run, &run::RunView::stagingChanged, this,
+            [this] { setShowsEverything(m_run.staged().showsEverything()); });
+    connect(&run, &run::RunView::acted, this, [this] { input(&Machine::acted); });
+    connect(&run, &run::RunView::changed, this, [this] {
+        look();
+        if (!m_executes && m_run.isOpen()) {
+            input(&Machine::engineReported,
+                  m_run.snapshot().commands >= m_run.session().commandsGiven());
+        }
+    });
+    setTranslate([](const std::string& text) { return q(text); });
+    look();
+}
+
+Player::~Player()
+{
+    for (auto& wanted : m_wantedJobs) {
+        ++wanted;
+    }
+    m_pool.waitForDone();
+}
+
+void Player::setTranslate(const Translate& translate)
+{
+    const auto named = [](QString pattern) {
+        return pattern.replace(QStringLiteral("%1"), QStringLiteral("{}"))
+            .replace(QStringLiteral("%2"), QStringLiteral("{}"))
+            .toStdString();
+    };
+    m_offers = nullptr;
+    input(&Machine::setWords,
+          course::LessonWords{
+              [translate](const std::string& text) { return translate(text).toStdString(); },
+              named(tr("explored")), named(tr("lesson")), named(tr("task %1")),
+              named(tr("solution %1")), named(tr("%1: %2"))});
+}
+
+QString Player::translated(const std::string& text) const
+{
+    return q(words().translate(text));
+}
+
+picture::Words Player::pictureWords() const
+{
+    picture::Words words;
+    run::Wording::translate(words, m_run.trace() ? m_run.trace()->about().card.id : std::string());
+    return words.staged(m_run.staging());
+}
+
+void Player::follow(const std::string& wanted)
+{
+    setMoves(!m_theme.reducedMotion());
+    const auto acts = course::follow(*this, wanted);
+    executeOutput();
+    // The first act may begin a branch at the cursor. The others follow it there.
+    for (auto at = m_sharedCursor.event(); const auto& line : acts) {
+        m_run.act(line, std::exchange(at, trace::newestEvent));
+    }
+}
+
+void Player::takeOver(const Player& old)
+{
+    for (const auto* sender :
+         std::initializer_list<const QObject*>{&m_run, &m_sharedCursor, &old.m_timer}) {
+        disconnect(sender, nullptr, &old, nullptr);
+    }
+    auto own = words();
+    static_cast<Machine&>(*this) = static_cast<const Machine&>(old);
+    setWords(std::move(own));
+    input(&Machine::jobsLost);
+}
+
+void Player::look()
+{
+    if (m_executes) {
+        return;
+    }
+    const auto* open = m_run.isOpen() ? &m_run.session() : nullptr;
+    if (std::exchange(m_session, open) != open) {
+        Machine::open(m_run.snapshot());
+    }
+    const auto& cursor = m_sharedCursor;
+    input(&Machine::see, m_run.snapshot(),
+          course::LessonCursor{cursor.event(), cursor.instant(), cursor.followsEnd()});
+    if (std::exchange(m_selected, cursor.node()) != cursor.node()) {
+        input(&Machine::holdStill);
+    }
+}
+
+void Player::executeOutput()
+{
+    if (m_executes) {
+        return;
+    }
+    bool hasChanged = false;
+    for (auto output = takeOutput();
+         output.changed || !output.commands.empty() || !output.jobs.empty();
+         output = takeOutput()) {
+        const QScopedValueRollback executes(m_executes, true);
+        hasChanged = hasChanged || output.changed;
+        for (const auto kind : {LessonJob::Kind::Judging, LessonJob::Kind::Comparing}) {
+            m_wantedJobs.at(static_cast<std::size_t>(kind)) = wantedJob(kind);
+        }
+        for (const auto& command : output.commands) {
+            execute(command);
+        }
+        for (auto& job : output.jobs) {
+            start(std::move(job));
+        }
+    }
+    const int interval = isOnItsWay() || isRepeating() ? m_run.frameInterval() : readingInterval;
+    if (!needsTime()) {
+        m_timer.stop();
+    } else if (!m_timer.isActive() || m_timer.interval() != interval) {
+        m_timer.start(interval);
+        m_sinceTick.start();
+    }
+    if (std::exchange(m_offers, &offers()) != &offers()) {
+        emit offersChanged();
+    }
+    if (hasChanged) {
+        emit changed();
+    }
+}
+
+void Player::execute(const course::LessonCommand& command)
+{
+    using Kind = course::LessonCommand::Kind;
+    switch (command.kind) {
+    case Kind::StartPlayback:
+        emit playWanted();
+        break;
+    case Kind::StopPlayback:
+        emit pauseWanted();
+        break;
+    case Kind::HideAfter:
+        m_run.hideAfter(command.event, command.instant);
+        break;
+    case Kind::HideNothing:
+        m_run.hideNothing();
+        break;
+    case Kind::MoveCursor:
+        m_sharedCursor.setEvent(command.event, command.instant);
+        break;
+    case Kind::FollowEnd:
+        m_sharedCursor.setFollowsEnd(true);
+        m_sharedCursor.setInstant(command.event, command.instant);
+        break;
+    default:
+        giveTo(m_run.session(), command);
+        m_run.soon();
+    }
+}
+
+void Player::start(LessonJob job)
+{
+    m_pool.start([this, job = std::move(job)] {
+        Progress progress;
+        progress.cancelled = [&] {
+            return m_wantedJobs.at(static_cast<std::size_t>(job.kind)) != job.number;
+        };
+        QMetaObject::invokeMethod(
+            this,
+            [this, job, outcome = job.run(progress)] { input(&Machine::jobDone, job, outcome); },
+            Qt::QueuedConnection);
+    });
+}
+
+} // namespace lightcone::lessons

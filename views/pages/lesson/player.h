@@ -1,0 +1,132 @@
+#pragma once
+
+#include "engine/lessons/column.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/cursor.h"
+#include "views/common/theme/theme.h"
+
+#include <QElapsedTimer>
+#include <QObject>
+#include <QThreadPool>
+#include <QTimer>
+
+#include <array>
+#include <atomic>
+
+namespace lightcone::lessons {
+
+using course::rounded;
+using course::Stop;
+using course::Story;
+
+/// Translates a text of the scenario, or returns it unchanged.
+using Translate = std::function<QString(const std::string&)>;
+
+/// Hosts a course::LessonMachine in the window: it gives it the run, the cursor, a clock and
+/// threads for its jobs. The machine explains the functions.
+class Player final : public QObject, private course::LessonMachine
+{
+    Q_OBJECT
+    using Machine = course::LessonMachine;
+
+public:
+    Player(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+           QObject* parent = nullptr);
+    ~Player() override;
+
+    void setTranslate(const Translate& translate);
+    [[nodiscard]] QString translated(const std::string& text) const;
+
+    /// Goes on in place of the player of a replaced window.
+    void takeOver(const Player& old);
+
+    [[nodiscard]] const Machine& machine() const { return *this; }
+    /// Those of the pictures, with their stage.
+    [[nodiscard]] picture::Words pictureWords() const;
+    /// Does what an entry of the column says.
+    void follow(const std::string& wanted);
+
+    void tell() { input(&Machine::tell); }
+    void skipTo(const course::Bookmark& to) { input(&Machine::skipTo, to); }
+    void goOn() { input(&Machine::goOn); }
+    void goBack() { input(&Machine::goBack); }
+    void goTo(std::size_t stop) { input(&Machine::goTo, stop); }
+    void answer(const std::string& choice) { input(&Machine::answer, choice); }
+    void askAgain(std::size_t line) { input(&Machine::askAgain, line); }
+    void explore() { input(&Machine::explore); }
+    void exploreFreely() { input(&Machine::exploreFreely); }
+    void playOn(bool plays = true) { input(&Machine::playOn, plays); }
+    void startOver() { input(&Machine::startOver); }
+    void setAutomatic(bool automatic) { input(&Machine::setAutomatic, automatic); }
+
+    using Machine::asksNow;
+    using Machine::bookmark;
+    using Machine::covered;
+    using Machine::focus;
+    using Machine::given;
+    using Machine::hasEnded;
+    using Machine::hasLeftScript;
+    using Machine::hasTexts;
+    using Machine::isAutomatic;
+    using Machine::isNarrating;
+    using Machine::isOnItsWay;
+    using Machine::isReturning;
+    using Machine::isTelling;
+    using Machine::line;
+    using Machine::lines;
+    using Machine::offers;
+    using Machine::peeked;
+    using Machine::Phase;
+    using Machine::phase;
+    using Machine::place;
+    using Machine::read;
+    using Machine::scenario;
+    using Machine::score;
+    using Machine::setRepeats;
+    using Machine::skipping;
+    using Machine::stop;
+    using Machine::story;
+    using Machine::storyBranch;
+    using Machine::trial;
+    using Machine::typos;
+    using Machine::words;
+
+signals:
+    /// The stop, the text, the phase or the trial has changed.
+    void changed();
+    /// There are other offers, or they have other words.
+    void offersChanged();
+    /// skipping() or read() has changed.
+    void ticked();
+    /// The run shall play from the cursor on.
+    void playWanted();
+    void pauseWanted();
+
+private:
+    template <class Input, class... Arguments>
+    void input(Input what, Arguments&&... arguments)
+    {
+        setMoves(!m_theme.reducedMotion());
+        (this->*what)(std::forward<Arguments>(arguments)...);
+        executeOutput();
+    }
+
+    void look();
+    void executeOutput();
+    void execute(const course::LessonCommand& command);
+    void start(course::LessonJob job);
+
+    const theme::Theme& m_theme;
+    theme::Cursor& m_sharedCursor;
+    run::RunView& m_run;
+    const session::Session* m_session = nullptr; ///< only to tell it from the next one
+    const scenario::Offers* m_offers = nullptr; ///< likewise
+    NodeId m_selected{};
+    bool m_executes = false; ///< what the run and the cursor signal now is the machine's own doing
+    QTimer m_timer;
+    QElapsedTimer m_sinceTick;
+    std::array<std::atomic<std::uint64_t>, 2> m_wantedJobs{};
+    QThreadPool m_pool;
+};
+
+} // namespace lightcone::lessons

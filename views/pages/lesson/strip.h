@@ -1,0 +1,45 @@
+#pragma once
+
+#include "views/pages/lesson/choices.h"
+#include "views/pages/lesson/player.h"
+
+#include <QFrame>
+#include <QLabel>
+#include <QPushButton>
+#include <QToolButton>
+
+namespace lightcone::lessons {
+
+/// The text of the moment while the person plays freely, with the way back to the lesson.
+class Strip final : public QFrame
+{
+    Q_OBJECT
+
+public:
+    Strip(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, Player& player,
+          QWidget* parent = nullptr);
+
+signals:
+    /// The person wants to go on with the lesson.
+    void returnWanted();
+    /// A question was answered: the previous widget may have the focus again.
+    void answered();
+
+private:
+    void refresh();
+    void ask(const session::Question& question);
+
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    Player& m_player;
+    QLabel* m_text;
+    QLabel* m_place;
+    QPushButton* m_return;
+    QToolButton* m_previous;
+    QToolButton* m_next;
+    QToolButton* m_close;
+    Choices* m_choices;
+    EventId m_closed{}; ///< the text that the user has dismissed
+};
+
+} // namespace lightcone::lessons

@@ -1,0 +1,361 @@
+#include "views/pages/programs/follow_panel.h"
+
+#include "engine/modules/modules.h"
+#include "views/common/run/glossary.h"
+#include "views/common/theme/painter.h"
+#include "views/common/theme/text.h"
+
+#include <QHBoxLayout>
+#include <QLineEdit>
+#include <QMouseEvent>
+#include <QPainter>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <numeric>
+
+namespace lightcone::window {
+
+namespace {
+
+constexpr int stepRole = Qt::UserRole;
+
+QString inOurWords(const std::string& text)
+{
+    return run::Glossary::text("program", text);
+}
+
+QString sentenceOf(const programs::StoryStep& step)
+{
+    return step.guess ? FollowPanel::tr("A guess: %1").arg(inOurWords(step.text))
+                      : inOurWords(step.text);
+}
+
+} // namespace
+
+StoryView::StoryView(const theme::Theme& theme, QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+{
+    setMouseTracking(true);
+    setAccessibleName(tr("Who got the value from whom"));
+    parent->installEventFilter(this);
+    connect(&theme, &theme::Theme::changed, this, &StoryView::layOut);
+}
+
+void StoryView::setStory(const programs::Story& story, std::optional<std::size_t> chosen)
+{
+    m_story = story;
+    m_chosen = chosen;
+    layOut();
+}
+
+void StoryView::layOut()
+{
+    const auto room = parentWidget()->size();
+    const programs::StoryLook look{
+        static_cast<double>(room.width()), static_cast<double>(room.height()), m_chosen,
+        [](const std::string& text) { return inOurWords(text).toStdString(); }};
+    m_drawing = m_story.steps.empty()
+        ? picture::Drawing{look.width, look.height, {}}
+        : modules::loaded<programs::Module>().drawStory(m_story, look, theme::FontMeasure(m_theme));
+    resize(static_cast<int>(m_drawing.width), static_cast<int>(m_drawing.height));
+    update();
+}
+
+bool StoryView::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Resize) {
+        QMetaObject::invokeMethod(this, &StoryView::layOut, Qt::QueuedConnection);
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+void StoryView::paintEvent(QPaintEvent* /*event*/)
+{
+    QPainter painter(this);
+    painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
+    theme::Painter(m_theme).paint(painter, m_drawing);
+}
+
+std::optional<std::size_t> StoryView::stepAt(QPointF at) const
+{
+    const auto subject = m_drawing.hit({at.x(), at.y()});
+    return subject.kind == picture::Subject::Kind::Event ? std::optional(subject.count)
+                                                         : std::nullopt;
+}
+
+void StoryView::mouseMoveEvent(QMouseEvent* event)
+{
+    const auto step = stepAt(event->position());
+    setCursor(step ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    setToolTip(step ? plainTip(sentenceOf(m_story.steps[*step])) : QString());
+}
+
+void StoryView::mousePressEvent(QMouseEvent* event)
+{
+    if (const auto step = stepAt(event->position())) {
+        emit chosen(static_cast<int>(*step));
+    }
+}
+
+FollowPanel::FollowPanel(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+                         QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+    , m_cursor(cursor)
+    , m_run(run)
+    , m_what(new QLabel(this))
+    , m_values(new QComboBox(this))
+    , m_count(new QLabel(this))
+    , m_headline(new QLabel(this))
+    , m_scroll(new QScrollArea(this))
+    , m_view(new StoryView(theme, m_scroll->viewport()))
+    , m_steps(new QListWidget(this))
+    , m_evidence(new QLabel(this))
+    , m_worker([this](Order& order) {
+        const auto& module = modules::loaded<programs::Module>();
+        auto story = module.follow(*order.trace, order.last, order.value);
+        if (!story && order.value && order.why == Why::Offered) {
+            story = module.follow(*order.trace, order.last, std::nullopt);
+        }
+        QMetaObject::invokeMethod(
+            this, [this, order, story] { take(order, story); }, Qt::QueuedConnection);
+        return false;
+    })
+{
+    m_scroll->setWidget(m_view);
+    m_scroll->setFrameShape(QFrame::NoFrame);
+    m_scroll->setFocusPolicy(Qt::NoFocus);
+    m_steps->setAccessibleName(tr("What became of the value"));
+    m_steps->setWordWrap(true);
+    m_steps->setTextElideMode(Qt::ElideNone);
+    m_steps->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_steps->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    m_steps->setSpacing(2);
+    m_evidence->setProperty("kind", "small");
+    m_evidence->setTextFormat(Qt::PlainText);
+    m_evidence->setWordWrap(true);
+    auto* words = new QVBoxLayout;
+    words->addWidget(m_steps, 1);
+    words->addWidget(m_evidence);
+    auto* body = new QHBoxLayout;
+    body->addWidget(m_scroll, 7);
+    body->addLayout(words, 3);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(theme::Space::small, theme::Space::small, theme::Space::small, 0);
+    layout->addLayout(makeHead());
+    layout->addLayout(body, 1);
+    connect(m_view, &StoryView::chosen, this,
+            [this](int step) { chooseStep(static_cast<std::size_t>(step)); });
+    connect(m_steps, &QListWidget::currentRowChanged, this, &FollowPanel::choose);
+    connect(m_steps, &QListWidget::itemClicked, this, [this] { choose(m_steps->currentRow()); });
+    connect(&theme, &theme::Theme::changed, this, &FollowPanel::listSteps);
+    m_again.setSingleShot(true);
+    m_again.setInterval(500);
+    connect(&m_again, &QTimer::timeout, this, [this] {
+        if (!m_worker.idle()) {
+            m_again.start();
+        } else if (isVisible() && m_run.events() != m_events) {
+            order(m_value, Why::Grown);
+        }
+    });
+    connect(&run, &run::RunView::branchChanged, this, &FollowPanel::forgetStory);
+    connect(&run, &run::RunView::changed, this, [this] {
+        if (isVisible() && !m_again.isActive()) {
+            m_again.start();
+        }
+    });
+}
+
+QLayout* FollowPanel::makeHead()
+{
+    m_values->setEditable(true);
+    m_values->setInsertPolicy(QComboBox::NoInsert);
+    m_values->setCompleter(nullptr);
+    m_values->setMinimumContentsLength(7);
+    m_values->setAccessibleName(tr("The value to follow"));
+    m_values->setToolTip(tr("The list has those that went wrong. Type any other."));
+    const auto typed = [this] {
+        bool isNumber = false;
+        const auto value = m_values->currentText().trimmed().toLongLong(&isNumber);
+        order(isNumber ? std::optional<std::int64_t>(value) : std::nullopt, Why::Typed);
+    };
+    connect(m_values, &QComboBox::activated, this, typed);
+    connect(m_values->lineEdit(), &QLineEdit::returnPressed, this, typed);
+    m_count->setProperty("kind", "small");
+    m_headline->setObjectName(QStringLiteral("storyHeadline"));
+    m_headline->setProperty("kind", "title");
+    m_headline->setTextFormat(Qt::PlainText);
+    m_headline->setWordWrap(true);
+    auto* head = new QHBoxLayout;
+    head->setSpacing(theme::Space::small);
+    head->addWidget(m_headline, 1);
+    head->addWidget(m_what);
+    head->addWidget(m_values);
+    head->addWidget(m_count);
+    return head;
+}
+
+void FollowPanel::showEvent(QShowEvent* event)
+{
+    QWidget::showEvent(event);
+    m_again.start();
+}
+
+void FollowPanel::follow(std::optional<std::int64_t> value)
+{
+    order(value, Why::Offered);
+}
+
+void FollowPanel::clear()
+{
+    m_value.reset();
+    forgetStory();
+}
+
+void FollowPanel::forgetStory()
+{
+    m_events = 0;
+    m_values->clear();
+    m_count->clear();
+    take({m_run.trace(), {}, {}, Why::Grown, ++m_orders}, fail({}));
+}
+
+void FollowPanel::order(std::optional<std::int64_t> value, Why why)
+{
+    if (m_run.trace() && modules::load<programs::Module>()) {
+        m_events = m_run.events();
+        m_worker.order({m_run.trace(), EventId(m_events), value, why, ++m_orders});
+    }
+}
+
+void FollowPanel::take(const Order& order, const Result<programs::Story>& story)
+{
+    if (order.number != m_orders
+        || !m_story.take(order.trace, story ? std::optional(*story) : std::nullopt)) {
+        return;
+    }
+    m_headline->setText(inOurWords(story ? story->headline : story.error().message));
+    m_evidence->setText(story ? inOurWords(story->evidence) : QString());
+    m_view->setStory(m_story->value_or(programs::Story{}), std::nullopt);
+    listSteps();
+    picture::Lit lit;
+    if (story) {
+        m_value = story->subject;
+        listValues();
+        for (const auto& step : story->steps) {
+            if (step.message) {
+                lit.messages.push_back(step.message);
+            }
+        }
+    }
+    emit litChanged(lit);
+    if (story && order.why != Why::Grown) {
+        emit told();
+        chooseStep(story->cause.value_or(0));
+        showStretch();
+    }
+}
+
+void FollowPanel::listValues()
+{
+    if (!*m_story) {
+        return;
+    }
+    const auto lost = static_cast<int>((*m_story)->lost.size());
+    m_what->setText((*m_story)->ofCounter ? tr("Finding") : tr("Value"));
+    m_count->setText(lost == 0                   ? QString()
+                         : (*m_story)->ofCounter ? tr("of %1").arg(lost)
+                                                 : tr("%1 missing").arg(lost));
+    if (m_values->hasFocus() && m_values->lineEdit()->isModified()) {
+        return; // the person is typing
+    }
+    m_values->clear();
+    for (const auto value : (*m_story)->lost) {
+        m_values->addItem(QString::number(value));
+    }
+    const auto text = QString::number((*m_story)->subject);
+    m_values->setCurrentIndex(m_values->findText(text));
+    m_values->setEditText(text);
+}
+
+/// In the order of time; the nodes that nothing has reached come last.
+void FollowPanel::listSteps()
+{
+    const QSignalBlocker quiet(m_steps);
+    m_steps->clear();
+    if (!*m_story) {
+        return;
+    }
+    const auto& steps = (*m_story)->steps;
+    std::vector<std::size_t> places(steps.size());
+    std::iota(places.begin(), places.end(), 0);
+    std::ranges::stable_sort(places, {}, [&](std::size_t place) {
+        const bool never = steps[place].way == programs::StoryStep::Way::Never;
+        return std::tuple(never, never && !steps[place].stop,
+                          never ? EventId{} : steps[place].event);
+    });
+    for (const auto place : places) {
+        const auto& step = steps[place];
+        auto* item = new QListWidgetItem(sentenceOf(step), m_steps);
+        item->setData(stepRole, static_cast<qulonglong>(place));
+        const bool bad = step.stop && step.is == programs::StoryStep::Is::Bad;
+        const bool behind = step.way == programs::StoryStep::Way::Never && !step.stop;
+        item->setForeground(m_theme.colour(bad          ? picture::Ink::Bad
+                                               : behind ? picture::Ink::Muted
+                                                        : picture::Ink::Text));
+    }
+}
+
+/// Lets the timeline show the messages of the story.
+void FollowPanel::showStretch()
+{
+    if (!*m_story || !m_run.trace()) {
+        return;
+    }
+    auto first = (*m_story)->steps.front().event;
+    auto last = first;
+    for (const auto& step : (*m_story)->steps) {
+        if (step.message) {
+            first = std::min(first, step.message);
+            last = std::max(last,
+                            step.way == programs::StoryStep::Way::Came && step.stop
+                                    && !(*m_story)->ofCounter
+                                ? step.message
+                                : step.event);
+        }
+    }
+    if (last.value <= m_run.events()) {
+        const auto from = (*m_run.trace())[first].at;
+        const auto until = (*m_run.trace())[last].at;
+        const auto around = std::max<Duration>((until - from) / 10, std::chrono::microseconds(100));
+        m_cursor.show(from - around, until + around);
+    }
+}
+
+void FollowPanel::chooseStep(std::size_t step)
+{
+    for (int row = 0; row < m_steps->count(); ++row) {
+        if (m_steps->item(row)->data(stepRole).toULongLong() == step) {
+            const QSignalBlocker quiet(m_steps);
+            m_steps->setCurrentRow(row);
+            choose(row);
+        }
+    }
+}
+
+void FollowPanel::choose(int row)
+{
+    if (!*m_story || row < 0) {
+        return;
+    }
+    const std::size_t place = m_steps->item(row)->data(stepRole).toULongLong();
+    m_view->setStory(**m_story, place);
+    const auto event = (*m_story)->steps[place].event;
+    if (event && event.value <= m_run.events()) {
+        m_cursor.setEvent(event, (*m_run.trace())[event].at);
+    }
+}
+
+} // namespace lightcone::window

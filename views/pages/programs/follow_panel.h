@@ -1,0 +1,118 @@
+#pragma once
+
+#include "engine/real/programs/module.h"
+#include "engine/render/drawing/lit.h"
+#include "views/common/run/of_trace.h"
+#include "views/common/run/run_view.h"
+#include "views/common/run/worker.h"
+#include "views/common/theme/theme.h"
+
+#include <QComboBox>
+#include <QLabel>
+#include <QListWidget>
+#include <QScrollArea>
+#include <QTimer>
+#include <QWidget>
+
+#include <optional>
+
+namespace lightcone::window {
+
+/// The tree of a story. It takes the room of its scroll area, or more if the boxes need it.
+class StoryView final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    StoryView(const theme::Theme& theme, QWidget* parent);
+
+    void setStory(const programs::Story& story, std::optional<std::size_t> chosen);
+    [[nodiscard]] const picture::Drawing& drawing() const { return m_drawing; }
+
+signals:
+    void chosen(int step);
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+
+private:
+    void layOut();
+    [[nodiscard]] std::optional<std::size_t> stepAt(QPointF at) const;
+
+    const theme::Theme& m_theme;
+    programs::Story m_story;
+    std::optional<std::size_t> m_chosen;
+    picture::Drawing m_drawing;
+};
+
+/// Follows one value through a run of programs: a tree, and a sentence for each of its boxes.
+class FollowPanel final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    FollowPanel(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+                QWidget* parent);
+
+    /// Follows that value if a client has sent it, otherwise the first that went wrong. The cursor
+    /// then goes to the cause.
+    void follow(std::optional<std::int64_t> value);
+
+    /// Forgets the story of another run.
+    void clear();
+
+    [[nodiscard]] const std::optional<programs::Story>& story() const { return *m_story; }
+
+signals:
+    /// A story that follow() has asked for is shown.
+    void told();
+    void litChanged(const picture::Lit& lit);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    enum class Why : std::uint8_t { Offered, Typed, Grown };
+
+    struct Order
+    {
+        trace::TracePtr trace;
+        EventId last;
+        std::optional<std::int64_t> value;
+        Why why = Why::Offered;
+        std::uint64_t number = 0;
+    };
+
+    QLayout* makeHead();
+    void forgetStory();
+    void order(std::optional<std::int64_t> value, Why why);
+    void take(const Order& order, const Result<programs::Story>& story);
+    void listValues();
+    void listSteps();
+    void showStretch();
+    void choose(int row);
+    void chooseStep(std::size_t step);
+
+    const theme::Theme& m_theme;
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    QLabel* m_what;
+    QComboBox* m_values;
+    QLabel* m_count;
+    QLabel* m_headline;
+    QScrollArea* m_scroll;
+    StoryView* m_view;
+    QListWidget* m_steps;
+    QLabel* m_evidence;
+    QTimer m_again;
+    run::OfTrace<std::optional<programs::Story>> m_story{m_run};
+    std::optional<std::int64_t> m_value; ///< of the newest story; another branch follows it too
+    std::uint64_t m_orders = 0;
+    std::uint64_t m_events = 0; ///< of the run, at the last order
+    run::Worker<Order> m_worker; ///< last, because its thread calls this object
+};
+
+} // namespace lightcone::window

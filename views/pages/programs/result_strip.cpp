@@ -1,0 +1,141 @@
+#include "views/pages/programs/result_strip.h"
+
+#include "views/common/run/glossary.h"
+#include "views/common/theme/text.h"
+
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace lightcone::window {
+
+ResultStrip::ResultStrip(const theme::Theme& theme, QWidget* parent)
+    : QFrame(parent)
+    , m_theme(theme)
+    , m_title(new QLabel(this))
+    , m_news(new QLabel(this))
+{
+    setObjectName(QStringLiteral("result"));
+    setProperty("kind", "header");
+    setAccessibleName(tr("Result"));
+    m_title->setProperty("kind", "title");
+    m_news->setProperty("kind", "muted");
+    m_news->setObjectName(QStringLiteral("resultNews"));
+    m_news->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    auto* head = new QHBoxLayout;
+    head->setSpacing(theme::Space::medium);
+    for (auto* label : {m_title, m_news}) {
+        label->setTextFormat(Qt::PlainText);
+        head->addWidget(label, label == m_news ? 1 : 0);
+    }
+    m_targets->setSpacing(theme::Space::small);
+    auto* words = new QVBoxLayout;
+    words->setSpacing(theme::Space::tight);
+    words->addLayout(head);
+    words->addLayout(m_targets);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(theme::Space::wide, 6, theme::Space::medium, 6);
+    row->addLayout(words, 1);
+    row->addLayout(m_offers);
+    setSizePolicy(QSizePolicy::Ignored,
+                  QSizePolicy::Fixed); // many targets must not widen the window
+    connect(&theme, &theme::Theme::changed, this, &ResultStrip::fill);
+}
+
+void ResultStrip::setContent(Content content)
+{
+    // Many targets fill their line.
+    if (content.targets.size() > 2) {
+        for (const auto& each : std::exchange(content.figures, {})) {
+            content.news += QStringLiteral("  ·  ") + run::Glossary::text("program", each);
+        }
+    }
+    m_title->setText(content.title);
+    m_news->setText(content.news);
+    m_news->setToolTip(plainTip(content.news));
+    const bool same = content.targets == m_content.targets && content.figures == m_content.figures
+        && content.offers == m_content.offers;
+    m_content = std::move(content);
+    if (!same) {
+        fill();
+    }
+}
+
+QWidget* ResultStrip::makeChip(const programs::TargetOutcome& target)
+{
+    using Is = programs::TargetOutcome::Is;
+    using picture::Ink;
+    const auto ink = target.is == Is::Met ? Ink::Good
+        : target.is == Is::Missed         ? Ink::Bad
+                                          : Ink::Muted;
+    const auto mark = target.is == Is::Met ? QStringLiteral("✓ ")
+        : target.is == Is::Missed          ? QStringLiteral("✗ ")
+        : target.is == Is::Measured        ? QString()
+                                           : QStringLiteral("○ ");
+    auto text = run::Glossary::text("program", programs::shownTarget(target.target));
+    const auto measured = run::Glossary::text("program", target.measured);
+    if (!target.brokenRule.empty()) {
+        text = measured;
+    } else if (target.is != Is::Open && !target.isFurther) {
+        text = tr("%1: %2").arg(text, measured);
+    }
+    auto* chip = new QPushButton(plainEntry(mark + text), this);
+    chip->setObjectName(QStringLiteral("target"));
+    if (target.isFurther && target.is != Is::Open) {
+        chip->setToolTip(plainTip(measured));
+        chip->setAccessibleDescription(measured);
+    }
+    chip->setAccessibleName(target.is == Is::Met          ? tr("Met: %1").arg(text)
+                                : target.is == Is::Missed ? tr("Missed: %1").arg(text)
+                                                          : text);
+    chip->setStyleSheet(
+        QStringLiteral("QPushButton { color: %1; border: 1px solid %1; border-radius: 9px; "
+                       "background: transparent; padding: 1px 9px; min-height: 16px; } "
+                       "QPushButton:focus { border-color: %2; }")
+            .arg(m_theme.colour(ink).name(), m_theme.colour(Ink::Cursor).name()));
+    connect(chip, &QPushButton::clicked, this, [this, event = target.event] {
+        if (event) {
+            emit eventWanted(event);
+        }
+    });
+    return chip;
+}
+
+void ResultStrip::fill()
+{
+    for (auto* row : {m_targets, m_offers}) {
+        while (auto* item = row->takeAt(0)) {
+            item->widget()->hide();
+            item->widget()->setObjectName({});
+            item->widget()->deleteLater(); // it may be the button that was clicked
+            delete item;
+        }
+    }
+    for (const auto& target : m_content.targets) {
+        m_targets->addWidget(makeChip(target));
+    }
+    if (!m_content.figures.empty()) {
+        QStringList figures;
+        for (const auto& each : m_content.figures) {
+            figures << run::Glossary::text("program", each);
+        }
+        auto* label = new QLabel(figures.join(QStringLiteral("  ·  ")), this);
+        label->setObjectName(QStringLiteral("figures"));
+        label->setTextFormat(Qt::PlainText);
+        label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+        label->setToolTip(plainTip(
+            figures.join(QLatin1Char('\n')) + QStringLiteral("\n\n")
+            + tr("Messages are those between nodes. A value's stable latency is the time until no "
+                 "read lacks it. Availability is the share of requests that succeeded.")));
+        m_targets->addWidget(label, 1);
+    }
+    m_targets->setAlignment(m_content.figures.empty() ? Qt::AlignLeft : Qt::Alignment());
+    for (const auto& [text, action] : m_content.offers) {
+        auto* button = new QPushButton(text, this);
+        button->setObjectName(QStringLiteral("offer"));
+        connect(button, &QPushButton::clicked, action, &QAction::trigger, Qt::QueuedConnection);
+        m_offers->addWidget(button);
+    }
+}
+
+} // namespace lightcone::window

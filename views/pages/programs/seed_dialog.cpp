@@ -1,0 +1,191 @@
+#include "views/pages/programs/seed_dialog.h"
+
+#include "engine/modules/modules.h"
+#include "views/common/run/glossary.h"
+#include "views/common/theme/text.h"
+#include "views/common/theme/theme.h"
+
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::window {
+
+SeedDialog::SeedDialog(scenario::Scenario scenario, trace::TracePtr failed, QWidget* parent)
+    : QDialog(parent)
+    , m_scenario(std::move(scenario))
+    , m_failed(std::move(failed))
+    , m_seeds(new QSpinBox(this))
+    , m_partitions(new QCheckBox(tr("Add random partitions"), this))
+    , m_news(new QLabel(this))
+    , m_bar(new QProgressBar(this))
+    , m_text(new QPlainTextEdit(this))
+{
+    setWindowTitle(m_failed ? tr("Shrink this failing run") : tr("Find a run that fails"));
+    setMinimumWidth(620);
+    auto* about = new QLabel(
+        m_failed ? tr("The program runs again and again, with fewer nodes, requests and faults, "
+                      "for as long as it breaks the same check.")
+                 : tr("The program runs with one seed after another. The first run that breaks a "
+                      "check is shrunk to fewer nodes, requests and faults."),
+        this);
+    about->setWordWrap(true);
+    about->setProperty("kind", "muted");
+    m_news->setObjectName(QStringLiteral("news"));
+    m_news->setTextFormat(Qt::PlainText);
+    m_news->setWordWrap(true);
+    m_bar->setRange(0, 0);
+    m_bar->setTextVisible(false);
+    m_text->setReadOnly(true);
+    m_text->setTabChangesFocus(true);
+    m_text->setAccessibleName(tr("The scenario of the small run"));
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    m_begin = buttons->addButton(tr("Search"), QDialogButtonBox::ActionRole);
+    m_stop = buttons->addButton(tr("Stop here"), QDialogButtonBox::ActionRole);
+    m_open = buttons->addButton(tr("Open the small run"), QDialogButtonBox::AcceptRole);
+    m_choices = makeChoices();
+    auto* layout = new QVBoxLayout(this);
+    layout->setSpacing(theme::Space::medium);
+    for (auto* part :
+         std::initializer_list<QWidget*>{about, m_choices, m_news, m_bar, m_text, buttons}) {
+        layout->addWidget(part);
+    }
+    connect(m_begin, &QPushButton::clicked, this, &SeedDialog::begin);
+    connect(m_stop, &QPushButton::clicked, this, [this] { m_cancelled = true; });
+    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &SeedDialog::reject);
+    showButtons();
+    if (m_failed) {
+        begin();
+    }
+}
+
+SeedDialog::~SeedDialog()
+{
+    m_cancelled = true;
+    if (m_thread.joinable()) {
+        m_thread.join();
+    }
+}
+
+QWidget* SeedDialog::makeChoices()
+{
+    m_seeds->setRange(1, 10'000);
+    m_seeds->setValue(static_cast<int>(programs::SearchOptions().seeds));
+    auto* choices = new QWidget(this);
+    auto* form = new QFormLayout(choices);
+    form->setContentsMargins(0, 0, 0, 0);
+    form->addRow(tr("Seeds to try"), m_seeds);
+    form->addRow(QString(), m_partitions);
+    choices->setHidden(m_failed != nullptr);
+    return choices;
+}
+
+void SeedDialog::reject()
+{
+    m_cancelled = true;
+    QDialog::reject();
+}
+
+void SeedDialog::begin()
+{
+    if (isWorking()) {
+        return;
+    }
+    auto scenario = m_scenario;
+    if (m_partitions->isChecked()) {
+        auto& settings = scenario.cluster.settings;
+        const auto given = std::ranges::find(settings, "nemesis", &scenario::Setting::key);
+        if (given != settings.end()) {
+            given->value += ",partition";
+        } else {
+            settings.push_back({"nemesis", "partition"});
+        }
+    }
+    programs::SearchOptions wishes;
+    wishes.seeds = static_cast<std::uint32_t>(m_seeds->value());
+    wishes.seedTime = std::chrono::hours(24); // the person can stop it
+    m_cancelled = false;
+    m_found.reset();
+    m_thread = std::thread([this, scenario, wishes] {
+        const auto& module = modules::loaded<programs::Module>();
+        Progress progress;
+        progress.cancelled = [this] { return m_cancelled.load(); };
+        progress.describe = [this](const std::string& text) {
+            QMetaObject::invokeMethod(
+                this, [this, text] { m_news->setText(run::Glossary::text("program", text)); },
+                Qt::QueuedConnection);
+        };
+        const auto plan = module.planPrograms(scenario);
+        Result<programs::SeedsTried> result = plan ? fail({}) : plan.error();
+        if (plan && m_failed) {
+            const auto shrunk = module.shrinkFailure(*plan->settings, *m_failed, wishes, progress);
+            result = shrunk ? Result<programs::SeedsTried>(programs::SeedsTried{0, 0, 0, *shrunk})
+                            : shrunk.error();
+        } else if (plan) {
+            result = module.searchSeeds(*plan->settings, wishes, progress);
+        }
+        QMetaObject::invokeMethod(
+            this, [this, result] { end(result); }, Qt::QueuedConnection);
+    });
+    showButtons();
+}
+
+QString SeedDialog::summaryOf(const programs::Shrunk& shrunk, bool wasRepeated)
+{
+    const auto said = [](const std::string& text) { return run::Glossary::text("program", text); };
+    if (wasRepeated && shrunk.repeats > 0) {
+        return tr("Shrunk from %1 to %2. When it was found, it failed in %3 of %4 runs.")
+            .arg(said(shrunk.before.text()), said(shrunk.after.text()))
+            .arg(shrunk.failed)
+            .arg(shrunk.repeats);
+    }
+    return tr("Shrunk from %1 to %2. %3")
+        .arg(said(shrunk.before.text()), said(shrunk.after.text()), said(shrunk.howOften()));
+}
+
+void SeedDialog::end(const Result<programs::SeedsTried>& result)
+{
+    m_thread.join();
+    QStringList news;
+    if (!result) {
+        news << run::Glossary::text("program", result.error().message);
+    } else if (result->found) {
+        m_found = result->found;
+        if (result->tried > 0) {
+            news << tr("%1 of %2 seeds failed, first the seed %3.")
+                        .arg(result->failed)
+                        .arg(result->tried)
+                        .arg(result->seed);
+        }
+        news << run::Glossary::text("program", m_found->text) << summaryOf(*m_found);
+        if (!m_found->smallest) {
+            news << tr("Shrinking was cut short, so a smaller run may exist.");
+        }
+        m_text->setPlainText(q(m_found->scenario));
+    } else {
+        news << tr("No check was broken with %1 seeds. Another seed may still break one.")
+                    .arg(result->tried);
+    }
+    m_news->setText(news.join(QLatin1Char('\n')));
+    showButtons();
+}
+
+void SeedDialog::showButtons()
+{
+    m_choices->setEnabled(!isWorking());
+    m_bar->setVisible(isWorking());
+    m_stop->setVisible(isWorking());
+    m_begin->setVisible(!isWorking() && !m_failed);
+    m_text->setVisible(m_found.has_value());
+    m_open->setVisible(m_found.has_value());
+    auto* usual = isWorking() ? m_stop : m_found ? m_open : m_begin;
+    usual->setDefault(true);
+    usual->setFocus();
+    adjustSize();
+}
+
+} // namespace lightcone::window

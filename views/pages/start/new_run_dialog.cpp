@@ -1,0 +1,478 @@
+#include "views/pages/start/new_run_dialog.h"
+
+#include "engine/faults/actions/regions.h"
+#include "engine/scenario/parser/mistake_needs.h"
+#include "engine/scenario/parser/new_run.h"
+#include "views/common/run/glossary.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+#include <QDialogButtonBox>
+#include <QFormLayout>
+#include <QHeaderView>
+#include <QPainter>
+#include <QStyledItemDelegate>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <limits>
+#include <utility>
+
+namespace lightcone::start {
+
+using theme::Space;
+
+namespace {
+
+/// A value with blanks is one word of the scenario only in quotes.
+QString asWord(const QString& value)
+{
+    auto text = value.trimmed();
+    if (!text.contains(QLatin1Char(' ')) || text.startsWith(QLatin1Char('"'))) {
+        return text;
+    }
+    return QLatin1Char('"') + text + QLatin1Char('"');
+}
+
+QString protocolOf(const QString& cluster)
+{
+    return cluster.section(u' ', 1, 1);
+}
+
+void translate(Protocol& protocol)
+{
+    const auto say = [id = protocol.id.toStdString()](QString& text) {
+        text = run::Glossary::text(id, text.toStdString());
+    };
+    say(protocol.title);
+    for (auto& setting : protocol.settings) {
+        say(setting.meaning);
+        say(setting.allowed);
+    }
+    for (auto& mistake : protocol.mistakes) {
+        say(mistake.meaning);
+    }
+}
+
+scenario::Proposal proposalOf(const QString& cluster)
+{
+    const auto parsed = scenario::parseScenario(cluster.toStdString());
+    return parsed ? proposalFor(parsed->cluster) : scenario::Proposal{};
+}
+
+QString valueIn(const std::vector<scenario::Setting>& settings, const QString& name,
+                const QString& otherwise)
+{
+    const auto found = std::ranges::find(settings, name.toStdString(), &scenario::Setting::key);
+    return found != settings.end() ? q(found->value) : otherwise;
+}
+
+/// Edits a value in a list, if its item has choices.
+class ChoiceDelegate final : public QStyledItemDelegate
+{
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    QWidget* createEditor(QWidget* parent, const QStyleOptionViewItem& option,
+                          const QModelIndex& index) const override
+    {
+        const auto choices = index.data(Qt::UserRole).toStringList();
+        if (choices.isEmpty()) {
+            return QStyledItemDelegate::createEditor(parent, option, index);
+        }
+        auto* list = new QComboBox(parent);
+        list->addItems(choices);
+        connect(list, &QComboBox::activated, this,
+                [self = const_cast<ChoiceDelegate*>(this), list] { emit self->commitData(list); });
+        return list;
+    }
+
+    /// A long value, such as a script, must not push the other settings out of sight.
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option,
+                                 const QModelIndex& index) const override
+    {
+        const auto size = QStyledItemDelegate::sizeHint(option, index);
+        return {size.width(), std::min(size.height(), 3 * option.fontMetrics.height())};
+    }
+
+    void paint(QPainter* painter, const QStyleOptionViewItem& option,
+               const QModelIndex& index) const override
+    {
+        QStyledItemDelegate::paint(painter, option, index);
+        if (!index.data(Qt::UserRole).toStringList().isEmpty()) {
+            painter->drawText(option.rect.adjusted(0, 0, -Space::small, 0),
+                              Qt::AlignRight | Qt::AlignVCenter, QStringLiteral("▾"));
+        }
+    }
+};
+
+} // namespace
+
+NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
+    : QDialog(parent)
+    , m_protocols(std::move(protocols))
+    , m_protocol(new QComboBox(this))
+    , m_seed(new QSpinBox(this))
+    , m_latency(new QLineEdit(this))
+    , m_mistake(new QComboBox(this))
+    , m_traffic(new QCheckBox(tr("&Clients keep sending requests"), this))
+    , m_rate(new QSpinBox(this))
+    , m_settings(new QTableWidget(this))
+    , m_needs(new QLabel(this))
+    , m_regions(new QComboBox(this))
+    , m_timeout(new QLineEdit(this))
+    , m_patience(new QLineEdit(this))
+    , m_doings(new QLabel(this))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(tr("New run"));
+    resize(720, 380);
+    for (auto& protocol : m_protocols) {
+        translate(protocol);
+        m_protocol->addItem(protocol.title, protocol.id);
+    }
+    makeSettings();
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    connect(buttons->addButton(tr("&Defaults"), QDialogButtonBox::ResetRole), &QPushButton::clicked,
+            this, [this] {
+                m_earlier.removeIf([this](const QString& line) {
+                    return protocolOf(line) == m_protocol->currentData();
+                });
+                m_seed->setValue(1);
+                m_latency->clear();
+                m_regions->setCurrentIndex(0);
+                showProtocol();
+            });
+    auto* go = buttons->addButton(tr("&Run"), QDialogButtonBox::AcceptRole);
+    go->setDefault(true);
+    go->setEnabled(!m_protocols.empty());
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
+    column->setSpacing(Space::medium);
+    column->addLayout(makeForm());
+    m_needs->setObjectName("needs");
+    m_needs->setProperty("kind", "small");
+    m_needs->setWordWrap(true);
+    column->addWidget(m_needs);
+    makeFolded();
+    column->addWidget(m_unfold, 0, Qt::AlignLeft);
+    column->addWidget(m_folded, 1);
+    column->addStretch();
+    column->addWidget(buttons);
+    connect(m_protocol, &QComboBox::currentIndexChanged, this, &NewRunDialog::showProtocol);
+    connect(m_mistake, &QComboBox::currentIndexChanged, this, &NewRunDialog::propose);
+    connect(m_settings, &QTableWidget::itemChanged, this, [this](const QTableWidgetItem* item) {
+        m_typed.insert(item->row());
+        propose();
+    });
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(go, &QPushButton::clicked, this, [this] {
+        m_settings->setCurrentItem(
+            nullptr); // a shortcut leaves the value that is typed in its editor
+        emit wanted(scenario());
+    });
+    connect(m_regions, &QComboBox::currentIndexChanged, this, &NewRunDialog::propose);
+    showProtocol();
+}
+
+QLayout* NewRunDialog::makeForm()
+{
+    m_regions->setObjectName(QStringLiteral("regions"));
+    for (const auto& each : acts::geographies) {
+        m_regions->addItem(run::Glossary::text({}, std::string(each.title)),
+                           q(std::string(each.name)));
+        m_regions->setItemData(m_regions->count() - 1, q(std::string(each.regions)),
+                               Qt::ToolTipRole);
+    }
+    m_mistake->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_seed->setRange(1, std::numeric_limits<int>::max());
+    m_seed->setToolTip(tr("The same seed gives the same run."));
+    m_latency->setObjectName(QStringLiteral("latency")); // each field has its setting's name
+    m_latency->setPlaceholderText(QStringLiteral("1ms..5ms"));
+    m_latency->setToolTip(tr("How long a message travels, such as 5ms or 1ms..5ms"));
+    auto* form = m_form = new QFormLayout;
+    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    form->addRow(tr("&Protocol"), m_protocol);
+    form->addRow(tr("Re&gions"), m_regions);
+    form->addRow(tr("Known m&istake"), m_mistake);
+    form->addRow(tr("Traffic"), makeTraffic());
+    m_doings->setProperty("kind", "small");
+    m_doings->setTextFormat(Qt::PlainText);
+    form->addRow(QString(), m_doings);
+    return form;
+}
+
+void NewRunDialog::makeFolded()
+{
+    m_unfold = new QToolButton(this);
+    m_unfold->setObjectName(QStringLiteral("moreSettings"));
+    m_unfold->setProperty("link", true);
+    connect(m_unfold, &QToolButton::clicked, this,
+            [this] { showAllSettings(m_folded->isHidden()); });
+    m_folded = new QWidget(this);
+    m_folded->hide();
+    auto* rows = new QVBoxLayout(m_folded);
+    rows->setContentsMargins(0, 0, 0, 0);
+    auto* form = new QFormLayout;
+    rows->addLayout(form);
+    rows->addWidget(m_settings, 1);
+    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
+    form->addRow(tr("&Seed"), m_seed);
+    form->addRow(tr("&Message delay"), m_latency);
+    m_timeout->setObjectName(QStringLiteral("clientTimeout"));
+    m_timeout->setToolTip(tr("How long a client waits for one node, before it tries the next"));
+    form->addRow(tr("Client &time-out"), m_timeout);
+    m_patience->setObjectName(QStringLiteral("clientPatience"));
+    form->addRow(tr("Clients give &up after"), m_patience);
+    QWidget* previous = m_protocol;
+    for (auto* next :
+         std::initializer_list<QWidget*>{m_regions, m_mistake, m_traffic, m_rate, m_unfold, m_seed,
+                                         m_latency, m_timeout, m_patience, m_settings}) {
+        setTabOrder(std::exchange(previous, next), next);
+    }
+}
+
+void NewRunDialog::makeSettings()
+{
+    m_settings->setColumnCount(3);
+    m_settings->setHorizontalHeaderLabels({tr("Setting"), tr("Value"), tr("Meaning")});
+    m_settings->setAccessibleName(tr("Settings of the protocol"));
+    m_settings->verticalHeader()->hide();
+    m_settings->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_settings->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_settings->horizontalHeader()->setSectionResizeMode(2, QHeaderView::Stretch);
+    m_settings->setEditTriggers(QAbstractItemView::AllEditTriggers);
+    m_settings->setTabKeyNavigation(false);
+    m_settings->horizontalHeader()->setSectionResizeMode(1, QHeaderView::Interactive);
+    m_settings->setColumnWidth(1, 170);
+    m_settings->setItemDelegateForColumn(1, new ChoiceDelegate(this));
+}
+
+QLayout* NewRunDialog::makeTraffic()
+{
+    m_traffic->setToolTip(tr("The run gets as many clients as this rate needs."));
+    m_rate->setObjectName(QStringLiteral("rate"));
+    m_rate->setRange(1, 1000);
+    m_rate->setSuffix(tr(" a second"));
+    m_rate->setAccessibleName(tr("Requests a second"));
+    m_rate->setEnabled(false);
+    connect(m_traffic, &QCheckBox::toggled, m_rate, &QWidget::setEnabled);
+    connect(m_traffic, &QCheckBox::toggled, this, &NewRunDialog::propose);
+    connect(m_rate, &QSpinBox::valueChanged, this, [this] { m_hasOwnRate = true; });
+    auto* row = new QHBoxLayout;
+    row->setSpacing(Space::medium);
+    row->addWidget(m_traffic);
+    row->addWidget(m_rate);
+    row->addStretch(1);
+    return row;
+}
+
+void NewRunDialog::choose(const QString& protocol)
+{
+    m_protocol->setCurrentIndex(std::max(m_protocol->findData(protocol), 0));
+}
+
+void NewRunDialog::showProtocol()
+{
+    const QSignalBlocker quietMistakes(m_mistake);
+    const QSignalBlocker quietSettings(m_settings);
+    const QSignalBlocker quietRegions(m_regions);
+    m_timeout->clear();
+    m_patience->clear();
+    m_hasOwnRate = false;
+    m_typed.clear();
+    m_added.clear();
+    m_needs->hide();
+    m_mistake->clear();
+    m_mistake->addItem(tr("None"), QString());
+    m_settings->setRowCount(0);
+    const auto index = m_protocol->currentIndex();
+    if (index < 0) {
+        return;
+    }
+    const auto& protocol = m_protocols[static_cast<std::size_t>(index)];
+    for (const auto& mistake : protocol.mistakes) {
+        m_mistake->addItem(tr("%1: %2").arg(mistake.name, mistake.meaning), mistake.name);
+        m_mistake->setItemData(m_mistake->count() - 1, plainTip(mistake.meaning), Qt::ToolTipRole);
+    }
+    m_mistake->setEnabled(!protocol.mistakes.empty());
+    m_settings->setRowCount(static_cast<int>(protocol.settings.size()));
+    int row = 0;
+    for (const auto& setting : protocol.settings) {
+        auto* name = new QTableWidgetItem(setting.name);
+        name->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
+        auto* value = new QTableWidgetItem(setting.value);
+        value->setData(Qt::UserRole, setting.choices);
+        value->setToolTip(plainTip(setting.allowed));
+        const auto text = setting.allowed.isEmpty() || !setting.choices.isEmpty()
+            ? setting.meaning
+            : QStringLiteral("%1 (%2)").arg(setting.meaning, setting.allowed);
+        auto* meaning = new QTableWidgetItem(text);
+        meaning->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
+        meaning->setToolTip(plainTip(text));
+        m_settings->setItem(row, 0, name);
+        m_settings->setItem(row, 1, value);
+        m_settings->setItem(row, 2, meaning);
+        ++row;
+    }
+    makeMainFields(protocol);
+
+    for (const auto& line : std::as_const(m_earlier)) {
+        if (protocolOf(line) == protocol.id) {
+            fillIn(line);
+        }
+    }
+    propose();
+}
+
+void NewRunDialog::fillIn(const QString& cluster)
+{
+    const auto parsed = scenario::parseScenario(cluster.toStdString());
+    for (const auto& setting :
+         parsed ? parsed->cluster.settings : std::vector<scenario::Setting>()) {
+        const auto value = q(setting.value);
+        if (setting.key == "seed") {
+            m_seed->setValue(value.toInt());
+        } else if (setting.key == acts::geographySetting) {
+            m_regions->setCurrentIndex(std::max(m_regions->findData(value), 0));
+        } else if (auto* field = findChild<QLineEdit*>(q(setting.key))) {
+            field->setText(value);
+        } else if (setting.key == "mistake") {
+            m_mistake->setCurrentIndex(std::max(m_mistake->findData(value), 0));
+        }
+        for (int row = 0; row < m_settings->rowCount(); ++row) {
+            if (m_settings->item(row, 0)->text() == q(setting.key)) {
+                m_settings->item(row, 1)->setText(value);
+                m_typed.insert(row);
+            }
+        }
+    }
+}
+
+void NewRunDialog::recall(const Remembered& remembered)
+{
+    m_earlier = remembered.clusters;
+    m_traffic->setChecked(remembered.rate > 0 || m_earlier.isEmpty());
+    if (!m_earlier.isEmpty()) {
+        choose(protocolOf(m_earlier.front()));
+    }
+    showProtocol();
+    if (remembered.rate > 0) {
+        m_rate->setValue(remembered.rate);
+    }
+}
+
+Remembered NewRunDialog::remembered() const
+{
+    auto clusters = m_earlier;
+    clusters.removeIf(
+        [this](const QString& line) { return protocolOf(line) == m_protocol->currentData(); });
+    clusters.prepend(written());
+    return {clusters, m_traffic->isChecked() ? m_rate->value() : 0};
+}
+
+/// Shows the settings that the chosen mistake needs, and those that the card proposes. What the
+/// person has typed stays.
+void NewRunDialog::propose()
+{
+    if (m_protocols.empty()) {
+        return;
+    }
+    const auto own = scenario::parseScenario(written().toStdString());
+    const auto added = own ? settingsForMistake(own->cluster, scenario::Needs::Helpful)
+                           : std::vector<scenario::Setting>();
+    m_added = q(toText(added));
+    const auto proposal = proposalOf(written() + u' ' + m_added);
+    const QSignalBlocker quiet(m_settings);
+    const auto& protocol = m_protocols[static_cast<std::size_t>(m_protocol->currentIndex())];
+    for (int row = 0; row < m_settings->rowCount(); ++row) {
+        const auto& setting = protocol.settings[static_cast<std::size_t>(row)];
+        if (!m_typed.contains(row)) {
+            m_settings->item(row, 1)->setText(valueIn(
+                added, setting.name, valueIn(proposal.parameters, setting.name, setting.value)));
+        }
+    }
+    if (const QSignalBlocker quietRate(m_rate); !m_hasOwnRate) {
+        m_rate->setValue(static_cast<int>(proposal.rate));
+    }
+    m_doings->setText(run::Glossary::text(protocol.id.toStdString(), proposal.words));
+    m_doings->setEnabled(m_traffic->isChecked());
+    const auto usual = scenario::Plan().settings;
+    for (const auto& [field, time] :
+         {std::pair(m_timeout, usual.clientTimeout), std::pair(m_patience, usual.clientPatience)}) {
+        const auto text = q(toScenarioText(time));
+        field->setPlaceholderText(
+            m_traffic->isChecked() ? valueIn(proposal.world, field->objectName(), text) : text);
+    }
+    QStringList lines;
+    if (!added.empty()) {
+        lines << tr("For this mistake, the run gets: %1").arg(m_added);
+    }
+    const auto plan = own ? prepare(*own, added) : own.error();
+    if (const auto why = plan ? whyMistakeCannotAct(**plan) : std::nullopt) {
+        lines << run::Wording::said((*plan)->about, *why);
+    }
+    m_needs->setText(lines.join(u'\n'));
+    m_needs->setVisible(!lines.isEmpty());
+    refreshMainFields();
+}
+
+QString NewRunDialog::scenario() const
+{
+    const auto proposal = proposalOf(written() + u' ' + m_added);
+    const auto rate = static_cast<std::uint32_t>(m_rate->value());
+    QStringList words{written(false), q(toText(proposal.parameters)), m_added};
+    QStringList lines;
+    if (m_regions->currentIndex() > 0) {
+        lines << QStringLiteral("regions ") + m_regions->currentData().toString();
+    }
+    if (m_traffic->isChecked()) {
+        words << q(toText(proposal.world))
+              << QStringLiteral("clients=%1").arg(proposal.clientsFor(rate));
+        lines << q(proposal.loadLine(rate));
+    }
+    words.removeAll(QString());
+    lines.prepend(words.join(u' '));
+    return lines.join(u'\n') + u'\n';
+}
+
+bool NewRunDialog::hasTraffic() const
+{
+    return m_traffic->isChecked();
+}
+
+QString NewRunDialog::written(bool withRegions) const
+{
+    const auto index = m_protocol->currentIndex();
+    if (index < 0) {
+        return {};
+    }
+    const auto& protocol = m_protocols[static_cast<std::size_t>(index)];
+    QStringList words{QStringLiteral("cluster"), protocol.id,
+                      QStringLiteral("seed=%1").arg(m_seed->value())};
+    const auto add = [&words](const QString& name, const QString& value) {
+        words << name + QLatin1Char('=') + asWord(value);
+    };
+    for (const auto* field : {m_latency, m_timeout, m_patience}) {
+        if (!field->text().trimmed().isEmpty()) {
+            add(field->objectName(), field->text());
+        }
+    }
+    if (withRegions && m_regions->currentIndex() > 0) {
+        add(q(std::string(acts::geographySetting)), m_regions->currentData().toString());
+    }
+    if (const auto mistake = m_mistake->currentData().toString(); !mistake.isEmpty()) {
+        add(QStringLiteral("mistake"), mistake);
+    }
+    for (int row = 0; row < m_settings->rowCount(); ++row) {
+        const auto& setting = protocol.settings[static_cast<std::size_t>(row)];
+        const auto value = m_settings->item(row, 1)->text();
+        if (m_typed.contains(row) && !value.trimmed().isEmpty()) {
+            add(setting.name, value);
+        }
+    }
+    return words.join(QLatin1Char(' '));
+}
+
+} // namespace lightcone::start

@@ -1,0 +1,97 @@
+#pragma once
+
+#include "views/common/theme/theme.h"
+#include "views/pages/start/path.h"
+#include "views/pages/start/path_card.h"
+#include "views/pages/start/way_button.h"
+
+#include <QAction>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPushButton>
+#include <QStringList>
+#include <QTreeWidget>
+#include <QWidget>
+
+#include <vector>
+
+class QGridLayout;
+class QVBoxLayout;
+
+namespace lightcone::start {
+
+/// What a person sees first: the paths with their lessons, a search, an index of topics, and other
+/// ways to begin.
+class StartPage final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// ways: the commands beside the lessons.
+    StartPage(const theme::Theme& theme, const std::vector<Way>& ways, QWidget* parent = nullptr);
+
+    void setPaths(std::vector<Path> paths);
+    void setRecent(const QStringList& files);
+
+    /// Shows a sentence about the paths that are not there yet; an empty one hides it.
+    void setMissing(const QString& sentence);
+
+    /// Shows the lessons of a path.
+    void choose(int path);
+    [[nodiscard]] int chosen() const { return m_chosen; }
+
+    /// The lesson that the big button opens; nullptr if all are finished.
+    [[nodiscard]] const Lesson* next() const;
+
+    [[nodiscard]] QTreeWidget& lessons() { return *m_lessons; }
+    [[nodiscard]] QLineEdit& search() { return *m_search; }
+    [[nodiscard]] QListWidget& topics() { return *m_topics; }
+
+    /// Ends a search, and puts the focus on the next lesson.
+    void takeFocus();
+
+signals:
+    /// The person wants to open a lesson or a recent file.
+    void fileWanted(const QString& file);
+    /// Just before fileWanted() for a lesson: the path in which it was chosen.
+    void pathFollowed(const QString& id);
+    void leaveWanted();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    QWidget* makeSide(const std::vector<Way>& ways);
+    QWidget* makeCourse();
+    void placeCards();
+    void scrollToLessons();
+    QLayout* makeSearch();
+    void makeTopics();
+    void listTopics();
+    void showLessons();
+    void showPath(const Path& path);
+    void showFound();
+    QTreeWidgetItem* addLesson(const Lesson& lesson, const QString& mark, const QString& aside);
+    [[nodiscard]] const Path* nextPath() const;
+    void openLesson(const QTreeWidgetItem* item);
+
+    const theme::Theme& m_theme;
+    std::vector<Path> m_paths;
+    std::vector<PathCard*> m_cards;
+    int m_chosen = 0;
+    QVBoxLayout* m_recent = nullptr;
+    QGridLayout* m_grid = nullptr;
+    QPushButton* m_continue = nullptr;
+    QLabel* m_missing = nullptr;
+    QLabel* m_heading = nullptr;
+    QLineEdit* m_search = nullptr;
+    QPushButton* m_index = nullptr; ///< checked while the topics are shown
+    QListWidget* m_topics = nullptr;
+    QTreeWidget* m_lessons = nullptr;
+};
+
+} // namespace lightcone::start

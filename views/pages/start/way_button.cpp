@@ -1,0 +1,57 @@
+#include "views/pages/start/way_button.h"
+
+#include <QPainter>
+
+#include <utility>
+
+namespace lightcone::start {
+
+using picture::Ink;
+using picture::Typeface;
+using theme::Space;
+using theme::Type;
+
+WayButton::WayButton(const theme::Theme& theme, Way way, QWidget* parent)
+    : QAbstractButton(parent)
+    , m_theme(theme)
+    , m_way(std::move(way))
+{
+    setFocusPolicy(Qt::StrongFocus);
+    setCursor(Qt::PointingHandCursor);
+    setAttribute(Qt::WA_Hover);
+    setText(m_way.title);
+    setAccessibleDescription(m_way.hint);
+    setToolTip(m_way.action->toolTip());
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    connect(this, &QAbstractButton::clicked, m_way.action, &QAction::trigger);
+    connect(&theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+}
+
+void WayButton::paintEvent(QPaintEvent* /*event*/)
+{
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    if (underMouse() || hasFocus()) {
+        painter.setPen(hasFocus() ? QPen(m_theme.colour(Ink::Calm)) : QPen(Qt::NoPen));
+        painter.setBrush(m_theme.colour(Ink::Raised));
+        painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -1.5), 6, 6);
+    } else {
+        painter.fillRect(QRect(0, height() - 1, width(), 1), m_theme.colour(Ink::Line));
+    }
+    const auto room = rect().adjusted(Space::tight, Space::tight, -Space::tight, -Space::tight);
+    const QRect top(room.left(), room.top(), room.width(), room.height() / 2);
+    const QRect below(room.left(), room.center().y() + 1, room.width(), room.height() / 2);
+    const auto keys = m_way.action->shortcut().toString(QKeySequence::NativeText);
+    painter.setFont(m_theme.font(Typeface::Data, Type::tiny));
+    painter.setPen(m_theme.colour(Ink::Muted));
+    painter.drawText(top, Qt::AlignRight | Qt::AlignVCenter, keys);
+    painter.setFont(m_theme.font(Typeface::UiBold, Type::body));
+    painter.setPen(m_theme.colour(Ink::Text));
+    painter.drawText(top, Qt::AlignLeft | Qt::AlignVCenter, m_way.title);
+    painter.setFont(m_theme.font(Typeface::Ui, Type::small));
+    painter.setPen(m_theme.colour(Ink::Muted));
+    painter.drawText(below, Qt::AlignLeft | Qt::AlignVCenter,
+                     painter.fontMetrics().elidedText(m_way.hint, Qt::ElideRight, below.width()));
+}
+
+} // namespace lightcone::start

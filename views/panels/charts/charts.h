@@ -1,0 +1,110 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+#include "views/common/theme/cursor.h"
+#include "views/common/theme/theme.h"
+#include "views/panels/charts/measurer.h"
+#include "views/panels/charts/panel.h"
+
+#include <QAction>
+#include <QGridLayout>
+#include <QLabel>
+#include <QMenu>
+#include <QScrollArea>
+#include <QStringList>
+#include <QTimer>
+#include <QToolButton>
+#include <QWidget>
+
+#include <optional>
+#include <vector>
+
+namespace lightcone::charts {
+
+/// Charts of a run. They share one time axis, which shows the whole run, the selected range or the
+/// timeline's. They follow a run that continues. Dragging in a chart selects a range.
+class Charts final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    Charts(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+           QWidget* parent = nullptr);
+
+    /// Sets the range that the timeline shows.
+    void setTimeline(Instant first, Instant last);
+
+    /// The keys of the open charts, in order. Empty: the protocol's suggestions.
+    void choose(const QStringList& keys);
+    [[nodiscard]] QStringList chosen() const;
+
+    void setLog(bool log);
+    void followTimeline(bool follow);
+
+    [[nodiscard]] const std::vector<Panel*>& panels() const { return m_panels; }
+
+    /// The newest results; nullptr before the first.
+    [[nodiscard]] const MeasurementsPtr& survey() const { return m_survey; }
+
+    /// Whether the results are up to date. Nothing is measured while the widget is hidden.
+    [[nodiscard]] bool settled() const;
+
+    /// Writes a picture of all charts (png, svg or pdf) or their numbers (csv).
+    Result<void> write(const QString& path);
+
+signals:
+    /// The user has chosen other charts.
+    void chosenChanged();
+    /// The user wants the operations behind this percentile of the latency.
+    void percentileChosen(double percentile);
+    void told(const QString& sentence);
+    /// The user wants to export this chart; nullptr: all of them.
+    void exportWanted(lightcone::charts::Panel* chart);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void makeHead();
+    void foldHead();
+    void restart();
+    void order();
+    void receive(const MeasurementsPtr& survey);
+    void showTopics(const std::vector<Topic>& topics);
+    void toggle(const Topic& topic);
+    void fillMenu();
+    void layPanels();
+    void refreshCursor();
+
+    [[nodiscard]] describe::ShapePtr stateShape() const;
+    [[nodiscard]] std::string protocol() const;
+
+    const theme::Theme& m_theme;
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    Measurer m_surveyor;
+    QTimer m_soon; ///< limits the rate of measure requests
+    QStringList m_wanted; ///< the user's choice; empty: none
+    std::vector<Panel*> m_panels;
+    MeasurementsPtr m_survey;
+    std::optional<measure::Window> m_timeline;
+    std::uint64_t m_version = 1;
+    std::uint64_t m_serial = 0;
+    bool m_log = false;
+    QToolButton* m_choice;
+    QAction* m_window;
+    QAction* m_logScale;
+    QAction* m_save;
+    std::vector<QToolButton*> m_buttons; ///< buttons that may move to the menu
+    QToolButton* m_more; ///< contains the buttons without room
+    QLabel* m_progress;
+    QMenu* m_menu;
+    QScrollArea* m_scroll;
+    QWidget* m_canvas;
+    QGridLayout* m_grid;
+};
+
+} // namespace lightcone::charts

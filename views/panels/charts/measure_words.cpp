@@ -1,0 +1,71 @@
+#include "views/panels/charts/measure_words.h"
+
+#include "views/common/run/glossary.h"
+#include "views/panels/charts/topic.h"
+
+#include <cmath>
+
+namespace lightcone::charts {
+
+using measure::Measure;
+using measure::Unit;
+
+QString MeasureWords::name(const measure::Reading& reading, const std::string& protocol)
+{
+    const auto label = measure::definitionOf(reading.measure).label;
+    const auto of = reading.measure == Measure::MessagesOfKind ? QString::fromStdString(reading.of)
+        : reading.measure == Measure::Failed ? run::Glossary::text(protocol, reading.of)
+                                             : run::Glossary::field(protocol, reading.of);
+    return QString::fromStdString(measure::labelOf(
+        run::Glossary::text(protocol, std::string(label)).toStdString(), of.toStdString()));
+}
+
+QString MeasureWords::value(Unit unit, const std::optional<double>& value)
+{
+    if (!value) {
+        return QStringLiteral("–");
+    }
+    switch (unit) {
+    case Unit::Time:
+        return TopicWords::value(Scale::Time, *value);
+    case Unit::Bytes:
+        return *value < 1e4 ? tr("%1 B").arg(TopicWords::value(Scale::Count, *value))
+            : *value < 1e7  ? tr("%1 kB").arg(TopicWords::value(Scale::Count, *value / 1e3))
+                            : tr("%1 MB").arg(TopicWords::value(Scale::Count, *value / 1e6));
+    case Unit::PerSecond:
+        return TopicWords::value(Scale::PerSecond, *value);
+    case Unit::Share:
+        return QStringLiteral("%1 %").arg(100 * *value, 0, 'f', 1);
+    default:
+        return TopicWords::value(Scale::Count, *value);
+    }
+}
+
+QString MeasureWords::difference(const measure::ComparedRow& row)
+{
+    if (!row.left.value || !row.right) {
+        return {};
+    }
+    const auto a = *row.left.value;
+    const auto b = *row.right;
+    constexpr double much = 2;
+    if (a > 0 && b > 0 && row.left.unit != Unit::Count && (b / a >= much || a / b >= much)) {
+        return b > a ? QStringLiteral("× %1").arg(b / a, 0, 'g', 3)
+                     : QStringLiteral("÷ %1").arg(a / b, 0, 'g', 3);
+    }
+    return a == b ? QStringLiteral("=")
+                  : (b > a ? QStringLiteral("+") : QStringLiteral("−"))
+            + value(row.left.unit, std::abs(b - a));
+}
+
+int MeasureWords::judge(const measure::ComparedRow& row)
+{
+    if (!row.left.value || !row.right || *row.left.value == *row.right
+        || row.left.better == measure::Better::Neither) {
+        return 0;
+    }
+    const bool more = *row.right > *row.left.value;
+    return more == (row.left.better == measure::Better::More) ? 1 : -1;
+}
+
+} // namespace lightcone::charts

@@ -1,0 +1,83 @@
+#pragma once
+
+#include "engine/analysis/metrics/gauges.h"
+#include "engine/analysis/metrics/meter.h"
+#include "views/common/run/worker.h"
+#include "views/panels/charts/topic.h"
+
+#include <QObject>
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace lightcone::charts {
+
+/// What should be measured.
+struct MeasureRequest
+{
+    trace::TracePtr trace{};
+    std::uint64_t version = 0; ///< changes with the trace
+    std::uint64_t events = 0; ///< how many may be read
+    std::shared_ptr<const trace::StateSource> states{}; ///< nullptr: no gauges
+    std::optional<measure::Window> window{}; ///< nothing: the whole run
+    std::size_t buckets = 128; ///< the largest number
+    std::vector<Topic> topics{};
+    std::uint64_t serial = 0;
+};
+
+/// One topic in numbers.
+struct Figure
+{
+    Topic topic{};
+    std::vector<measure::Line> lines{}; ///< one value for each time bucket
+    Histogram latency{}; ///< for Distribution
+    std::vector<measure::Share> shares{}; ///< for Share
+};
+
+/// The numbers of a run or of part of it.
+struct Measurements
+{
+    measure::Window window{};
+    measure::Cut cut{};
+    Instant begin{}; ///< of the run
+    Instant now{}; ///< how far the run has been measured
+    std::uint64_t events = 0;
+    bool complete = false; ///< everything that was requested has been measured
+    std::vector<Figure> figures{};
+    std::vector<measure::Mark> marks{}; ///< within the window
+    std::string protocol{}; ///< whose words name some lines
+    measure::Totals totals{}; ///< of the measured part of the run
+    trace::TracePtr trace{};
+    std::uint64_t version = 0;
+    std::uint64_t serial = 0;
+
+    [[nodiscard]] const Figure* figure(const Topic& topic) const;
+};
+
+using MeasurementsPtr = std::shared_ptr<const Measurements>;
+
+/// Measures on a separate thread and publishes intermediate results. A newer request replaces one
+/// that has not started.
+class Measurer final : public QObject
+{
+    Q_OBJECT
+
+public:
+    explicit Measurer(QObject* parent = nullptr);
+
+    void order(MeasureRequest order) { m_worker.order(std::move(order)); }
+
+    /// Whether no request is waiting or in progress.
+    [[nodiscard]] bool idle() const { return m_worker.idle(); }
+
+signals:
+    void surveyed(const lightcone::charts::MeasurementsPtr& survey);
+
+private:
+    run::Worker<MeasureRequest> m_worker;
+};
+
+} // namespace lightcone::charts

@@ -1,0 +1,53 @@
+#pragma once
+
+#include "views/panels/charts/measurer.h"
+
+#include <QAbstractTableModel>
+#include <QVariant>
+
+#include <vector>
+
+namespace lightcone::charts {
+
+/// A chart's numbers as a table: one row per instant, one column per line. For two runs, the right
+/// run's columns follow the left run's.
+class PlotModel final : public QAbstractTableModel
+{
+    Q_OBJECT
+
+public:
+    using QAbstractTableModel::QAbstractTableModel;
+
+    /// `right` may be nullptr.
+    void show(const Topic& topic, const MeasurementsPtr& left, const MeasurementsPtr& right);
+
+    [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
+
+    /// Formatted text for Qt::DisplayRole, the number for Qt::EditRole.
+    [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation,
+                                      int role) const override;
+
+    /// CSV according to RFC 4180, with units in the header.
+    [[nodiscard]] QString csv() const;
+
+private:
+    enum class Look : std::uint8_t { Time, Value, Latency, Percent, Word };
+    struct Column
+    {
+        QString title;
+        Look look = Look::Value;
+        std::vector<QVariant> cells{};
+    };
+
+    [[nodiscard]] QString unitOf(int column) const;
+    void addLines(const Figure& figure, const Measurements& survey, const QString& side);
+    void addDistribution(const Figure& figure, const QString& side);
+    void addShares(const Figure& figure, const trace::About& about, const QString& side);
+
+    Scale m_scale = Scale::Count;
+    std::vector<Column> m_columns;
+};
+
+} // namespace lightcone::charts

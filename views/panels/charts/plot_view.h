@@ -1,0 +1,142 @@
+#pragma once
+
+#include "views/common/theme/theme.h"
+#include "views/panels/charts/measurer.h"
+
+#include <QChartView>
+#include <QLineSeries>
+#include <QLogValueAxis>
+#include <QValueAxis>
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lightcone::episodes {
+struct RequestPick;
+}
+
+namespace lightcone::charts {
+
+/// The percentile axis ends at 99.999 %, five nines.
+constexpr double percentileNines = 5;
+
+/// The height above a plot for the names of faults, in pixels.
+constexpr int marksRoom = 14;
+
+/// Lines over time, or latencies by percentile. The left run's lines are solid, the right one's
+/// dashed. Dragging selects a range, clicking selects a moment, and hovering shows values.
+class PlotView final : public QChartView
+{
+    Q_OBJECT
+
+public:
+    PlotView(const theme::Theme& theme, Topic topic, QWidget* parent = nullptr);
+
+    /// `right` may be nullptr.
+    void show(const MeasurementsPtr& left, const MeasurementsPtr& right);
+
+    void setLog(bool log);
+    [[nodiscard]] bool isLog() const { return m_log; }
+
+    /// Marks the cursor's moment.
+    void setMoment(Instant moment);
+
+    /// Marks the range that the timeline shows; nothing: no mark.
+    void setBand(std::optional<measure::Window> band);
+
+    /// The unit of the vertical axis: "ms".
+    [[nodiscard]] QString unit() const { return m_unit.name; }
+
+    /// The lines' names in their colours, as rich text.
+    [[nodiscard]] QString legend() const;
+
+    /// Why the chart is empty, in one sentence; empty if it is not.
+    [[nodiscard]] QString whyNothing() const;
+
+    /// The values at x, one per line; empty outside the plot.
+    [[nodiscard]] QStringList readout(double x) const;
+
+    [[nodiscard]] double xOf(Instant instant) const;
+    [[nodiscard]] Instant instantAt(double x) const;
+
+    /// The request that a click at that moment means; nothing if the chart is not about requests.
+    [[nodiscard]] std::optional<episodes::RequestPick> requestAt(Instant moment) const;
+
+    [[nodiscard]] QSize sizeHint() const override { return {360, 170}; }
+    [[nodiscard]] QSize minimumSizeHint() const override { return {180, 120}; }
+
+signals:
+    void brushed(Instant first, Instant last);
+    void picked(Instant moment);
+
+protected:
+    void drawForeground(QPainter* painter, const QRectF& rect) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
+    void leaveEvent(QEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    /// A line in the axes' units.
+    struct Stroke
+    {
+        QString name;
+        picture::Ink ink = picture::Ink::Calm;
+        bool dashed = false;
+        std::vector<QList<QPointF>> parts{};
+    };
+
+    /// A fault or act and its position.
+    struct ShownMark
+    {
+        double x = 0;
+        QString text;
+        bool left = true; ///< belongs to the left run
+        int weight = 0;
+    };
+
+    void dress();
+    void rebuild();
+    /// whole: allow only whole numbers as labels.
+    void layAxes(double most, double least, bool whole);
+    void layPercentiles();
+    void collect(const Measurements& survey, const Figure& figure, bool dashed);
+    void collectDistribution(const Figure& figure, bool dashed);
+    void drawStrokes();
+    [[nodiscard]] std::vector<ShownMark> marksIn(const QRectF& area) const;
+    void paintNothing(QPainter& painter, const QRectF& area) const;
+    void paintStretches(QPainter& painter, const QRectF& area) const;
+    void paintMarks(QPainter& painter, const QRectF& area) const;
+    void paintTimes(QPainter& painter, const QRectF& area) const;
+    void paintPercents(QPainter& painter, const QRectF& area) const;
+    void paintReadout(QPainter& painter, const QRectF& area) const;
+    [[nodiscard]] picture::Ink inkOf(const std::string& line);
+    [[nodiscard]] bool overTime() const { return m_topic.kind != Topic::Kind::Distribution; }
+    [[nodiscard]] QStringList valuesAt(const Measurements& survey, std::size_t bucket,
+                                       const QString& side) const;
+
+    const theme::Theme& m_theme;
+    Topic m_topic;
+    MeasurementsPtr m_left;
+    MeasurementsPtr m_right;
+    bool m_log = false;
+    TopicWords::Unit m_unit;
+    Duration m_timeStep{1}; ///< the distance between two time labels
+    std::optional<Instant> m_moment;
+    std::optional<measure::Window> m_band;
+    QValueAxis* m_x;
+    QValueAxis* m_y;
+    QLogValueAxis* m_logY;
+    std::vector<QLineSeries*> m_series;
+    std::vector<Stroke> m_strokes;
+    bool m_drawn = false; ///< whether any line has a point
+    std::map<std::string, std::size_t> m_places{}; ///< each line's index in the colours
+    std::optional<double> m_hover;
+    std::optional<double> m_pressed;
+};
+
+} // namespace lightcone::charts

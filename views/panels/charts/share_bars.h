@@ -1,0 +1,45 @@
+#pragma once
+
+#include "views/common/theme/theme.h"
+#include "views/panels/charts/measurer.h"
+
+#include <QWidget>
+
+namespace lightcone::charts {
+
+/// Each node's share of messages and requests, as one bar per run.
+class ShareBars final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit ShareBars(const theme::Theme& theme, QWidget* parent = nullptr);
+
+    /// `right` may be nullptr.
+    void show(const MeasurementsPtr& left, const MeasurementsPtr& right);
+
+    /// The texts beside the bars: "n1  20 % → 24 %".
+    [[nodiscard]] QStringList texts() const;
+
+    [[nodiscard]] QSize sizeHint() const override;
+    [[nodiscard]] QSize minimumSizeHint() const override { return {180, 60}; }
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    struct Row
+    {
+        QString name;
+        std::optional<double> left; ///< from 0 to 1
+        std::optional<double> right;
+    };
+    void take(const MeasurementsPtr& survey, std::optional<double> Row::*side);
+    [[nodiscard]] QString textOf(const Row& row) const;
+
+    const theme::Theme& m_theme;
+    std::vector<Row> m_rows;
+    bool m_two = false;
+};
+
+} // namespace lightcone::charts

@@ -1,0 +1,73 @@
+#pragma once
+
+#include "engine/analysis/metrics/comparison.h"
+#include "engine/analysis/metrics/gauges.h"
+#include "engine/analysis/metrics/plot.h"
+
+#include <QCoreApplication>
+#include <QMetaType>
+#include <QString>
+
+#include <string>
+#include <vector>
+
+namespace lightcone::charts {
+
+/// The subject of a panel: one of the engine's charts, the latency distribution, the nodes' shares,
+/// or a number in the nodes' states.
+struct Topic
+{
+    // With an underlying type here, lupdate 6.8 misses the classes that follow.
+    enum class Kind { Plot, Distribution, Share, Gauge };
+    Kind kind = Kind::Plot;
+    measure::Chart chart = measure::Chart::Latency; ///< for Plot
+    measure::Gauge gauge{}; ///< for Gauge
+    QString field{}; ///< for Gauge: its path in the window's language
+
+    /// The key in the settings: "latency", "gauge/commitIndex/lag".
+    [[nodiscard]] QString key() const;
+    friend bool operator==(const Topic&, const Topic&) = default;
+};
+
+/// The unit of a topic's values; Part is a share from 0 to 1.
+enum class Scale : std::uint8_t { Time, PerSecond, BytesPerSecond, Count, Part };
+
+/// Texts for topics and their values.
+class TopicWords
+{
+    Q_DECLARE_TR_FUNCTIONS(lightcone::charts::TopicWords)
+
+public:
+    static QString title(const Topic& topic);
+
+    /// One sentence for a tooltip.
+    static QString hint(const Topic& topic);
+
+    /// The name of a line: translated if it is the engine's, unchanged if it is a protocol's.
+    static QString line(const Topic& topic, const std::string& name,
+                        const std::string& protocol = {});
+
+    static Scale scale(const Topic& topic);
+
+    /// Three significant digits: "12.3 ms", "811 /s".
+    static QString value(Scale scale, double value);
+
+    /// The unit of an axis and its size in base units: {"ms", 1e6}.
+    struct Unit
+    {
+        QString name;
+        double size = 1;
+    };
+    static Unit unit(Scale scale, double most);
+};
+
+/// All topics for a protocol with that state.
+std::vector<Topic> topicsOf(const describe::ShapePtr& state, const std::string& protocol = {});
+
+/// The default charts: operations, messages, and the protocol's gauges.
+std::vector<Topic> usualTopics(const describe::ShapePtr& state, const std::string& protocol = {});
+
+/// The same for a run that has only polled states: epochs, how far members lag, and levels.
+std::vector<Topic> polledTopics(const describe::ShapePtr& state, const std::string& protocol);
+
+} // namespace lightcone::charts

@@ -1,0 +1,222 @@
+#include "views/panels/editor/scenario_edit.h"
+
+#include "engine/scenario/parser/reading/typing.h"
+#include "views/common/theme/text.h"
+
+#include <QAbstractItemView>
+#include <QKeyEvent>
+#include <QPainter>
+#include <QSyntaxHighlighter>
+#include <QTextBlock>
+
+namespace lightcone::editor {
+
+using picture::Ink;
+
+namespace {
+
+class ScenarioHighlighter final : public QSyntaxHighlighter
+{
+public:
+    ScenarioHighlighter(const theme::Theme& theme, QTextDocument* document)
+        : QSyntaxHighlighter(document)
+        , m_theme(theme)
+    {
+        connect(&theme, &theme::Theme::changed, this, &QSyntaxHighlighter::rehighlight);
+    }
+
+protected:
+    void highlightBlock(const QString& text) override
+    {
+        // By Token::Kind.
+        constexpr std::array inks{Ink::Text, Ink::Strong, Ink::Bad,
+                                  Ink::Calm, Ink::Good,   Ink::Muted};
+        const auto line = text.toLatin1().toStdString(); // one byte for each of Qt's positions
+        bool inText = previousBlockState() == 1;
+        for (const auto& token : scenario::tokensOf(line, inText)) {
+            setFormat(static_cast<int>(token.text.data() - line.data()),
+                      static_cast<int>(token.text.size()),
+                      m_theme.colour(inks.at(static_cast<std::size_t>(token.kind))));
+        }
+        setCurrentBlockState(inText ? 1 : 0);
+    }
+
+private:
+    const theme::Theme& m_theme;
+};
+
+} // namespace
+
+ScenarioEdit::ScenarioEdit(const theme::Theme& theme, const run::RunView& run, QWidget* parent)
+    : QPlainTextEdit(parent)
+    , m_theme(theme)
+    , m_run(run)
+    , m_numbers(new QWidget(this))
+    , m_words(new QStringListModel(this))
+    , m_completer(new QCompleter(m_words, this))
+{
+    setFont(theme.font(picture::Typeface::Data, theme::Type::body));
+    setStyleSheet(
+        QStringLiteral("QPlainTextEdit { background: transparent; border: 0; padding: 0 }"));
+    setTabChangesFocus(true);
+    new ScenarioHighlighter(theme, document());
+    m_numbers->installEventFilter(this);
+    m_completer->setWidget(this);
+    m_completer->popup()->installEventFilter(this);
+    connect(m_completer, qOverload<const QString&>(&QCompleter::activated), this,
+            &ScenarioEdit::insertCompletion);
+    connect(this, &QPlainTextEdit::blockCountChanged, this, &ScenarioEdit::placeNumbers);
+    connect(this, &QPlainTextEdit::updateRequest, m_numbers, qOverload<>(&QWidget::update));
+}
+
+QTextCursor ScenarioEdit::cursorAt(std::size_t line, std::size_t column) const
+{
+    const auto block =
+        document()->findBlockByNumber(std::clamp(static_cast<int>(line), 1, blockCount()) - 1);
+    QTextCursor cursor(block);
+    cursor.setPosition(block.position() + std::clamp(static_cast<int>(column), 1, block.length())
+                       - 1);
+    return cursor;
+}
+
+void ScenarioEdit::mark(std::vector<Error> errors, int tinted)
+{
+    m_errors = std::move(errors);
+    QList<QTextEdit::ExtraSelection> marks;
+    const auto tint = [&](std::size_t line, Ink ink) {
+        QTextEdit::ExtraSelection row{cursorAt(line, 1), {}};
+        row.format.setBackground(m_theme.colour(ink, 0.14));
+        row.format.setProperty(QTextFormat::FullWidthSelection, true);
+        marks << row;
+    };
+    if (tinted > 0) {
+        tint(static_cast<std::size_t>(tinted), Ink::Busy);
+    }
+    for (const auto& error : m_errors) {
+        if (error.line != 0) {
+            tint(error.line, Ink::Bad);
+            QTextEdit::ExtraSelection word{cursorAt(error.line, error.column), {}};
+            word.cursor.movePosition(QTextCursor::EndOfWord, QTextCursor::KeepAnchor);
+            word.format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
+            word.format.setUnderlineColor(m_theme.colour(Ink::Bad));
+            marks << word;
+        }
+    }
+    setExtraSelections(marks);
+    m_numbers->update();
+}
+
+void ScenarioEdit::resizeEvent(QResizeEvent* event)
+{
+    QPlainTextEdit::resizeEvent(event);
+    placeNumbers();
+    if (event->size().height() < event->oldSize().height()) {
+        ensureCursorVisible(); // the list of errors has opened
+    }
+}
+
+void ScenarioEdit::placeNumbers()
+{
+    const int room = fontMetrics().horizontalAdvance(QString::number(std::max(blockCount(), 10)))
+        + theme::Space::small;
+    setViewportMargins(room, 0, 0, 0);
+    m_numbers->setGeometry(contentsRect().left(), contentsRect().top(), room,
+                           contentsRect().height());
+}
+
+void ScenarioEdit::paintNumbers()
+{
+    QPainter painter(m_numbers);
+    painter.setFont(font());
+    for (auto block = firstVisibleBlock(); block.isValid(); block = block.next()) {
+        const auto top = blockBoundingGeometry(block).translated(contentOffset()).top();
+        if (top > height()) {
+            break;
+        }
+        const auto number = static_cast<std::size_t>(block.blockNumber()) + 1;
+        const bool isWrong = std::ranges::count(m_errors, number, &Error::line) > 0;
+        painter.setPen(m_theme.colour(isWrong ? Ink::Bad : Ink::Muted));
+        painter.drawText(
+            QRectF(0, top, m_numbers->width() - theme::Space::tight, fontMetrics().height()),
+            Qt::AlignRight, QString::number(number));
+    }
+}
+
+/// Without typing to take back, Undo and Redo are those of the session.
+bool ScenarioEdit::event(QEvent* event)
+{
+    if (event->type() == QEvent::ShortcutOverride) {
+        const auto* key = static_cast<QKeyEvent*>(event);
+        if ((key->matches(QKeySequence::Undo) && !document()->isUndoAvailable())
+            || (key->matches(QKeySequence::Redo) && !document()->isRedoAvailable())) {
+            return false;
+        }
+    }
+    return QPlainTextEdit::event(event);
+}
+
+/// Tab takes a word. Enter takes only a chosen one; otherwise it ends the line.
+bool ScenarioEdit::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Paint && watched == m_numbers) {
+        paintNumbers();
+        return true;
+    }
+    if (event->type() == QEvent::KeyPress && watched == m_completer->popup()) {
+        auto* press = static_cast<QKeyEvent*>(event);
+        const auto key = press->key();
+        const auto chosen = m_completer->popup()->currentIndex();
+        if (key == Qt::Key_Tab || key == Qt::Key_Return || key == Qt::Key_Enter) {
+            m_completer->popup()->hide();
+            if (chosen.isValid() || key == Qt::Key_Tab) {
+                insertCompletion(chosen.isValid() ? chosen.data().toString()
+                                                  : m_completer->currentCompletion());
+            } else {
+                QPlainTextEdit::keyPressEvent(press);
+            }
+            return true;
+        }
+    }
+    return QPlainTextEdit::eventFilter(watched, event);
+}
+
+void ScenarioEdit::keyPressEvent(QKeyEvent* event)
+{
+    const bool isAsked = event->key() == Qt::Key_Space && event->modifiers() == Qt::ControlModifier;
+    if (!isAsked) {
+        QPlainTextEdit::keyPressEvent(event);
+    }
+    if (!isReadOnly() && m_run.trace()
+        && (isAsked || (!event->text().isEmpty() && event->text().front().isPrint()))) {
+        complete(isAsked);
+    } else {
+        m_completer->popup()->hide();
+    }
+}
+
+void ScenarioEdit::complete(bool isAsked)
+{
+    const auto before = toPlainText().left(textCursor().position()).toStdString();
+    const auto found = scenario::completionsAfter(before, m_run.trace()->about());
+    QStringList words;
+    std::ranges::transform(found.words, std::back_inserter(words), q);
+    if (words.isEmpty()
+        || (!isAsked && (found.prefix.empty() || words.contains(q(found.prefix))))) {
+        m_completer->popup()->hide();
+        return;
+    }
+    m_words->setStringList(words);
+    m_completer->setCompletionPrefix(q(found.prefix));
+    m_completer->popup()->setStyleSheet(QStringLiteral("QListView { border: 1px solid %1 }")
+                                            .arg(m_theme.colour(Ink::Faint).name()));
+    auto box = cursorRect().translated(viewport()->pos());
+    box.setWidth(m_completer->popup()->sizeHintForColumn(0) + 2 * theme::Space::section);
+    m_completer->complete(box);
+}
+
+void ScenarioEdit::insertCompletion(const QString& word)
+{
+    insertPlainText(word.mid(m_completer->completionPrefix().size()));
+}
+
+} // namespace lightcone::editor

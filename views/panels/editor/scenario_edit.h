@@ -1,0 +1,44 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+#include "views/common/theme/theme.h"
+
+#include <QCompleter>
+#include <QPlainTextEdit>
+#include <QStringListModel>
+
+namespace lightcone::editor {
+
+/// A text field for the scenario language, with line numbers, colours and completion.
+class ScenarioEdit final : public QPlainTextEdit
+{
+public:
+    ScenarioEdit(const theme::Theme&, const run::RunView&, QWidget* parent);
+
+    /// Marks the lines with errors, and tints one more line unless that is 0.
+    void mark(std::vector<Error> errors, int tinted);
+
+    /// At a line and a column, both from 1.
+    [[nodiscard]] QTextCursor cursorAt(std::size_t line, std::size_t column) const;
+
+protected:
+    bool event(QEvent*) override;
+    bool eventFilter(QObject* watched, QEvent*) override;
+    void keyPressEvent(QKeyEvent*) override;
+    void resizeEvent(QResizeEvent*) override;
+
+private:
+    void placeNumbers();
+    void paintNumbers();
+    void complete(bool isAsked);
+    void insertCompletion(const QString& word);
+
+    const theme::Theme& m_theme;
+    const run::RunView& m_run;
+    QWidget* m_numbers;
+    QStringListModel* m_words;
+    QCompleter* m_completer;
+    std::vector<Error> m_errors;
+};
+
+} // namespace lightcone::editor

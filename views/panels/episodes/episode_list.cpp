@@ -1,0 +1,478 @@
+#include "views/panels/episodes/episode_list.h"
+
+#include "engine/explain/episodes/focus.h"
+#include "engine/trace/capabilities.h"
+#include "views/common/run/local_time.h"
+#include "views/common/run/selection.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/painter.h"
+#include "views/common/theme/text.h"
+#include "views/panels/episodes/cost_worker.h"
+#include "views/panels/episodes/episode_row.h"
+
+#include <QKeyEvent>
+#include <QLabel>
+#include <QPainter>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QStyle>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace lightcone::episodes {
+
+using theme::Space;
+
+namespace {
+
+/// A live run has the time of day, which people can look up in their own logs.
+QString timeOfRow(const trace::Trace& trace, Instant at)
+{
+    const auto local = run::localTime(trace, at);
+    return local.isEmpty() ? q(instantText(at, trace.about())) : local.section(u'.', 0, 0);
+}
+
+/// None for an episode whose events are gone.
+EventId identityOf(const incidents::Outline::Entry& entry)
+{
+    const auto* episode = std::get_if<Episode>(&entry);
+    return episode == nullptr ? std::get<incidents::Incident>(entry).event
+        : episode->dropped    ? EventId{}
+                              : episode->event;
+}
+
+void presentEntry(EpisodeRow& row, const incidents::Outline::Entry& entry,
+                  const trace::Trace& trace, const picture::Words& words)
+{
+    if (const auto* episode = std::get_if<Episode>(&entry)) {
+        auto [title, lines, tone] = wordingOf(*episode, trace.about(), words);
+        return row.present({std::move(title), tone, std::move(lines)},
+                           timeOfRow(trace, episode->from));
+    }
+    const auto& incident = std::get<incidents::Incident>(entry);
+    auto text = incidents::textOf(incident, trace.about(), words);
+    for (std::size_t i = 0; i < text.lines.size(); ++i) {
+        auto& time = text.lines[i].time;
+        time = time.empty() ? time : timeOfRow(trace, incident.lines[i].at).toStdString();
+    }
+    row.present(text, timeOfRow(trace, incident.begins));
+}
+
+} // namespace
+
+EpisodeList::EpisodeList(const theme::Theme& theme, run::RunView& run,
+                         std::function<bool(EventId)> canUndo, QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+    , m_run(run)
+    , m_canUndo(std::move(canUndo))
+    , m_costs(std::make_unique<CostWorker>())
+    , m_scroll(new QScrollArea(this))
+    , m_list(new QVBoxLayout)
+    , m_empty(new QLabel(this))
+    , m_when(new QLabel(this))
+    , m_present(new QLabel(this))
+    , m_checks(new QToolButton(this))
+{
+    setFocusPolicy(Qt::StrongFocus);
+    setAccessibleName(tr("What happened"));
+    auto* page = new QWidget;
+    page->setLayout(m_list);
+    m_list->setContentsMargins(Space::small, Space::tight, Space::small, 0);
+    m_list->setSpacing(2);
+    m_empty->setProperty("kind", "muted");
+    m_empty->setWordWrap(true);
+    m_empty->setContentsMargins(Space::small, Space::small, Space::small, 0);
+    m_list->addWidget(m_empty);
+    m_list->addStretch(1);
+    m_scroll->setWidget(page);
+    m_scroll->setWidgetResizable(true);
+    m_scroll->setFocusPolicy(Qt::NoFocus);
+    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_scroll, 1);
+    makePresent(*column);
+
+    auto* bar = m_scroll->verticalScrollBar();
+    connect(bar, &QScrollBar::valueChanged, this,
+            [this](int value) { m_followsEnd = value >= endOfScroll(); });
+    connect(bar, &QScrollBar::rangeChanged, this, [this, bar] {
+        // The rows get their places only after the range has changed.
+        QTimer::singleShot(0, this, [this, bar, follows = m_followsEnd] {
+            if (follows) {
+                bar->setValue(std::max(bar->value(), endOfScroll()));
+                m_followsEnd = true;
+            }
+        });
+    });
+    m_rest.setSingleShot(true);
+    m_rest.setInterval(200);
+    connect(&m_rest, &QTimer::timeout, this, [this] {
+        if (m_stale) {
+            invalidate();
+        }
+    });
+    connect(&run, &run::RunView::storyChanged, this, &EpisodeList::invalidate);
+    connect(&run, &run::RunView::selectionChanged, this, [this] {
+        markCurrent();
+        invalidate();
+    });
+    connect(&run, &run::RunView::changed, this, &EpisodeList::invalidate);
+    connect(&run, &run::RunView::opened, this, [this] {
+        m_followsEnd = true;
+        refresh();
+    });
+    connect(&run.cursor(), &theme::Cursor::changed, this, &EpisodeList::invalidate);
+    refresh();
+}
+
+EpisodeList::~EpisodeList() = default;
+
+/// A last row that is taller than the list keeps its headline in sight.
+int EpisodeList::endOfScroll() const
+{
+    const auto end = m_scroll->verticalScrollBar()->maximum();
+    return m_rows.empty() ? end : std::min(end, m_rows.back()->y());
+}
+
+void EpisodeList::makePresent(QVBoxLayout& column)
+{
+    m_when->setProperty("kind", "section");
+    m_present->setProperty("kind", "present");
+    m_present->setTextFormat(Qt::PlainText);
+    m_present->setWordWrap(true);
+    m_present->setMinimumWidth(1);
+    m_checks->setProperty("link", true);
+    m_checks->setProperty("flush", true);
+    m_checks->setFocusPolicy(Qt::TabFocus);
+    m_checks->setCursor(Qt::PointingHandCursor);
+    m_checks->hide();
+    connect(m_checks, &QToolButton::clicked, this, &EpisodeList::checksWanted);
+    auto* block = new QVBoxLayout;
+    block->setContentsMargins(Space::wide, Space::tight, Space::wide, 0);
+    block->setSpacing(2);
+    block->addWidget(m_when);
+    block->addWidget(m_present);
+    block->addWidget(m_checks, 0, Qt::AlignLeft);
+    column.addLayout(block);
+}
+
+void EpisodeList::showChecks(int held, int broken, int suspect)
+{
+    m_checks->setText(broken > 0        ? tr("✕ Broken checks: %1").arg(broken)
+                          : suspect > 0 ? tr("Suspect checks: %1").arg(suspect)
+                          : held == 1   ? tr("✓ 1 check holds")
+                          : held > 0    ? tr("✓ %1 checks hold").arg(held)
+                                        : tr("No check was judged"));
+    const auto verdict = QString::fromLatin1(broken > 0                     ? "bad"
+                                                 : held > 0 && suspect == 0 ? "good"
+                                                                            : "none");
+    if (m_checks->property("verdict") != verdict) {
+        m_checks->setProperty("verdict", verdict);
+        style()->unpolish(m_checks);
+        style()->polish(m_checks);
+    }
+}
+
+QString EpisodeList::present() const
+{
+    return m_present->text().replace(QChar(QChar::Nbsp), QChar(u' '));
+}
+
+void EpisodeList::invalidate()
+{
+    m_stale = true;
+    // A live run often gets a new trace. Its rows stay until that is being told.
+    const bool waits = m_run.showsRealNodes() && !m_run.story() && !m_rows.empty();
+    if (!m_rest.isActive() && isVisible() && !waits) {
+        refresh();
+        m_rest.start();
+    }
+}
+
+void EpisodeList::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    theme::paintFocusFrame(painter, *this, m_theme);
+}
+
+void EpisodeList::showEvent(QShowEvent*)
+{
+    refresh();
+}
+
+void EpisodeList::addRow()
+{
+    const auto place = m_rows.size();
+    auto* row = m_rows.emplace_back(new EpisodeRow(m_theme, m_scroll->widget()));
+    m_list->insertWidget(static_cast<int>(place), row);
+    // A new widget would get the focus last in the whole window.
+    QWidget* before = this;
+    for (auto* link : row->findChildren<QWidget*>()) {
+        link->setFocusPolicy(Qt::TabFocus);
+        setTabOrder(std::exchange(before, link), link);
+    }
+    for (auto* label : row->findChildren<QLabel*>()) {
+        label->setFocusPolicy(Qt::NoFocus); // it gets the focus only in the current row
+    }
+    connect(row, &EpisodeRow::chosen, this, [this, place] { choose(place); });
+    connect(row, &EpisodeRow::messagesWanted, this, [this, place] {
+        if (const auto* episode = episodeOf(place)) {
+            goTo(place, *episode, focusOf(*episode, *m_run.trace()).event);
+        }
+    });
+    connect(row, &EpisodeRow::lineChosen, this,
+            [this, place](std::size_t line) { chooseLine(place, line); });
+    connect(row, &EpisodeRow::requestWanted, this, [this, place] {
+        const auto* incident = incidentOf(place);
+        const auto* episode = episodeOf(place);
+        if (incident != nullptr && incident->typical) {
+            const auto request = incident->typical->request.begin;
+            selectRow(place);
+            m_run.selection().pick({request});
+        } else if (const auto pick = episode != nullptr ? pickOf(*episode, m_run.trace()->about())
+                                                        : std::nullopt) {
+            m_run.selection().pick(*pick);
+        }
+    });
+    connect(row, &EpisodeRow::copyWanted, this, [this, place] {
+        incidentOf(place) != nullptr ? selectRow(place) : choose(place);
+        emit copyWanted();
+    });
+    connect(row, &EpisodeRow::whatIfWanted, this, [this, place] {
+        if (const auto act = undoableActOf(place)) {
+            emit whatIfWanted(act);
+        }
+    });
+    connect(row, &EpisodeRow::remediesWanted, this, [this, place] {
+        if (const auto* incident = incidentOf(place);
+            incident != nullptr && m_run.snapshot().branch().trace == m_run.trace()) {
+            emit remediesWanted(*incident);
+        }
+    });
+    connect(row, &EpisodeRow::rerunWanted, this, [this, place](EventId act) {
+        if (incidentOf(place) != nullptr && m_canUndo(act)) {
+            emit whatIfWanted(act);
+        }
+    });
+}
+
+const incidents::Incident* EpisodeList::incidentOf(std::size_t row) const
+{
+    const auto& all = m_shown->entries;
+    return row < all.size() ? std::get_if<incidents::Incident>(&all[row]) : nullptr;
+}
+
+/// Of an incident, the first one that it tells.
+const Episode* EpisodeList::episodeOf(std::size_t row) const
+{
+    const auto& all = m_shown->entries;
+    if (const auto* incident = incidentOf(row)) {
+        return incident->episodes.empty() ? nullptr
+                                          : &m_shown->story->episodes[incident->episodes.front()];
+    }
+    return row < all.size() ? &std::get<Episode>(all[row]) : nullptr;
+}
+
+/// Of several faults, each has its link in the table.
+EventId EpisodeList::undoableActOf(std::size_t row) const
+{
+    const auto* incident = incidentOf(row);
+    const auto* episode = incident == nullptr ? episodeOf(row)
+        : incident->suspects.size() == 1 ? &incident->lines[incident->suspects.front().line].episode
+                                         : nullptr;
+    const bool isFault = episode != nullptr && episode->kind == Kind::Fault && episode->count == 1;
+    return isFault && episode->act && m_canUndo(episode->act) ? episode->act : EventId{};
+}
+
+/// Of the current incident, or else of the newest one. An open one is measured only while the run
+/// stands still, because its figures would always be out of date.
+void EpisodeList::showTable(const picture::Words& words)
+{
+    auto row = currentRow();
+    for (auto i = m_rows.size(); i > 0 && incidentOf(row) == nullptr; --i) {
+        row = i - 1;
+    }
+    const auto* incident = incidentOf(row);
+    const auto& snapshot = m_run.snapshot();
+    const bool isMeasured = incident != nullptr && hasTable(*incident) && isVisible()
+        && !snapshot.question && snapshot.branch().trace == m_run.trace()
+        && (!incident->open
+            || (!snapshot.running && m_shown->story->last.value == snapshot.branch().events));
+    m_costs->ask(isMeasured ? snapshot.branch() : session::Branch{},
+                 isMeasured ? incident : nullptr);
+    if (isMeasured && !m_costs->idle()) {
+        m_stale = true;
+        m_rest.start();
+    }
+    for (std::size_t i = 0; i < m_rows.size(); ++i) {
+        m_rows[i]->offerRemedies(i == row && incident != nullptr && incident->isSimulated
+                                 && !snapshot.question);
+        m_rows[i]->presentTable(isMeasured && i == row ? std::optional(incidents::textOf(
+                                    *incident, m_costs->table(), m_run.trace()->about(), words))
+                                                       : std::nullopt);
+    }
+}
+
+void EpisodeList::refresh()
+{
+    m_stale = false;
+    const auto& trace = m_run.trace();
+    const auto story = m_shown->story = m_run.story();
+    picture::Words words;
+    run::Wording::translate(words, trace ? trace->about().card.id : std::string());
+    const auto before =
+        std::exchange(m_shown->entries,
+                      story ? m_run.outline()->entries : std::vector<incidents::Outline::Entry>());
+    const auto& all = m_shown->entries;
+    while (m_rows.size() > all.size()) {
+        m_rows.back()->hide();
+        m_list->removeWidget(m_rows.back());
+        m_rows.back()->deleteLater(); // its own click may have led here
+        m_rows.pop_back();
+    }
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (i == m_rows.size()) {
+            addRow();
+        }
+        if (i >= before.size() || before[i] != all[i]) {
+            presentEntry(*m_rows[i], all[i], *trace, words);
+        }
+    }
+    showTable(words);
+    m_empty->setText(!trace                    ? tr("Start a new run, or drop a file here.")
+                         : m_run.events() == 0 ? tr("Nothing has happened yet.")
+                         : story               ? tr("Nothing but routine.")
+                                               : tr("Reading the run…"));
+    m_empty->setVisible(all.empty());
+    markCurrent();
+    showPresent(story.get(), words);
+}
+
+void EpisodeList::showPresent(const Story* story, const picture::Words& words)
+{
+    QStringList sentences;
+    // The present could reveal the answer to an open question.
+    if (story != nullptr && story->last && !m_run.snapshot().question) {
+        for (const auto& sentence : presentOf(*story, m_run.trace()->about(), words)) {
+            sentences << q(sentence);
+        }
+    }
+    const bool isNow = m_run.can().grow
+        && (m_run.cursor().followsEnd() || m_run.cursor().event().value == m_run.events());
+    m_when->setText(isNow ? tr("NOW") : tr("AT THE END"));
+    m_present->setText(withWholeDurations(sentences.join(u' ')));
+    m_when->setVisible(!sentences.isEmpty());
+    m_present->setVisible(!sentences.isEmpty());
+    // Checks say nothing of health, so none is green below an alarm.
+    const bool hasAlarm = story != nullptr
+        && std::ranges::count(story->present.symptoms, trace::Symptom::Level::Alarm,
+                              &trace::Symptom::level)
+            > 0;
+    m_checks->setVisible(m_run.events() > 0
+                         && !(hasAlarm && m_checks->property("verdict").toString() == u"good"));
+}
+
+std::size_t EpisodeList::currentRow() const
+{
+    const auto& all = m_shown->entries;
+    const auto& selection = m_run.selection();
+    const auto* incident = selection.incident();
+    const auto chosen = incident != nullptr ? incident->event
+        : selection.episode()               ? selection.episode()->event
+                                            : EventId{};
+    const auto found = chosen ? std::ranges::find(all, chosen, identityOf) : all.end();
+    return found != all.end() ? static_cast<std::size_t>(found - all.begin()) : all.size() - 1;
+}
+
+void EpisodeList::markCurrent()
+{
+    const auto current = currentRow();
+    for (std::size_t i = 0; i < std::min(m_shown->entries.size(), m_rows.size()); ++i) {
+        const auto* episode = episodeOf(i);
+        const auto& about = m_run.trace()->about();
+        const bool hasEvents = i == current && episode != nullptr && !episode->dropped;
+        m_rows[i]->setCurrent(
+            i == current,
+            {hasEvents && trace::capabilitiesOf(about).seesRequests, hasEvents && undoableActOf(i),
+             incidentOf(i) == nullptr && episode != nullptr && pickOf(*episode, about)});
+    }
+}
+
+/// Selects the row's incident, or nothing if it has none.
+void EpisodeList::selectRow(std::size_t row)
+{
+    m_followsEnd = false;
+    m_scroll->ensureWidgetVisible(m_rows[row], 0, 0);
+    const auto* incident = incidentOf(row);
+    incident != nullptr ? m_run.selection().selectIncident(incident->event)
+                        : m_run.selection().clear();
+}
+
+/// Choosing the selected incident again opens its first episode.
+void EpisodeList::choose(std::size_t row)
+{
+    if (incidentOf(row) != nullptr
+        && (row != currentRow()
+            || m_run.selection().path() != std::vector{run::Selection::Level::Incident})) {
+        selectRow(row);
+    } else if (const auto* episode = episodeOf(row)) {
+        goTo(row, *episode, focusOf(*episode, *m_run.trace()).event);
+    }
+}
+
+void EpisodeList::chooseLine(std::size_t row, std::size_t line)
+{
+    const auto* incident = incidentOf(row);
+    if (incident == nullptr || line >= incident->lines.size()) {
+        return;
+    }
+    // The story has a fault together with what followed it.
+    const auto& chosen = incident->lines[line];
+    const auto& all = m_shown->story->episodes;
+    const auto whole = std::ranges::find_if(all, [&](const Episode& each) {
+        return each.event == chosen.episode.event && each.type == chosen.episode.type;
+    });
+    goTo(row, whole != all.end() ? *whole : chosen.episode, chosen.event);
+}
+
+void EpisodeList::goTo(std::size_t row, const Episode& shown, EventId step)
+{
+    if (!m_run.has(step)) {
+        return;
+    }
+    const auto episode = shown; // the signals below can make the list anew
+    selectRow(row);
+    // A change of the load and the end of an incident have no figure.
+    const bool hasFigure =
+        incidentOf(row) == nullptr || episode.kind != Kind::Start || !episode.evidence.empty();
+    if (hasFigure) {
+        m_run.selection().selectEpisode(episode, step);
+    }
+    const auto focus = focusOf(episode, *m_run.trace());
+    const auto at = m_run.timeOf(step);
+    m_run.cursor().setEvent(step, at);
+    if (hasFigure && focus.from <= at && at <= focus.to) {
+        emit messagesWanted(focus.from, focus.to);
+    }
+    invalidate();
+}
+
+void EpisodeList::keyPressEvent(QKeyEvent* event)
+{
+    switch (event->modifiers() == Qt::NoModifier ? event->key() : 0) {
+    case Qt::Key_Up:
+        return choose(currentRow() - 1);
+    case Qt::Key_Down:
+        return choose(currentRow() + 1);
+    case Qt::Key_Return:
+        return choose(currentRow());
+    default:
+        QWidget::keyPressEvent(event);
+    }
+}
+
+} // namespace lightcone::episodes

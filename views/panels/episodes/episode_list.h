@@ -1,0 +1,96 @@
+#pragma once
+
+#include "engine/explain/incidents/wording.h"
+#include "engine/render/drawing/words.h"
+#include "views/common/run/of_trace.h"
+#include "views/common/theme/theme.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <functional>
+#include <vector>
+
+class QLabel;
+class QScrollArea;
+class QToolButton;
+class QVBoxLayout;
+
+namespace lightcone::episodes {
+
+class CostWorker;
+class EpisodeRow;
+
+/// What has happened in the run, and how things stand at its end.
+class EpisodeList final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// canUndo: whether the run can be repeated without the fault that an Act event made.
+    EpisodeList(const theme::Theme& theme, run::RunView& run, std::function<bool(EventId)> canUndo,
+                QWidget* parent = nullptr);
+    ~EpisodeList() override;
+
+    void showChecks(int held, int broken, int suspect);
+
+    [[nodiscard]] const std::vector<EpisodeRow*>& rows() const { return m_rows; }
+    [[nodiscard]] QString present() const;
+    /// Whether it shows the run's newest story.
+    [[nodiscard]] bool settled() const { return !m_stale || !isVisible(); }
+
+signals:
+    void messagesWanted(lightcone::Instant from, lightcone::Instant to);
+    void whatIfWanted(lightcone::EventId act);
+    void remediesWanted(const lightcone::incidents::Incident& incident);
+    void checksWanted();
+    void copyWanted(); ///< of the selected episode
+
+protected:
+    void keyPressEvent(QKeyEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void showEvent(QShowEvent* event) override;
+
+private:
+    /// What the rows were made of.
+    struct Shown
+    {
+        std::shared_ptr<const Story> story{};
+        std::vector<incidents::Outline::Entry> entries{};
+    };
+
+    [[nodiscard]] int endOfScroll() const;
+    void makePresent(QVBoxLayout& column);
+    void invalidate();
+    void refresh();
+    void showTable(const picture::Words& words);
+    [[nodiscard]] const Episode* episodeOf(std::size_t row) const;
+    [[nodiscard]] const incidents::Incident* incidentOf(std::size_t row) const;
+    [[nodiscard]] EventId undoableActOf(std::size_t row) const;
+    void showPresent(const Story* story, const picture::Words& words);
+    void addRow();
+    [[nodiscard]] std::size_t currentRow() const;
+    void markCurrent();
+    void choose(std::size_t row);
+    void chooseLine(std::size_t row, std::size_t line);
+    void selectRow(std::size_t row);
+    void goTo(std::size_t row, const Episode&, EventId step);
+
+    const theme::Theme& m_theme;
+    run::RunView& m_run;
+    std::function<bool(EventId)> m_canUndo;
+    run::OfTrace<Shown> m_shown{m_run};
+    std::unique_ptr<CostWorker> m_costs;
+    std::vector<EpisodeRow*> m_rows;
+    QScrollArea* m_scroll;
+    QVBoxLayout* m_list;
+    QLabel* m_empty;
+    QLabel* m_when;
+    QLabel* m_present;
+    QToolButton* m_checks;
+    QTimer m_rest; ///< nobody can read a text that changes in each frame
+    bool m_stale = false;
+    bool m_followsEnd = true;
+};
+
+} // namespace lightcone::episodes

@@ -1,0 +1,328 @@
+#include "views/panels/episodes/episode_row.h"
+
+#include "views/common/theme/text.h"
+
+#include <QApplication>
+#include <QGridLayout>
+#include <QLabel>
+#include <QMouseEvent>
+#include <QPainter>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QStyle>
+#include <QToolButton>
+
+namespace lightcone::episodes {
+
+using picture::Ink;
+using theme::Space;
+
+namespace {
+
+constexpr int roomForTheDot = 28;
+
+Ink inkOfDot(describe::Tone tone)
+{
+    using describe::Tone;
+    switch (tone) {
+    case Tone::Bad:
+        return Ink::Bad;
+    case Tone::Good:
+        return Ink::Good;
+    case Tone::Strong:
+        return Ink::Strong;
+    case Tone::Busy:
+        return Ink::Cursor;
+    default:
+        return Ink::Faint;
+    }
+}
+
+QString htmlOf(const std::string& text)
+{
+    return withWholeDurations(q(text)).toHtmlEscaped().replace(u'\n', QStringLiteral("<br>"));
+}
+
+/// A gap shows where a sentence begins.
+QString paragraphOf(const QString& html)
+{
+    return QStringLiteral("<p style='margin:3px 0 0 0'>%1</p>").arg(html);
+}
+
+QString cellOf(const QString& html, const char* attributes = "")
+{
+    return QStringLiteral("<td %1>%2</td>").arg(QLatin1String(attributes), html);
+}
+
+QString tableOf(const QString& rows)
+{
+    return QStringLiteral("<table width='100%' cellspacing='0' cellpadding='1'>%1</table>")
+        .arg(rows);
+}
+
+} // namespace
+
+QString withWholeDurations(QString text)
+{
+    static const QRegularExpression gap(QStringLiteral("(?<=[0-9]) (?=([nµm]?s|min|h)\\b)"));
+    return text.replace(gap, QString(QChar(QChar::Nbsp)));
+}
+
+EpisodeRow::EpisodeRow(const theme::Theme& theme, QWidget* parent)
+    : QFrame(parent)
+    , m_theme(theme)
+    , m_title(new QLabel(this))
+    , m_time(new QLabel(this))
+    , m_lines(new QLabel(this))
+    , m_steps(new QLabel(this))
+    , m_costs(new QLabel(this))
+    , m_typical(new QLabel(this))
+    , m_remedies(new QPushButton(tr("What would have helped?"), this))
+    , m_messages(new QToolButton(this))
+    , m_whatIf(new QToolButton(this))
+    , m_request(new QToolButton(this))
+    , m_copy(new QToolButton(this))
+{
+    setCursor(Qt::PointingHandCursor);
+    m_title->setProperty("kind", "episodeTitle");
+    m_time->setProperty("kind", "small");
+    m_lines->setProperty("kind", "muted");
+    m_steps->setObjectName(QStringLiteral("incidentLines"));
+    m_costs->setObjectName(QStringLiteral("costTable"));
+    m_typical->setObjectName(QStringLiteral("typicalRequest"));
+    m_remedies->setObjectName(QStringLiteral("remedies"));
+    m_remedies->hide();
+    connect(&theme, &theme::Theme::changed, this, [this] { // the colours stand in the HTML
+        showSteps();
+        presentTable(m_table);
+    });
+    connect(m_remedies, &QPushButton::clicked, this, &EpisodeRow::remediesWanted);
+    m_costs->setProperty("kind", "costs");
+    for (auto* label : {m_title, m_lines, m_steps, m_costs, m_typical}) {
+        label->setTextFormat(label == m_title ? Qt::PlainText : Qt::RichText);
+        label->setTextInteractionFlags(Qt::NoTextInteraction);
+        label->setVisible(label == m_title);
+        connect(label, &QLabel::linkActivated, this, &EpisodeRow::follow, Qt::QueuedConnection);
+        label->setWordWrap(true);
+        label->setMinimumSize(1, 1); // Qt overestimates the least height of a table
+    }
+    m_messages->setText(tr("Show the messages"));
+    m_whatIf->setText(tr("What if not?"));
+    m_whatIf->setObjectName(QStringLiteral("whatIfNot"));
+    m_whatIf->setToolTip(tr("Runs the simulation again without this fault, and compares."));
+    m_request->setText(tr("Show a request that it hit"));
+    m_request->setObjectName(QStringLiteral("showRequest"));
+    m_copy->setText(tr("Copy as a picture"));
+    m_copy->setObjectName(QStringLiteral("copyEpisode"));
+    auto* links = new QHBoxLayout;
+    links->setSpacing(Space::wide);
+    for (auto* link : {m_messages, m_whatIf, m_request, m_copy}) {
+        link->setProperty("link", true);
+        link->setProperty("flush", true);
+        link->setFocusPolicy(Qt::TabFocus);
+        link->hide();
+    }
+    links->addWidget(m_messages);
+    links->addWidget(m_whatIf);
+    links->addStretch(1);
+    auto* grid = new QGridLayout(this);
+    grid->setContentsMargins(roomForTheDot, 6, Space::small, 6);
+    grid->setVerticalSpacing(2);
+    grid->setColumnStretch(0, 1);
+    grid->addWidget(m_title, 0, 0);
+    grid->addWidget(m_time, 0, 1, Qt::AlignTop | Qt::AlignRight);
+    grid->addWidget(m_lines, 1, 0, 1, 2);
+    grid->addWidget(m_steps, 2, 0, 1, 2);
+    grid->addWidget(m_costs, 3, 0, 1, 2);
+    grid->addWidget(m_typical, 4, 0, 1, 2);
+    grid->addWidget(m_remedies, 5, 0, 1, 2, Qt::AlignLeft); // only an episode has the next one
+    grid->addWidget(m_request, 5, 0, 1, 2, Qt::AlignLeft);
+    grid->addLayout(links, 6, 0, 1, 2);
+    grid->addWidget(m_copy, 7, 0, 1, 2, Qt::AlignLeft);
+    connect(m_copy, &QToolButton::clicked, this, &EpisodeRow::copyWanted);
+    connect(m_request, &QToolButton::clicked, this, &EpisodeRow::requestWanted);
+    connect(m_messages, &QToolButton::clicked, this, &EpisodeRow::messagesWanted);
+    connect(m_whatIf, &QToolButton::clicked, this, &EpisodeRow::whatIfWanted);
+}
+
+QString EpisodeRow::linkTo(const QString& target, const QString& html, Ink ink) const
+{
+    return QStringLiteral("<a href='%1' style='text-decoration:none;color:%2'>%3</a>")
+        .arg(target, m_theme.colour(ink).name(), html);
+}
+
+void EpisodeRow::follow(const QString& link)
+{
+    const auto number = link.mid(1).toULongLong();
+    if (link.startsWith(u'l')) {
+        emit lineChosen(number);
+    } else if (link.startsWith(u'a')) {
+        emit rerunWanted(EventId(number));
+    } else if (link.startsWith(u'r')) {
+        emit requestWanted();
+    } else {
+        m_unfolded = !m_unfolded;
+        showSteps();
+    }
+}
+
+void EpisodeRow::present(const incidents::IncidentText& text, const QString& time)
+{
+    m_text = text;
+    const auto* kind = text.lines.empty()  ? "episodeTitle"
+        : text.tone == describe::Tone::Bad ? "harmTitle"
+                                           : "incidentTitle";
+    if (m_title->property("kind").toString() != QLatin1String(kind)) {
+        m_title->setProperty("kind", kind);
+        style()->unpolish(m_title);
+        style()->polish(m_title);
+    }
+    m_title->setText(withWholeDurations(q(text.headline)));
+    m_time->setText(time);
+    QStringList sentences;
+    for (const auto& each : text.summary) {
+        sentences << (text.lines.empty() ? paragraphOf(htmlOf(each)) : htmlOf(each));
+    }
+    m_lines->setText(sentences.join(u' '));
+    m_lines->setVisible(!sentences.isEmpty());
+    setAccessibleName(time + u' ' + this->text());
+    showSteps();
+}
+
+void EpisodeRow::showSteps()
+{
+    const auto inked = [this](const QString& html, Ink ink) {
+        return QStringLiteral("<span style='color:%1'>%2</span>")
+            .arg(m_theme.colour(ink).name(), html);
+    };
+    QString rows;
+    const auto add = [&](const QString& time, const QString& dot, const QString& html) {
+        rows += QStringLiteral("<tr>%1%2%3</tr>")
+                    .arg(cellOf(inked(time, Ink::Muted), "align='right' style='white-space:pre'"),
+                         cellOf(dot, "style='padding:1px 3px'"), cellOf(html, "width='100%'"));
+    };
+    for (std::size_t i = 0; i < m_text.lines.size(); ++i) {
+        const auto& line = m_text.lines[i];
+        if (m_unfolded || !line.isFolded) {
+            auto html = linkTo(QStringLiteral("l%1").arg(i), htmlOf(line.text), Ink::Text);
+            for (const auto& detail : line.details) {
+                html += QStringLiteral("<br>") + inked(htmlOf(detail), Ink::Muted);
+            }
+            add(htmlOf(line.time), inked(QStringLiteral("•"), inkOfDot(line.tone)), html);
+        }
+    }
+    if (!m_text.more.empty()) {
+        add({}, {},
+            linkTo(QStringLiteral("fold"), m_unfolded ? tr("Show fewer") : htmlOf(m_text.more),
+                   Ink::Calm));
+    }
+    m_steps->setText(tableOf(rows));
+    m_steps->setVisible(!rows.isEmpty());
+    m_typical->setText(linkTo(QStringLiteral("request"), htmlOf(m_text.typical), Ink::Calm));
+    m_typical->setVisible(m_current && !m_text.typical.empty());
+    for (auto* label : {m_steps, m_costs, m_typical}) {
+        label->setTextInteractionFlags(
+            m_current ? Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard
+                      : Qt::TextInteractionFlags(Qt::LinksAccessibleByMouse));
+    }
+    update();
+}
+
+void EpisodeRow::presentTable(const std::optional<incidents::TableText>& table)
+{
+    m_table = table;
+    m_costs->setVisible(table.has_value());
+    if (!table || table->rows.empty()) {
+        return m_costs->setText(table ? htmlOf(table->conclusion) : QString());
+    }
+    const auto rowOf = [](const QString& label, const std::vector<std::string>& cells) {
+        auto html = cellOf(label);
+        for (const auto& cell : cells) {
+            html += cellOf(htmlOf(cell), "align='right' valign='bottom' style='padding-left:5px'");
+        }
+        return QStringLiteral("<tr>%1</tr>").arg(html);
+    };
+    auto rows = rowOf({}, table->columns);
+    for (const auto& row : table->rows) {
+        const auto label = htmlOf(row.label);
+        rows += rowOf(row.act ? linkTo(QStringLiteral("a%1").arg(row.act.value), label, Ink::Calm)
+                              : label,
+                      row.cells);
+    }
+    m_costs->setText(QStringLiteral("<b>%1</b>%2<span style='color:%3'>%4</span>")
+                         .arg(htmlOf(table->conclusion), tableOf(rows),
+                              m_theme.colour(Ink::Muted).name(), htmlOf(table->seeds)));
+}
+
+void EpisodeRow::offerRemedies(bool offered)
+{
+    m_remedies->setVisible(offered && m_text.tone == describe::Tone::Bad);
+}
+
+void EpisodeRow::setCurrent(bool current, Links links)
+{
+    m_messages->setVisible(current && links.messages);
+    m_whatIf->setVisible(current && links.whatIf);
+    m_copy->setVisible(current);
+    m_request->setVisible(links.request);
+    if (std::exchange(m_current, current) != current) {
+        showSteps();
+    }
+}
+
+QString EpisodeRow::text() const
+{
+    QStringList all{q(m_text.headline)};
+    const auto add = [&](const std::vector<std::string>& texts) {
+        for (const auto& each : texts) {
+            all << q(each);
+        }
+    };
+    add(m_text.summary);
+    for (const auto& line : m_text.lines) {
+        add({line.text});
+        add(line.details);
+    }
+    add({m_text.typical});
+    if (m_table) {
+        add({m_table->conclusion});
+        for (const auto& row : m_table->rows) {
+            auto& line = all.emplace_back(q(row.label));
+            for (std::size_t i = 0; i < row.cells.size(); ++i) {
+                line += QStringLiteral(", %1 %2").arg(q(m_table->columns[i]), q(row.cells[i]));
+            }
+        }
+        add({m_table->seeds});
+    }
+    all.removeAll(QString());
+    return all.join(u'\n');
+}
+
+void EpisodeRow::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(Qt::NoPen);
+    if (m_current) {
+        painter.setBrush(m_theme.colour(Ink::Calm, 0.1));
+        if (const auto* list = QApplication::focusWidget();
+            list != nullptr && list->isAncestorOf(this)) {
+            painter.setPen(m_theme.colour(Ink::Calm));
+        }
+        painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 7, 7);
+        painter.setPen(Qt::NoPen);
+    }
+    painter.setBrush(m_theme.colour(inkOfDot(m_text.tone)));
+    painter.drawEllipse(
+        QPointF(roomForTheDot / 2.0, m_title->y() + m_title->fontMetrics().height() / 2.0), 4.5,
+        4.5);
+}
+
+void EpisodeRow::mouseReleaseEvent(QMouseEvent* event)
+{
+    if (event->button() == Qt::LeftButton && rect().contains(event->pos())) {
+        emit chosen();
+    }
+}
+
+} // namespace lightcone::episodes

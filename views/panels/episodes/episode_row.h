@@ -1,0 +1,80 @@
+#pragma once
+
+#include "engine/explain/incidents/wording.h"
+#include "views/common/theme/theme.h"
+
+#include <QFrame>
+
+class QLabel;
+class QPushButton;
+class QToolButton;
+
+namespace lightcone::episodes {
+
+/// Keeps each duration on one line with its unit.
+QString withWholeDurations(QString text);
+
+/// One incident or episode in the list: a dot, its title and time, and what followed.
+class EpisodeRow final : public QFrame
+{
+    Q_OBJECT
+
+public:
+    /// What the current row offers.
+    struct Links
+    {
+        bool messages = false;
+        bool whatIf = false;
+        bool request = false; ///< each row offers this one
+    };
+
+    EpisodeRow(const theme::Theme& theme, QWidget* parent);
+
+    /// An episode has only a headline and a summary.
+    void present(const incidents::IncidentText& text, const QString& time);
+    void presentTable(const std::optional<incidents::TableText>& table);
+    /// Only an incident that did harm shows the button.
+    void offerRemedies(bool offered);
+    void setCurrent(bool current, Links links);
+
+    /// All that it has, also what is folded, as plain text.
+    [[nodiscard]] QString text() const;
+
+signals:
+    void chosen();
+    void messagesWanted();
+    void lineChosen(std::size_t line);
+    void whatIfWanted();
+    void remediesWanted();
+    void rerunWanted(lightcone::EventId act);
+    void requestWanted();
+    void copyWanted();
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
+
+private:
+    void showSteps();
+    void follow(const QString& link);
+    [[nodiscard]] QString linkTo(const QString& target, const QString& html, picture::Ink) const;
+
+    const theme::Theme& m_theme;
+    incidents::IncidentText m_text;
+    std::optional<incidents::TableText> m_table;
+    bool m_unfolded = false;
+    bool m_current = false;
+    QLabel* m_title;
+    QLabel* m_time;
+    QLabel* m_lines;
+    QLabel* m_steps;
+    QLabel* m_costs;
+    QLabel* m_typical;
+    QPushButton* m_remedies;
+    QToolButton* m_messages;
+    QToolButton* m_whatIf;
+    QToolButton* m_request;
+    QToolButton* m_copy;
+};
+
+} // namespace lightcone::episodes

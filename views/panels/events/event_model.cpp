@@ -1,0 +1,350 @@
+#include "views/panels/events/event_model.h"
+
+#include "engine/describe/text.h"
+#include "engine/describe/words.h"
+#include "engine/render/drawing/label.h"
+#include "engine/trace/guessed_causes.h"
+#include "engine/trace/late_record.h"
+#include "views/common/run/evidence.h"
+#include "views/common/run/local_time.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+#include <algorithm>
+#include <limits>
+
+namespace lightcone::events {
+
+using picture::Ink;
+using run::Wording;
+using trace::Kind;
+
+namespace {
+
+// Qt numbers rows with int.
+constexpr std::uint64_t mostRows = std::numeric_limits<int>::max();
+
+bool travels(Kind kind)
+{
+    return kind == Kind::Send || kind == Kind::Deliver || kind == Kind::Drop
+        || kind == Kind::Duplicate;
+}
+
+Ink inkOf(const trace::Trace& trace, EventId id)
+{
+    const auto& event = trace[id];
+    const auto voice = travels(event.kind) ? picture::voiceOf(trace, id) : node::Voice::Plain;
+    if (voice == node::Voice::Refusal || trace.reasons().of(id)) {
+        return Ink::Bad;
+    }
+    if ((voice == node::Voice::Routine && event.kind != Kind::Drop)
+        || trace::hasUnknownFate(event)) {
+        return Ink::Muted;
+    }
+    switch (event.kind) {
+    case Kind::Crash:
+    case Kind::Drop:
+    case Kind::Violation:
+    case Kind::Cut:
+        return Ink::Bad;
+    case Kind::Restart:
+    case Kind::Heal:
+    case Kind::Reply:
+        return Ink::Good;
+    case Kind::Note:
+    case Kind::Say:
+    case Kind::Act:
+        return Ink::Cursor;
+    default: {
+        const auto ink = picture::inkOf(Wording::toneOf(event.payload));
+        return ink == Ink::Muted ? Ink::Text : ink;
+    }
+    }
+}
+
+} // namespace
+
+EventModel::EventModel(const theme::Theme& theme, run::RunView& run, QObject* parent)
+    : QAbstractTableModel(parent)
+    , m_theme(theme)
+    , m_run(run)
+{
+    m_rows->all = std::min(run.events(), mostRows);
+    connect(&run, &run::RunView::branchChanged, this, &EventModel::restart);
+    connect(&run, &run::RunView::grew, this, [this](quint64, quint64 to) { grew(to); });
+    connect(&m_search, &Search::progressed, this, &EventModel::take);
+}
+
+Result<void> EventModel::setFilter(const QString& question)
+{
+    const auto text = question.trimmed();
+    std::optional<query::Query> parsed;
+    if (!text.isEmpty() && m_run.trace()) {
+        const auto context = query::Context::of(m_run.trace()->about(), query::Scope::Events);
+        auto result = query::Query::parse(text.toStdString(), context);
+        if (!result) {
+            return result.error();
+        }
+        parsed = *result;
+    }
+    m_filter = text;
+    m_question = std::move(parsed);
+    restart();
+    return {};
+}
+
+// If the new branch has another protocol, the filter is parsed again, or removed.
+void EventModel::restart()
+{
+    beginResetModel();
+    m_search.stop();
+    *m_rows = {.all = std::min(m_run.events(), mostRows)};
+    if (!m_filter.isEmpty() && m_run.trace()) {
+        const auto context = query::Context::of(m_run.trace()->about(), query::Scope::Events);
+        auto parsed = query::Query::parse(m_filter.toStdString(), context);
+        if (parsed) {
+            m_question = *parsed;
+            m_search.start(*m_question, m_run.trace(), m_run.events());
+        } else {
+            m_question.reset();
+            m_filter.clear();
+        }
+    } else {
+        m_question.reset();
+    }
+    endResetModel();
+    emit progressed();
+}
+
+void EventModel::grew(quint64 to)
+{
+    if (m_question) {
+        m_search.grow(to);
+        return;
+    }
+    const auto all = std::min<std::uint64_t>(to, mostRows);
+    if (all > m_rows->all) {
+        beginInsertRows({}, static_cast<int>(m_rows->all), static_cast<int>(all) - 1);
+        m_rows->all = all;
+        endInsertRows();
+    }
+}
+
+void EventModel::take()
+{
+    std::vector<std::uint64_t> found;
+    m_rows->judged = m_search.take(found);
+    if (!found.empty()) {
+        const auto first = static_cast<int>(m_rows->matches.size());
+        beginInsertRows({}, first, first + static_cast<int>(found.size()) - 1);
+        m_rows->matches.insert(m_rows->matches.end(), found.begin(), found.end());
+        endInsertRows();
+    }
+    emit progressed();
+}
+
+std::optional<double> EventModel::progress() const
+{
+    if (!m_question) {
+        return std::nullopt;
+    }
+    const auto wanted = m_search.wanted();
+    return m_rows->judged >= wanted
+        ? std::nullopt
+        : std::optional(static_cast<double>(m_rows->judged) / static_cast<double>(wanted));
+}
+
+EventId EventModel::eventAt(int row) const
+{
+    if (row < 0 || row >= rowCount()) {
+        return {};
+    }
+    const auto place = static_cast<std::size_t>(row);
+    const auto event = m_question ? m_rows->matches[place] : place + 1;
+    // A lesson can hide events again, and a view can ask before restart() was called.
+    return EventId(event <= m_run.events() ? event : 0);
+}
+
+int EventModel::rowOf(EventId event) const
+{
+    if (!m_question) {
+        return static_cast<int>(std::min(event.value, m_rows->all)) - 1;
+    }
+    const auto after = std::ranges::upper_bound(m_rows->matches, event.value);
+    return static_cast<int>(after - m_rows->matches.begin()) - 1;
+}
+
+int EventModel::rowCount(const QModelIndex& parent) const
+{
+    if (parent.isValid()) {
+        return 0;
+    }
+    return static_cast<int>(m_question ? m_rows->matches.size() : m_rows->all);
+}
+
+int EventModel::columnCount(const QModelIndex& parent) const
+{
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QString EventModel::cell(EventId id, int column) const
+{
+    const auto& trace = *m_run.trace();
+    const auto& event = trace[id];
+    const auto& about = trace.about();
+    switch (column) {
+    case Number:
+        return Wording::count(id.value);
+    case Time:
+        return run::bothTimes(trace, event.at);
+    case Node:
+        return event.node ? q(about.nameOf(event.node)) : QString();
+    case Kind:
+        return Wording::kind(event.kind);
+    case Peer: {
+        if (!event.peer) {
+            return {};
+        }
+        const auto arrow = event.kind == Kind::Deliver || event.kind == Kind::Reply
+            ? QStringLiteral("← ")
+            : QStringLiteral("→ ");
+        return arrow + q(about.nameOf(event.peer));
+    }
+    case Content: {
+        auto text = Wording::content(about, event);
+        if (const auto words = Wording::words(trace, id); words.startsWith(text)) {
+            text = words;
+        } else if (!words.isEmpty()) {
+            text = words + QStringLiteral(" · ") + text;
+        }
+        if (event.kind == Kind::Drop) {
+            text += QStringLiteral(" · ") + Wording::reason(event);
+        }
+        return text;
+    }
+    default:
+        return !event.cause                    ? QString()
+            : trace::isCauseGuessed(trace, id) ? Wording::count(event.cause.value) + u'?'
+                                               : Wording::count(event.cause.value);
+    }
+}
+
+QString EventModel::brief(EventId id) const
+{
+    const auto& trace = *m_run.trace();
+    const auto kind = trace[id].kind;
+    if (kind == Kind::Send || kind == Kind::Deliver) {
+        return cell(id, Peer) + QStringLiteral("  ") + Wording::words(trace, id);
+    }
+    QStringList parts{kind == Kind::Note ? QString() : cell(id, Kind), cell(id, Peer),
+                      cell(id, Content)};
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral("  "));
+}
+
+QString EventModel::question(EventId id, int column) const
+{
+    const auto& trace = *m_run.trace();
+    const auto& event = trace[id];
+    const auto& about = trace.about();
+    switch (column) {
+    case Number:
+        return QStringLiteral("event == %1").arg(id.value);
+    case Time:
+        return QStringLiteral("time >= %1").arg(q(toScenarioText(event.at.time_since_epoch())));
+    case Node:
+        return event.node ? QStringLiteral("node == ") + q(about.nameOf(event.node)) : QString();
+    case Kind: {
+        const auto name = std::string(boost::describe::enum_to_string(event.kind, ""));
+        return QStringLiteral("kind == ") + q(name).toLower();
+    }
+    case Peer:
+        return event.peer ? QStringLiteral("peer == ") + q(about.nameOf(event.peer)) : QString();
+    case Content:
+        if (event.kind == Kind::Note) {
+            return QStringLiteral("note ~ ") + q(describe::quoted(trace::textOf(event)));
+        }
+        if (event.payload && trace::textOf(event).empty()) {
+            return QStringLiteral("msg is ") + q(std::string(event.payload->name()));
+        }
+        return {};
+    default:
+        return event.cause ? QStringLiteral("cause == %1").arg(event.cause.value) : QString();
+    }
+}
+
+QVariant EventModel::data(const QModelIndex& index, int role) const
+{
+    const auto id = index.isValid() ? eventAt(index.row()) : EventId{};
+    if (!id || !m_run.trace()) {
+        return {};
+    }
+    const auto& event = (*m_run.trace())[id];
+    switch (role) {
+    case Qt::DisplayRole:
+        return cell(id, index.column());
+    case Qt::ToolTipRole:
+        if (index.column() == Content && event.payload) {
+            const auto names = m_run.trace()->about().names();
+            return plainTip(cell(id, Content) + u'\n'
+                            + q(describe::toText(event.payload->describe(), names)));
+        }
+        return index.column() == Cause ? run::Evidence::guessedCause(*m_run.trace(), id)
+                                       : QString();
+    case Qt::TextAlignmentRole:
+        return static_cast<int>(
+            Qt::AlignVCenter
+            | (index.column() == Number || index.column() == Time || index.column() == Cause
+                   ? Qt::AlignRight
+                   : Qt::AlignLeft));
+    case Qt::ForegroundRole:
+        switch (index.column()) {
+        case Number:
+        case Time:
+        case Cause:
+            return m_theme.colour(Ink::Muted);
+        case Kind:
+        case Content:
+            return m_theme.colour(inkOf(*m_run.trace(), id));
+        default:
+            return m_theme.colour(Ink::Text);
+        }
+    case Qt::FontRole:
+        return m_theme.font(index.column() == Kind ? picture::Typeface::Ui
+                                                   : picture::Typeface::Data,
+                            theme::Type::small);
+    case BriefRole:
+        return brief(id);
+    case FilterRole:
+        return question(id, index.column());
+    case EventRole:
+        return static_cast<qulonglong>(id.value);
+    default:
+        return {};
+    }
+}
+
+QVariant EventModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
+        return {};
+    }
+    switch (section) {
+    case Number:
+        return tr("Event");
+    case Time:
+        return tr("Time");
+    case Node:
+        return tr("Node");
+    case Kind:
+        return tr("Kind");
+    case Peer:
+        return tr("Peer");
+    case Content:
+        return tr("Content");
+    default:
+        return tr("Cause");
+    }
+}
+
+} // namespace lightcone::events

@@ -1,0 +1,79 @@
+#pragma once
+
+#include "engine/trace/trace.h"
+#include "views/common/run/of_trace.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/theme.h"
+#include "views/panels/events/search.h"
+
+#include <QAbstractTableModel>
+
+#include <optional>
+#include <vector>
+
+namespace lightcone::events {
+
+/// The events of the current branch, or those that match a filter. Nothing is copied: a row is an
+/// event number, and its texts are created on access.
+class EventModel final : public QAbstractTableModel
+{
+    Q_OBJECT
+
+public:
+    enum Column { Number, Time, Node, Kind, Peer, Content, Cause, ColumnCount };
+    enum Role {
+        FilterRole = Qt::UserRole, ///< the filter for this cell: "to == n3"; may be empty
+        EventRole, ///< the event's number
+        BriefRole, ///< kind, peer and content in one text, for a narrow list
+    };
+
+    EventModel(const theme::Theme& theme, run::RunView& run, QObject* parent = nullptr);
+
+    /// An empty filter matches everything. The error is the query's.
+    Result<void> setFilter(const QString& question);
+    [[nodiscard]] const QString& filter() const { return m_filter; }
+
+    /// The filter's progress from 0 to 1; nothing if it is up to date.
+    [[nodiscard]] std::optional<double> progress() const;
+
+    /// The error from evaluating the query for an event; empty if there is none.
+    [[nodiscard]] QString problem() const { return QString::fromStdString(m_search.problem()); }
+
+    [[nodiscard]] EventId eventAt(int row) const;
+
+    /// The row of an event, or of the last visible one before it; -1 if there is none.
+    [[nodiscard]] int rowOf(EventId event) const;
+
+    [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation,
+                                      int role) const override;
+
+signals:
+    void progressed();
+
+private:
+    struct Rows
+    {
+        std::vector<std::uint64_t> matches{};
+        std::uint64_t judged = 0; ///< all matches up to this event are known
+        std::uint64_t all = 0; ///< the number of rows without a filter
+    };
+
+    void restart();
+    void grew(quint64 to);
+    void take();
+    [[nodiscard]] QString cell(EventId id, int column) const;
+    [[nodiscard]] QString brief(EventId id) const;
+    [[nodiscard]] QString question(EventId id, int column) const;
+
+    const theme::Theme& m_theme;
+    run::RunView& m_run;
+    QString m_filter;
+    std::optional<query::Query> m_question;
+    Search m_search;
+    run::OfTrace<Rows> m_rows{m_run};
+};
+
+} // namespace lightcone::events

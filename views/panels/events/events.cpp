@@ -1,0 +1,140 @@
+#include "views/panels/events/events.h"
+
+#include "engine/trace/guessed_causes.h"
+#include "views/common/run/wording.h"
+
+#include <QApplication>
+#include <QClipboard>
+#include <QMenu>
+#include <QVBoxLayout>
+
+namespace lightcone::events {
+
+using run::Wording;
+using theme::Space;
+
+Events::Events(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, QWidget* parent)
+    : QWidget(parent)
+    , m_cursor(cursor)
+    , m_run(run)
+    , m_model(theme, run)
+
+    , m_error(new QLabel(this))
+    , m_count(new QLabel(this))
+    , m_progress(new QProgressBar(this))
+    , m_list(new EventList(theme, m_model, this))
+{
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, Space::tight, 0, 0);
+    layout->setSpacing(Space::tight);
+
+    m_error->setProperty("kind", "bad");
+    m_error->setWordWrap(true);
+    m_error->setTextFormat(Qt::PlainText);
+    m_error->setContentsMargins(Space::small, 0, Space::wide, 0);
+    m_error->hide();
+    layout->addWidget(m_error);
+    m_progress->setTextVisible(false);
+    m_progress->setRange(0, 1000);
+    m_progress->hide();
+    layout->addWidget(m_progress);
+    layout->addWidget(m_list, 1);
+    m_count->setProperty("kind", "small");
+    m_count->setIndent(Space::small);
+    layout->addWidget(m_count);
+
+    connect(m_list, &EventList::chosen, this, [this](int chosen) {
+        if (const auto event = m_model.eventAt(chosen)) {
+            m_cursor.setEvent(event, m_run.timeOf(event));
+            if (m_run.has(event) && (*m_run.trace())[event].kind == trace::Kind::Send) {
+                m_cursor.setMessage(event);
+            }
+        }
+    });
+    connect(m_list, &EventList::menuAsked, this, &Events::showMenu);
+    connect(&cursor, &theme::Cursor::changed, this, &Events::follow);
+    connect(&m_model, &EventModel::progressed, this, &Events::showProgress);
+    connect(&m_model, &QAbstractItemModel::rowsInserted, this, &Events::showProgress);
+    showProgress();
+}
+
+void Events::filterBy(const QString& question)
+{
+    if (m_model.setFilter(question)) {
+        follow();
+    }
+}
+
+void Events::follow()
+{
+    m_list->setCurrent(m_model.rowOf(m_cursor.event()));
+    // After a step, but not for each event that passes while the run plays.
+    if (m_list->hasFocus() && !m_run.snapshot().running && m_run.has(m_cursor.event())
+        && (*m_run.trace())[m_cursor.event()].at == m_cursor.instant()) {
+        m_list->announce();
+    }
+}
+
+void Events::showProgress()
+{
+    const auto rows = Wording::count(static_cast<std::uint64_t>(m_model.rowCount()));
+    m_count->setText(m_model.filter().isEmpty()
+                         ? tr("%1 events").arg(rows)
+                         : tr("%1 of %2 events").arg(rows, Wording::count(m_run.events())));
+    m_error->setText(m_model.problem());
+    m_error->setHidden(m_model.problem().isEmpty());
+    const auto progress = m_model.progress();
+    m_progress->setVisible(progress.has_value());
+    if (progress) {
+        m_progress->setValue(static_cast<int>(*progress * 1000));
+    }
+    if (m_cursor.followsEnd() || m_list->current() < 0) {
+        follow();
+    }
+}
+
+void Events::showMenu(const QModelIndex& index, const QPoint& at)
+{
+    QMenu menu;
+    const auto question = index.data(EventModel::FilterRole).toString();
+    const auto now = m_model.filter();
+    if (!question.isEmpty()) {
+        const auto joined = [&](const QString& word) {
+            return now.isEmpty() ? question : QStringLiteral("(%1) %2 %3").arg(now, word, question);
+        };
+        const auto add = [&](const QString& text, const QString& filter) {
+            menu.addAction(text, this, [this, filter] { emit filterWanted(filter); });
+        };
+        menu.addSection(question);
+        add(tr("Apply as filter"), question);
+        add(tr("Apply as filter: not this"), QStringLiteral("not (%1)").arg(question));
+        if (!now.isEmpty()) {
+            add(tr("… and this"), joined(QStringLiteral("and")));
+            add(tr("… or this"), joined(QStringLiteral("or")));
+            add(tr("… and not this"), QStringLiteral("(%1) and not (%2)").arg(now, question));
+        }
+        menu.addSeparator();
+    }
+    if (!now.isEmpty()) {
+        menu.addAction(tr("Show all events"), this, [this] { emit filterWanted({}); });
+    }
+    const auto cell = index.data().toString();
+    const auto line = m_list->rowText(index.row());
+    menu.addAction(tr("Copy the cell"), this, [cell] { QApplication::clipboard()->setText(cell); });
+    menu.addAction(tr("Copy the line"), this, [line] { QApplication::clipboard()->setText(line); });
+    const EventId event(index.data(EventModel::EventRole).toULongLong());
+    const auto cause = m_run.has(event) ? (*m_run.trace())[event].cause : EventId{};
+    if (cause) {
+        menu.addSeparator();
+        menu.addAction(trace::isCauseGuessed(*m_run.trace(), event) ? tr("Go to its guessed cause")
+                                                                    : tr("Go to its cause"),
+                       this, run::onThisTrace(m_run, [this, cause] {
+                           if (m_run.has(cause)) {
+                               m_cursor.setEvent(cause, m_run.timeOf(cause));
+                           }
+                       }));
+    }
+    menu.exec(at);
+}
+
+} // namespace lightcone::events

@@ -1,0 +1,50 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+#include "views/common/theme/cursor.h"
+#include "views/common/theme/theme.h"
+#include "views/panels/events/event_list.h"
+#include "views/panels/events/event_model.h"
+
+#include <QCompleter>
+#include <QLabel>
+#include <QProgressBar>
+#include <QWidget>
+
+namespace lightcone::events {
+
+/// The list of events. It follows the cursor and can move it.
+class Events final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    Events(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+           QWidget* parent = nullptr);
+
+    [[nodiscard]] EventModel& model() { return m_model; }
+
+    /// Shows only events that match the query. One that is not valid changes nothing.
+    void filterBy(const QString& question);
+
+signals:
+    /// The user has chosen a filter from the context menu; empty: none.
+    void filterWanted(const QString& question);
+
+private:
+    void follow();
+
+    void showProgress();
+    void showMenu(const QModelIndex& index, const QPoint& at);
+
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    EventModel m_model;
+
+    QLabel* m_error;
+    QLabel* m_count;
+    QProgressBar* m_progress;
+    EventList* m_list;
+};
+
+} // namespace lightcone::events

@@ -1,0 +1,66 @@
+#pragma once
+
+#include "engine/analysis/query/query.h"
+#include "engine/core/error.h"
+#include "engine/trace/trace.h"
+
+#include <QObject>
+
+#include <condition_variable>
+#include <cstdint>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <vector>
+
+namespace lightcone::events {
+
+/// Evaluates a query for every event of a trace on a separate thread, and continues as the trace
+/// grows. The window fetches the results.
+class Search final : public QObject
+{
+    Q_OBJECT
+
+public:
+    explicit Search(QObject* parent = nullptr);
+    ~Search() override;
+
+    /// Starts a new search. `events`: how many may be read.
+    void start(const query::Query& question, const trace::TracePtr& trace, std::uint64_t events);
+
+    /// More events may be read.
+    void grow(std::uint64_t events);
+
+    /// Stops the search.
+    void stop();
+
+    /// Appends new results to `found`. Returns how many events were evaluated.
+    std::uint64_t take(std::vector<std::uint64_t>& found);
+
+    /// The error from evaluating the query for an event; empty if there is none.
+    [[nodiscard]] std::string problem() const;
+
+    /// The number of events that should be evaluated.
+    [[nodiscard]] std::uint64_t wanted() const;
+    [[nodiscard]] bool isRunning() const { return m_thread.joinable(); }
+
+signals:
+    /// There are new results, or the search has reached the end.
+    void progressed();
+
+private:
+    void work(query::Query question, trace::TracePtr trace);
+
+    std::thread m_thread;
+    mutable std::mutex m_mutex;
+    std::condition_variable m_wake;
+    std::vector<std::uint64_t> m_found;
+    std::uint64_t m_wanted = 0;
+    std::uint64_t m_judged = 0;
+    std::string m_problem;
+    bool m_stop = false;
+    bool m_told = false; ///< progressed() is queued
+};
+
+} // namespace lightcone::events

@@ -1,0 +1,219 @@
+#include "views/panels/inspector/account_view.h"
+
+#include "engine/explain/episodes/step_ground.h"
+#include "views/common/run/local_time.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+namespace lightcone::inspector {
+
+using picture::Account;
+
+namespace {
+
+/// Such parts are folded until the user asks for them.
+bool isRawPart(Account::Part part)
+{
+    return part == Account::Part::Content || part == Account::Part::Structures;
+}
+
+} // namespace
+
+AccountView::AccountView(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+    : QLabel(parent)
+    , m_theme(theme)
+    , m_run(run)
+    , m_worker([this](Order& order) {
+        work(order);
+        return false;
+    })
+{
+    setTextFormat(Qt::RichText);
+    setWordWrap(true);
+    setMinimumWidth(1);
+    setTextInteractionFlags(Qt::TextBrowserInteraction);
+    m_rest.setSingleShot(true);
+    m_rest.setInterval(700);
+    connect(&m_rest, &QTimer::timeout, this, &AccountView::order);
+    connect(&run, &run::RunView::changed, this, &AccountView::order);
+    connect(&run, &run::RunView::branchChanged, this, &AccountView::write);
+    connect(&theme, &theme::Theme::changed, this, &AccountView::write);
+    connect(this, &QLabel::linkActivated, this, &AccountView::follow);
+}
+
+void AccountView::tell(const Topic& topic)
+{
+    if (topic.message != m_topic->message || topic.node != m_topic->node) {
+        m_rest.stop();
+    }
+    *m_topic = topic;
+    setVisible(topic != Topic());
+    order();
+}
+
+void AccountView::showEvent(QShowEvent* event)
+{
+    QLabel::showEvent(event);
+    *m_ordered = {};
+    *m_account = {};
+    write();
+    m_rest.stop();
+    order();
+}
+
+void AccountView::order()
+{
+    const std::pair wanted(*m_topic, EventId(m_run.events()));
+    const auto& topic = wanted.first;
+    if (!isVisible() || wanted == *m_ordered || (m_rest.isActive() && m_isPlaying)
+        || !m_run.has(std::max({topic.message, topic.step, topic.now}))) {
+        return;
+    }
+    *m_ordered = wanted;
+    m_rest.start();
+    Order made{topic, m_run.trace(), m_run.states(), wanted.second};
+    run::Wording::translate(made.words, made.trace->about().card.id);
+    m_worker.order(std::move(made));
+}
+
+void AccountView::work(const Order& order)
+{
+    picture::AccountSource source{*order.trace, order.states.get(), order.last, order.words};
+    if (m_analysed != order.trace) {
+        m_analysis = std::make_shared<analysis::Analysis>(*order.trace);
+        m_analysed = order.trace;
+    }
+    source.groundOf = [&](EventId step) {
+        return episodes::groundOfStep(*m_analysis, step, order.last, order.words);
+    };
+    const auto& topic = order.topic;
+    auto account = topic.message ? accountOfMessage(source, topic.message)
+        : topic.node             ? accountOfNode(source, topic.node, topic.step, topic.now)
+                                 : accountOfStep(source, topic.step);
+    QMetaObject::invokeMethod(this, [this, trace = order.trace, account = std::move(account)] {
+        if (m_account.take(trace, account)) {
+            write();
+        }
+    });
+}
+
+QString AccountView::headingOf(Account::Part part)
+{
+    switch (part) {
+    case Account::Part::Lead:
+        break;
+    case Account::Part::Rule:
+        return tr("BY THE RULE");
+    case Account::Part::Trigger:
+        return tr("AFTER");
+    case Account::Part::Changed:
+        return tr("CHANGED");
+    case Account::Part::Then:
+        return tr("THEN");
+    case Account::Part::Fate:
+        return tr("WHAT BECAME OF IT");
+    case Account::Part::Sent:
+        return tr("THE STEP THAT SENT IT");
+    case Account::Part::Role:
+        return tr("IN THIS ROLE SINCE");
+    case Account::Part::Last:
+        return tr("ITS LAST STEP");
+    case Account::Part::Earlier:
+        return tr("NOTABLE STEPS");
+    case Account::Part::Content:
+        return tr("THE MESSAGE");
+    case Account::Part::Structures:
+        return tr("CHANGES IN DETAIL");
+    }
+    return {};
+}
+
+QString AccountView::htmlOf(std::size_t index) const
+{
+    const auto& line = m_account->lines[index];
+    const auto escaped = [&line](const std::string& plain) {
+        const qsizetype longest = line.part == Account::Part::Changed ? 120 : 4000;
+        const auto all = q(plain);
+        return (all.size() > longest ? all.left(longest) + u'…' : all).toHtmlEscaped();
+    };
+    const auto muted = [this](const QString& html) {
+        return QStringLiteral("<span style=\"color:%1\">%2</span>")
+            .arg(m_theme.colour(picture::Ink::Muted).name(), html);
+    };
+    auto head = escaped(line.head);
+    const auto text = escaped(line.text);
+    if (line.part == Account::Part::Changed || isRawPart(line.part)) {
+        const auto font = m_theme.font(picture::Typeface::Data, theme::Type::small);
+        return QStringLiteral(
+                   "<div style=\"margin-top:2px;font-family:'%1';font-size:%2pt\">%3 %4</div>")
+            .arg(font.families().first(), QString::number(font.pointSizeF()), muted(head), text);
+    }
+    if (line.link != Account::Link::None) {
+        head = QStringLiteral("<a href=\"%1\" style=\"text-decoration:none;color:%2\">%3</a>")
+                   .arg(QString::number(index), m_theme.colour(picture::Ink::Calm).name(), head);
+    }
+    if (line.link == Account::Link::Event) {
+        head += u' '
+            + muted(QStringLiteral("· %1")
+                        .arg(run::timeIn(*m_run.trace(), m_run.timeOf(line.event)))
+                        .replace(u' ', QChar::Nbsp));
+    }
+    return QStringLiteral("<div style=\"margin-top:5px\">%1%2%3</div>")
+        .arg(head, head.isEmpty() || text.isEmpty() ? QString() : QStringLiteral("<br>"), text);
+}
+
+void AccountView::write()
+{
+    const auto points = [this](double pixels) {
+        return QString::number(m_theme.font(picture::Typeface::Ui, pixels).pointSizeF());
+    };
+    QString html;
+    if (!m_account->title.empty()) {
+        html = QStringLiteral("<div style=\"font-weight:600;font-size:%1pt\">%2</div>")
+                   .arg(points(theme::Type::large), q(m_account->title).left(300).toHtmlEscaped());
+    }
+    auto part = Account::Part::Lead;
+    for (std::size_t i = 0; i < m_account->lines.size(); ++i) {
+        if (m_account->lines[i].part != part) {
+            part = m_account->lines[i].part;
+            html +=
+                QStringLiteral("<div style=\"margin-top:12px;color:%1;font-size:%2pt\">%3</div>")
+                    .arg(m_theme.colour(picture::Ink::Muted).name(), points(theme::Type::tiny),
+                         !isRawPart(part)
+                             ? headingOf(part)
+                             : QStringLiteral(
+                                   "<a href=\"%1\" style=\"text-decoration:none\">%2 %3</a>")
+                                   .arg(i)
+                                   .arg(QChar(m_showsContent ? u'▾' : u'▸'))
+                                   .arg(headingOf(part)));
+        }
+        html += !isRawPart(part) || m_showsContent ? htmlOf(i) : QString();
+    }
+    setText(html);
+}
+
+void AccountView::follow(const QString& link)
+{
+    if (link.toUInt() >= m_account->lines.size()) {
+        return;
+    }
+    const auto line = m_account->lines[link.toUInt()];
+    auto& cursor = m_run.cursor();
+    if (isRawPart(line.part)) {
+        m_showsContent = !m_showsContent;
+        write();
+    } else if (line.link == Account::Link::Rule) {
+        emit ruleWanted(q(line.rule));
+    } else if (m_run.has(line.event)) {
+        if (line.link == Account::Link::Event) {
+            const auto& event = (*m_run.trace())[line.event];
+            cursor.setNode(cursor.node() ? event.node : NodeId());
+            cursor.setEvent(line.event, event.at);
+        } else {
+            cursor.setMessage(line.event);
+        }
+        emit moved();
+    }
+}
+
+} // namespace lightcone::inspector

@@ -1,0 +1,82 @@
+#pragma once
+
+#include "engine/render/algorithm/account.h"
+#include "views/common/run/of_trace.h"
+#include "views/common/run/worker.h"
+#include "views/common/theme/theme.h"
+
+#include <QLabel>
+#include <QTimer>
+
+namespace lightcone::analysis {
+class Analysis;
+}
+
+namespace lightcone::inspector {
+
+/// A message, or else a node with its last step, or else a step, or nothing.
+struct AccountTopic
+{
+    EventId message{};
+    NodeId node{};
+    EventId step{};
+    EventId now{}; ///< for a node
+    friend bool operator==(const AccountTopic&, const AccountTopic&) = default;
+};
+
+/// Tells a step, a message or a node in sentences, with links to what came before and after.
+class AccountView final : public QLabel
+{
+    Q_OBJECT
+
+public:
+    using Topic = AccountTopic;
+
+    AccountView(const theme::Theme& theme, run::RunView& run, QWidget* parent);
+
+    /// The account follows when another thread has made it.
+    void tell(const Topic& topic);
+
+    [[nodiscard]] const picture::Account& account() const { return *m_account; }
+    [[nodiscard]] bool isPlaying() const { return m_isPlaying; }
+    void setPlaying(bool plays) { m_isPlaying = plays; }
+
+signals:
+    void ruleWanted(const QString& name);
+    /// The user has followed a link to another step or message.
+    void moved();
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    struct Order
+    {
+        Topic topic{};
+        trace::TracePtr trace{};
+        std::shared_ptr<const trace::StateSource> states{};
+        EventId last{};
+        picture::Words words{};
+    };
+
+    void order();
+    void work(const Order& order);
+    void write();
+    void follow(const QString& link);
+    [[nodiscard]] QString htmlOf(std::size_t index) const;
+    [[nodiscard]] static QString headingOf(picture::Account::Part part);
+
+    const theme::Theme& m_theme;
+    run::RunView& m_run;
+    run::OfTrace<Topic> m_topic{m_run};
+    run::OfTrace<std::pair<Topic, EventId>> m_ordered{m_run};
+    run::OfTrace<picture::Account> m_account{m_run};
+    bool m_isPlaying = false;
+    bool m_showsContent = false;
+    QTimer m_rest; ///< between two accounts while the run plays
+    trace::TracePtr m_analysed; ///< only for the worker's thread, like m_analysis
+    std::shared_ptr<analysis::Analysis> m_analysis;
+    run::Worker<Order> m_worker; ///< last, because its thread calls this object
+};
+
+} // namespace lightcone::inspector

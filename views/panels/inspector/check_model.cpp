@@ -1,0 +1,285 @@
+#include "views/panels/inspector/check_model.h"
+
+#include "engine/analysis/checkers/checks.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/explanation.h"
+#include "engine/trace/logged.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+#include <algorithm>
+
+namespace lightcone::inspector {
+
+using picture::Ink;
+using run::Wording;
+
+CheckModel::CheckModel(const theme::Theme& theme, run::RunView& run, QObject* parent)
+    : QAbstractTableModel(parent)
+    , m_theme(theme)
+    , m_run(run)
+{
+    connect(&run, &run::RunView::changed, this, &CheckModel::refresh);
+    connect(&run, &run::RunView::linearizabilityChanged, this, &CheckModel::refresh);
+    connect(&theme, &theme::Theme::changed, this, [this] {
+        if (!m_rows.empty()) {
+            emit dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+        }
+    });
+    refresh();
+}
+
+std::vector<CheckModel::Row> CheckModel::gathered() const
+{
+    std::vector<Row> rows;
+    if (!m_run.trace()) {
+        return rows;
+    }
+    for (const auto& check : m_run.snapshot().checks) {
+        const auto& about = m_run.trace()->about();
+        Row row;
+        row.name = Wording::said(about, check.card.name);
+        if (!row.name.isEmpty()) {
+            row.name[0] = row.name[0].toUpper();
+        }
+        row.text =
+            Wording::said(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
+        row.state = stateOf(check);
+        row.at = check.recorded;
+        row.examined = check.verdict.examined();
+        row.how = Wording::said(about, check.verdict.text);
+        rows.push_back(std::move(row));
+        addFindings(rows, check.verdict.isBroken() ? check.recorded : EventId());
+    }
+    const bool hasItsOwn =
+        std::ranges::any_of(m_run.snapshot().checks, [](const judge::Check& check) {
+            return check.card.name == "linearizability";
+        });
+    if (m_run.linearizability() && !(hasItsOwn && !m_run.linearizability()->applies)) {
+        rows.push_back(linearizable(*m_run.linearizability()));
+    }
+    using Lesson = session::LineResult;
+    for (const auto& lesson : m_run.snapshot().lessons) {
+        // Narration cannot fail, and a user's prediction does not check the run.
+        if (lesson.kind != Lesson::Kind::Expect || lesson.state == Lesson::State::Told) {
+            continue;
+        }
+        Row row;
+        row.name = q(lesson.text);
+        row.text = tr("Expected by line %1 of the scenario").arg(lesson.line);
+        row.state = lesson.state == Lesson::State::Held ? State::Holds
+            : lesson.state == Lesson::State::Failed     ? State::Broken
+            : lesson.state == Lesson::State::NotJudged  ? State::NotJudged
+                                                        : State::Ahead;
+        row.at = lesson.at;
+        row.how = q(lesson.how);
+        row.expectation = true;
+        rows.push_back(std::move(row));
+    }
+    for (const auto& remark : m_run.snapshot().remarks) {
+        const auto text = Wording::said(m_run.trace()->about(), remark.text);
+        rows.push_back({text,
+                        remark.line == 0 ? text : tr("Line %1: %2").arg(remark.line).arg(text),
+                        State::Remark,
+                        remark.at,
+                        {}});
+    }
+    return rows;
+}
+
+/// A check that is judged at the end of a run can name many earlier events. Each gets a row.
+/// One event can be part of several anomalies, so the row of an anomaly leads to its violation.
+void CheckModel::addFindings(std::vector<Row>& rows, EventId first) const
+{
+    const auto& trace = *m_run.trace();
+    for (auto id = first;
+         id && id.value <= m_run.events() && trace[id].kind == trace::Kind::Violation; ++id.value) {
+        const auto& event = trace[id];
+        const bool earlier = event.cause && trace[event.cause].at < event.at;
+        const bool anomaly = trace::explanationOf(id, event).has_value();
+        const auto said = (earlier || anomaly) && event.tag == trace[first].tag && event.payload
+            ? event.payload->describe()
+            : describe::Value{};
+        const auto* text = said.exists() ? said.find("text") : nullptr;
+        if (text != nullptr && text->kind() == describe::ShapeKind::Text) {
+            const auto how = Wording::said(trace.about(), text->asText());
+            rows.push_back(
+                {how.simplified(), how, State::Finding, anomaly ? id : event.cause, {}, false, id});
+        }
+    }
+}
+
+CheckModel::Row CheckModel::linearizable(const session::Linearizability& linearizability) const
+{
+    const auto& verdict = linearizability.verdict;
+    Row row;
+    row.name = tr("Linearizable");
+    row.text = tr("Each operation of a client takes effect at one moment between its request and "
+                  "its reply.")
+        + QStringLiteral("\nHerlihy and Wing 1990");
+    const bool gaveUp = verdict.standing() == judge::Standing::NotJudged && !verdict.isVacuous();
+    row.state = !linearizability.applies ? State::NotApplicable
+        : gaveUp                         ? State::GaveUp
+                                         : stateOf({{},
+                                                    verdict,
+                                                    {},
+                                                    linearizability.pending || (verdict.isVacuous() && m_run.can().grow)});
+    row.at = verdict.event;
+    row.examined = verdict.examined();
+    row.how = Wording::said(m_run.trace()->about(), verdict.text);
+    return row;
+}
+
+void CheckModel::refresh()
+{
+    auto rows = gathered();
+    *m_hasEvents = true;
+    if (rows == m_rows) {
+        return;
+    }
+    if (rows.size() != m_rows.size()) {
+        beginResetModel();
+        m_rows = std::move(rows);
+        endResetModel();
+        return;
+    }
+    m_rows = std::move(rows);
+    emit dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
+}
+
+int CheckModel::count(State state) const
+{
+    return static_cast<int>(std::ranges::count(m_rows, state, &Row::state));
+}
+
+int CheckModel::held() const
+{
+    return count(State::Holds);
+}
+
+int CheckModel::settled() const
+{
+    return held() + count(State::Broken);
+}
+
+int CheckModel::notJudged() const
+{
+    return count(State::NotJudged) + count(State::Suspect);
+}
+
+CheckModel::State CheckModel::stateOf(const judge::Check& check)
+{
+    if (check.pending) {
+        return State::Ahead;
+    }
+    using judge::Standing;
+    const auto standing = check.verdict.standing();
+    return standing == Standing::Broken ? State::Broken
+        : standing == Standing::Suspect ? State::Suspect
+        : standing == Standing::Holds   ? State::Holds
+                                        : State::NotJudged;
+}
+
+QIcon CheckModel::icon(const theme::Theme& theme, State state)
+{
+    switch (state) {
+    case State::Holds:
+        return theme.icon(QStringLiteral("held"), Ink::Good);
+    case State::Broken:
+        return theme.icon(QStringLiteral("broken"), Ink::Bad);
+    case State::NotJudged:
+        return theme.icon(QStringLiteral("not-judged"), Ink::Muted);
+    case State::Suspect:
+    case State::Remark:
+        return theme.icon(QStringLiteral("not-judged"), Ink::Cursor);
+    case State::Finding:
+        return theme.icon(QStringLiteral("step"), Ink::Muted);
+    default:
+        return theme.icon(QStringLiteral("ahead"), Ink::Muted);
+    }
+}
+
+QString CheckModel::outcome(const Row& row) const
+{
+    switch (row.state) {
+    case State::Holds:
+        return row.expectation && row.at ? tr("held at event %1").arg(Wording::count(row.at.value))
+                                         : tr("holds");
+    case State::Broken:
+        return row.at ? tr("broken at event %1").arg(Wording::count(row.at.value)) : tr("broken");
+    case State::NotJudged:
+        // A log lacks its evidence from the beginning.
+        return !row.at || row.expectation
+                || (m_run.trace() && trace::capabilitiesOf(m_run.trace()->about()).readsLines)
+            ? tr("not judged")
+            : tr("not judged from event %1 on").arg(Wording::count(row.at.value));
+    case State::Suspect:
+        return row.at ? tr("suspect at event %1").arg(Wording::count(row.at.value)) : tr("suspect");
+    case State::Ahead:
+        return tr("not yet judged");
+    case State::Finding:
+        return tr("event %1").arg(Wording::count(row.at.value));
+    case State::Remark:
+        return tr("remark");
+    case State::GaveUp:
+        return tr("gave up");
+    case State::NotApplicable:
+        return tr("not applicable");
+    }
+    return {};
+}
+
+int CheckModel::rowCount(const QModelIndex& parent) const
+{
+    return parent.isValid() ? 0 : static_cast<int>(m_rows.size());
+}
+
+int CheckModel::columnCount(const QModelIndex& parent) const
+{
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QVariant CheckModel::data(const QModelIndex& index, int role) const
+{
+    if (!index.isValid() || index.row() >= rowCount()) {
+        return {};
+    }
+    const auto& row = m_rows[static_cast<std::size_t>(index.row())];
+    switch (role) {
+    case Qt::DisplayRole:
+        return index.column() == What ? row.name : outcome(row);
+    case Qt::ToolTipRole:
+        return plainTip(data(index, TextRole).toString());
+    case TextRole:
+        if (row.state == State::Holds && row.examined > 0) {
+            return row.text + QStringLiteral("\n\n")
+                + tr("Times that it was put to the test: %1").arg(Wording::count(row.examined));
+        }
+        return row.how.isEmpty() ? row.text : row.how + QStringLiteral("\n\n") + row.text;
+    case Qt::ForegroundRole:
+        if (row.state == State::Broken) {
+            return m_theme.colour(Ink::Bad);
+        }
+        return index.column() == Outcome || row.state == State::NotJudged
+            ? QVariant(m_theme.colour(Ink::Muted))
+            : QVariant();
+    case Qt::DecorationRole:
+        return index.column() == What ? QVariant(icon(m_theme, row.state)) : QVariant();
+    case FindingRole:
+        return static_cast<qulonglong>(*m_hasEvents ? row.finding.value : 0);
+    case EventRole:
+        return static_cast<qulonglong>(*m_hasEvents ? row.at.value : 0);
+    default:
+        return {};
+    }
+}
+
+QVariant CheckModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
+        return {};
+    }
+    return section == What ? tr("Checks") : tr("So far");
+}
+
+} // namespace lightcone::inspector

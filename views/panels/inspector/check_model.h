@@ -1,0 +1,82 @@
+#pragma once
+
+#include "views/common/run/of_trace.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/theme.h"
+
+#include <QAbstractTableModel>
+#include <QIcon>
+
+#include <vector>
+
+namespace lightcone::inspector {
+
+/// The protocol's invariants and the scenario's expectations, and whether they hold.
+class CheckModel final : public QAbstractTableModel
+{
+    Q_OBJECT
+
+public:
+    enum Column { What, Outcome, ColumnCount };
+    enum class State : std::uint8_t {
+        Holds,
+        Broken,
+        NotJudged, ///< part of the run is unknown, or nothing bears on it
+        Suspect, ///< the evidence contradicts it, but not beyond doubt
+        Ahead,
+        GaveUp, ///< no result within the limits
+        NotApplicable,
+        Finding, ///< one of the places where the check above it broke
+        Remark, ///< nothing has failed, but people should know
+    };
+    enum Role {
+        EventRole = Qt::UserRole, ///< the event that decided it; 0 if there is none
+        TextRole, ///< its explanation, as plain text
+        FindingRole, ///< the Violation event of a finding; 0 for other rows
+    };
+
+    struct Row
+    {
+        QString name;
+        QString text; ///< the condition and its source
+        State state = State::Holds;
+        EventId at{};
+        QString how;
+        bool expectation = false;
+        EventId finding{};
+        std::uint64_t examined = 0;
+        friend bool operator==(const Row&, const Row&) = default;
+    };
+
+    CheckModel(const theme::Theme& theme, run::RunView& run, QObject* parent = nullptr);
+
+    [[nodiscard]] int count(State state) const;
+    [[nodiscard]] int held() const;
+    [[nodiscard]] int settled() const; ///< how many are decided
+    [[nodiscard]] int notJudged() const;
+
+    static State stateOf(const judge::Check& check);
+
+    static QIcon icon(const theme::Theme& theme, State state);
+
+    [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation,
+                                      int role) const override;
+
+private:
+    void refresh();
+    [[nodiscard]] std::vector<Row> gathered() const;
+    void addFindings(std::vector<Row>& rows, EventId first) const;
+    [[nodiscard]] Row linearizable(const session::Linearizability& linearizability) const;
+
+    [[nodiscard]] QString outcome(const Row& row) const;
+
+    const theme::Theme& m_theme;
+    run::RunView& m_run;
+    std::vector<Row> m_rows;
+    run::OfTrace<bool> m_hasEvents{m_run}; ///< false while the rows are those of another trace
+};
+
+} // namespace lightcone::inspector

@@ -1,0 +1,108 @@
+#include "views/panels/inspector/code_dialog.h"
+
+#include "views/common/theme/text.h"
+
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QRegularExpression>
+#include <QSyntaxHighlighter>
+#include <QVBoxLayout>
+
+namespace lightcone::inspector {
+namespace {
+
+class CodeColours final : public QSyntaxHighlighter
+{
+public:
+    CodeColours(const theme::Theme& theme, QTextDocument* document)
+        : QSyntaxHighlighter(document)
+        , m_theme(theme)
+    {
+    }
+
+protected:
+    void highlightBlock(const QString& line) override
+    {
+        using picture::Ink;
+        static const QRegularExpression parts(
+            QStringLiteral("(//.*)|(\"(?:[^\"\\\\]|\\\\.)*\")|"
+                           "\\b(if|else|for|while|switch|case|break|continue|return)\\b"));
+        constexpr std::array inks{Ink::Text, Ink::Muted, Ink::Good, Ink::Strong};
+        for (const auto& match : parts.globalMatch(line)) {
+            setFormat(static_cast<int>(match.capturedStart()),
+                      static_cast<int>(match.capturedLength()),
+                      m_theme.colour(inks.at(static_cast<std::size_t>(match.lastCapturedIndex()))));
+        }
+    }
+
+private:
+    const theme::Theme& m_theme;
+};
+
+} // namespace
+
+CodeDialog::CodeDialog(const theme::Theme& theme, const QString& rule,
+                       std::vector<session::RuleCode> places, QWidget* parent)
+    : QDialog(parent)
+    , m_theme(theme)
+    , m_places(std::move(places))
+    , m_code(new QPlainTextEdit(this))
+{
+    setWindowTitle(tr("The code of this rule"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    resize(840, 600);
+    auto* title = new QLabel(rule, this);
+    title->setTextFormat(Qt::PlainText);
+    title->setProperty("kind", "title");
+    title->setWordWrap(true);
+    auto* choice = new QComboBox(this);
+    choice->setAccessibleName(tr("Places in the code"));
+    for (const auto& place : m_places) {
+        choice->addItem(tr("%1, line %2 (%3 of %4)")
+                            .arg(q(place.file))
+                            .arg(place.line)
+                            .arg(choice->count() + 1)
+                            .arg(m_places.size()));
+    }
+    m_code->setAccessibleName(windowTitle());
+    m_code->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    m_code->setLineWrapMode(QPlainTextEdit::NoWrap);
+    m_code->setFont(theme.font(picture::Typeface::Data, theme::Type::body));
+    auto* colours = new CodeColours(theme, m_code->document());
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
+    auto* foot = new QHBoxLayout;
+    foot->addWidget(choice);
+    foot->addWidget(buttons, 1);
+    auto* column = new QVBoxLayout(this);
+    column->addWidget(title);
+    column->addWidget(m_code, 1);
+    column->addLayout(foot);
+    connect(&theme, &theme::Theme::changed, colours, &QSyntaxHighlighter::rehighlight);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    connect(choice, &QComboBox::currentIndexChanged, this, &CodeDialog::showPlace);
+    showPlace(0);
+}
+
+void CodeDialog::showEvent(QShowEvent* event)
+{
+    QDialog::showEvent(event);
+    m_code->centerCursor();
+}
+
+void CodeDialog::showPlace(int index)
+{
+    const auto& place = m_places.at(static_cast<std::size_t>(index));
+    m_code->setPlainText(q(place.text));
+    QTextEdit::ExtraSelection lit;
+    lit.cursor =
+        QTextCursor(m_code->document()->findBlockByNumber(static_cast<int>(place.line) - 1));
+    lit.format.setBackground(m_theme.colour(picture::Ink::Calm, 0.2));
+    lit.format.setProperty(QTextFormat::FullWidthSelection, true);
+    m_code->setExtraSelections({lit});
+    m_code->setTextCursor(lit.cursor);
+    m_code->centerCursor();
+}
+
+} // namespace lightcone::inspector

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "engine/session/library/rule_code.h"
+#include "views/common/theme/theme.h"
+
+#include <QDialog>
+
+class QPlainTextEdit;
+
+namespace lightcone::inspector {
+
+/// The protocol's source at the lines that follow a rule.
+class CodeDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    /// `places` must not be empty.
+    CodeDialog(const theme::Theme& theme, const QString& rule,
+               std::vector<session::RuleCode> places, QWidget* parent);
+
+protected:
+    void showEvent(QShowEvent* event) override;
+
+private:
+    void showPlace(int index);
+
+    const theme::Theme& m_theme;
+    std::vector<session::RuleCode> m_places;
+    QPlainTextEdit* m_code;
+};
+
+} // namespace lightcone::inspector

@@ -1,0 +1,57 @@
+#pragma once
+
+#include "views/common/theme/theme.h"
+
+#include <QSet>
+#include <QTreeView>
+
+namespace lightcone::inspector {
+
+/// Shows a FieldModel at full height; the surrounding view scrolls. Changed rows are highlighted,
+/// with the old value struck through at the right. Minor fields are folded away until the step
+/// changes them or the user wants to see all.
+class FieldTree final : public QTreeView
+{
+    Q_OBJECT
+
+public:
+    explicit FieldTree(const theme::Theme& theme, QWidget* parent = nullptr);
+
+    void setModel(QAbstractItemModel* model) override;
+
+    void showAll(bool all);
+
+    /// How many fields are folded away, or would be if not all were shown.
+    [[nodiscard]] int minorFields() const;
+
+    [[nodiscard]] QSize sizeHint() const override;
+    [[nodiscard]] QSize minimumSizeHint() const override { return {100, sizeHint().height()}; }
+
+signals:
+    /// The user wants to filter by that field: "term", "==", "3".
+    void filterAsked(const QString& path, const QString& value);
+
+    /// minorFields() may have changed.
+    void folded();
+
+protected:
+    void drawRow(QPainter* painter, const QStyleOptionViewItem& option,
+                 const QModelIndex& index) const override;
+    void drawBranches(QPainter* painter, const QRect& rect,
+                      const QModelIndex& index) const override;
+    void contextMenuEvent(QContextMenuEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void fold();
+    void refit();
+    void openLogs();
+    void layColumns();
+    [[nodiscard]] int nameWidth() const;
+    [[nodiscard]] int rowsBelow(const QModelIndex& parent) const;
+
+    const theme::Theme& m_theme;
+    bool m_all = false;
+};
+
+} // namespace lightcone::inspector

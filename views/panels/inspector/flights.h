@@ -1,0 +1,50 @@
+#pragma once
+
+#include "views/common/theme/cursor.h"
+#include "views/panels/inspector/flight_model.h"
+
+#include <QLabel>
+#include <QPushButton>
+#include <QTreeView>
+#include <QWidget>
+
+namespace lightcone::inspector {
+
+/// The list of possible next events with commands for each.
+class Flights final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    Flights(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+            QWidget* parent = nullptr);
+
+    [[nodiscard]] const FlightModel& model() const { return m_model; }
+
+    /// Executes the selected event next, in by-hand mode.
+    void pick();
+
+signals:
+    /// The number of messages under way has changed.
+    void counted(int messages);
+
+private:
+    void refresh();
+    void fillMenu(const QPoint& at);
+    void askDelay();
+    void act(const std::string& line);
+    [[nodiscard]] int row() const;
+    [[nodiscard]] std::string messageLine(const char* verb) const;
+
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    FlightModel m_model;
+    QTreeView* m_list;
+    QLabel* m_hint;
+    QPushButton* m_now;
+    QPushButton* m_drop;
+    QPushButton* m_duplicate;
+    QPushButton* m_delay;
+};
+
+} // namespace lightcone::inspector

@@ -1,0 +1,562 @@
+#include "views/panels/inspector/inspector.h"
+
+#include "engine/analysis/checkers/checks.h"
+#include "engine/describe/text.h"
+#include "engine/render/algorithm/step_rules.h"
+#include "engine/render/drawing/meaning.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/guessed_causes.h"
+#include "engine/trace/logged.h"
+#include "engine/trace/marks.h"
+#include "views/common/run/local_time.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+#include "views/panels/inspector/account_view.h"
+#include "views/panels/inspector/reasons.h"
+#include "views/panels/inspector/upcoming_event.h"
+
+#include <QHBoxLayout>
+#include <QScrollBar>
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::inspector {
+
+using picture::Ink;
+using picture::Typeface;
+using run::Wording;
+using theme::Space;
+using theme::Type;
+
+namespace {
+
+constexpr std::size_t mostNext = 6;
+constexpr qsizetype longestCause = 240; ///< in characters; the tooltip has the complete text
+
+/// As the node's card names it.
+QString roleOf(const trace::About& about, const trace::NodeState& node)
+{
+    picture::Words words;
+    Wording::translate(words, about.card.id);
+    return q(picture::roleOf(about, node, words).name);
+}
+
+/// Keeps the beginning and the end, which names the sender.
+QString shortened(const QString& cause)
+{
+    constexpr qsizetype end = 30;
+    return cause.size() <= longestCause
+        ? cause
+        : cause.left(longestCause - end) + QStringLiteral(" … ") + cause.right(end);
+}
+
+/// The event that crashed or paused the node; none if it is up, or if that is not known.
+EventId stoppedAt(const trace::Trace& trace, const trace::NodeState& node, EventId now)
+{
+    const auto& lanes = trace.lanes();
+    const auto ends =
+        !trace::capabilitiesOf(trace.about()).seesCrashes ? trace::Kind::Gap : trace::Kind::Crash;
+    const auto kind = node.life == trace::Life::Crashed ? ends : trace::Kind::Pause;
+    for (auto index = lanes.after(now); index > 0 && lanes[index - 1].event > node.lastStep;
+         --index) {
+        const auto event = lanes[index - 1].event;
+        if (lanes[index - 1].node == node.id && trace[event].kind == kind) {
+            return event;
+        }
+    }
+    return {};
+}
+
+/// About::names() refers to its trace, but the tree of fields may outlive that.
+describe::NodeNames lastingNames(const std::weak_ptr<const trace::Trace>& source)
+{
+    auto names = describe::plainNames();
+    names.name = [source](NodeId node) {
+        const auto trace = source.lock();
+        return trace ? trace->about().nameOf(node) : describe::plainNames().name(node);
+    };
+    return names;
+}
+
+bool linkIsCut(const trace::ClusterState& state, NodeId from, NodeId to)
+{
+    return std::ranges::any_of(state.links, [&](const trace::LinkState& link) {
+        return link.cut && link.from == from && link.to == to;
+    });
+}
+
+} // namespace
+
+Inspector::Inspector(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+                     QWidget* parent)
+    : QScrollArea(parent)
+    , m_theme(theme)
+    , m_cursor(cursor)
+    , m_run(run)
+{
+    setWidgetResizable(true);
+    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    build();
+    connect(&cursor, &theme::Cursor::changed, this, &Inspector::followCursor);
+    connect(&run, &run::RunView::opened, this, [this] {
+        m_followed = {};
+        refresh();
+    });
+    connect(&run, &run::RunView::stateChanged, this, &Inspector::choose);
+    connect(&run, &run::RunView::beforeChanged, this, &Inspector::refresh);
+    connect(&run, &run::RunView::changed, this, [this] {
+        if (follow()) {
+            choose();
+        }
+        refreshSafety();
+    });
+    connect(&theme, &theme::Theme::changed, this, &Inspector::refresh);
+    refresh();
+}
+
+QLabel* Inspector::addSection(const QString& title)
+{
+    auto* label = new QLabel(title, m_body);
+    label->setProperty("kind", "section");
+    auto font = m_theme.font(Typeface::Ui, Type::tiny);
+    font.setLetterSpacing(QFont::AbsoluteSpacing, 0.4);
+    label->setFont(font);
+    return label;
+}
+
+void Inspector::build()
+{
+    m_content = new QWidget(this);
+    m_content->setMinimumWidth(1); // follows the panel's width
+    m_layout = new QVBoxLayout(m_content);
+    m_layout->setContentsMargins(Space::wide, Space::medium, Space::wide, Space::medium);
+    m_layout->setSpacing(0);
+    m_nobody = new QLabel(m_content);
+    m_nobody->setProperty("kind", "muted");
+    m_nobody->setWordWrap(true);
+    m_layout->addWidget(m_nobody);
+
+    m_body = new QWidget(m_content);
+    auto* body = new QVBoxLayout(m_body);
+    body->setContentsMargins(0, 0, 0, 0);
+    body->setSpacing(0);
+    m_head = new QWidget(m_content);
+    auto* top = new QVBoxLayout(m_head);
+    top->setContentsMargins(0, 0, 0, Space::small);
+    top->setSpacing(Space::tight);
+    auto* head = new QHBoxLayout;
+    top->addLayout(head);
+    head->setSpacing(Space::small);
+    const auto label = [&](QBoxLayout* into) {
+        auto* made = new QLabel(m_body);
+        made->setTextFormat(Qt::PlainText);
+        into->addWidget(made);
+        return made;
+    };
+    m_name = label(head);
+    m_role = label(head);
+    head->addStretch(1);
+    m_when = label(head);
+    m_when->setProperty("kind", "muted");
+    m_because = label(top);
+    m_because->setTextFormat(Qt::RichText);
+    m_because->setWordWrap(true);
+    m_because->setMinimumWidth(1);
+    m_stale = label(top);
+    m_stale->setProperty("kind", "small");
+    m_layout->addWidget(m_head);
+    m_account = new AccountView(m_theme, m_run, m_content);
+    m_layout->addWidget(m_account);
+    connect(m_account, &AccountView::moved, this, [this] {
+        m_isPicked = false;
+        verticalScrollBar()->setValue(0);
+        refresh();
+    });
+    m_stateTitle = addSection({});
+    m_stateTitle->setTextFormat(Qt::PlainText);
+    m_stateTitle->setContentsMargins(0, Space::section - 4, 0, 0);
+    body->addWidget(m_stateTitle);
+    m_message = new Reasons(m_theme, m_run, m_body);
+    body->addWidget(m_message);
+    body->addSpacing(Space::medium);
+    m_tree = new FieldTree(m_theme, m_body);
+    m_tree->setModel(&m_model);
+    connect(m_tree, &FieldTree::filterAsked, this, [this](const QString& path, const QString& now) {
+        if (const auto* node = shown(); node != nullptr && m_run.trace()) {
+            const auto name = q(m_run.trace()->about().nameOf(node->id));
+            emit untilAsked(QStringLiteral("%1.%2 != %3").arg(name, path, now));
+        }
+    });
+    body->addWidget(m_tree);
+    m_moreFields = new QToolButton(m_body);
+    m_moreFields->setProperty("link", true);
+    m_moreFields->setFocusPolicy(Qt::TabFocus);
+    body->addWidget(m_moreFields, 0, Qt::AlignLeft);
+    connect(m_tree, &FieldTree::folded, this, &Inspector::refreshMoreFields);
+    connect(m_moreFields, &QToolButton::clicked, this, [this] {
+        showAllFields(!m_allFields);
+        emit allFieldsChanged(m_allFields);
+    });
+
+    const auto section = [&](QLabel*& title, const QString& text, QVBoxLayout*& room) {
+        body->addSpacing(Space::section - 4);
+        title = addSection(text);
+        body->addWidget(title);
+        body->addSpacing(Space::small);
+        room = new QVBoxLayout;
+        room->setSpacing(Space::tight + 1);
+        body->addLayout(room);
+    };
+    m_reasonsTitle = addSection(tr("REFUSED OR IGNORED EARLIER"));
+    m_reasonsTitle->setContentsMargins(0, Space::section - 4, 0, 0);
+    body->addWidget(m_reasonsTitle);
+    m_reasons = new Reasons(m_theme, m_run, m_body);
+    m_reasons->setObjectName(QStringLiteral("reasons"));
+    body->addWidget(m_reasons);
+    section(m_nextTitle, tr("NEXT TO ARRIVE"), m_nextRoom);
+    m_nextMore = label(body);
+    m_nextMore->setProperty("kind", "small");
+    section(m_timersTitle, tr("TIMERS"), m_timerRoom);
+    section(m_safetyTitle, tr("SAFETY"), m_safetyRoom);
+    m_layout->addWidget(m_body);
+    m_layout->addStretch(1);
+    setWidget(m_content);
+}
+
+/// While stepping, the inspector follows each step's node; while playing that would change too
+/// often. Returns whether the node has changed.
+bool Inspector::follow()
+{
+    const bool plays = m_run.snapshot().running || m_account->isPlaying();
+    auto wanted = plays ? NodeId{} : m_followed;
+    const auto event = m_cursor.event();
+    if (!plays && event && event.value <= m_run.events()) {
+        const auto at = (*m_run.trace())[event].node;
+        wanted = at && !isClient(at) ? at : wanted;
+    }
+    return std::exchange(m_followed, wanted) != wanted;
+}
+
+NodeId Inspector::node() const
+{
+    return m_cursor.node() ? m_cursor.node() : m_followed;
+}
+
+const trace::NodeState* Inspector::shown() const
+{
+    return m_run.state() ? m_run.state()->node(node()) : nullptr;
+}
+
+EventId Inspector::step() const
+{
+    const auto* node = shown();
+    return node != nullptr ? node->lastStep : EventId{};
+}
+
+void Inspector::followCursor()
+{
+    const bool moves = std::exchange(m_event, m_cursor.event()) != m_cursor.event();
+    const bool picks = std::exchange(m_selected, m_cursor.node()) != m_cursor.node();
+    m_isPicked = !moves && m_selected && (picks || m_isPicked);
+    choose();
+}
+
+bool Inspector::refreshAccount()
+{
+    AccountView::Topic topic;
+    const auto& trace = m_run.trace();
+    const auto& state = m_run.state();
+    if (trace && !m_covered && m_run.has(m_cursor.message())) {
+        topic.message = picture::messageBehind(*trace, m_cursor.message());
+    }
+    if (!topic.message && !m_covered && state && m_run.has(state->event)
+        && trace->marks().rules().size() > 0) {
+        const auto& event = (*trace)[state->event];
+        const bool isHere = !m_isPicked && !m_account->isPlaying()
+            && (!m_cursor.node() || m_cursor.node() == event.node);
+        if (isHere && event.node == node()) {
+            topic.step = picture::shownStep(*trace, *state, std::array{node()});
+        }
+        if (isHere && !topic.step) {
+            topic.message = picture::messageBehind(*trace, state->event);
+        }
+        if (topic == AccountView::Topic() && step() && !isClient(node())) {
+            topic = {{}, node(), step(), state->event};
+        }
+    }
+    m_account->tell(topic);
+    return bool(topic.message);
+}
+
+void Inspector::choose()
+{
+    follow();
+    if (const auto last = step(); last && m_run.isOpen()) {
+        m_run.compareWith(EventId(last.value - 1));
+    }
+    refresh();
+}
+
+void Inspector::refresh()
+{
+    const bool isMessage = refreshAccount();
+    const bool any = shown() != nullptr && m_run.trace() && !m_covered;
+    m_nobody->setText(m_covered
+                          ? tr("Answer the question first: the answer stands here.")
+                          : tr("Select a node in the topology or the timeline to see its state."));
+    m_nobody->setVisible(!any && !isMessage);
+    m_head->setVisible(any && !isMessage);
+    m_stateTitle->setHidden(m_account->isHidden());
+    m_body->setVisible(any);
+    if (any) {
+        refreshHeader();
+        m_stateTitle->setText(tr("THE STATE OF %1").arg(m_name->text()));
+        // The lines of a log and the guesses about a program stay beside a message's account.
+        m_run.trace()->marks().rules().size() > 0 ? m_message->hide()
+                                                  : m_message->showCurrent(node());
+        m_reasons->showEarlier(node());
+        m_reasonsTitle->setHidden(m_reasons->isHidden());
+        refreshFields();
+        refreshNext();
+        refreshTimers();
+        refreshSafety();
+    }
+}
+
+void Inspector::setPlaying(bool plays)
+{
+    if (plays != m_account->isPlaying()) {
+        m_account->setPlaying(plays);
+        choose();
+    }
+}
+
+void Inspector::setCovered(bool covered)
+{
+    if (m_covered != covered) {
+        m_covered = covered;
+        refresh();
+    }
+}
+
+void Inspector::refreshHeader()
+{
+    const auto& node = *shown();
+    const auto& about = m_run.trace()->about();
+    m_name->setFont(m_theme.font(Typeface::UiBold, Type::title));
+    m_name->setText(q(about.nameOf(node.id)));
+    const auto last = node.lastStep;
+    auto role = roleOf(about, node);
+    const bool here = last && picture::stepBehind(*m_run.trace(), m_cursor.event()) == last;
+    if (here && m_run.before() && m_run.beforeEvent().value + 1 == last.value) {
+        const auto* before = m_run.before()->node(node.id);
+        const auto old = before != nullptr ? roleOf(about, *before) : QString();
+        if (!old.isEmpty() && old != role && m_account->isHidden()) {
+            role = tr("%1 → %2").arg(old, role);
+        }
+    }
+    if (node.life != trace::Life::Up) {
+        role = Wording::life(*m_run.trace(), node, m_run.state()->event);
+    }
+    m_role->setText(role);
+    const auto ink = node.life == trace::Life::Crashed ? Ink::Bad : Ink::Strong;
+    m_role->setStyleSheet(QStringLiteral("color: %1;").arg(m_theme.colour(ink).name()));
+    m_when->setFont(m_theme.font(Typeface::Data, Type::small));
+    m_when->setText(run::timeIn(*m_run.trace(), m_run.state()->now));
+    if (!last) {
+        m_because->setText(tr("It has done nothing yet."));
+        m_because->setVisible(!isClient(node.id)); // clients take no steps
+        m_stale->setVisible(false);
+        return;
+    }
+    const auto& trace = *m_run.trace();
+    // The last step of a node that is down is not why it is down.
+    const bool stopped = node.life == trace::Life::Crashed || node.life == trace::Life::Paused;
+    if (!stopped && !m_account->isHidden()) {
+        m_because->hide();
+        m_stale->hide();
+        return;
+    }
+    const auto reason = stopped ? stoppedAt(trace, node, m_run.state()->event) : last;
+    const auto data = m_theme.font(Typeface::Data, Type::small);
+    const auto because = reason ? Wording::because(trace, reason) : QString();
+    // A program's state and its end are only known to come after the step.
+    const bool guessed = stopped ? reason && trace::isCauseGuessed(trace, reason)
+                                 : !trace::capabilitiesOf(about).seesCauses;
+    m_because->setVisible(!because.isEmpty());
+    m_because->setText(QStringLiteral("<span style=\"color:%1\">%2</span> "
+                                      "<span style=\"font-family:'%3';font-size:%4pt\">%5</span>")
+                           .arg(m_theme.colour(Ink::Muted).name(),
+                                (guessed ? tr("after") : tr("because")).toHtmlEscaped(),
+                                data.families().first(), QString::number(data.pointSizeF()),
+                                shortened(because).toHtmlEscaped()));
+    m_because->setToolTip(because.size() > longestCause
+                              ? QStringLiteral("<p>%1</p>").arg(because.toHtmlEscaped())
+                              : QString());
+    m_stale->setVisible((stopped ? bool(reason) : !here) && trace::capabilitiesOf(about).seesTimes);
+    const auto since = m_run.state()->now - trace[reason ? reason : last].at;
+    if (stopped) {
+        m_stale->setText(since == Duration{}
+                             ? tr("at this moment")
+                             : tr("%1 before this moment").arg(Wording::time(since)));
+        return;
+    }
+    m_stale->setText(since == Duration{}
+                         ? tr("its last step, at this moment")
+                         : tr("its last step, %1 before this moment").arg(Wording::time(since)));
+}
+
+void Inspector::refreshFields()
+{
+    const auto& node = *shown();
+    const auto last = node.lastStep;
+    const bool here = last && picture::stepBehind(*m_run.trace(), m_cursor.event()) == last;
+    describe::Value before;
+    if (here && m_run.before() && m_run.beforeEvent().value + 1 == last.value) {
+        if (const auto* old = m_run.before()->node(node.id)) {
+            before = old->state;
+        }
+    }
+    m_tree->setVisible(node.state.exists());
+    m_model.show(node.state, before, lastingNames(m_run.trace()));
+}
+
+void Inspector::showAllFields(bool all)
+{
+    m_allFields = all;
+    m_tree->showAll(all);
+}
+
+void Inspector::refreshMoreFields()
+{
+    const int minor = m_tree->minorFields();
+    m_moreFields->setVisible(minor > 0);
+    m_moreFields->setText(m_allFields ? tr("Show fewer fields")
+                                      : tr("Show %n more fields", nullptr, minor));
+}
+
+void Inspector::refreshNext()
+{
+    const auto& state = *m_run.state();
+    const auto& about = m_run.trace()->about();
+    const auto names = about.names();
+    const bool atEnd = m_cursor.event().value == m_run.events();
+    std::size_t used = 0;
+    std::size_t all = 0;
+    for (const auto& flight : state.flights) {
+        if (flight.from != node() && flight.to != node()) {
+            continue;
+        }
+        ++all;
+        if (used == mostNext) {
+            continue;
+        }
+        if (used == m_next.size()) {
+            m_next.push_back(new UpcomingEvent(m_theme, m_body));
+            m_nextRoom->addWidget(m_next.back());
+        }
+        const bool cut = linkIsCut(state, flight.from, flight.to);
+        const auto brief = flight.message.value <= m_run.events()
+            ? Wording::words(*m_run.trace(), flight.message)
+            : QString();
+        const auto what =
+            tr("%1 %2 → %3").arg(brief, q(about.nameOf(flight.from)), q(about.nameOf(flight.to)));
+        const auto when = flight.held ? tr("held")
+            : cut                     ? tr("cut")
+            : flight.due >= state.now ? tr("in %1").arg(Wording::time(flight.due - state.now))
+                                      : tr("now");
+        const auto number = std::to_string(flight.message.value);
+        const auto deed = [this](std::string line) {
+            return [this, line = std::move(line)] { m_run.act(line, m_cursor.event()); };
+        };
+        const auto hint = atEnd ? QString() : tr("Starts a new branch at the cursor.");
+        m_next[used]->show(cut ? Ink::Bad : picture::inkOf(Wording::toneOf(flight.payload)), what,
+                           when,
+                           {{tr("Deliver"), hint, deed("deliver #" + number)},
+                            {tr("Drop"), hint, deed("drop #" + number)}});
+        ++used;
+    }
+    for (auto i = used; i < m_next.size(); ++i) {
+        m_next[i]->setVisible(false);
+    }
+    m_nextMore->setVisible(all > used || all == 0);
+    m_nextMore->setText(
+        all == 0 ? tr("Nothing is under way to or from it.")
+                 : tr("and %n more, see In flight", nullptr, static_cast<int>(all - used)));
+}
+
+void Inspector::refreshTimers()
+{
+    const auto& node = *shown();
+    const auto& state = *m_run.state();
+    std::size_t used = 0;
+    for (const auto& timer : node.timers) {
+        if (used == mostNext) {
+            break;
+        }
+        if (used == m_timers.size()) {
+            m_timers.push_back(new UpcomingEvent(m_theme, m_body));
+            m_timerRoom->addWidget(m_timers.back());
+        }
+        auto line = "fire " + m_run.trace()->about().nameOf(node.id) + " " + timer.name;
+        if (timer.about != 0) {
+            line += " about=" + std::to_string(timer.about);
+        }
+        const auto when = timer.due >= state.now
+            ? tr("in %1").arg(Wording::time(timer.due - state.now))
+            : tr("due");
+        m_timers[used]->show(Ink::Cursor, Wording::said(m_run.trace()->about(), timer.name), when,
+                             {{tr("Fire now"), tr("Fires the timer at once."),
+                               [this, line] { m_run.act(line, m_cursor.event()); }}});
+        ++used;
+    }
+    for (auto i = used; i < m_timers.size(); ++i) {
+        m_timers[i]->setVisible(false);
+    }
+    m_timersTitle->setVisible(used > 0);
+}
+
+void Inspector::refreshSafety()
+{
+    if (!m_body->isVisibleTo(this) || !m_run.trace()) {
+        return;
+    }
+    const auto& checks = m_run.snapshot().checks;
+    while (m_safety.size() < checks.size()) {
+        auto* line = new CheckLine(m_theme, m_body);
+        const auto place = m_safety.size();
+        connect(line, &CheckLine::clicked, this, [this, place] {
+            const auto& list = m_run.snapshot().checks;
+            const auto at = place < list.size() ? list[place].recorded : EventId{};
+            if (m_run.has(at)) {
+                m_cursor.setEvent(at, (*m_run.trace())[at].at);
+            }
+        });
+        m_safety.push_back(line);
+        m_safetyRoom->addWidget(line);
+    }
+    for (std::size_t i = 0; i < m_safety.size(); ++i) {
+        if (i >= checks.size()) {
+            m_safety[i]->setVisible(false);
+            continue;
+        }
+        const auto& check = checks[i];
+        const auto& about = m_run.trace()->about();
+        auto name = Wording::said(about, check.card.name);
+        if (!name.isEmpty()) {
+            name[0] = name[0].toUpper();
+        }
+        const auto at = check.recorded;
+        const auto why = check.verdict.text;
+        const auto text =
+            Wording::said(about, check.card.text) + QStringLiteral("\n") + q(check.card.source);
+        m_safety[i]->show(
+            name, why.empty() ? text : Wording::said(about, why) + QStringLiteral("\n\n") + text,
+            CheckModel::stateOf(check),
+            at ? tr("event %1").arg(Wording::count(at.value)) : QString());
+    }
+    m_safetyTitle->setVisible(!checks.empty());
+}
+
+} // namespace lightcone::inspector

@@ -1,0 +1,109 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+#include "views/common/theme/cursor.h"
+#include "views/common/theme/theme.h"
+#include "views/panels/inspector/field_model.h"
+#include "views/panels/inspector/field_tree.h"
+
+#include <QLabel>
+#include <QScrollArea>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+#include <vector>
+
+namespace lightcone::inspector {
+
+class AccountView;
+class UpcomingEvent;
+class CheckLine;
+class Reasons;
+
+/// The selected node at the cursor; without a selection, the node of the current event. Shows what
+/// it did and why, its state, and its possible next events. A selected message takes its place.
+class Inspector final : public QScrollArea
+{
+    Q_OBJECT
+
+public:
+    Inspector(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+              QWidget* parent = nullptr);
+
+    /// Whether the fields that few people need are shown, too.
+    void showAllFields(bool all);
+
+    /// Hides the nodes' states while they would reveal the answer to an open question.
+    void setCovered(bool covered);
+
+    /// Single steps then pass too quickly to be told.
+    void setPlaying(bool plays);
+
+signals:
+    /// The user wants to see all fields, or only the most important ones.
+    void allFieldsChanged(bool all);
+
+    /// The user wants to run until a condition on the node's state holds.
+    void untilAsked(const QString& query);
+
+private:
+    void build();
+    bool follow();
+    QLabel* addSection(const QString& title);
+    void choose();
+    void refresh();
+    void followCursor();
+    /// Returns whether it tells a message.
+    bool refreshAccount();
+    void refreshHeader();
+    void refreshFields();
+    void refreshMoreFields();
+    void refreshNext();
+    void refreshTimers();
+    void refreshSafety();
+    [[nodiscard]] NodeId node() const;
+    [[nodiscard]] const trace::NodeState* shown() const;
+
+    /// The step whose result is shown: the node's newest at the cursor.
+    [[nodiscard]] EventId step() const;
+
+    const theme::Theme& m_theme;
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    NodeId m_followed{}; ///< the node of the current event
+    NodeId m_selected{};
+    EventId m_event{};
+    bool m_isPicked = false; ///< the node was selected after the cursor had last moved
+    AccountView* m_account = nullptr;
+    QWidget* m_head = nullptr;
+    QLabel* m_stateTitle = nullptr;
+    QWidget* m_content = nullptr;
+    QVBoxLayout* m_layout = nullptr;
+    QLabel* m_nobody = nullptr;
+    bool m_covered = false;
+    QWidget* m_body = nullptr;
+    QLabel* m_name = nullptr;
+    QLabel* m_role = nullptr;
+    QLabel* m_when = nullptr;
+    QLabel* m_because = nullptr;
+    QLabel* m_stale = nullptr;
+    Reasons* m_message = nullptr;
+    QLabel* m_reasonsTitle = nullptr;
+    Reasons* m_reasons = nullptr;
+    FieldModel m_model;
+    FieldTree* m_tree = nullptr;
+    QToolButton* m_moreFields = nullptr;
+    bool m_allFields = false;
+    QLabel* m_nextTitle = nullptr;
+    std::vector<UpcomingEvent*> m_next;
+    QLabel* m_nextMore = nullptr;
+    QLabel* m_timersTitle = nullptr;
+    std::vector<UpcomingEvent*> m_timers;
+    QLabel* m_safetyTitle = nullptr;
+    std::vector<CheckLine*> m_safety;
+    QVBoxLayout* m_nextRoom = nullptr;
+    QVBoxLayout* m_timerRoom = nullptr;
+    QVBoxLayout* m_safetyRoom = nullptr;
+};
+
+} // namespace lightcone::inspector

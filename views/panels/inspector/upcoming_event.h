@@ -1,0 +1,69 @@
+#pragma once
+
+#include "views/common/theme/theme.h"
+#include "views/panels/inspector/check_model.h"
+
+#include <QFrame>
+#include <QLabel>
+#include <QToolButton>
+
+#include <functional>
+
+namespace lightcone::inspector {
+
+/// One possible next event on one line, with its commands.
+class UpcomingEvent final : public QFrame
+{
+    Q_OBJECT
+
+public:
+    struct Intervention
+    {
+        QString text;
+        QString hint;
+        std::function<void()> deed;
+        bool possible = true;
+    };
+
+    explicit UpcomingEvent(const theme::Theme& theme, QWidget* parent = nullptr);
+
+    void show(picture::Ink ink, const QString& what, const QString& when,
+              const std::vector<Intervention>& interventions);
+
+protected:
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void elide();
+
+    const theme::Theme& m_theme;
+    QLabel* m_dot;
+    QLabel* m_what;
+    QLabel* m_when;
+    std::vector<QToolButton*> m_buttons;
+    QString m_text;
+    picture::Ink m_ink = picture::Ink::Muted;
+};
+
+/// One invariant: whether it holds, or where it was broken.
+class CheckLine final : public QFrame
+{
+    Q_OBJECT
+
+public:
+    explicit CheckLine(const theme::Theme& theme, QWidget* parent = nullptr);
+
+    void show(const QString& name, const QString& text, CheckModel::State state,
+              const QString& where);
+
+signals:
+    void clicked();
+
+private:
+    const theme::Theme& m_theme;
+    QLabel* m_icon;
+    QLabel* m_name;
+    QToolButton* m_where;
+};
+
+} // namespace lightcone::inspector

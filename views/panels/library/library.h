@@ -1,0 +1,129 @@
+#pragma once
+
+#include "views/common/theme/theme.h"
+
+#include <QAbstractItemModel>
+#include <QLineEdit>
+#include <QSortFilterProxyModel>
+#include <QStringList>
+#include <QTreeView>
+#include <QWidget>
+
+#include <memory>
+#include <vector>
+
+namespace lightcone::library {
+
+/// A scenario that can be opened.
+struct Item
+{
+    QString title;
+    QString summary;
+    QString path;
+    int minutes = 0; ///< to read and watch it; zero: not known
+    QStringList mistakes{}; ///< the known mistakes that it shows
+    bool core = false; ///< one of the few lessons that its path teaches first
+    QStringList topics{}; ///< the terms of textbooks that find it, in any language
+    QString englishTitle{};
+    bool borrowed = false; ///< it belongs to another path, which lists it too
+};
+
+/// A path with its lessons: those of a protocol, or of a subject across the protocols.
+struct ProtocolGroup
+{
+    QString family; ///< "Consensus"
+    QString title; ///< "Raft"
+    QString summary;
+    std::vector<Item> items;
+    QString subtitle{}; ///< what its lessons are about, in a few words
+    QString id{}; ///< the same in all languages: "raft"
+};
+
+/// Sorts by family, in learning order.
+std::vector<ProtocolGroup> inOrder(std::vector<ProtocolGroup>);
+
+/// Families, protocols and scenarios, then the recent files.
+class LibraryModel final : public QAbstractItemModel
+{
+    Q_OBJECT
+
+public:
+    // With an underlying type here, lupdate 6.8 misses the classes that follow.
+    enum class Level { Family, Protocol, Item };
+    enum Role {
+        LevelRole = Qt::UserRole, ///< int(Level)
+        PathRole, ///< for an item
+        SearchRole, ///< all words of a row
+        GroupRole, ///< for an item: the id of its group
+    };
+
+    explicit LibraryModel(QObject* parent = nullptr);
+
+    void show(std::vector<ProtocolGroup> shelves, const QStringList& recent);
+
+    [[nodiscard]] QModelIndex index(int row, int column,
+                                    const QModelIndex& parent = {}) const override;
+    [[nodiscard]] QModelIndex parent(const QModelIndex& child) const override;
+    [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
+
+private:
+    struct Row
+    {
+        Level level = Level::Family;
+        QString title;
+        QString summary;
+        QString path;
+        QStringList topics;
+        QString group;
+        Row* parent = nullptr;
+        int place = 0;
+        std::vector<std::unique_ptr<Row>> children;
+    };
+
+    [[nodiscard]] Row* rowOf(const QModelIndex& index) const;
+    static Row* add(Row& parent, Level level, const QString& title, const QString& summary,
+                    const QString& path);
+
+    std::unique_ptr<Row> m_root;
+};
+
+/// The library of scenarios with a search field.
+class Library final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit Library(const theme::Theme& theme, QWidget* parent = nullptr);
+
+    void show(std::vector<ProtocolGroup> shelves, const QStringList& recent);
+
+    /// Marks the open file.
+    void mark(const QString& path);
+    void focusSearch();
+
+    using QWidget::show;
+
+signals:
+    void chosen(const QString& path);
+    /// Just before chosen(): the group in which the file was chosen.
+    void groupChosen(const QString& id);
+
+protected:
+    /// Texts wrap, so another width changes the heights.
+    bool eventFilter(QObject* watched, QEvent* event) override;
+
+private:
+    void expandShelves();
+    void showMarked();
+
+    LibraryModel m_model;
+    QSortFilterProxyModel m_filter;
+    QLineEdit* m_search;
+    QTreeView* m_tree;
+    QString m_marked;
+    QString m_group; ///< in which a file was chosen last
+};
+
+} // namespace lightcone::library

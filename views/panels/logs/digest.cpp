@@ -1,0 +1,131 @@
+#include "views/panels/logs/digest.h"
+
+#include "engine/trace/capabilities.h"
+#include "views/common/run/wording.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::logs {
+namespace {
+
+void indexLinesOf(const importing::Input& input, LogFile& file)
+{
+    file.text = input.text;
+    for (std::size_t at = 0; at < file.text.size();) {
+        file.starts.push_back(static_cast<std::uint32_t>(at));
+        at = std::min(file.text.find('\n', at), file.text.size()) + 1;
+    }
+}
+
+void digestEvent(Digest& digest, EventId id, const trace::Event& event)
+{
+    if (event.kind == trace::Kind::Say) {
+        // What a lesson said before it was exported is no election.
+        if (const auto logged = trace::loggedOf(event); logged && logged->inferred) {
+            digest.summaries.push_back(id);
+        }
+        return;
+    }
+    if (const auto verdict = judge::verdictIn(event)) {
+        const auto culprit =
+            event.cause ? trace::loggedOf((*digest.trace)[event.cause]) : std::nullopt;
+        if (culprit && verdict->standing() >= judge::Standing::Suspect) {
+            auto& standing = digest.files[culprit->file].culprits[culprit->line];
+            standing = std::max(standing, verdict->standing());
+        }
+        return;
+    }
+    const auto logged = trace::loggedOf(event);
+    // Both ends of an inferred message are marked. The one that a line says has its text.
+    if (!logged || (logged->inferred && logged->text.empty()) || logged->line == 0) {
+        return;
+    }
+    digest.firstLine = digest.firstLine ? digest.firstLine : id;
+    auto& events = digest.files[logged->file].events;
+    if (!events.empty() && events.back().first == logged->line) {
+        return;
+    }
+    events.emplace_back(logged->line, id);
+    if (!logged->topic.empty()) {
+        ++digest.topics[logged->topic];
+    }
+}
+
+} // namespace
+
+Digester::Digester(run::RunView& run, QObject* parent)
+    : QObject(parent)
+    , m_run(run)
+    , m_worker([this](const Order& order) { return work(order); })
+{
+    connect(&run, &run::RunView::opened, this, &Digester::begin);
+    connect(&run, &run::RunView::branchChanged, this, [this] {
+        if (isFollowing()) {
+            m_awaited = m_run.trace();
+            m_worker.order({m_awaited, nullptr});
+        }
+    });
+}
+
+bool Digester::isFollowing() const
+{
+    return m_run.isOpen() && m_run.trace() && m_run.session().liveWatch() != nullptr
+        && trace::capabilitiesOf(m_run.trace()->about()).readsLines;
+}
+
+void Digester::expect(trace::TracePtr trace, InputsPtr inputs)
+{
+    m_expected = {std::move(trace), std::move(inputs)};
+}
+
+void Digester::begin()
+{
+    const auto& trace = m_run.trace();
+    const auto expected = std::exchange(m_expected, {});
+    m_digest->reset();
+    m_awaited = trace && trace::capabilitiesOf(trace->about()).readsLines ? trace : nullptr;
+    if (m_awaited) {
+        m_worker.order({trace, expected.trace == trace ? expected.inputs : nullptr});
+    }
+    emit changed();
+}
+
+bool Digester::work(const Order& order)
+{
+    auto digest = std::make_shared<Digest>();
+    digest->trace = order.trace;
+    digest->inputs = order.inputs;
+    digest->report = trace::reportOf(*order.trace).value_or(trace::ImportReport{});
+    for (EventId id(1); id.value <= order.trace->size(); ++id.value) {
+        if (id.value % 4096 == 0 && m_worker.isStale()) {
+            return false;
+        }
+        digestEvent(*digest, id, (*order.trace)[id]);
+    }
+    for (const auto& line : digest->report.unread) {
+        digest->files[line.file].unread[line.line] = line.text;
+    }
+    for (auto& each : digest->files) {
+        std::ranges::sort(each.second.events);
+    }
+    for (std::size_t i = 0; order.inputs && i < order.inputs->size(); ++i) {
+        const auto& input = (*order.inputs)[i];
+        if (const auto file = digest->files.find(input.name); file != digest->files.end()) {
+            indexLinesOf(input, file->second);
+        }
+    }
+    QMetaObject::invokeMethod(
+        this,
+        [this, digest] {
+            if (digest->trace == m_awaited) {
+                m_awaited.reset();
+                m_digest.take(digest->trace, digest);
+                emit isFollowing() ? renewed() : changed();
+            }
+        },
+        Qt::QueuedConnection);
+    return false;
+}
+
+} // namespace lightcone::logs

@@ -1,0 +1,354 @@
+#include "views/panels/logs/findings.h"
+
+#include "engine/describe/words.h"
+#include "engine/trace/capabilities.h"
+#include "views/common/run/evidence.h"
+#include "views/common/run/local_time.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+#include <QScrollBar>
+
+#include <algorithm>
+
+namespace lightcone::logs {
+
+using judge::Standing;
+using picture::Ink;
+using run::Wording;
+
+namespace {
+
+constexpr std::size_t mostTopicsOffered = 60;
+
+constexpr std::size_t mostClocksListed = 30;
+
+Ink inkOfStanding(Standing standing)
+{
+    return standing == Standing::Broken ? Ink::Bad
+        : standing == Standing::Suspect ? Ink::Cursor
+        : standing == Standing::Holds   ? Ink::Good
+                                        : Ink::Muted;
+}
+
+QString findingsParagraph(const QString& html, int above = 3, int indent = 0)
+{
+    return QStringLiteral("<p style=\"margin:%1px 0 0 %2px\">%3</p>")
+        .arg(QString::number(above), QString::number(indent), html);
+}
+
+/// The event that a verdict or a summary is about.
+EventId subjectOfFinding(const trace::Trace& trace, EventId finding)
+{
+    return trace[finding].cause ? trace[finding].cause : finding;
+}
+
+} // namespace
+
+Findings::Findings(const theme::Theme& theme, run::RunView& run, const Digester& digester,
+                   QWidget* parent)
+    : QTextBrowser(parent)
+    , m_theme(theme)
+    , m_run(run)
+    , m_digester(digester)
+{
+    setAccessibleName(tr("Findings"));
+    setOpenLinks(false);
+    setFrameShape(QFrame::NoFrame);
+    document()->setDocumentMargin(theme::Space::medium);
+    connect(this, &QTextBrowser::anchorClicked, this, &Findings::follow);
+    connect(&theme, &theme::Theme::changed, this, &Findings::refresh);
+    connect(&digester, &Digester::changed, this, [this] {
+        m_chosen.clear();
+        verticalScrollBar()->setValue(0);
+        renew();
+    });
+    connect(&digester, &Digester::renewed, this, &Findings::renew);
+}
+
+void Findings::renew()
+{
+    m_topics.clear();
+    if (const auto& digest = m_digester.digest()) {
+        for (const auto& topic : digest->topics) {
+            m_topics.push_back(topic.first);
+        }
+        std::ranges::stable_sort(m_topics, std::ranges::greater{},
+                                 [&](const std::string& each) { return digest->topics.at(each); });
+        m_topics.resize(std::min(m_topics.size(), mostTopicsOffered));
+    }
+    refresh();
+}
+
+void Findings::offer(bool mapping, std::size_t runs)
+{
+    m_offersMapping = mapping;
+    m_runs = runs;
+    refresh();
+}
+
+QString Findings::nameOf(Standing standing)
+{
+    return standing == Standing::Broken ? tr("broken")
+        : standing == Standing::Suspect ? tr("suspect")
+        : standing == Standing::Holds   ? tr("holds")
+                                        : tr("not judged");
+}
+
+EventId Findings::firstSight() const
+{
+    const auto& digest = m_digester.digest();
+    if (!digest) {
+        return {};
+    }
+    const auto& checks = m_run.snapshot().checks;
+    const auto worst = judge::worstOf(checks);
+    EventId first{};
+    for (const auto& check : checks) {
+        if (worst >= Standing::Suspect && check.verdict.standing() == worst) {
+            first = first ? std::min(first, check.recorded) : check.recorded;
+        }
+    }
+    if (!first && !digest->summaries.empty()) {
+        first = digest->summaries.back();
+    }
+    if (!first) {
+        return trace::capabilitiesOf(digest->trace->about()).seesTimes ? EventId()
+                                                                       : digest->firstLine;
+    }
+    return subjectOfFinding(*digest->trace, first);
+}
+
+void Findings::refresh()
+{
+    if (!m_digester.digest()) {
+        clear();
+        return;
+    }
+    const int scrolled = verticalScrollBar()->value();
+    setHtml(source() + verdict() + summaries() + topics() + corrections());
+    verticalScrollBar()->setValue(scrolled);
+}
+
+QString Findings::link(const QString& target, const QString& text) const
+{
+    return QStringLiteral("<a href=\"%1\" style=\"color:%2;text-decoration:none\">%3</a>")
+        .arg(target, m_theme.colour(Ink::Calm).name(), text.toHtmlEscaped());
+}
+
+QString Findings::linkTo(EventId event) const
+{
+    const auto& trace = *m_run.trace();
+    const auto place = run::Evidence::place(trace, event);
+    return link(QStringLiteral("event:%1").arg(event.value),
+                place.isEmpty() ? tr("event %1").arg(Wording::count(event.value)) : place);
+}
+
+QString Findings::inked(Ink ink, const QString& text) const
+{
+    return QStringLiteral("<span style=\"color:%1\">%2</span>")
+        .arg(m_theme.colour(ink).name(), text.toHtmlEscaped());
+}
+
+QString Findings::section(const QString& title) const
+{
+    return findingsParagraph(QStringLiteral("<small>%1</small>").arg(inked(Ink::Muted, title)), 12);
+}
+
+QString Findings::said(const std::string& text) const
+{
+    // The folder that all files share says nothing.
+    const auto& files = m_digester.digest()->report.files;
+    auto folder = files.empty() ? QString() : q(files.front());
+    for (const auto& file : files) {
+        while (!folder.isEmpty() && !(folder.endsWith(u'/') && q(file).startsWith(folder))) {
+            folder.chop(1);
+        }
+    }
+    auto shown = Wording::said(m_run.trace()->about(), text);
+    return folder.size() > 1 ? shown.remove(folder) : shown;
+}
+
+QString Findings::source() const
+{
+    const auto& report = m_digester.digest()->report;
+    auto read = tr("Read as %1: %2 lines").arg(said(report.format), Wording::count(report.lines));
+    if (report.withFacts && report.withTimeAndNode) {
+        read = tr("%1, %2 with facts, %3 with a time and a node")
+                   .arg(read, Wording::count(*report.withFacts),
+                        Wording::count(*report.withTimeAndNode));
+    }
+    QStringList parts{inked(Ink::Muted, read)};
+    if (report.notUnderstood > 0) {
+        parts << link(QStringLiteral("unread:"),
+                      tr("%1 not understood").arg(Wording::count(report.notUnderstood)));
+    }
+    if (m_offersMapping) {
+        parts << link(QStringLiteral("mapping:"), tr("change the mapping"));
+    }
+    if (m_runs > 1) {
+        parts << link(QStringLiteral("run:"), tr("choose among %1 runs").arg(m_runs));
+    }
+    return findingsParagraph(parts.join(QStringLiteral(" · ")), 0);
+}
+
+QString Findings::rule(const judge::Check& check) const
+{
+    const auto standing = check.verdict.standing();
+    return findingsParagraph(
+               QStringLiteral("<b>%1</b> · %2")
+                   .arg(inked(inkOfStanding(standing),
+                              tr("%1: %2").arg(said(check.card.name), nameOf(standing))),
+                        linkTo(subjectOfFinding(*m_run.trace(), check.recorded))),
+               6)
+        + findingsParagraph(inked(Ink::Text, said(check.verdict.text)), 2, 12)
+        + findingsParagraph(inked(Ink::Muted, said(check.card.text) + u' ' + q(check.card.source)),
+                            2, 12);
+}
+
+/// What is wrong comes first and in full. The rest takes a line for each standing.
+QString Findings::verdict() const
+{
+    const auto& checks = m_run.snapshot().checks;
+    auto html = section(tr("VERDICT"));
+    if (judge::worstOf(checks) == Standing::NotJudged) {
+        html += findingsParagraph(inked(Ink::Text,
+                                        m_offersMapping
+                                            ? tr("Nothing is judged. If this is Raft, mark its "
+                                                 "terms, roles and votes in the mapping.")
+                                            : tr("Nothing is judged in these files.")));
+    }
+    for (const auto standing :
+         {Standing::Broken, Standing::Suspect, Standing::Holds, Standing::NotJudged}) {
+        QStringList names;
+        for (const auto& check : checks) {
+            if (check.verdict.standing() != standing) {
+                continue;
+            }
+            if (standing >= Standing::Suspect) {
+                html += rule(check);
+            } else if (standing == Standing::Holds) {
+                names << said(check.card.name);
+            } else {
+                names << tr("%1 (%2)").arg(said(check.card.name), said(check.verdict.text));
+            }
+        }
+        if (!names.isEmpty()) {
+            html += findingsParagraph(
+                QStringLiteral("<b>%1</b> %2")
+                    .arg(inked(inkOfStanding(standing), tr("%1:").arg(nameOf(standing))),
+                         inked(Ink::Muted, names.join(QStringLiteral(" · ")))));
+        }
+    }
+    return html;
+}
+
+/// What happened tells the episodes, but only the newest of a long log.
+QString Findings::summaries() const
+{
+    return m_digester.digest()->summaries.empty() ? QString()
+                                                  : section(tr("ELECTIONS AND ENDS"))
+            + findingsParagraph(inked(Ink::Text, tr("“What happened” tells them.")) + u' '
+                                + link(QStringLiteral("episodes:"), tr("List them as events")));
+}
+
+QString Findings::topics() const
+{
+    QStringList links;
+    for (std::size_t i = 0; i < m_topics.size(); ++i) {
+        const auto& topic = m_topics[i];
+        const auto entry = link(QStringLiteral("topic:%1").arg(i), q(topic))
+            + inked(Ink::Muted,
+                    QChar::Nbsp + Wording::count(m_digester.digest()->topics.at(topic)));
+        links << (std::ranges::count(m_chosen, topic) == 0
+                      ? entry
+                      : QStringLiteral("<b style=\"background:%1\">✓&nbsp;%2</b>")
+                            .arg(m_theme.colour(Ink::Selected).name(), entry));
+    }
+    return links.isEmpty() ? QString()
+                           : section(tr("TOPICS: A CLICK FILTERS"))
+            + findingsParagraph(links.join(QStringLiteral(" &nbsp; ")));
+}
+
+QString Findings::corrections() const
+{
+    const auto& report = m_digester.digest()->report;
+    QStringList lines;
+    for (const auto& each : report.corrections) {
+        const auto shift = Wording::time(std::chrono::abs(each.shift));
+        if (each.shift != Duration{}) {
+            lines << (each.shift > Duration{}
+                          ? tr("%1: all its times are drawn %2 later.").arg(q(each.node), shift)
+                          : tr("%1: all its times are drawn %2 earlier.").arg(q(each.node), shift));
+        }
+        if (each.events > 0) {
+            lines << tr("%1: %2 of its events are moved by up to %3, so that they follow their "
+                        "causes.")
+                         .arg(q(each.node), Wording::count(each.events), Wording::time(each.most));
+        }
+    }
+    if (const auto rest = lines.size() - static_cast<qsizetype>(mostClocksListed); rest > 0) {
+        lines.resize(mostClocksListed);
+        lines << tr("and %1 more").arg(rest);
+    }
+    if (!trace::capabilitiesOf(m_run.trace()->about()).seesTimes) {
+        lines =
+            QStringList{tr("The log has no times. Events stand in the order of cause and effect.")};
+    }
+    auto html = lines.isEmpty() ? QString() : section(tr("CLOCKS"));
+    for (const auto& line : lines) {
+        html += findingsParagraph(inked(Ink::Text, line));
+    }
+    html += report.remarks.empty() ? QString() : section(tr("REMARKS"));
+    for (const auto& remark : report.remarks) {
+        html += findingsParagraph(inked(Ink::Text, said(remark)));
+    }
+    return html;
+}
+
+void Findings::follow(const QUrl& url)
+{
+    const auto what = url.scheme();
+    const auto number = url.path().toULongLong();
+    if (what == u"event" && m_digester.digest() && number > 0 && number <= m_run.events()) {
+        emit eventWanted(EventId(number));
+    } else if (what == u"topic" && number < m_topics.size()) {
+        turnTopic(m_topics[number]);
+    } else if (what == u"episodes") {
+        emit filterWanted(QStringLiteral("kind == say"));
+    } else if (what == u"unread") {
+        emit unreadWanted();
+    } else if (what == u"mapping") {
+        emit mappingWanted();
+    } else if (what == u"run") {
+        emit runWanted();
+    }
+}
+
+QString Findings::topicsQuery() const
+{
+    QStringList parts;
+    for (const auto& topic : m_chosen) {
+        parts << QStringLiteral("topic == ") + q(describe::quoted(topic));
+    }
+    return parts.join(QStringLiteral(" or "));
+}
+
+void Findings::turnTopic(const std::string& topic)
+{
+    if (std::erase(m_chosen, topic) == 0) {
+        m_chosen.push_back(topic);
+    }
+    emit filterWanted(topicsQuery());
+    refresh();
+}
+
+void Findings::setFilter(const QString& query)
+{
+    if (!m_chosen.empty() && query != topicsQuery()) {
+        m_chosen.clear();
+        refresh();
+    }
+}
+
+} // namespace lightcone::logs

@@ -1,0 +1,70 @@
+#pragma once
+
+#include "engine/analysis/checkers/checks.h"
+#include "views/common/theme/theme.h"
+#include "views/panels/logs/digest.h"
+
+#include <QTextBrowser>
+
+#include <string>
+#include <vector>
+
+namespace lightcone::logs {
+
+/// One page about an imported run: the verdict with its culprits, the topics, and
+/// how much was read and corrected. Each finding is a link to its place.
+class Findings final : public QTextBrowser
+{
+    Q_OBJECT
+
+public:
+    Findings(const theme::Theme& theme, run::RunView& run, const Digester& digester,
+             QWidget* parent = nullptr);
+
+    /// Which links the page offers. runs: how many the files hold.
+    void offer(bool mapping, std::size_t runs);
+
+    /// The filter that the views have now, whoever has set it.
+    void setFilter(const QString& query);
+
+    /// Where to look first: a culprit, else the last election, else the beginning of a log without
+    /// times; otherwise none.
+    [[nodiscard]] EventId firstSight() const;
+
+    static QString nameOf(judge::Standing standing);
+
+signals:
+    void eventWanted(lightcone::EventId event);
+    void filterWanted(const QString& query);
+    void unreadWanted();
+    void mappingWanted();
+    void runWanted();
+
+private:
+    void renew();
+    void refresh();
+    void follow(const QUrl& url);
+    void turnTopic(const std::string& topic);
+    [[nodiscard]] QString topicsQuery() const;
+    [[nodiscard]] QString source() const;
+    [[nodiscard]] QString verdict() const;
+    [[nodiscard]] QString rule(const judge::Check& check) const;
+    [[nodiscard]] QString summaries() const;
+    [[nodiscard]] QString topics() const;
+    [[nodiscard]] QString corrections() const;
+    [[nodiscard]] QString link(const QString& target, const QString& text) const;
+    [[nodiscard]] QString linkTo(EventId event) const;
+    [[nodiscard]] QString inked(picture::Ink ink, const QString& text) const;
+    [[nodiscard]] QString section(const QString& title) const;
+    [[nodiscard]] QString said(const std::string& text) const;
+
+    const theme::Theme& m_theme;
+    run::RunView& m_run;
+    const Digester& m_digester;
+    bool m_offersMapping = false;
+    std::size_t m_runs = 0;
+    std::vector<std::string> m_topics; ///< those that are offered, the most frequent first
+    std::vector<std::string> m_chosen;
+};
+
+} // namespace lightcone::logs

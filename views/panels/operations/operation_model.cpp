@@ -1,0 +1,239 @@
+#include "views/panels/operations/operation_model.h"
+
+#include "engine/explain/episodes/wording.h"
+#include "views/common/theme/text.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::operations {
+
+using measure::RequestRow;
+using run::Wording;
+
+namespace {
+
+Duration spentIn(const RequestRow& row, int column)
+{
+    const auto part = static_cast<std::size_t>(column - OperationModel::FirstSpent);
+    return row.spent.*measure::spentParts.at(part).value;
+}
+
+std::int64_t sortKey(const RequestRow& row, int column)
+{
+    switch (column) {
+    case OperationModel::Name:
+        return row.request.id.client.value;
+    case OperationModel::Request:
+        return row.request.kind;
+    case OperationModel::Latency:
+        return row.latency.count();
+    case OperationModel::Outcome:
+        return row.request.isOpen()
+            ? -1
+            : 2 * static_cast<int>(row.request.outcome) + (row.harm.isStale ? 1 : 0);
+    case OperationModel::Cause: {
+        const auto faults = row.harm.faults();
+        return faults.empty() ? (row.wentWrong() || row.harm.isSlow() ? 0 : -1)
+                              : static_cast<std::int64_t>(faults.front().value);
+    }
+    case OperationModel::Node:
+        return row.node().value;
+    case OperationModel::Tries:
+        return row.request.tries;
+    case OperationModel::Begin:
+        return row.request.wanted.time_since_epoch().count();
+    default:
+        return spentIn(row, column).count();
+    }
+}
+
+int alignmentOf(int column)
+{
+    const bool isNumber = column == OperationModel::Latency || column >= OperationModel::Tries;
+    return ((isNumber ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter).toInt();
+}
+
+} // namespace
+
+OperationModel::OperationModel(const theme::Theme& theme, QObject* parent)
+    : QAbstractTableModel(parent)
+    , m_theme(theme)
+    , m_worker([this](const Order& order) {
+        const auto table = std::make_shared<const Table>(find(order));
+        QMetaObject::invokeMethod(
+            this, [this, table] { take(table); }, Qt::QueuedConnection);
+        return false;
+    })
+{
+}
+
+void OperationModel::select(Selection selection)
+{
+    m_worker.order({++m_serial, std::move(selection)});
+}
+
+void OperationModel::clear()
+{
+    select({}); // the worker releases its trace too
+    take(std::make_shared<Table>(Table{m_serial}));
+}
+
+void OperationModel::take(std::shared_ptr<const Table> table)
+{
+    if (table->serial == m_serial) {
+        beginResetModel();
+        m_table = std::move(table);
+        if (m_table->trace) {
+            Wording::translate(m_words, m_table->trace->about().card.id);
+        }
+        endResetModel();
+    }
+}
+
+OperationModel::Table OperationModel::find(const Order& order)
+{
+    const auto& wanted = order.second;
+    if (m_indexed != wanted.trace || (m_requests && m_requests->size() > wanted.last)) {
+        m_requests.reset();
+        m_indexed = wanted.trace;
+    }
+    Table table{order.first, wanted.trace};
+    if (!wanted.trace) {
+        return table;
+    }
+    if (!m_requests) {
+        m_requests = std::make_shared<measure::RequestTable>(*wanted.trace);
+    }
+    m_requests->grow(wanted.last, Instant{});
+    auto& rows = table.rows = m_requests->rows();
+    table.total = rows.size();
+    if (wanted.where) {
+        query::EventFilter filter(*wanted.where, wanted.trace);
+        m_requests->keepFitting(rows, [&](EventId, const trace::Event&) { return filter.next(); });
+        table.problem = filter.problem() ? filter.problem()->message : "";
+    }
+    if (wanted.unanswered) {
+        std::erase_if(rows, [](const RequestRow& row) { return row.request.isAnswered(); });
+    }
+    measure::keepSlowest(rows, wanted.percentile);
+    const int sign = wanted.order == Qt::AscendingOrder ? 1 : -1;
+    std::ranges::stable_sort(
+        rows, {}, [&](const RequestRow& row) { return sign * sortKey(row, wanted.column); });
+    return table;
+}
+
+int OperationModel::rowCount(const QModelIndex& parent) const
+{
+    return parent.isValid() ? 0 : static_cast<int>(rows().size());
+}
+
+int OperationModel::columnCount(const QModelIndex& parent) const
+{
+    return parent.isValid() ? 0 : FirstSpent + int{measure::spentParts.size()};
+}
+
+QString OperationModel::outcomeOf(const RequestRow& row) const
+{
+    if (row.request.outcome == analysis::Outcome::Failed) {
+        return q(m_words.said(
+            m_table->trace->about().card.pictures.failures[row.request.failure].words));
+    }
+    if (row.harm.isStale) {
+        return tr("stale read");
+    }
+    return row.request.isOpen()
+        ? tr("under way")
+        : QStringList{tr("done"), tr("refused"), tr("redirected"), tr("no answer")}.value(
+            static_cast<int>(row.request.answer));
+}
+
+QString OperationModel::causeOf(const RequestRow& row) const
+{
+    if (!row.wentWrong() && !row.harm.isSlow()) {
+        return {};
+    }
+    const auto& cause = row.wentWrong() ? row.harm.failure : row.harm.delay;
+    const auto text =
+        cause ? q(episodes::causeText(*cause, m_table->trace->about(), m_words)) : QString();
+    return text.isEmpty() ? tr("not known") : text;
+}
+
+QString OperationModel::textOf(const RequestRow& row, int column) const
+{
+    const auto& about = m_table->trace->about();
+    switch (column) {
+    case Name:
+        return q(analysis::nameOf(row.request.id, about));
+    case Request:
+        return Wording::content(about, (*m_table->trace)[row.request.begin]);
+    case Latency:
+        return Wording::time(row.latency);
+    case Outcome:
+        return outcomeOf(row);
+    case Cause:
+        return causeOf(row);
+    case Node:
+        return row.node() ? q(about.nameOf(row.node())) : QString();
+    case Tries:
+        return Wording::count(row.request.tries);
+    case Begin:
+        return Wording::at(row.request.wanted);
+    default:
+        return spentIn(row, column) == Duration::zero() ? QString()
+                                                        : Wording::time(spentIn(row, column));
+    }
+}
+
+QVariant OperationModel::data(const QModelIndex& index, int role) const
+{
+    if (!index.isValid()) {
+        return {};
+    }
+    const auto& row = rows()[static_cast<std::size_t>(index.row())];
+    const int column = index.column();
+    if (role == Qt::DisplayRole) {
+        return textOf(row, column);
+    }
+    if (role == Qt::ToolTipRole && (row.wentWrong() || row.harm.isSlow())) {
+        return plainTip(causeOf(row));
+    }
+    if (role == Qt::TextAlignmentRole) {
+        return alignmentOf(column);
+    }
+    if (role == Qt::ForegroundRole && column == Outcome && row.wentWrong()) {
+        return m_theme.colour(picture::Ink::Bad);
+    }
+    // A part that took most of the time stands out.
+    if (role == Qt::ForegroundRole && column >= FirstSpent) {
+        return m_theme.colour(spentIn(row, column) > row.latency / 2 ? picture::Ink::Cursor
+                                                                     : picture::Ink::Muted);
+    }
+    return {};
+}
+
+QVariant OperationModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (orientation != Qt::Horizontal) {
+        return {};
+    }
+    switch (role) {
+    case Qt::DisplayRole:
+        return QStringList{tr("Operation"),  tr("Request"),    tr("Latency"), tr("Outcome"),
+                           tr("Cause"),      tr("Node"),       tr("Tries"),   tr("Began"),
+                           tr("Queue"),      tr("Lost tries"), tr("Network"), tr("Disk"),
+                           tr("Other nodes")}
+            .value(section);
+    case Qt::ToolTipRole:
+        return QStringList{tr("Waiting for a free client, or for its turn at the node"),
+                           tr("Failed tries of the client or the node, and the pauses after them"),
+                           tr("Between the client and the cluster"),
+                           tr("Waiting for the node's own disk"),
+                           tr("Waiting for a quorum, a backup or a backend")}
+            .value(section - FirstSpent);
+    default:
+        return {};
+    }
+}
+
+} // namespace lightcone::operations

@@ -1,0 +1,96 @@
+#pragma once
+
+#include "engine/analysis/metrics/request_table.h"
+#include "engine/analysis/query/query.h"
+#include "views/common/run/wording.h"
+#include "views/common/run/worker.h"
+#include "views/common/theme/theme.h"
+
+#include <QAbstractTableModel>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace lightcone::operations {
+
+/// Which operations the table shows, and in which order.
+struct Selection
+{
+    trace::TracePtr trace{};
+    EventId last{};
+    std::optional<query::Query> where{};
+    double percentile = 0;
+    bool unanswered = false;
+    int column = 0;
+    Qt::SortOrder order = Qt::AscendingOrder;
+};
+
+/// A row for each operation of a client. Rows are found and sorted on another thread.
+class OperationModel final : public QAbstractTableModel
+{
+    Q_OBJECT
+
+public:
+    enum Column {
+        Name,
+        Request,
+        Latency,
+        Outcome,
+        Cause,
+        Node,
+        Tries,
+        Begin,
+        FirstSpent,
+    };
+
+    explicit OperationModel(const theme::Theme& theme, QObject* parent = nullptr);
+
+    /// The model is reset when the rows are there.
+    void select(Selection selection);
+
+    /// Drops the rows, and those that are still being found.
+    void clear();
+
+    [[nodiscard]] bool settled() const { return m_table->serial == m_serial; }
+    [[nodiscard]] const std::vector<measure::RequestRow>& rows() const { return m_table->rows; }
+    [[nodiscard]] const trace::TracePtr& trace() const { return m_table->trace; } ///< of the rows
+    [[nodiscard]] std::size_t total() const { return m_table->total; }
+
+    /// Why the query cannot be evaluated for some event; empty if it can.
+    [[nodiscard]] const std::string& problem() const { return m_table->problem; }
+
+    [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
+    [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation,
+                                      int role) const override;
+
+private:
+    struct Table
+    {
+        std::uint64_t serial = 0;
+        trace::TracePtr trace{};
+        std::vector<measure::RequestRow> rows{};
+        std::size_t total = 0;
+        std::string problem{};
+    };
+    using Order = std::pair<std::uint64_t, Selection>;
+
+    [[nodiscard]] Table find(const Order& order);
+    void take(std::shared_ptr<const Table> table);
+    [[nodiscard]] QString textOf(const measure::RequestRow& row, int column) const;
+    [[nodiscard]] QString outcomeOf(const measure::RequestRow& row) const;
+    [[nodiscard]] QString causeOf(const measure::RequestRow& row) const;
+
+    const theme::Theme& m_theme;
+    std::shared_ptr<const Table> m_table = std::make_shared<Table>();
+    std::uint64_t m_serial = 0;
+    picture::Words m_words; ///< of the table's protocol
+    // Used by the worker only.
+    trace::TracePtr m_indexed;
+    std::shared_ptr<measure::RequestTable> m_requests;
+    run::Worker<Order> m_worker;
+};
+
+} // namespace lightcone::operations

@@ -1,0 +1,208 @@
+#include "views/panels/operations/operations.h"
+
+#include "views/common/run/selection.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace lightcone::operations {
+
+using theme::Space;
+
+namespace {
+
+constexpr double unansweredChoice = -1;
+constexpr int measuredRows = 50; ///< for the width of a column
+
+} // namespace
+
+Operations::Operations(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+    : QWidget(parent)
+    , m_run(run)
+    , m_model(theme)
+    , m_which(new QComboBox(this))
+
+    , m_count(new QLabel(this))
+    , m_error(new QLabel(this))
+    , m_table(new QTableView(this))
+{
+    m_which->setAccessibleName(tr("Which operations"));
+    m_which->addItem(tr("All operations"), 0.0);
+    for (const double percentile : {50.0, 90.0, 99.0, 99.9}) {
+        m_which->addItem(tr("p%1 and slower").arg(percentile), percentile);
+    }
+    m_which->addItem(tr("Never answered"), unansweredChoice);
+
+    m_count->setProperty("kind", "muted");
+    m_error->setProperty("kind", "bad");
+    m_error->setTextFormat(Qt::PlainText);
+    m_error->setWordWrap(true);
+    m_error->hide();
+    makeTable();
+    auto* row = new QHBoxLayout;
+    row->addWidget(m_which);
+    row->addStretch(1);
+    row->addWidget(m_count);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(Space::wide, Space::small, Space::wide, 0);
+    column->addLayout(row);
+    column->addWidget(m_error);
+    column->addWidget(m_table, 1);
+
+    connect(m_which, &QComboBox::currentIndexChanged, this, &Operations::order);
+    const auto outdate = [this] {
+        m_outdated = true;
+        update();
+    };
+    const auto restart = [this, outdate] {
+        m_model.clear();
+        outdate();
+    };
+    connect(&run, &run::RunView::grew, this, outdate);
+    connect(&run, &run::RunView::opened, this, restart);
+    connect(&run, &run::RunView::branchChanged, this, restart);
+    connect(&run, &run::RunView::requestPicked, this, &Operations::markSelected);
+    m_soon.setSingleShot(true);
+    connect(&m_soon, &QTimer::timeout, this, [this] { m_model.settled() ? order() : update(); });
+}
+
+void Operations::makeTable()
+{
+    m_table->setModel(&m_model);
+    m_table->setAccessibleName(tr("Operations"));
+    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_table->setShowGrid(false);
+    m_table->setWordWrap(false);
+    m_table->setTextElideMode(Qt::ElideMiddle); // a cause ends with what went wrong
+    m_table->setTabKeyNavigation(false);
+    m_table->verticalHeader()->hide();
+    m_table->verticalHeader()->setDefaultSectionSize(Space::section);
+    auto* header = m_table->horizontalHeader();
+    header->setHighlightSections(false);
+    // Not 0, "the visible rows": Qt then measures all rows of a table that it has not laid out.
+    header->setResizeContentsPrecision(measuredRows);
+    header->setSortIndicatorShown(true);
+    header->setSortIndicator(OperationModel::Latency, Qt::DescendingOrder);
+    setFocusProxy(m_table);
+    connect(header, &QHeaderView::sortIndicatorChanged, this, &Operations::order);
+    connect(&m_model, &QAbstractItemModel::modelReset, this, &Operations::showRows);
+    connect(m_table, &QTableView::clicked, this, &Operations::choose);
+    connect(m_table, &QTableView::activated, this, &Operations::choose);
+}
+
+// Only a table that is seen follows the run.
+void Operations::paintEvent(QPaintEvent* /*event*/)
+{
+    if (m_outdated && !m_soon.isActive()) {
+        m_soon.start(m_model.total() == 0 ? 20 : 500);
+    }
+}
+
+void Operations::filterBy(const QString& query)
+{
+    m_query = query;
+    m_outdated = true;
+    if (isVisible()) {
+        order();
+    }
+}
+
+void Operations::showSlowest(double percentile)
+{
+
+    m_which->setCurrentIndex(std::max(m_which->findData(percentile), 0));
+    m_table->horizontalHeader()->setSortIndicator(OperationModel::Latency, Qt::DescendingOrder);
+}
+
+void Operations::order()
+{
+    m_outdated = false;
+    const auto which = m_which->currentData().toDouble();
+    const auto* header = m_table->horizontalHeader();
+    Selection selection{m_run.trace(),
+                        EventId(m_run.events()),
+                        {},
+                        std::max(which, 0.0),
+                        which == unansweredChoice,
+                        header->sortIndicatorSection(),
+                        header->sortIndicatorOrder()};
+    if (!m_query.isEmpty() && m_run.trace()) {
+        auto where =
+            query::Query::parse(m_query.toStdString(),
+                                query::Context::of(m_run.trace()->about(), query::Scope::Events));
+        if (!where) {
+            showError(q(where.error().text()));
+            return;
+        }
+        selection.where = std::move(*where);
+    }
+    m_model.select(std::move(selection));
+}
+
+void Operations::showError(const QString& sentence)
+{
+    m_error->setText(sentence);
+    m_error->setHidden(sentence.isEmpty());
+}
+
+void Operations::showRows()
+{
+    const auto& rows = m_model.rows();
+    m_count->setText(m_model.total() == 0 ? tr("No requests yet")
+                                          : tr("%1 of %2")
+                                                .arg(run::Wording::count(rows.size()),
+                                                     run::Wording::count(m_model.total())));
+    showError(q(m_model.problem()));
+    fitColumns();
+    markSelected();
+}
+
+/// The cause ends within the view. The figures after it can be scrolled to.
+void Operations::fitColumns()
+{
+    constexpr int leastCause = 120;
+    const int room = m_table->width() - Space::wide;
+    const auto limit = [this](int column, int most) {
+        m_table->setColumnWidth(column, std::min(m_table->columnWidth(column), most));
+    };
+    m_table->resizeColumnsToContents();
+    limit(OperationModel::Request, room / 6);
+    const int left = m_table->horizontalHeader()->sectionPosition(OperationModel::Cause);
+    limit(OperationModel::Cause, std::max(room - left, leastCause));
+}
+
+void Operations::resizeEvent(QResizeEvent* /*event*/)
+{
+    fitColumns();
+}
+
+void Operations::markSelected()
+{
+    const auto& rows = m_model.rows();
+    const auto& story = m_run.selection().request();
+    const auto chosen = std::ranges::find(rows, story ? story->request.begin : EventId{},
+                                          [](const auto& row) { return row.request.begin; });
+    if (chosen != rows.end()) {
+        m_table->selectionModel()->select(m_model.index(static_cast<int>(chosen - rows.begin()), 0),
+                                          QItemSelectionModel::ClearAndSelect
+                                              | QItemSelectionModel::Rows);
+    }
+}
+
+void Operations::choose(const QModelIndex& index)
+{
+    if (m_model.trace() == m_run.trace()) {
+        const auto& row = m_model.rows().at(static_cast<std::size_t>(index.row()));
+        const auto margin = row.latency / 10 + std::chrono::microseconds(10);
+        m_run.cursor().show(row.request.wanted - margin, row.request.wanted + row.latency + margin);
+        m_run.selection().pick({row.request.begin});
+    }
+}
+
+} // namespace lightcone::operations

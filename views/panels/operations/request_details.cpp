@@ -1,0 +1,244 @@
+#include "views/panels/operations/request_details.h"
+
+#include "engine/analysis/requests/requests.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+#include <QLabel>
+#include <QPainter>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+namespace lightcone::operations {
+
+using picture::Ink;
+using theme::Space;
+
+namespace {
+
+/// The passages side by side, each as wide as its share of the latency.
+class PassageBar final : public QWidget
+{
+public:
+    PassageBar(const theme::Theme& theme, const run::RunView& run)
+        : m_theme(theme)
+        , m_run(run)
+    {
+        setFixedHeight(Space::medium);
+        connect(&run, &run::RunView::selectionChanged, this, qOverload<>(&QWidget::update));
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override
+    {
+        constexpr double least = 4;
+        const auto& story = m_run.selection().request();
+        if (!story || story->latency <= Duration::zero()) {
+            return;
+        }
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(Qt::NoPen);
+        const double room = width() - least * static_cast<double>(story->passages.size());
+        double x = 0;
+        for (const auto& passage : story->passages) {
+            const double part = least + room * passage.length() / story->latency;
+            painter.setBrush(m_theme.colour(episodes::inkOf(passage), 0.6));
+            painter.drawRoundedRect(QRectF(x, 0, part - 1, height()), 2, 2);
+            x += part;
+        }
+    }
+
+private:
+    const theme::Theme& m_theme;
+    const run::RunView& m_run;
+};
+
+} // namespace
+
+RequestDetails::RequestDetails(const theme::Theme& theme, run::RunView& run, QWidget& others,
+                               std::function<bool(EventId)> canUndo, QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+    , m_run(run)
+    , m_others(others)
+    , m_canUndo(std::move(canUndo))
+    , m_back(new QToolButton(this))
+    , m_scroll(new QScrollArea(this))
+    , m_title(new QLabel)
+    , m_head(new QLabel)
+    , m_passages(new QLabel)
+    , m_offers(new QLabel)
+{
+    m_back->setObjectName(QStringLiteral("backToRequest"));
+    m_back->setText(tr("‹ Back to the request"));
+    m_back->setProperty("link", true);
+    m_back->setFocusPolicy(Qt::TabFocus);
+    m_scroll->setAccessibleName(tr("Story of the request"));
+    m_scroll->setWidget(makePage());
+    m_scroll->setWidgetResizable(true);
+    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addWidget(m_back, 0, Qt::AlignLeft);
+    column->addWidget(m_scroll, 1);
+    column->addWidget(&others, 1);
+    connect(m_back, &QToolButton::clicked, this, [this] { follow(QStringLiteral("back")); });
+    connect(&run, &run::RunView::selectionChanged, this, &RequestDetails::read);
+    connect(&run, &run::RunView::requestPicked, this,
+            [this] { m_scroll->verticalScrollBar()->setValue(0); });
+    connect(&run.cursor(), &theme::Cursor::changed, this, &RequestDetails::present);
+    connect(&theme, &theme::Theme::changed, this, &RequestDetails::read);
+    present();
+    QTimer::singleShot(0, this, &RequestDetails::read); // m_canUndo needs the whole window
+}
+
+QWidget* RequestDetails::makePage()
+{
+    for (auto* label : {m_title, m_head, m_passages, m_offers}) {
+        label->setTextFormat(label == m_title ? Qt::PlainText : Qt::RichText);
+        label->setWordWrap(true);
+        label->setMinimumSize(1, 1);
+        label->setTextInteractionFlags(label == m_title ? Qt::TextSelectableByMouse
+                                                        : Qt::TextBrowserInteraction);
+        // Queued, because a link may replace the text that it stands in.
+        connect(label, &QLabel::linkActivated, this, &RequestDetails::follow, Qt::QueuedConnection);
+    }
+    m_title->setProperty("kind", "episodeTitle");
+    auto* rule = new QFrame;
+    rule->setProperty("kind", "rule");
+    rule->setFixedHeight(1);
+    auto* page = new QWidget;
+    page->setObjectName(QStringLiteral("requestStory"));
+    auto* column = new QVBoxLayout(page);
+    column->setContentsMargins(Space::wide, Space::small, Space::medium, Space::small);
+    column->addWidget(m_title);
+    column->addWidget(m_head);
+    column->addWidget(new PassageBar(m_theme, m_run));
+    column->addWidget(m_passages);
+    column->addWidget(rule);
+    column->addWidget(m_offers);
+    column->addStretch(1);
+    return page;
+}
+
+QString RequestDetails::link(const QString& target, const QString& text, Ink ink) const
+{
+    return QStringLiteral("<a href=\"%1\" style=\"color:%2; text-decoration:none\">%3</a>")
+        .arg(target, m_theme.colour(ink).name(), text.toHtmlEscaped());
+}
+
+QString RequestDetails::htmlOf(const episodes::RequestWording::Part& part) const
+{
+    auto html = q(part.text).toHtmlEscaped();
+    for (const auto& each : part.links) {
+        html += QStringLiteral("<br>")
+            + link(QStringLiteral("fault:%1").arg(each.event.value), q(each.text));
+    }
+    return html;
+}
+
+/// The passage in which the cursor stands is shaded.
+QString RequestDetails::passagesHtml() const
+{
+    const auto now = m_run.cursor().instant();
+    QString rows;
+    for (std::size_t i = 0; i < m_story->passages.size(); ++i) {
+        const auto& passage = m_story->passages[i];
+        const auto& part = m_wording.passages[i];
+        const double shade = now >= passage.from && now < passage.to ? 0.12 : 0;
+        rows += QStringLiteral("<tr bgcolor=\"%1\"><td align=right style=\"white-space:nowrap\">%2"
+                               "</td><td width=\"100%\">%3</td></tr>")
+                    .arg(m_theme.colour(Ink::Calm, shade).name(QColor::HexArgb),
+                         link(QStringLiteral("passage:%1").arg(i), q(part.time),
+                              episodes::inkOf(passage)),
+                         htmlOf(part));
+    }
+    return QStringLiteral("<table cellspacing=0 cellpadding=4>%1</table>").arg(rows);
+}
+
+QString RequestDetails::offersHtml() const
+{
+    QStringList lines;
+    if (m_story->nextAlike) {
+        lines << link(QStringLiteral("alike"), q(m_wording.alike));
+    }
+    if (const auto act = m_story->faults.empty() ? EventId{} : m_story->faults.front().second.act;
+        act && m_canUndo(act)) {
+        lines << link(QStringLiteral("whatIf:%1").arg(act.value),
+                      m_story->faults.size() == 1
+                          ? tr("What if not?")
+                          : tr("What if not “%1”?").arg(q(m_wording.mainFault)));
+    }
+    lines << link(QStringLiteral("copy"), tr("Copy as a picture"))
+            + QStringLiteral("&nbsp; · &nbsp;")
+            + link(QStringLiteral("events"), tr("Filter the events"));
+    return QStringLiteral("<div style=\"line-height:135%\">") + lines.join(QStringLiteral("<br>"));
+}
+
+void RequestDetails::read()
+{
+    m_story = m_run.selection().request();
+    if (m_story) {
+        picture::Words words;
+        run::Wording::translate(words, m_run.trace()->about().card.id);
+        m_wording = episodes::wordingOf(*m_story, *m_run.trace(), words);
+        m_title->setText(q(m_wording.title));
+        m_head->setText(QStringLiteral("<div style=\"color:%1\"><big><b>%2</b></big></div>"
+                                       "<div style=\"margin:3px 0\">%3</div>"
+                                       "<div style=\"color:%4\">%5</div>")
+                            .arg(m_theme.colour(m_wording.ink).name(),
+                                 q(m_wording.outcome).toHtmlEscaped(), htmlOf(m_wording.failure),
+                                 m_theme.colour(Ink::Muted).name(),
+                                 q(m_wording.remarks).toHtmlEscaped()));
+        m_offers->setText(offersHtml());
+    }
+    present();
+}
+
+void RequestDetails::present()
+{
+    const auto& cursor = m_run.cursor();
+    const bool tells = m_story && !cursor.message()
+        && (!cursor.node() || cursor.node() == m_story->request.id.client);
+    if (tells) {
+        m_passages->setText(passagesHtml());
+    }
+    m_others.setVisible(!tells);
+    m_scroll->setVisible(tells);
+    m_back->setVisible(m_story && !tells);
+}
+
+void RequestDetails::follow(const QString& link)
+{
+    const auto story = m_run.selection().request();
+    if (!story) {
+        return;
+    }
+    const auto verb = link.section(u':', 0, 0);
+    const auto number = link.section(u':', 1).toULongLong();
+    auto& cursor = m_run.cursor();
+    if (verb == u"fault" && m_run.has(EventId(number))) {
+        emit faultWanted(EventId(number));
+    } else if (verb == u"passage" && number < story->passages.size()) {
+        const auto from = story->passages[number].from;
+        cursor.setEvent(std::min(trace::eventAt(*m_run.trace(), from), story->strand.last), from);
+        m_run.selection().showAlone(true);
+    } else if (verb == u"alike") {
+        m_run.selection().pick({story->nextAlike});
+    } else if (verb == u"whatIf") {
+        emit whatIfWanted(EventId(number));
+    } else if (verb == u"copy") {
+        emit copyWanted();
+    } else if (verb == u"events") {
+        emit eventsWanted(QStringLiteral("operation == ")
+                          + q(analysis::nameOf(story->request.id, m_run.trace()->about())));
+    } else if (verb == u"back") {
+        cursor.setNode(story->request.id.client);
+    }
+}
+
+} // namespace lightcone::operations

@@ -1,0 +1,60 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+#include "views/common/run/selection.h"
+#include "views/common/theme/theme.h"
+
+#include <QWidget>
+
+#include <functional>
+
+class QLabel;
+class QScrollArea;
+class QToolButton;
+
+namespace lightcone::operations {
+
+/// The story of the selected request. While a node or a message is selected, it gives way to their
+/// details, and offers the way back.
+class RequestDetails final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// canUndo: whether the run can be repeated without the fault that an Act event made.
+    RequestDetails(const theme::Theme& theme, run::RunView& run, QWidget& others,
+                   std::function<bool(EventId)> canUndo, QWidget* parent);
+
+signals:
+    void faultWanted(lightcone::EventId event);
+    void whatIfWanted(lightcone::EventId act);
+    void copyWanted();
+    /// The query matches the events that were made for the request.
+    void eventsWanted(const QString& query);
+
+private:
+    QWidget* makePage();
+    void read();
+    void present();
+    void follow(const QString& link);
+    [[nodiscard]] QString link(const QString& target, const QString& text,
+                               picture::Ink ink = picture::Ink::Calm) const;
+    [[nodiscard]] QString htmlOf(const episodes::RequestWording::Part& part) const;
+    [[nodiscard]] QString passagesHtml() const;
+    [[nodiscard]] QString offersHtml() const;
+
+    const theme::Theme& m_theme;
+    run::RunView& m_run;
+    QWidget& m_others;
+    std::function<bool(EventId)> m_canUndo;
+    run::Selection::RequestPtr m_story; ///< of m_wording
+    episodes::RequestWording m_wording;
+    QToolButton* m_back;
+    QScrollArea* m_scroll;
+    QLabel* m_title;
+    QLabel* m_head;
+    QLabel* m_passages;
+    QLabel* m_offers;
+};
+
+} // namespace lightcone::operations

@@ -1,0 +1,271 @@
+#include "views/panels/strip/fault_editor.h"
+
+#include "views/common/run/selection.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+#include <QElapsedTimer>
+
+#include <atomic>
+
+namespace lightcone::strip {
+
+namespace {
+
+/// A newer draft cancels a simulation only after this time. So short runs follow a mouse that keeps
+/// moving, and long ones follow when it rests.
+constexpr qint64 followMilliseconds = 200;
+
+} // namespace
+
+struct FaultEditor::Job
+{
+    session::Branch branch;
+    picture::ActBar bar;
+    picture::Words words;
+    Instant cursor{};
+    bool followsEnd = false;
+    std::atomic<bool> isCancelled = false;
+
+    // For the worker's thread.
+    std::optional<session::RunEditor> editor;
+    incidents::RunCost cost;
+
+    [[nodiscard]] session::FaultEdit editOf(const FaultDraft& draft) const
+    {
+        if (!bar.act) {
+            acts::NodeReference node;
+            node.words.text = branch.trace->about().nameOf(draft.newNode);
+            return session::AddFault{acts::NodeAction{draft.verb, node}, draft.from, draft.to};
+        }
+        if (draft.isDeleted) {
+            return session::DeleteFault{bar.act};
+        }
+        // A bar ends when its repair takes effect, which can be later than the repair's act.
+        const auto& faults = editor->faults();
+        const auto fault = std::ranges::find(faults, bar.act, &session::EditableFault::event);
+        auto to = draft.to;
+        if (fault != faults.end() && to && bar.to
+            && (to == bar.to || *to - draft.from == *bar.to - bar.from)) {
+            to = fault->to ? std::optional(*fault->to + (*to - *bar.to)) : std::nullopt;
+        }
+        return session::ChangeFault{bar.act, draft.from, to, bar.node, draft.newNode};
+    }
+
+    /// The gravest figures that differ.
+    [[nodiscard]] std::string changeTo(const incidents::Impact& impact) const
+    {
+        constexpr int maxFigures = 3;
+        std::string text;
+        int count = 0;
+        for (const auto column : incidents::allColumns) {
+            const auto before =
+                incidents::figureText(cost.impact, column, branch.trace->about(), words);
+            const auto after = incidents::figureText(impact, column, branch.trace->about(), words);
+            if (before != after && count++ < maxFigures) {
+                text += (text.empty() ? "" : " · ") + before.first + " " + before.second + " → "
+                    + after.second;
+            }
+        }
+        return text;
+    }
+
+    DraftResult simulate(const FaultDraft& draft, bool isFinal, const Progress& progress)
+    {
+        if (!editor) {
+            const auto run = session::RunSoFar::of(branch);
+            auto made = session::RunEditor::of(
+                run, {progress.report, [this] { return isCancelled.load(); }});
+            if (!made) {
+                return {.draft = draft, .error = made.error().message};
+            }
+            editor = std::move(*made);
+            cost = incidents::runCostOf(run.trace(), run.end, std::nullopt);
+        }
+        auto edited = isFinal ? editor->apply(editOf(draft), progress)
+                              : editor->preview(editOf(draft), progress);
+        if (!edited) {
+            return {.draft = draft, .error = edited.error().message};
+        }
+        DraftResult result{draft, std::move(*edited)};
+        result.cost =
+            incidents::runCostOf(result.edited.run.trace(), result.edited.run.end, cost.slowAfter);
+        result.costChange = changeTo(result.cost.impact);
+        auto state = result.edited.states->at(trace::eventAt(result.edited.run.trace(), cursor));
+        state.now = cursor;
+        result.state = std::make_shared<const trace::ClusterState>(std::move(state));
+        return result;
+    }
+};
+
+FaultEditor::FaultEditor(run::RunView& run, QObject* parent)
+    : QObject(parent)
+    , m_run(run)
+    , m_worker([this](const Order& order) { return order.job && work(order); })
+{
+    connect(&run, &run::RunView::acted, this, &FaultEditor::cancel);
+    connect(&run, &run::RunView::branchChanged, this, &FaultEditor::followRun);
+    connect(&run, &run::RunView::grew, this, [this] {
+        if (m_state == State::Committed) {
+            cancel();
+        }
+    });
+}
+
+FaultEditor::~FaultEditor()
+{
+    if (m_job) {
+        m_job->isCancelled = true;
+    }
+}
+
+bool FaultEditor::canEdit() const
+{
+    return m_run.trace() && m_run.events() > 0 && session::isEditable(m_run.snapshot().branch());
+}
+
+bool FaultEditor::begin(const picture::ActBar& bar)
+{
+    if (isActive() || !canEdit()) {
+        return false;
+    }
+    m_bar = bar;
+    cancel();
+    m_run.session().pause();
+    m_job = std::make_shared<Job>();
+    m_job->branch = m_run.snapshot().branch();
+    m_job->bar = m_bar;
+    m_job->cursor = m_run.cursor().instant();
+    m_job->followsEnd = m_run.cursor().followsEnd();
+    run::Wording::translate(m_job->words, m_run.trace()->about().card.id);
+    m_draft = original();
+    m_state = State::Editing;
+    emit began();
+    emit changed();
+    return true;
+}
+
+void FaultEditor::update(const FaultDraft& draft)
+{
+    if (isEditing() && draft != m_draft) {
+        m_draft = draft;
+        m_worker.order({m_job, draft, false, std::exchange(m_outdated, nullptr)});
+        emit changed();
+    }
+}
+
+void FaultEditor::commit()
+{
+    if (isEditing() && m_draft == original()) {
+        cancel();
+    } else if (isEditing()) {
+        m_state = State::Committing;
+        m_worker.order({m_job, m_draft, true, std::exchange(m_outdated, nullptr)});
+        emit changed();
+    }
+}
+
+void FaultEditor::cancel()
+{
+    if (std::exchange(m_state, State::Idle) == State::Idle) {
+        return;
+    }
+    std::exchange(m_job, nullptr)->isCancelled = true;
+    m_awaitsBranch = false;
+    m_percent.reset();
+    m_outdated.reset();
+    auto outdated = std::exchange(m_result, nullptr);
+    emit previewChanged();
+    emit changed();
+    m_worker.order({.outdated = std::move(outdated)});
+}
+
+DraftResultPtr FaultEditor::preview() const
+{
+    return isActive() && m_result && m_result->error.empty() ? m_result : nullptr;
+}
+
+/// The edit of a narrated scenario arrives like another run, so only its text tells.
+void FaultEditor::followRun()
+{
+    if (!std::exchange(m_awaitsBranch, false) || !m_run.trace()
+        || m_run.trace()->about().scenario != m_result->edited.text) {
+        return cancel();
+    }
+    m_state = State::Committed;
+    if (!m_job->followsEnd) { // the number of its event means another time now
+        m_run.cursor().setEvent(std::min(m_result->state->event, EventId(m_run.events())),
+                                std::min(m_job->cursor, m_run.now()));
+    }
+    emit previewChanged();
+    emit changed();
+}
+
+bool FaultEditor::work(const Order& order)
+{
+    const auto post = [&](auto action) {
+        QMetaObject::invokeMethod(
+            this,
+            [this, job = order.job, action = std::move(action)] {
+                if (job == m_job) {
+                    action();
+                }
+            },
+            Qt::QueuedConnection);
+    };
+    QElapsedTimer timer;
+    timer.start();
+    int reported = -1;
+    Progress progress;
+    progress.report = [&](double share) {
+        const auto percent = static_cast<int>(100 * share);
+        if (timer.hasExpired(followMilliseconds) && std::exchange(reported, percent) != percent) {
+            post([this, percent] {
+                m_percent = percent;
+                emit changed();
+            });
+        }
+    };
+    progress.cancelled = [&] {
+        return order.job->isCancelled
+            || (timer.hasExpired(followMilliseconds) && m_worker.isStale());
+    };
+    auto result = std::make_shared<const DraftResult>(
+        order.job->simulate(order.draft, order.isFinal, progress));
+    if (result->error.empty() || !progress.cancelled()) {
+        post([this, result, isFinal = order.isFinal] { receive(result, isFinal); });
+    }
+    return false;
+}
+
+void FaultEditor::receive(const DraftResultPtr& result, bool isFinal)
+{
+    m_outdated = std::exchange(m_result, result);
+    m_percent.reset();
+    if (isFinal) {
+        m_awaitsBranch = result->error.empty()
+            && session::keepEdit(m_run.session(), m_job->branch.trace, result->edited,
+                                 branchName().toStdString());
+        if (!m_awaitsBranch) {
+            const auto why = result->error.empty() ? tr("its branch is gone")
+                                                   : q(m_job->words.said(result->error));
+            cancel();
+            emit failed(tr("The run stays as it was: %1.").arg(why));
+            return;
+        }
+        m_run.selection().truncate(0); // its event numbers mean other events now
+        m_run.soon();
+    }
+    emit previewChanged();
+    emit changed();
+}
+
+QString FaultEditor::branchName() const
+{
+    return (!m_bar.act              ? tr("added at %1")
+                : m_draft.isDeleted ? tr("deleted at %1")
+                                    : tr("edited at %1"))
+        .arg(run::Wording::at(m_draft.from));
+}
+
+} // namespace lightcone::strip

@@ -1,0 +1,97 @@
+#pragma once
+
+#include "engine/explain/incidents/range_summary.h"
+#include "engine/explain/incidents/wording.h"
+#include "engine/session/editing/run_editor.h"
+#include "views/common/run/run_view.h"
+#include "views/common/run/worker.h"
+#include "views/panels/strip/fault_draft.h"
+
+namespace lightcone::strip {
+
+/// What a draft does to the run.
+struct DraftResult
+{
+    FaultDraft draft{};
+    session::EditedRun edited{};
+    incidents::RunCost cost{};
+    std::string costChange{}; ///< "outage 3.3 s → 212 ms · errors 57 → 0"; empty for none
+    std::string error{}; ///< if it is not empty, there is no run
+    session::StatePtr state{}; ///< at the time of the cursor
+};
+using DraftResultPtr = std::shared_ptr<const DraftResult>;
+
+/// One edit of a fault, by mouse or keys. Another thread simulates each draft. Only commit()
+/// changes the session, so an edit is one branch and one undo.
+class FaultEditor final : public QObject
+{
+    Q_OBJECT
+
+public:
+    enum class State : std::uint8_t {
+        Idle,
+        Editing,
+        Committing,
+        Committed, ///< its branch is shown, and has not changed since
+    };
+
+    FaultEditor(run::RunView& run, QObject* parent);
+    ~FaultEditor() override;
+
+    [[nodiscard]] bool canEdit() const;
+
+    /// Pauses the run. A bar without an act stands for a new fault. False while another edit is
+    /// active, or if the run cannot be edited.
+    bool begin(const picture::ActBar&);
+    void update(const FaultDraft&);
+    void commit();
+    void cancel();
+
+    [[nodiscard]] State state() const { return m_state; }
+    [[nodiscard]] bool isEditing() const { return m_state == State::Editing; }
+    [[nodiscard]] bool isActive() const { return isEditing() || m_state == State::Committing; }
+    [[nodiscard]] const picture::ActBar& bar() const { return m_bar; }
+    [[nodiscard]] FaultDraft original() const { return {m_bar.from, m_bar.to}; }
+    [[nodiscard]] const FaultDraft& draft() const { return m_draft; }
+
+    /// The newest one, which may be of an earlier draft; nullptr before the first.
+    [[nodiscard]] const DraftResultPtr& result() const { return m_result; }
+    /// The same while its run should be drawn in place of the current branch; otherwise nullptr.
+    [[nodiscard]] DraftResultPtr preview() const;
+    /// Of a simulation that is too slow to follow the mouse.
+    [[nodiscard]] std::optional<int> percent() const { return m_percent; }
+
+signals:
+    void began();
+    void changed();
+    void previewChanged();
+    void failed(const QString& sentence);
+
+private:
+    struct Job;
+    struct Order
+    {
+        std::shared_ptr<Job> job{}; ///< nullptr: only frees `outdated`
+        FaultDraft draft{};
+        bool isFinal = false;
+        DraftResultPtr outdated{}; ///< freeing a long run takes too long for the window's thread
+    };
+
+    bool work(const Order&);
+    void receive(const DraftResultPtr&, bool isFinal);
+    void followRun();
+    [[nodiscard]] QString branchName() const;
+
+    run::RunView& m_run;
+    State m_state = State::Idle;
+    picture::ActBar m_bar;
+    FaultDraft m_draft;
+    DraftResultPtr m_result;
+    DraftResultPtr m_outdated;
+    std::optional<int> m_percent;
+    bool m_awaitsBranch = false;
+    std::shared_ptr<Job> m_job;
+    run::Worker<Order> m_worker; ///< last, because its thread uses this object
+};
+
+} // namespace lightcone::strip

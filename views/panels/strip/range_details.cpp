@@ -1,0 +1,165 @@
+#include "views/panels/strip/range_details.h"
+
+#include "engine/explain/incidents/wording.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+
+#include <QLabel>
+#include <QScrollArea>
+#include <QTimer>
+#include <QVBoxLayout>
+
+namespace lightcone::strip {
+
+RangeDetails::RangeDetails(const theme::Theme& theme, run::RunView& run, QWidget& others,
+                           QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+    , m_run(run)
+    , m_others(others)
+    , m_scroll(new QScrollArea(this))
+    , m_text(new QLabel)
+    , m_worker([this](const Order& order) { return work(order); })
+{
+    m_text->setObjectName(QStringLiteral("rangeSummary"));
+    m_text->setTextFormat(Qt::RichText);
+    m_text->setTextInteractionFlags(Qt::TextBrowserInteraction);
+    m_text->setFocusPolicy(Qt::TabFocus);
+    m_text->setWordWrap(true);
+    m_text->setAlignment(Qt::AlignTop);
+    m_text->setMargin(theme::Space::medium);
+    m_scroll->setAccessibleName(tr("Figures of the range"));
+    m_scroll->setWidget(m_text);
+    m_scroll->setWidgetResizable(true);
+    m_text->setAutoFillBackground(false);
+    m_scroll->viewport()->setAutoFillBackground(false);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_scroll);
+    column->addWidget(&others);
+    connect(m_text, &QLabel::linkActivated, this, [this](const QString& link) {
+        if (const EventId request(link.toULongLong()); m_shown->summary && m_run.has(request)) {
+            m_run.selection().pick({request});
+        }
+    });
+    connect(&run, &run::RunView::branchChanged, this, [this] {
+        *m_shown = {};
+        m_worker.order({});
+    });
+    connect(&run, &run::RunView::selectionChanged, this, &RangeDetails::refresh);
+    connect(&run, &run::RunView::storyChanged, this, &RangeDetails::refresh);
+    connect(&run.cursor(), &theme::Cursor::changed, this, &RangeDetails::refresh);
+    connect(&theme, &theme::Theme::changed, this, &RangeDetails::showText);
+    refresh();
+}
+
+void RangeDetails::refresh()
+{
+    const auto range = m_run.selection().range();
+    const bool shows = range && m_run.selection().path().size() == 1 && !m_run.cursor().node()
+        && !m_run.cursor().message();
+    m_others.setVisible(!shows);
+    m_scroll->setVisible(shows);
+    if (shows && isVisible() && range != m_shown->range) {
+        *m_shown = {range, std::nullopt};
+        Order order{m_run.trace(), EventId(m_run.events()), m_run.now(), *range};
+        run::Wording::translate(order.words, m_run.trace()->about().card.id);
+        m_worker.order(std::move(order));
+        // The text of a quick result replaces the old one without a flicker.
+        QTimer::singleShot(100, this, [this, range] {
+            if (range == m_shown->range && !m_shown->summary) {
+                showText();
+            }
+        });
+    }
+}
+
+bool RangeDetails::work(const Order& order)
+{
+    if (order.trace != m_analysed || (m_analysis && m_analysis->size() > order.last)) {
+        m_analysis.reset();
+        m_analysed = order.trace;
+    }
+    if (!order.trace) {
+        return false;
+    }
+    if (!m_analysis) {
+        m_analysis = std::make_shared<analysis::Analysis>(*order.trace);
+    }
+    const auto summary = incidents::summarizeRange(
+        *m_analysis, order.last, order.now, order.range.from, order.range.to, order.words,
+        {.cancelled = [this] { return m_worker.isStale(); }});
+    if (!m_worker.isStale()) {
+        QMetaObject::invokeMethod(
+            this,
+            [this, order, summary] {
+                if (order.range == m_shown->range
+                    && m_shown.take(order.trace, {order.range, summary})) {
+                    showText();
+                }
+            },
+            Qt::QueuedConnection);
+    }
+    return false;
+}
+
+void RangeDetails::showText()
+{
+    const auto& [range, summary] = *m_shown;
+    if (!range || !summary) {
+        m_text->setText(tr("Counting…"));
+        return;
+    }
+    const auto& about = m_run.trace()->about();
+    picture::Words words;
+    run::Wording::translate(words, about.card.id);
+    if (summary->groups.empty()) {
+        m_text->setText(tr("The run shows no request in this range."));
+        return;
+    }
+    auto html = QStringLiteral("<h4>%1</h4><table width='100%'>").arg(tr("Figures of the range"));
+    for (const auto column : incidents::allColumns) {
+        const auto [label, value] = incidents::figureText(summary->impact, column, about, words);
+        if (column == incidents::Column::Successes || (value != "0" && !value.empty())) {
+            html += QStringLiteral("<tr><td>%1</td><td align='right'><b>%2</b></td></tr>")
+                        .arg(q(label), q(value));
+        }
+    }
+    html +=
+        QStringLiteral("</table><h4>%1</h4>").arg(tr("Requests under way, by their longest wait"));
+    for (const auto& group : summary->groups) {
+        html += htmlOf(group, words);
+    }
+    m_text->setText(html);
+}
+
+QString RangeDetails::htmlOf(const incidents::WaitGroup& group, const picture::Words& words) const
+{
+    const auto& about = m_run.trace()->about();
+    const auto count = QStringLiteral("<b>%1</b>").arg(run::Wording::count(group.count));
+    const auto heading = group.label.empty()
+        ? tr("%1 neither slow nor failed").arg(count)
+        : tr("%1 like this: %2").arg(count, q(group.label).toHtmlEscaped());
+    QStringList details;
+    if (group.errors > 0) {
+        details << tr("%1 without success").arg(run::Wording::count(group.errors));
+    }
+    if (const auto median = episodes::durationText(group.median, about, words); !median.empty()) {
+        details << tr("median %1").arg(q(median));
+    }
+    QString links;
+    for (const auto& request : group.examples) {
+        if (request.begin) { // otherwise it still waits for a client, and has no name
+            links += QStringLiteral(
+                         "<a href=\"%1\" style='color:%2; text-decoration:none'>%3</a>&nbsp; ")
+                         .arg(QString::number(request.begin.value),
+                              m_theme.colour(picture::Ink::Calm).name(),
+                              q(analysis::nameOf(request.id, about)).toHtmlEscaped());
+        }
+    }
+    return QStringLiteral("<p>%1<br><span style='color:%2'>%3</span><br>%4</p>")
+        .arg(heading, m_theme.colour(picture::Ink::Muted).name(),
+             details.join(QStringLiteral(" · ")), links);
+}
+
+} // namespace lightcone::strip

@@ -1,0 +1,61 @@
+#pragma once
+
+#include "engine/explain/incidents/range_summary.h"
+#include "views/common/run/of_trace.h"
+#include "views/common/run/selection.h"
+#include "views/common/run/worker.h"
+#include "views/common/theme/theme.h"
+
+#include <QWidget>
+
+class QLabel;
+class QScrollArea;
+
+namespace lightcone::strip {
+
+/// The figures and the requests of the selected range or incident. It shows `others` while anything
+/// else is selected.
+class RangeDetails final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    RangeDetails(const theme::Theme& theme, run::RunView& run, QWidget& others, QWidget* parent);
+
+protected:
+    void showEvent(QShowEvent* /*event*/) override { refresh(); }
+
+private:
+    struct Order
+    {
+        trace::TracePtr trace{}; ///< nullptr: only frees the analysis
+        EventId last{};
+        Instant now{};
+        run::TimeRange range{};
+        picture::Words words{};
+    };
+    struct Shown
+    {
+        std::optional<run::TimeRange> range{};
+        std::optional<incidents::RangeSummary> summary{};
+    };
+
+    void refresh();
+    bool work(const Order&);
+    void showText();
+    [[nodiscard]] QString htmlOf(const incidents::WaitGroup&, const picture::Words&) const;
+
+    const theme::Theme& m_theme;
+    run::RunView& m_run;
+    QWidget& m_others;
+    QScrollArea* m_scroll;
+    QLabel* m_text;
+    run::OfTrace<Shown> m_shown{m_run};
+
+    // For the worker's thread.
+    trace::TracePtr m_analysed;
+    std::shared_ptr<analysis::Analysis> m_analysis;
+    run::Worker<Order> m_worker; ///< last, because its thread uses the members above
+};
+
+} // namespace lightcone::strip

@@ -1,0 +1,374 @@
+#include "views/panels/timeline/canvas.h"
+
+#include "views/common/theme/painter.h"
+
+#include <QHelpEvent>
+#include <QNativeGestureEvent>
+#include <QPainter>
+#include <QToolTip>
+
+#include <utility>
+
+namespace lightcone::timeline {
+
+Canvas::Canvas(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+    , m_cursor(cursor)
+    , m_run(run)
+    , m_input(*this, cursor, run, m_viewport, m_mode, m_folding, m_pictures, m_hitTester,
+              m_navigator, m_selector)
+{
+    setFocusPolicy(Qt::StrongFocus);
+    setMouseTracking(true);
+    setAttribute(Qt::WA_OpaquePaintEvent);
+    setAccessibleName(tr("Timeline"));
+    setAccessibleDescription(
+        tr("A lane for each node and an arrow for each message. Arrow keys step by event, with "
+           "Ctrl by the selected node's events; plus and minus zoom."));
+    connectParts();
+    connect(&theme, &theme::Theme::changed, this, &Canvas::applyTheme);
+    connect(&run, &run::RunView::opened, this, &Canvas::beginRun);
+    connect(&run, &run::RunView::branchChanged, this, &Canvas::beginBranch);
+    connect(&run, &run::RunView::grew, this, [this] {
+        m_follower.follow(interaction());
+        requestPicture();
+    });
+    connect(&cursor, &theme::Cursor::changed, this, &Canvas::handleCursorChange);
+    connect(&run, &run::RunView::linearizabilityChanged, this, &Canvas::requestPicture);
+    connect(&run, &run::RunView::stagingChanged, this,
+            [this] { requestPictureNow(Transition::Glide); });
+    connect(&run, &run::RunView::storyChanged, this, [this] {
+        if (showsOverview()) {
+            requestPicture();
+        }
+    });
+    connect(&cursor, &theme::Cursor::shown, this, &Canvas::show);
+    applyTheme();
+}
+
+void Canvas::connectParts()
+{
+    connect(&m_renderer, &TimelineRenderer::prepared, this, &Canvas::receivePicture);
+    connect(&m_stepViewport.glide(), &Glide::moved, this, qOverload<>(&QWidget::update));
+    connect(&m_stepViewport.glide(), &Glide::rested, this, &Canvas::requestPicture);
+    connect(&m_navigator, &Navigator::pictureNeeded, this, &Canvas::requestPicture);
+    connect(&m_navigator, &Navigator::pictureNeededNow, this,
+            [this] { requestPictureNow(Transition::Jump); });
+    connect(&m_navigator, &Navigator::scaleMoved, this, qOverload<>(&QWidget::update));
+    connect(&m_navigator, &Navigator::shownChanged, this, &Canvas::shownChanged);
+    connect(&m_input, &InputHandler::pictureNeeded, this, &Canvas::requestPicture);
+    connect(&m_input, &InputHandler::picked, this, &Canvas::picked);
+    connect(&m_input, &InputHandler::annotationOpened, this, &Canvas::annotationOpened);
+}
+
+void Canvas::applyTheme()
+{
+    m_painter = std::make_shared<theme::Painter>(m_theme);
+    m_ownPainter = std::make_unique<theme::Painter>(m_theme);
+    m_measure = std::make_shared<theme::FontMeasure>(m_theme);
+    requestPicture();
+    update();
+}
+
+void Canvas::beginRun()
+{
+    m_folding.reset();
+    m_navigator.beginRun(isAboveStrip());
+    beginBranch();
+}
+
+void Canvas::beginBranch()
+{
+    m_pictures.invalidate();
+    m_content.endPreview();
+    m_navigator.beginBranch();
+    m_input.cancelPicking();
+    m_follower.forgetEvent();
+    if (!m_run.isOpen()) {
+        m_pictures.clearPixels();
+        update();
+        emit shownChanged();
+        return;
+    }
+    if (showsSteps()) {
+        m_follower.follow(interaction());
+    }
+    requestPicture();
+}
+
+void Canvas::handleCursorChange()
+{
+    revealSelection();
+    announceSelection();
+    m_follower.follow(interaction());
+    requestPicture();
+    // Otherwise the requested picture brings the cursor along.
+    if (!m_run.snapshot().running || !m_cursor.followsEnd() || m_stepViewport.glide().rests()) {
+        update();
+    }
+}
+
+CursorFollower::Interaction Canvas::interaction() const
+{
+    return {.drag = m_input.drag(), .isSelecting = m_selector.isSelecting()};
+}
+
+/// Scrolls to the lane of a node or an event that has just been selected.
+void Canvas::revealSelection()
+{
+    const auto node = m_follower.takeSelectedNode(m_input.drag());
+    if (node && prepared() && !showsOverview()) {
+        m_viewport.revealLane(m_content.shownOptions().laneOf(node), prepared()->lanes, height());
+    }
+}
+
+/// A screen reader speaks the name of the widget that has the focus, whenever it changes. While
+/// time passes there is nothing to say.
+void Canvas::announceSelection()
+{
+    const auto event = m_cursor.event();
+    auto name = tr("Timeline");
+    if (m_run.trace() && m_run.has(event) && (m_selector.isSelecting() || !m_cursor.followsEnd())
+        && m_run.timeOf(event) == m_cursor.instant()) {
+        name += QStringLiteral(": ") + m_describer.spokenText(event);
+    }
+    if (name != accessibleName()) {
+        setAccessibleName(name);
+    }
+}
+
+/// While a glide rests, only the user's own selection gets a new picture of steps.
+void Canvas::requestPicture()
+{
+    if (!showsSteps() || !m_stepViewport.glide().rests() || m_selector.isSelecting()) {
+        requestPictureNow(Transition::Glide);
+    }
+}
+
+void Canvas::requestPictureNow(Transition transition)
+{
+    if (!m_run.isOpen() || !m_run.trace() || width() < 40 || height() < 40) {
+        return;
+    }
+    m_navigator.updateSize();
+    if (m_navigator.needsFirstView()) {
+        m_navigator.chooseFirstView();
+        if (!showsOverview()) {
+            m_follower.forgetEvent();
+            m_follower.follow(interaction());
+        }
+    }
+    m_navigator.updateWholeRun();
+    auto request = m_content.renderRequest();
+    request.glides =
+        transition == Transition::Glide && m_input.drag() != Drag::Pan && !m_theme.reducedMotion();
+    request.pixelRatio = devicePixelRatioF();
+    request.painter = m_painter;
+    request.measure = m_measure;
+    m_pictures.stamp(request);
+    m_renderer.order(std::move(request));
+}
+
+void Canvas::receivePicture(const RenderedTimelinePtr& rendered)
+{
+    if (!m_run.isOpen()) {
+        return;
+    }
+    const auto previous = m_pictures.current();
+    m_pictures.receive(rendered);
+    if (m_viewport.setGutter(rendered->scale.gutter) && m_viewport.keepsWholeRun()) {
+        requestPicture();
+    }
+    m_stepViewport.glide().setFrameInterval(m_run.frameInterval());
+    // A picture of another trace leaves the current picture unchanged.
+    if (showsSteps() && m_pictures.current() != previous) {
+        m_navigator.adoptSteps(previous, *prepared(), m_pictures.isUpToDate());
+    }
+    m_viewport.limitLaneScroll(rendered->mostScroll);
+    update();
+    emit shownChanged();
+}
+
+bool Canvas::settled() const
+{
+    const auto& glide = m_stepViewport.glide();
+    return m_pictures.isUpToDate() && m_renderer.idle() && glide.offset() == 0 && !glide.rests();
+}
+
+void Canvas::ask(std::optional<query::Query> question)
+{
+    m_content.setFilter(std::move(question));
+    requestPicture();
+}
+
+void Canvas::chooseClocks(picture::Clocks clocks)
+{
+    m_content.setClocks(clocks);
+    if (clocks != picture::Clocks::None && !showsSteps()) {
+        m_navigator.showMessages();
+        m_navigator.chooseSteps(true);
+    }
+    m_navigator.refresh();
+}
+
+void Canvas::setAboveStrip(bool above)
+{
+    if (above != isAboveStrip()) {
+        m_content.setAboveStrip(above);
+        requestPicture();
+        emit shownChanged();
+    }
+}
+
+void Canvas::showPreview(trace::TracePtr trace, std::shared_ptr<const episodes::Story> story)
+{
+    m_content.setPreview(std::move(trace), std::move(story));
+    if (showsOverview()) {
+        requestPicture();
+    }
+}
+
+void Canvas::setLesson(bool lesson)
+{
+    m_content.setHighlights(lesson ? m_content.highlights() : picture::Lit{});
+    m_mode.setLesson(lesson);
+    if (m_mode.opensOnOverview()) { // the run that replaces a lesson opens before the lesson ends
+        m_navigator.showOverview();
+        return;
+    }
+    if (showsSteps() && m_run.isOpen()) {
+        m_follower.followSteps(true, interaction());
+    }
+    m_navigator.refresh();
+}
+
+void Canvas::setLit(const picture::Lit& lit)
+{
+    if (m_content.setHighlights(lit)) {
+        requestPictureNow(Transition::Glide);
+    }
+}
+
+void Canvas::hideTypes(picture::MessageTypes types)
+{
+    m_folding.hideTypes(std::move(types));
+    m_navigator.refresh();
+}
+
+void Canvas::foldNodes(std::vector<NodeId> members)
+{
+    m_folding.group(std::move(members));
+    m_navigator.refresh();
+}
+
+bool Canvas::isReduced() const
+{
+    return !showsOverview()
+        && (!hidden().empty() || !m_folding.shownGroups(prepared().get()).empty()
+            || !scale().folds.empty());
+}
+
+void Canvas::showEverything()
+{
+    m_folding.unfoldAll();
+    if (scale().folds.empty()) {
+        m_navigator.refresh();
+    } else {
+        m_navigator.foldTime({});
+    }
+}
+
+void Canvas::scrollLanes(int pixels)
+{
+    m_viewport.setLaneScroll(pixels);
+    requestPicture();
+}
+
+bool Canvas::event(QEvent* event)
+{
+    if (event->type() == QEvent::NativeGesture
+        && m_input.gesture(*static_cast<QNativeGestureEvent*>(event))) {
+        return true;
+    }
+    if (event->type() == QEvent::ToolTip && m_input.drag() == Drag::None) {
+        const auto* help = static_cast<QHelpEvent*>(event);
+        const auto text = describe(subjectAt(help->pos()));
+        if (text.isEmpty()) {
+            QToolTip::hideText();
+        } else {
+            QToolTip::showText(help->globalPos(), text, this);
+        }
+        return true;
+    }
+    return QWidget::event(event);
+}
+
+void Canvas::keyPressEvent(QKeyEvent* event)
+{
+    if (!m_input.keyPress(*event)) {
+        QWidget::keyPressEvent(event);
+    }
+}
+
+/// Keeps the displayed part visible when there is less room.
+void Canvas::resizeEvent(QResizeEvent* /*event*/)
+{
+    requestPicture();
+}
+
+void Canvas::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    const bool isCovered = prepared() && m_run.trace()
+        && (showsSteps() || prepared()->scale == scale()) && prepared()->drawing.width >= width()
+        && prepared()->drawing.height >= height();
+    if (!isCovered) {
+        painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
+    }
+    if (!prepared() || !m_run.trace()) {
+        painter.setPen(m_theme.colour(picture::Ink::Faint));
+        painter.setFont(m_theme.font(picture::Typeface::Ui, theme::Type::body));
+        painter.drawText(rect(), Qt::AlignCenter,
+                         m_run.isOpen() ? tr("Nothing has happened yet")
+                                        : tr("Open a run from the library"));
+        return;
+    }
+    paintPicture(painter);
+    const auto shown = m_content.shownOptions();
+    if (showsSteps() == (scale().steps != nullptr)) {
+        painter.save();
+        painter.setClipRect(QRectF(scale().gutter - 8, 0, width(), height()));
+        painter.translate(m_stepViewport.glide().offset(), 0);
+        m_ownPainter->paint(
+            painter, picture::timelineCursor(*m_run.trace(), m_run.events(), scale(), shown));
+        painter.restore();
+    }
+    theme::paintFocusFrame(painter, *this, m_theme);
+}
+
+void Canvas::paintPicture(QPainter& painter) const
+{
+    const auto& image = prepared()->image;
+    const auto& old = prepared()->scale;
+    if (old.steps || showsSteps()) {
+        m_stepViewport.glide().paint(painter, *prepared());
+    } else if (old == scale()) {
+        painter.drawImage(QPointF(0, 0), image);
+    } else {
+        // Shows the previous picture at the new position until the next one is ready.
+        const double ratio = image.devicePixelRatio();
+        const QRectF gutter(0, 0, old.gutter * ratio, image.height());
+        const QRectF plot(old.gutter * ratio, 0, image.width() - old.gutter * ratio,
+                          image.height());
+        const double left = scale().x(old.first);
+        const double right = scale().x(old.last());
+        painter.save();
+        painter.setClipRect(QRectF(scale().gutter, 0, width() - scale().gutter, height()));
+        painter.drawImage(QRectF(left, 0, right - left, old.height), image, plot);
+        painter.restore();
+        painter.drawImage(QRectF(0, 0, old.gutter, old.height), image, gutter);
+    }
+}
+
+} // namespace lightcone::timeline

@@ -1,0 +1,196 @@
+#pragma once
+
+#include "engine/render/timeline/timeline_svg.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/cursor.h"
+#include "views/common/theme/theme.h"
+#include "views/panels/timeline/cursor_follower.h"
+#include "views/panels/timeline/diagram_content.h"
+#include "views/panels/timeline/diagram_describer.h"
+#include "views/panels/timeline/event_selector.h"
+#include "views/panels/timeline/folding.h"
+#include "views/panels/timeline/hit_tester.h"
+#include "views/panels/timeline/input_handler.h"
+#include "views/panels/timeline/mode_selector.h"
+#include "views/panels/timeline/navigator.h"
+#include "views/panels/timeline/picture_store.h"
+#include "views/panels/timeline/step_viewport.h"
+#include "views/panels/timeline/timeline_renderer.h"
+#include "views/panels/timeline/viewport.h"
+
+#include <QWidget>
+
+#include <utility>
+
+namespace lightcone::timeline {
+
+/// The space-time diagram as a widget. It requests pictures from TimelineRenderer, paints them, and
+/// connects the run and the cursor to the classes that hold the state of the view. Most public
+/// methods forward to one of these classes.
+class Canvas final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    Canvas(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+           QWidget* parent = nullptr);
+
+    /// Sets the filter; nothing: no filter.
+    void ask(std::optional<query::Query> question);
+
+    /// Chooses the axis. Steps give way to time while a long stretch is shown, and come back for a
+    /// short one; time stays.
+    void chooseSteps(bool steps) { m_navigator.chooseSteps(steps); }
+    [[nodiscard]] bool showsSteps() const { return m_mode.showsSteps(); }
+
+    /// Stamps the events with a clock. That needs their room, so it chooses the axis "Steps".
+    void chooseClocks(picture::Clocks clocks);
+    [[nodiscard]] picture::Clocks clocks() const { return m_content.clocks(); }
+
+    /// Shows the whole run without arrows, and keeps all of it in view while it grows.
+    void showOverview() { m_navigator.showOverview(); }
+
+    /// All of that time: its messages if they are few enough to read, or else its overview.
+    void showRange(Instant from, Instant to) { m_navigator.showRange(from, to); }
+    [[nodiscard]] bool showsOverview() const { return m_mode.showsOverview(); }
+
+    /// Leaves the faults and answers out of the overview of the whole run.
+    void setAboveStrip(bool above);
+    [[nodiscard]] bool isAboveStrip() const { return m_content.isAboveStrip(); }
+
+    /// The overview draws this run in place of the current branch; nullptr ends that.
+    void showPreview(trace::TracePtr trace, std::shared_ptr<const episodes::Story> story);
+
+    /// The button that is down will neither click nor pan.
+    void cancelPress() { m_input.cancelDrag(); }
+
+    /// Shows the messages around the cursor.
+    void showMessages() { m_navigator.showMessages(); }
+
+    /// Shows the messages of that time, or its first ones if they are too many to be read.
+    void showMessages(Instant from, Instant to) { m_navigator.showMessages(from, to); }
+
+    /// In a lesson the picture ends where the lesson is, and has no narration.
+    void setLesson(bool lesson);
+    void setLit(const picture::Lit& lit);
+
+    void zoom(double x, double factor) { m_navigator.zoom(x, factor); }
+    void pan(double pixels) { m_navigator.pan(pixels); }
+    void fit() { m_navigator.fit(); } ///< shows the whole run
+    /// Chooses the initial view: all of a recording, otherwise the part around the cursor, where
+    /// single messages are visible.
+    void frame() { m_navigator.resetView(); }
+    void show(Instant first, Instant last) { m_navigator.show(first, last); }
+    void centreOn(Instant instant) { m_navigator.centreOn(instant); }
+
+    /// Shows what led to the event and what followed, with room for their words.
+    void showStepsAround(EventId event) { m_navigator.showStepsAround(event); }
+
+    void goToStart() { m_selector.goToStart(); }
+    void goToEnd() { m_selector.goToEnd(); }
+
+    [[nodiscard]] const picture::MessageTypes& hidden() const { return m_folding.hiddenTypes(); }
+    void hideTypes(picture::MessageTypes types);
+
+    /// Gives these members one lane; they leave the groups that they were in.
+    void foldNodes(std::vector<NodeId> members);
+    void foldTime(std::vector<picture::Fold> folds) { m_navigator.foldTime(std::move(folds)); }
+
+    /// Whether anything is hidden or folded.
+    [[nodiscard]] bool isReduced() const;
+    void showEverything();
+
+    /// Draws again, after the run's notes or arrows have changed.
+    void redraw() { requestPicture(); }
+
+    /// The next click on an event is reported by picked() and selects nothing. Esc cancels.
+    void pick() { m_input.startPicking(); }
+
+    /// What an exported picture takes over from this one.
+    [[nodiscard]] picture::SvgOptions pictureOptions() const { return m_content.svgOptions(); }
+    [[nodiscard]] picture::Subject subjectAt(QPointF at) const { return m_hitTester.subjectAt(at); }
+
+    /// The event under a point; of a message, the nearer end. None if there is none.
+    [[nodiscard]] EventId eventAt(QPointF at) const { return m_hitTester.eventAt(at); }
+
+    [[nodiscard]] const picture::Scale& scale() const { return m_viewport.scale(); }
+
+    /// The newest picture; nullptr before the first. A picture of another trace stays until the
+    /// next one is ready, but without the parts that name events.
+    [[nodiscard]] const RenderedTimelinePtr& prepared() const { return m_pictures.shown(); }
+
+    /// The tooltip for an element; empty for nothing.
+    [[nodiscard]] QString describe(const picture::Subject& subject) const
+    {
+        return m_describer.tooltip(subject);
+    }
+
+    /// Whether the picture is up to date.
+    [[nodiscard]] bool settled() const;
+
+    [[nodiscard]] QSize sizeHint() const override { return {900, 320}; }
+    [[nodiscard]] QSize minimumSizeHint() const override { return {320, 120}; }
+
+    /// How far the lanes are scrolled, in pixels.
+    [[nodiscard]] int laneScroll() const { return static_cast<int>(m_viewport.laneScroll()); }
+    void scrollLanes(int pixels);
+
+signals:
+    /// The picture or the displayed range has changed.
+    void shownChanged();
+    void picked(lightcone::EventId event);
+    /// A note or an arrow was double-clicked.
+    void annotationOpened(lightcone::EventId event, lightcone::EventId to);
+
+protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override { m_input.wheel(*event); }
+    void mousePressEvent(QMouseEvent* event) override { m_input.mousePress(*event); }
+    void mouseMoveEvent(QMouseEvent* event) override { m_input.mouseMove(*event); }
+    void mouseReleaseEvent(QMouseEvent* event) override { m_input.mouseRelease(*event); }
+    void mouseDoubleClickEvent(QMouseEvent* event) override { m_input.mouseDoubleClick(*event); }
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    enum class Transition { Jump, Glide };
+
+    void connectParts();
+    void applyTheme();
+    void beginRun();
+    void beginBranch();
+    void handleCursorChange();
+    [[nodiscard]] CursorFollower::Interaction interaction() const;
+    void revealSelection();
+    void announceSelection();
+    void requestPicture();
+    void requestPictureNow(Transition transition);
+    void receivePicture(const RenderedTimelinePtr& rendered);
+    void paintPicture(QPainter& painter) const;
+
+    const theme::Theme& m_theme;
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    TimelineRenderer m_renderer;
+    std::shared_ptr<theme::Painter> m_painter; ///< used by the renderer's thread
+    std::unique_ptr<theme::Painter> m_ownPainter; ///< used by the window's thread
+    std::shared_ptr<const picture::TextMeasure> m_measure;
+
+    // Each part refers only to parts that are declared before it.
+    Viewport m_viewport;
+    Folding m_folding;
+    PictureStore m_pictures{m_run};
+    StepViewport m_stepViewport{m_run, m_viewport};
+    ModeSelector m_mode{m_cursor, m_run, m_viewport, m_stepViewport};
+    DiagramContent m_content{m_cursor, m_run,     m_viewport, m_stepViewport,
+                             m_mode,   m_folding, m_pictures};
+    DiagramDescriber m_describer{m_run, m_mode, m_pictures, m_content};
+    HitTester m_hitTester{m_run, m_viewport, m_stepViewport.glide(), m_mode, m_pictures};
+    Navigator m_navigator{*this, m_cursor, m_run, m_viewport, m_stepViewport, m_mode};
+    CursorFollower m_follower{m_cursor, m_run, m_viewport, m_stepViewport, m_mode, m_navigator};
+    EventSelector m_selector{m_cursor, m_run, m_viewport, m_mode, m_hitTester};
+    InputHandler m_input;
+};
+
+} // namespace lightcone::timeline

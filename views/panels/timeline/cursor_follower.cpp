@@ -1,0 +1,102 @@
+#include "views/panels/timeline/cursor_follower.h"
+
+#include "engine/render/timeline/anomaly.h"
+
+#include <optional>
+#include <utility>
+
+namespace lightcone::timeline {
+
+CursorFollower::CursorFollower(const theme::Cursor& cursor, const run::RunView& run,
+                               Viewport& viewport, StepViewport& stepViewport,
+                               const ModeSelector& mode, Navigator& navigator)
+    : m_cursor(cursor)
+    , m_run(run)
+    , m_viewport(viewport)
+    , m_stepViewport(stepViewport)
+    , m_mode(mode)
+    , m_navigator(navigator)
+{
+}
+
+void CursorFollower::follow(Interaction interaction)
+{
+    const bool scrubs = interaction.drag == Drag::Scrub;
+    if (interaction.drag == Drag::Pan || !m_run.isOpen() || (scrubs && !m_mode.showsSteps())) {
+        return;
+    }
+    const bool moved = m_lastEvent != m_cursor.event();
+    if (!moved && m_lastInstant == m_cursor.instant()) {
+        return;
+    }
+    const bool back = m_cursor.instant() < m_lastInstant; // from a later instant to its event
+    m_lastEvent = m_cursor.event();
+    m_lastInstant = m_cursor.instant();
+    const bool inspects = moved && !m_cursor.followsEnd() && !scrubs;
+    if (const auto anomaly =
+            inspects ? picture::anomalyView(*m_run.trace(), m_cursor.event()) : std::nullopt) {
+        m_navigator.showOnTimeAxis(anomaly->first, anomaly->second);
+    } else if (m_mode.showsSteps()) {
+        followSteps(moved || back, interaction);
+    } else {
+        followTime(moved || back);
+    }
+}
+
+void CursorFollower::followTime(bool jumped)
+{
+    if (m_mode.showsOverview() && m_viewport.keepsWholeRun()) {
+        return;
+    }
+    const auto& scale = m_viewport.scale();
+    const double x = scale.x(m_cursor.instant());
+    if (m_cursor.followsEnd()) {
+        if (x > scale.width - 12 || x < scale.gutter) {
+            m_viewport.scrollTo(m_cursor.instant(), 0.85);
+        }
+    } else if (jumped && (x > scale.width - 4 || x < scale.gutter)) {
+        m_viewport.scrollTo(m_cursor.instant(), 0.4);
+    }
+}
+
+void CursorFollower::followSteps(bool jumped, Interaction interaction)
+{
+    const auto event = m_cursor.event();
+    if (m_mode.isLesson() && (!interaction.isSelecting || event > m_stepViewport.lastEvent())) {
+        m_stepViewport.reset();
+        m_stepViewport.endAt(event, m_cursor.instant());
+        return;
+    }
+    if (event.value >= m_run.events() && !interaction.isSelecting) {
+        m_stepViewport.followEnd();
+        return;
+    }
+    m_stepViewport.hold();
+    if (!jumped || interaction.drag == Drag::Scrub) {
+        return;
+    }
+    const double share = m_viewport.shareAt(m_navigator.cursorX());
+    constexpr double ahead = 0.75; // where the cursor stays while a known past is played
+    if (!m_viewport.scale().steps || share < 0 || share > 1) {
+        m_stepViewport.anchorAt(event, share > 1 ? ahead : 0.4);
+    } else if (share > ahead && !interaction.isSelecting) {
+        m_stepViewport.anchorAt(event, ahead);
+    }
+}
+
+NodeId CursorFollower::takeSelectedNode(Drag drag)
+{
+    const auto node = m_cursor.node();
+    if (std::exchange(m_lastNode, node) != node && node) {
+        return node;
+    }
+    // While time passes, the cursor stands between events, and the lanes keep still.
+    const auto event = m_cursor.event();
+    if (m_run.has(event) && event != m_lastEvent && !m_cursor.followsEnd() && drag != Drag::Scrub
+        && (*m_run.trace())[event].at == m_cursor.instant()) {
+        return (*m_run.trace())[event].node;
+    }
+    return {};
+}
+
+} // namespace lightcone::timeline

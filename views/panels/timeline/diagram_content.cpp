@@ -1,0 +1,131 @@
+#include "views/panels/timeline/diagram_content.h"
+
+#include "engine/explain/episodes/overview.h"
+#include "views/common/run/selection.h"
+#include "views/common/run/wording.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace lightcone::timeline {
+
+DiagramContent::DiagramContent(const theme::Cursor& cursor, const run::RunView& run,
+                               const Viewport& viewport, const StepViewport& stepViewport,
+                               const ModeSelector& mode, const Folding& folding,
+                               const PictureStore& pictures)
+    : m_cursor(cursor)
+    , m_run(run)
+    , m_viewport(viewport)
+    , m_stepViewport(stepViewport)
+    , m_mode(mode)
+    , m_folding(folding)
+    , m_pictures(pictures)
+{
+}
+
+void DiagramContent::setFilter(std::optional<query::Query> filter)
+{
+    m_filter = std::move(filter);
+    ++m_filterVersion;
+}
+
+bool DiagramContent::setHighlights(const picture::Lit& highlights)
+{
+    return std::exchange(*m_highlights, highlights) != highlights;
+}
+
+void DiagramContent::setPreview(trace::TracePtr trace, std::shared_ptr<const episodes::Story> story)
+{
+    m_previewTrace = std::move(trace);
+    m_previewStory = std::move(story);
+}
+
+picture::Words DiagramContent::words() const
+{
+    picture::Words translated{};
+    run::Wording::translate(translated,
+                            m_run.trace() ? m_run.trace()->about().card.id : std::string());
+    return translated.staged(m_run.staging());
+}
+
+picture::TimelineOptions DiagramContent::timelineOptions() const
+{
+    picture::TimelineOptions options;
+    options.selected = EventId(std::min(m_cursor.event().value, m_run.events()));
+    options.selectedNode = m_cursor.node();
+    options.clients = m_folding.clients();
+    options.groups = m_folding.groups();
+    options.cursor = m_cursor.instant();
+    options.linearization = m_run.linearizability() ? m_run.linearizability()->places : nullptr;
+    // For an impossible operation, its causal past shows what it could have known.
+    options.pastOnly = !m_run.staging() && options.linearization
+        && options.linearization->impossibleAt(options.selected) != nullptr;
+    options.lightCone = m_cursor.cone() || options.pastOnly;
+    options.scroll = m_viewport.laneScroll();
+    options.showCursor = false;
+    options.lit = *m_highlights;
+    options.lesson = m_mode.isLesson();
+    options.steps = m_mode.showsSteps();
+    options.clocks = m_clocks;
+    options.words = words();
+    return options;
+}
+
+picture::TimelineOptions DiagramContent::shownOptions() const
+{
+    auto options = timelineOptions();
+    if (const auto& shown = m_pictures.shown(); shown && !shown->isOverview) {
+        options.lanes = shown->lanes;
+        options.groups = m_folding.shownGroups(shown.get());
+    }
+    return options;
+}
+
+picture::OverviewOptions DiagramContent::overviewOptions() const
+{
+    picture::OverviewOptions overview{
+        .now = m_run.now(), .selected = m_cursor.node(), .words = words()};
+    if (const auto& story = m_previewTrace ? m_previewStory : m_run.story()) {
+        showInOverview(*story, m_run.trace()->about(), overview);
+    }
+    return overview;
+}
+
+picture::SvgOptions DiagramContent::svgOptions() const
+{
+    auto options = timelineOptions();
+    options.lit = {};
+    return {.look = std::move(options),
+            .hidden = m_folding.hiddenTypes(),
+            .folds = m_viewport.scale().folds,
+            .overview = m_mode.showsOverview() ? std::optional(overviewOptions()) : std::nullopt};
+}
+
+RenderRequest DiagramContent::renderRequest() const
+{
+    RenderRequest request;
+    request.trace = m_run.trace();
+    request.last = EventId(m_run.events());
+    request.scale = m_viewport.scale();
+    request.options = timelineOptions();
+    request.view = m_stepViewport.view();
+    if (request.view.last.value >= m_run.events() && !m_mode.isLesson()) {
+        request.view.now = m_run.now();
+    }
+    if (m_mode.showsOverview()) {
+        request.overview = overviewOptions();
+        request.onlyLanes =
+            m_isAboveStrip && (m_viewport.keepsWholeRun() || m_run.selection().range());
+        if (m_previewTrace) {
+            request.trace = m_previewTrace;
+            request.last = trace::newestEvent;
+        }
+    }
+    request.foldsEqual = m_folding.allowsAutomaticGroups() && !m_mode.isLesson();
+    request.hidden = m_folding.hiddenTypes();
+    request.question = m_filter;
+    request.questionVersion = m_filterVersion;
+    return request;
+}
+
+} // namespace lightcone::timeline

@@ -1,0 +1,261 @@
+#include "views/panels/timeline/diagram_describer.h"
+
+#include "engine/describe/text.h"
+#include "engine/render/drawing/label.h"
+#include "engine/render/drawing/staging.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/late_record.h"
+#include "engine/trace/logged.h"
+#include "views/common/run/evidence.h"
+#include "views/common/run/local_time.h"
+#include "views/common/run/wording.h"
+
+namespace lightcone::timeline {
+
+using picture::Subject;
+using run::Wording;
+
+namespace {
+
+QString evidenceInTip(const trace::Trace& trace, EventId id, EventId end = {})
+{
+    QString text;
+    for (const auto& line : run::Evidence::linesOf(trace, id, end)) {
+        text += QStringLiteral("<br><i>%1</i>").arg(line.toHtmlEscaped());
+    }
+    return text;
+}
+
+QString eventInTip(const trace::Trace& trace, EventId id, const picture::Words& words)
+{
+    return Wording::sentenceIn(words.staging ? &words : nullptr, trace, id);
+}
+
+/// The name on the node's lane, unless that is only shortened.
+std::string nodeInTip(const run::RunView& run, NodeId node)
+{
+    const auto& staging = run.staging();
+    return staging && staging->nodeNames.contains(node) ? staging->nodeNames.at(node)
+                                                        : run.trace()->about().nameOf(node);
+}
+
+} // namespace
+
+DiagramDescriber::DiagramDescriber(const run::RunView& run, const ModeSelector& mode,
+                                   const PictureStore& pictures, const DiagramContent& content)
+    : m_run(run)
+    , m_mode(mode)
+    , m_pictures(pictures)
+    , m_content(content)
+{
+}
+
+QString DiagramDescriber::describePosition(EventId event) const
+{
+    const auto& trace = *m_run.trace();
+    return tr("event %1 at %2")
+        .arg(Wording::count(event.value), run::timeIn(trace, trace[event].at));
+}
+
+QString DiagramDescriber::describeEvent(EventId event) const
+{
+    return QStringLiteral("%1<br>%2")
+        .arg(eventInTip(*m_run.trace(), event, m_content.words()).toHtmlEscaped(),
+             describePosition(event));
+}
+
+/// A line that says why the step, or the step behind a message, refused or ignored something.
+QString DiagramDescriber::describeReason(EventId event) const
+{
+    const auto& trace = *m_run.trace();
+    auto reason = picture::reasonOf(trace, event);
+    // A run without reasons has them for its messages alone.
+    for (auto effect = EventId(event.value + 1); !reason && trace::isStep(trace[event])
+         && effect.value <= m_run.events() && trace[effect].cause == event;
+         effect = EventId(effect.value + 1)) {
+        reason = picture::reasonOf(trace, effect);
+    }
+    if (!reason || !picture::stagingOf(m_content.words()).shows("reasons")) {
+        return {};
+    }
+    const auto text =
+        nodeInTip(m_run, trace[event].node) + " · " + picture::textOf(*reason, m_content.words());
+    return QStringLiteral("<br><b>%1</b>").arg(QString::fromStdString(text).toHtmlEscaped());
+}
+
+QString DiagramDescriber::spokenText(EventId event) const
+{
+    const auto& trace = *m_run.trace();
+    auto text = QStringLiteral("%1, %2").arg(eventInTip(trace, event, m_content.words()),
+                                             describePosition(event));
+    if (const auto reason = picture::reasonOf(trace, event)) {
+        text += QString::fromStdString(", " + picture::textOf(*reason, m_content.words()));
+    }
+    return text;
+}
+
+QString DiagramDescriber::describeMessage(EventId send, EventId end) const
+{
+    const auto& trace = *m_run.trace();
+    const auto& about = trace.about();
+    const auto& sent = trace[send];
+    auto text =
+        QStringLiteral("<b>%1</b> %2 → %3")
+            .arg(sent.payload ? QString::fromUtf8(sent.payload->name().data(),
+                                                  static_cast<int>(sent.payload->name().size()))
+                                    .toHtmlEscaped()
+                              : QString(),
+                 QString::fromStdString(about.nameOf(sent.node)).toHtmlEscaped(),
+                 QString::fromStdString(about.nameOf(sent.peer)).toHtmlEscaped());
+    // Types and fields would say what a lesson has left out or renamed.
+    if (m_run.staging()) {
+        text = eventInTip(trace, send, m_content.words()).toHtmlEscaped();
+    } else if (sent.payload) {
+        auto value =
+            QString::fromStdString(describe::toText(sent.payload->describe(), about.names()));
+        if (value.size() > 400) {
+            value = value.left(400) + QStringLiteral("…");
+        }
+        text += QStringLiteral("<br><code>%1</code>").arg(value.toHtmlEscaped());
+    }
+    if (!trace::capabilitiesOf(about).seesTimes) {
+        return text + describeReason(send);
+    }
+    text += QStringLiteral("<br>") + tr("sent %1").arg(Wording::at(sent.at));
+    if (end && end.value <= m_run.events()) {
+        const auto& ended = trace[end];
+        const auto took = Wording::time(ended.at - sent.at);
+        text += trace::hasUnknownFate(ended) ? QStringLiteral(", ") + Wording::reason(ended)
+            : ended.kind == trace::Kind::Drop
+            ? QStringLiteral(", ")
+                + tr("died %1 (%2)").arg(Wording::at(ended.at), Wording::reason(ended))
+            : QStringLiteral(", ") + tr("arrived %1 (%2 later)").arg(Wording::at(ended.at), took);
+    } else {
+        text += QStringLiteral(", ") + tr("under way");
+    }
+    return text + describeReason(send)
+        + (end && end.value <= m_run.events() ? describeReason(end) : QString());
+}
+
+QString DiagramDescriber::describeOperation(EventId request) const
+{
+    const auto& trace = *m_run.trace();
+    auto text = describeEvent(request);
+    const auto& linearizability = m_run.linearizability();
+    if (!linearizability || !linearizability->places) {
+        return text;
+    }
+    if (linearizability->places->impossibleAt(request) != nullptr) {
+        text += QStringLiteral("<br>") + tr("no order of the operations explains its answer");
+        if (request == linearizability->verdict.earlier) {
+            text += QStringLiteral(": ")
+                + Wording::said(trace.about(), linearizability->verdict.text).toHtmlEscaped();
+        }
+    } else if (const auto point = linearizability->places->pointOf(request)) {
+        text += QStringLiteral("<br>") + tr("may have taken effect %1").arg(Wording::at(*point));
+    }
+    return text;
+}
+
+QString DiagramDescriber::nameOf(NodeId node) const
+{
+    if (node == picture::clientsLane) {
+        return tr("clients");
+    }
+    return QString::fromStdString(nodeInTip(m_run, node)).toHtmlEscaped();
+}
+
+QString DiagramDescriber::describeBundle(const Subject& subject) const
+{
+    const auto& trace = *m_run.trace();
+    const auto count = Wording::count(subject.count);
+    const auto where = !subject.node ? QString()
+        : subject.peer && subject.peer != subject.node
+        ? QStringLiteral("%1 → %2").arg(nameOf(subject.node), nameOf(subject.peer))
+        : nameOf(subject.node);
+    auto text = where.isEmpty()                        ? tr("%1 events").arg(count)
+        : subject.peer && subject.peer != subject.node ? tr("%1 messages %2").arg(count, where)
+                                                       : tr("%1 events on %2").arg(count, where);
+    if (subject.event && subject.last) {
+        text += QStringLiteral("<br>")
+            + tr("%1 to %2; double-click to zoom in")
+                  .arg(run::timeIn(trace, trace[subject.event].at),
+                       run::timeIn(trace, trace[subject.last].at));
+    }
+    return text;
+}
+
+QString DiagramDescriber::describeLane(NodeId lane) const
+{
+    if (lane == picture::clientsLane) {
+        return tr("Click to switch between one lane per client and one shared lane (G)");
+    }
+    const auto shown = m_content.shownOptions();
+    if (const auto* group = shown.groupOf(lane)) {
+        QStringList names;
+        for (const auto node : *group) {
+            names << nameOf(node);
+        }
+        return QStringLiteral("<b>%1</b><br>%2")
+            .arg(names.join(QStringLiteral(", ")), tr("Click the name to unfold"));
+    }
+    return QStringLiteral("<b>%1</b>").arg(nameOf(lane));
+}
+
+QString DiagramDescriber::describeOverview(const Subject& subject) const
+{
+    const auto& tips = m_pictures.shown()->tips;
+    if (subject.kind == Subject::Kind::None || subject.count >= tips.size()) {
+        return {};
+    }
+    const auto tip = QString::fromStdString(tips[subject.count])
+                         .toHtmlEscaped()
+                         .replace(QLatin1Char('\n'), QStringLiteral("<br>"));
+    return subject.kind == Subject::Kind::Lane
+        ? QStringLiteral("<b>%1</b>").arg(tip)
+        : QStringLiteral("%1<br><i>%2</i>").arg(tip, tr("Double-click to see its messages"));
+}
+
+QString DiagramDescriber::tooltip(const Subject& subject) const
+{
+    if (!m_run.isOpen() || subject.event.value > m_run.events()) {
+        return {};
+    }
+    if (m_pictures.shown() && m_pictures.shown()->isOverview) {
+        return describeOverview(subject);
+    }
+    const auto& trace = *m_run.trace();
+    switch (subject.kind) {
+    case Subject::Kind::Message:
+        return describeMessage(subject.event, subject.last)
+            + evidenceInTip(trace, subject.event,
+                            subject.last.value <= m_run.events() ? subject.last : EventId{});
+    case Subject::Kind::Operation:
+        return describeOperation(subject.event) + evidenceInTip(trace, subject.event);
+    case Subject::Kind::Event:
+    case Subject::Kind::Fault:
+        return describeEvent(subject.event) + describeReason(subject.event)
+            + evidenceInTip(trace, subject.event);
+    case Subject::Kind::Bundle:
+        return describeBundle(subject);
+    case Subject::Kind::Fold:
+        return m_mode.showsSteps() && subject.count == 0
+            ? tr("Time passes, and nothing happens")
+            : tr("Only routine messages here. Click to unfold");
+    case Subject::Kind::Annotation:
+        for (const auto& each : trace.annotations().upTo(EventId(m_run.events()))) {
+            if (each.event == subject.event && each.to == subject.last) {
+                return QStringLiteral("<p>%1</p><i>%2</i>")
+                    .arg(QString::fromStdString(each.text).toHtmlEscaped(),
+                         tr("Double-click to change"));
+            }
+        }
+        return {};
+    case Subject::Kind::Lane:
+        return describeLane(subject.node);
+    default:
+        return {};
+    }
+}
+
+} // namespace lightcone::timeline

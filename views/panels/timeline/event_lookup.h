@@ -1,0 +1,23 @@
+#pragma once
+
+#include "engine/render/timeline/timeline.h"
+#include "views/common/run/run_view.h"
+
+#include <cstdint>
+
+/// Finds events of the current branch by their time or their position in the diagram.
+namespace lightcone::timeline {
+
+/// Returns none if all events are later.
+[[nodiscard]] EventId lastEventAtOrBefore(const run::RunView& run, Instant instant);
+
+/// Returns the number after the last event if all events are earlier.
+[[nodiscard]] EventId firstEventAtOrAfter(const run::RunView& run, Instant instant);
+
+/// Returns the last event at or left of x.
+[[nodiscard]] EventId lastEventAtX(const run::RunView& run, const picture::Scale& scale, double x);
+
+/// Returns the number of events in [first, last].
+[[nodiscard]] std::uint64_t countEvents(const run::RunView& run, Instant first, Instant last);
+
+} // namespace lightcone::timeline

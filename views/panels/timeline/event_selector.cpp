@@ -1,0 +1,186 @@
+#include "views/panels/timeline/event_selector.h"
+
+#include "engine/render/drawing/label.h"
+#include "views/common/run/selection.h"
+#include "views/panels/timeline/event_lookup.h"
+
+#include <QScopedValueRollback>
+
+#include <algorithm>
+
+namespace lightcone::timeline {
+
+using picture::Subject;
+
+EventSelector::EventSelector(theme::Cursor& cursor, const run::RunView& run,
+                             const Viewport& viewport, const ModeSelector& mode,
+                             const HitTester& hitTester)
+    : m_cursor(cursor)
+    , m_run(run)
+    , m_viewport(viewport)
+    , m_mode(mode)
+    , m_hitTester(hitTester)
+{
+}
+
+void EventSelector::moveCursor(EventId id, NodeSelection nodeSelection)
+{
+    const QScopedValueRollback<bool> selecting(m_isSelecting, true);
+    if (!m_run.has(id)) {
+        m_cursor.setEvent({}, Instant{});
+        return;
+    }
+    const auto& event = (*m_run.trace())[id];
+    if (nodeSelection == NodeSelection::FromEvent && event.node) {
+        m_cursor.setNode(event.node);
+    }
+    m_cursor.setEvent(id, event.at);
+}
+
+/// Does nothing in the gutter.
+void EventSelector::moveCursorToX(double x)
+{
+    if (x >= m_viewport.scale().gutter) {
+        moveCursor(lastEventAtX(m_run, m_viewport.scale(), x), NodeSelection::Keep);
+    }
+}
+
+void EventSelector::select(const Subject& subject, QPointF at)
+{
+    selectRequest(subject, at.x());
+    switch (subject.kind) {
+    case Subject::Kind::Message: {
+        const auto step = stepWithReason(subject.event, subject.last);
+        moveCursor(step ? step : m_hitTester.eventAt(at), NodeSelection::FromEvent);
+        m_cursor.setMessage(subject.event);
+        return;
+    }
+    case Subject::Kind::Event:
+    case Subject::Kind::Annotation:
+    case Subject::Kind::Fault:
+    case Subject::Kind::Bundle:
+        moveCursor(subject.event, NodeSelection::FromEvent);
+        return;
+    case Subject::Kind::Operation:
+        moveCursor(eventOfOperation(subject.event), NodeSelection::FromEvent);
+        return;
+    case Subject::Kind::Lane:
+        if (subject.node != picture::clientsLane) {
+            m_cursor.setNode(subject.node);
+        }
+        moveCursorToX(at.x());
+        return;
+    default:
+        moveCursorToX(at.x());
+    }
+}
+
+/// The strip of responses and a bundle of bars stand for many requests. Selects the worst of them.
+void EventSelector::selectRequest(const Subject& subject, double x)
+{
+    constexpr double reach = 4;
+    if (m_mode.isLesson() || !m_run.has(subject.event)) {
+        return;
+    }
+    const auto& scale = m_viewport.scale();
+    const bool isBundle = subject.kind == Subject::Kind::Bundle
+        && (*m_run.trace())[subject.event].kind == trace::Kind::Request;
+    if (isBundle || (subject.kind == Subject::Kind::Operation && m_mode.showsOverview())) {
+        // A label can stand beside the requests that it counts.
+        const auto named = m_run.timeOf(subject.event);
+        const auto near = scale.at(x + 3 * reach) - scale.at(x);
+        const bool isBeside = !isBundle && std::chrono::abs(named - scale.at(x)) > near;
+        m_run.selection().pick(
+            {.from = isBeside ? std::min(named, scale.at(x)) : scale.at(x - reach),
+             .to = isBeside ? std::max(named + near, scale.at(x)) : scale.at(x + reach),
+             .prefersFailed = true});
+    } else if (subject.kind == Subject::Kind::Operation) {
+        m_run.selection().pick({subject.event});
+    }
+}
+
+/// Returns the step that refused with this message, or that ignored it; none if neither.
+EventId EventSelector::stepWithReason(EventId send, EventId end) const
+{
+    const auto& trace = *m_run.trace();
+    if (std::max(send, end).value > m_run.events()) {
+        return {};
+    }
+    if (trace[send].kind == trace::Kind::Send
+        && picture::voiceOf(trace, send) == node::Voice::Refusal) {
+        return trace[send].cause;
+    }
+    const auto reason = end ? trace.reasons().of(end) : std::nullopt;
+    return reason && reason->kind == node::Reason::Kind::Ignores ? end : EventId{};
+}
+
+/// Returns the request, or the reply of an impossible operation, which is more informative.
+EventId EventSelector::eventOfOperation(EventId request) const
+{
+    const auto& linearizability = m_run.linearizability();
+    const auto* impossible = linearizability && linearizability->places
+        ? linearizability->places->impossibleAt(request)
+        : nullptr;
+    return impossible != nullptr && impossible->reply ? impossible->reply : request;
+}
+
+void EventSelector::scrub(double x)
+{
+    const auto& scale = m_viewport.scale();
+    moveCursor(lastEventAtX(m_run, scale, std::clamp(x, scale.gutter, scale.width)),
+               NodeSelection::Keep);
+}
+
+void EventSelector::stepEvents(int by, NodeId on)
+{
+    if (!m_run.isOpen()) {
+        return;
+    }
+    const auto& trace = *m_run.trace();
+    const auto size = m_run.events();
+    auto number = std::min(m_cursor.event().value, size);
+    while (true) {
+        if (by > 0 ? number >= size : number <= 1) {
+            if (by < 0 && !on) {
+                moveCursor({}, NodeSelection::Keep);
+            }
+            return;
+        }
+        number = by > 0 ? number + 1 : number - 1;
+        if (!on || trace[EventId(number)].node == on) {
+            moveCursor(EventId(number), NodeSelection::Keep);
+            return;
+        }
+    }
+}
+
+void EventSelector::stepLanes(int by, std::vector<NodeId> lanes)
+{
+    if (lanes.empty()) {
+        return;
+    }
+    std::erase(lanes, picture::clientsLane);
+    const auto count = static_cast<int>(lanes.size());
+    const auto selected = std::ranges::find(lanes, m_cursor.node());
+    const int index = selected == lanes.end() ? (by > 0 ? 0 : count - 1)
+                                              : static_cast<int>(selected - lanes.begin()) + by;
+    m_cursor.setNode(lanes[static_cast<std::size_t>(std::clamp(index, 0, count - 1))]);
+}
+
+void EventSelector::goToStart()
+{
+    if (m_run.isOpen() && m_run.events() > 0) {
+        moveCursor(EventId(1), NodeSelection::Keep);
+    }
+}
+
+void EventSelector::goToEnd()
+{
+    if (!m_run.isOpen() || m_run.events() == 0) {
+        return;
+    }
+    moveCursor(EventId(m_run.events()), NodeSelection::Keep);
+    m_cursor.setFollowsEnd(true);
+}
+
+} // namespace lightcone::timeline

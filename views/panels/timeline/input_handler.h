@@ -1,0 +1,83 @@
+#pragma once
+
+#include "views/panels/timeline/drag.h"
+#include "views/panels/timeline/event_selector.h"
+#include "views/panels/timeline/folding.h"
+#include "views/panels/timeline/hit_tester.h"
+#include "views/panels/timeline/navigator.h"
+
+#include <QObject>
+#include <QPointF>
+
+class QKeyEvent;
+class QMouseEvent;
+class QNativeGestureEvent;
+class QWheelEvent;
+class QWidget;
+
+namespace lightcone::timeline {
+
+/// Turns mouse, wheel, key and gesture events into commands, and sets the shape of the pointer. It
+/// owns the state of a drag, and of picking an event.
+class InputHandler final : public QObject
+{
+    Q_OBJECT
+
+public:
+    InputHandler(QWidget& widget, theme::Cursor& cursor, const run::RunView& run,
+                 Viewport& viewport, const ModeSelector& mode, Folding& folding,
+                 const PictureStore& pictures, const HitTester& hitTester, Navigator& navigator,
+                 EventSelector& selector);
+
+    void mousePress(const QMouseEvent& event);
+    void mouseMove(const QMouseEvent& event);
+    void mouseRelease(const QMouseEvent& event);
+    void mouseDoubleClick(const QMouseEvent& event);
+    void wheel(QWheelEvent& event);
+
+    /// Returns whether the key was handled.
+    bool keyPress(const QKeyEvent& event);
+
+    /// Returns whether the gesture was handled.
+    bool gesture(const QNativeGestureEvent& event);
+
+    [[nodiscard]] Drag drag() const { return m_drag; }
+    void cancelDrag() { m_drag = Drag::None; }
+
+    /// The next click on an event emits picked() and selects nothing. Esc cancels.
+    void startPicking();
+    void cancelPicking() { m_isPicking = false; }
+
+signals:
+    void picked(lightcone::EventId event);
+    void annotationOpened(lightcone::EventId event, lightcone::EventId to);
+    /// The lanes were scrolled or regrouped, so a new picture is needed.
+    void pictureNeeded();
+
+private:
+    void hover(QPointF at);
+    void click(QPointF at);
+    bool unfold(const picture::Subject& subject, QPointF at);
+    void zoomInOn(const picture::Subject& subject, double x);
+    void toggleClients();
+    bool selectionKey(const QKeyEvent& event);
+    bool viewKey(int key);
+    bool pickingKey(int key);
+
+    QWidget& m_widget;
+    theme::Cursor& m_cursor;
+    const run::RunView& m_run;
+    Viewport& m_viewport;
+    const ModeSelector& m_mode;
+    Folding& m_folding;
+    const PictureStore& m_pictures;
+    const HitTester& m_hitTester;
+    Navigator& m_navigator;
+    EventSelector& m_selector;
+    Drag m_drag = Drag::None;
+    QPointF m_pressedAt;
+    QPointF m_draggedTo;
+    bool m_isPicking = false;
+};
+
+} // namespace lightcone::timeline

@@ -1,0 +1,117 @@
+#include "views/panels/timeline/mode_selector.h"
+
+#include "engine/trace/capabilities.h"
+#include "views/panels/timeline/event_lookup.h"
+
+#include <utility>
+
+namespace lightcone::timeline {
+
+ModeSelector::ModeSelector(const theme::Cursor& cursor, const run::RunView& run, Viewport& viewport,
+                           StepViewport& stepViewport)
+    : m_cursor(cursor)
+    , m_run(run)
+    , m_viewport(viewport)
+    , m_stepViewport(stepViewport)
+{
+}
+
+void ModeSelector::setSteps(bool steps)
+{
+    m_showsOverview = m_showsOverview && !steps;
+    if (std::exchange(m_showsSteps, steps) == steps) {
+        return;
+    }
+    m_stepViewport.glide().stop();
+    m_viewport.clearFolds();
+    if (steps && m_isLesson) {
+        m_stepViewport.endAt(m_cursor.event(), m_cursor.instant());
+    }
+    m_viewport.convertToTimeAxis();
+}
+
+void ModeSelector::setOverview(bool overview)
+{
+    if (overview) {
+        setSteps(false);
+        m_viewport.clearFolds();
+    }
+    m_showsOverview = overview;
+}
+
+void ModeSelector::setLesson(bool lesson)
+{
+    m_isLesson = lesson;
+    m_stepViewport.reset();
+    m_stepViewport.resetZoom();
+    m_prefersSteps = m_prefersSteps || lesson;
+    setSteps(m_showsSteps || lesson);
+}
+
+void ModeSelector::chooseForNewRun(bool isAboveStrip)
+{
+    const bool live = m_run.showsRealNodes();
+    // The run of another setting or text is best compared in the same picture.
+    const bool isVariant = isAboveStrip && m_run.events() > 0
+        && m_run.snapshot().branches.size() > 1 && m_run.can().repeat;
+    m_showsOverview = live ? opensOnOverview() : m_showsOverview && isVariant;
+    m_showsSteps = m_isLesson || !hasTimes() || (m_prefersSteps && !live && !m_showsOverview);
+}
+
+void ModeSelector::chooseForFirstView()
+{
+    constexpr std::uint64_t maxEventsForSteps = 3'000;
+    if (m_showsOverview || opensOnOverview()) {
+        setOverview(true);
+        return;
+    }
+    m_showsSteps =
+        m_showsSteps && (m_isLesson || !hasTimes() || m_run.events() <= maxEventsForSteps);
+}
+
+bool ModeSelector::hasTimes() const
+{
+    return !m_run.trace() || trace::capabilitiesOf(m_run.trace()->about()).seesTimes;
+}
+
+/// Text logs and histories without roles would have empty lanes.
+bool ModeSelector::hasOverview() const
+{
+    const auto& about = m_run.trace()->about();
+    const auto capabilities = trace::capabilitiesOf(about);
+    const auto& state = about.card.state;
+    return capabilities.seesTimes
+        && (!capabilities.readsLines || (state && state->fieldWith(describe::Facet::Role)));
+}
+
+bool ModeSelector::opensOnOverview() const
+{
+    if (m_isLesson || !m_run.trace() || !hasOverview()) {
+        return false;
+    }
+    const auto capabilities = trace::capabilitiesOf(m_run.trace()->about());
+    // Over several seconds, even a few hundred events give only dense, upright arrows.
+    const bool isLong = m_run.now() > Instant(std::chrono::seconds(5))
+        && m_run.events() > maxReadableEvents && !capabilities.readsLines;
+    const bool isSavedAtItsEnd = m_run.snapshot().opensAt == EventId(m_run.events());
+    return m_run.showsRealNodes() || !capabilities.seesRequests
+        || ((m_run.isRecorded() || isSavedAtItsEnd)
+            && (isLong || needsOverview(Instant{}, m_run.now())));
+}
+
+bool ModeSelector::suitsSteps(Instant first, Instant last) const
+{
+    constexpr std::uint64_t maxEvents = 150;
+    return m_prefersSteps && m_run.isOpen()
+        && lastEventAtOrBefore(m_run, last).value
+        <= lastEventAtOrBefore(m_run, first).value + maxEvents;
+}
+
+/// A user who has folded time wants to see the remaining messages.
+bool ModeSelector::needsOverview(Instant first, Instant last) const
+{
+    return !m_isLesson && m_viewport.scale().folds.empty()
+        && countEvents(m_run, first, last) > maxEventsWithArrows && hasOverview();
+}
+
+} // namespace lightcone::timeline

@@ -1,0 +1,52 @@
+#include "views/panels/timeline/picture_store.h"
+
+#include <memory>
+
+namespace lightcone::timeline {
+
+namespace {
+
+/// What may still be shown of a picture when another trace has arrived.
+RenderedTimelinePtr pixelsOf(const RenderedTimeline& picture)
+{
+    return std::make_shared<RenderedTimeline>(RenderedTimeline{.scale = picture.scale,
+                                                               .image = picture.image,
+                                                               .minimapScale = picture.minimapScale,
+                                                               .minimap = picture.minimap,
+                                                               .lanes = picture.lanes,
+                                                               .equal = picture.equal,
+                                                               .isOverview = picture.isOverview,
+                                                               .types = picture.types,
+                                                               .mostScroll = picture.mostScroll,
+                                                               .events = picture.events,
+                                                               .kinds = picture.kinds});
+}
+
+} // namespace
+
+PictureStore::PictureStore(const run::RunView& run)
+    : m_current(run)
+{
+}
+
+void PictureStore::stamp(RenderRequest& request)
+{
+    request.version = m_version;
+    request.serial = ++m_serial;
+}
+
+void PictureStore::receive(const RenderedTimelinePtr& rendered)
+{
+    m_pixels = pixelsOf(*rendered);
+    if (rendered->version == m_version && !m_current.take(rendered->trace, rendered)) {
+        *m_current = nullptr; // a preview has other events, so only its pixels are shown
+    }
+}
+
+void PictureStore::invalidate()
+{
+    ++m_version;
+    *m_current = nullptr;
+}
+
+} // namespace lightcone::timeline

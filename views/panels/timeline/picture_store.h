@@ -1,0 +1,48 @@
+#pragma once
+
+#include "views/common/run/of_trace.h"
+#include "views/panels/timeline/timeline_renderer.h"
+
+#include <cstdint>
+
+namespace lightcone::timeline {
+
+/// Keeps the newest rendered picture, and numbers the requests in order to recognise outdated
+/// pictures.
+class PictureStore
+{
+public:
+    explicit PictureStore(const run::RunView& run);
+
+    /// The newest picture if it shows the current branch; otherwise nullptr.
+    [[nodiscard]] const RenderedTimelinePtr& current() const { return *m_current; }
+
+    /// The picture to paint: current(), or else the newest picture without the parts that name
+    /// events. nullptr before the first picture.
+    [[nodiscard]] const RenderedTimelinePtr& shown() const
+    {
+        return *m_current ? *m_current : m_pixels;
+    }
+
+    /// Whether current() is the result of the latest request.
+    [[nodiscard]] bool isUpToDate() const { return current() && current()->serial == m_serial; }
+
+    /// How far the lanes of shown() can be scrolled, in pixels.
+    [[nodiscard]] double maxLaneScroll() const { return shown() ? shown()->mostScroll : 0; }
+
+    /// Gives the request its version and the next serial number.
+    void stamp(RenderRequest& request);
+    void receive(const RenderedTimelinePtr& rendered);
+
+    /// Marks all pictures so far as outdated. Their pixels stay until the next picture arrives.
+    void invalidate();
+    void clearPixels() { m_pixels.reset(); }
+
+private:
+    run::OfTrace<RenderedTimelinePtr> m_current;
+    RenderedTimelinePtr m_pixels; ///< of the newest picture
+    std::uint64_t m_version = 1;
+    std::uint64_t m_serial = 0;
+};
+
+} // namespace lightcone::timeline

@@ -1,0 +1,62 @@
+#pragma once
+
+#include "engine/render/timeline/steps.h"
+#include "views/common/run/of_trace.h"
+#include "views/panels/timeline/glide.h"
+#include "views/panels/timeline/viewport.h"
+
+namespace lightcone::timeline {
+
+/// The visible part of the step axis. Positions on that axis are known only after rendering, so
+/// this class keeps an anchor: an event and the x at which the next picture shall draw it. Without
+/// an anchor, the end of the run is at the right edge.
+class StepViewport
+{
+public:
+    StepViewport(const run::RunView& run, const Viewport& viewport);
+
+    /// Returns what the next picture shall show.
+    [[nodiscard]] picture::StepAxisView view() const;
+
+    /// The animation from one picture of steps to the next.
+    [[nodiscard]] Glide& glide() { return m_glide; }
+    [[nodiscard]] const Glide& glide() const { return m_glide; }
+
+    /// Forgets the anchor, the last event and the unfolded intervals. The zoom stays.
+    void reset();
+
+    void anchorAt(EventId event, double share);
+    void followEnd();
+
+    /// Stops following the end, so that the visible events stay where they are.
+    void hold();
+
+    /// Replaces an existing anchor by an event in the middle of the newest picture.
+    void recentreAnchor();
+
+    void pan(double pixels);
+
+    /// Makes the arrows longer for a factor below 1, and shorter down to their normal length.
+    void zoom(double x, double factor);
+    [[nodiscard]] bool isZoomedIn() const { return m_zoom > 1; }
+    void resetZoom() { m_zoom = 1; }
+
+    /// Later events are not shown. A lesson uses this to hide what it has not reached.
+    [[nodiscard]] EventId lastEvent() const { return m_view->last; }
+    void endAt(EventId event, Instant now);
+    void showLaterEvents();
+
+    /// Shows the routine messages between two events. The first event keeps its position.
+    void unfold(EventId first, EventId last);
+
+private:
+    void anchorAtKnot(double x);
+
+    const run::RunView& m_run;
+    const Viewport& m_viewport;
+    run::OfTrace<picture::StepAxisView> m_view{m_run};
+    double m_zoom = 1; ///< multiplies the length of the arrows
+    Glide m_glide;
+};
+
+} // namespace lightcone::timeline

@@ -1,0 +1,167 @@
+#include "views/panels/timeline/strand_view.h"
+
+#include "engine/explain/episodes/figure/figure.h"
+#include "engine/render/drawing/fitting.h"
+#include "views/common/run/selection.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/painter.h"
+#include "views/common/theme/text.h"
+
+#include <QHelpEvent>
+#include <QPainter>
+#include <QScrollBar>
+#include <QToolTip>
+
+namespace lightcone::timeline {
+
+using picture::Subject;
+
+StrandView::StrandView(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+    : QAbstractScrollArea(parent)
+    , m_theme(theme)
+    , m_run(run)
+    , m_measure(theme)
+{
+    setFrameShape(QFrame::NoFrame);
+    viewport()->setMouseTracking(true);
+    horizontalScrollBar()->setSingleStep(theme::Space::section);
+    verticalScrollBar()->setSingleStep(theme::Space::section);
+    connect(&theme, &theme::Theme::changed, this, &StrandView::layOut);
+    connect(&run, &run::RunView::selectionChanged, this, &StrandView::read);
+    connect(&run, &run::RunView::requestPicked, this, [this] {
+        horizontalScrollBar()->setValue(0);
+        verticalScrollBar()->setValue(0);
+    });
+    connect(&run.cursor(), &theme::Cursor::changed, this, &StrandView::followCursor);
+    read();
+    run.selection().retell(); // a window that replaces another one speaks another language
+}
+
+void StrandView::read()
+{
+    const auto& selection = m_run.selection();
+    *m_strand = selection.isAlone() ? selection.figure()->strand : picture::Strand{};
+    setAccessibleName(selection.episode() ? tr("Messages of the episode")
+                                          : tr("Messages of the request"));
+    layOut();
+}
+
+/// The scroll bars have their room from the start, so that they change no layout when they come.
+void StrandView::layOut()
+{
+    const int bar = verticalScrollBar()->sizeHint().width();
+    const QSizeF room = size() - QSize(bar, bar);
+    *m_drawing = m_strand->lanes.empty()
+        ? picture::Drawing{}
+        : picture::drawStrand(*m_strand, {room.width(), room.height(), m_run.cursor().event()},
+                              m_measure);
+    horizontalScrollBar()->setRange(0, std::max(0, qRound(m_drawing->width - room.width())));
+    horizontalScrollBar()->setPageStep(width());
+    verticalScrollBar()->setRange(0, std::max(0, qRound(m_drawing->height - room.height())));
+    verticalScrollBar()->setPageStep(height());
+    viewport()->update();
+}
+
+void StrandView::followCursor()
+{
+    if (m_strand->lanes.empty()) {
+        return;
+    }
+    layOut();
+    for (const auto& item : m_drawing->items) {
+        const auto* line = std::get_if<picture::LineItem>(&item.shape);
+        if (line != nullptr && item.subject.kind == Subject::Kind::Cursor
+            && (line->from.x < offset().x() || line->from.x > offset().x() + viewport()->width())) {
+            horizontalScrollBar()->setValue(qRound(line->from.x) - width() / 2);
+        }
+    }
+}
+
+QPoint StrandView::offset() const
+{
+    return {horizontalScrollBar()->value(), verticalScrollBar()->value()};
+}
+
+Subject StrandView::subjectAt(QPoint at) const
+{
+    const QPointF place = at + offset();
+    return m_drawing->hit({place.x(), place.y()});
+}
+
+void StrandView::paintEvent(QPaintEvent*)
+{
+    auto shown = *m_drawing;
+    // The names of the lanes stay in view.
+    for (const auto& item : m_drawing->items) {
+        const auto* name = std::get_if<picture::TextItem>(&item.shape);
+        if (name != nullptr && item.subject.kind == Subject::Kind::Lane && offset().x() > 0) {
+            auto moved = *name;
+            moved.at.x += offset().x();
+            shown.add(
+                picture::RectItem{boxOf(m_measure, moved).grown(4), 0, {picture::Ink::Ground}});
+            shown.add(moved);
+        }
+    }
+    QPainter painter(viewport());
+    painter.fillRect(viewport()->rect(), m_theme.colour(picture::Ink::Ground));
+    painter.translate(-offset());
+    theme::Painter(m_theme).paint(painter, shown);
+}
+
+void StrandView::resizeEvent(QResizeEvent*)
+{
+    layOut();
+}
+
+void StrandView::mouseMoveEvent(QMouseEvent* event)
+{
+    const auto subject = subjectAt(event->pos());
+    viewport()->setCursor(subject.event || subject.node ? Qt::PointingHandCursor : Qt::ArrowCursor);
+}
+
+void StrandView::mousePressEvent(QMouseEvent* event)
+{
+    const auto subject = event->button() == Qt::LeftButton ? subjectAt(event->pos()) : Subject{};
+    auto& cursor = m_run.cursor();
+    if (subject.node) {
+        cursor.setNode(subject.node);
+    }
+    if (m_run.has(subject.event)) {
+        cursor.setEvent(subject.event, m_run.timeOf(subject.event));
+        if ((*m_run.trace())[subject.event].kind == trace::Kind::Send) {
+            cursor.setMessage(subject.event);
+        }
+    }
+}
+
+void StrandView::keyPressEvent(QKeyEvent* event)
+{
+    auto& selection = m_run.selection();
+    const int key = selection.isAlone() ? event->key() : 0;
+    const auto to = key == Qt::Key_Left || key == Qt::Key_Right
+        ? selection.step(key == Qt::Key_Right)
+        : key == Qt::Key_Home ? selection.stops().front()
+        : key == Qt::Key_End  ? selection.stops().back()
+                              : EventId{};
+    if (to) {
+        selection.selectStep(to);
+    } else {
+        QAbstractScrollArea::keyPressEvent(event);
+    }
+}
+
+bool StrandView::viewportEvent(QEvent* event)
+{
+    if (event->type() != QEvent::ToolTip) {
+        return QAbstractScrollArea::viewportEvent(event);
+    }
+    const auto* help = static_cast<QHelpEvent*>(event);
+    const auto id = subjectAt(help->pos()).event;
+    QToolTip::showText(help->globalPos(),
+                       m_run.has(id) ? plainTip(run::Wording::sentence(*m_run.trace(), id, true))
+                                     : QString(),
+                       this);
+    return true;
+}
+
+} // namespace lightcone::timeline

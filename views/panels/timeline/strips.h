@@ -1,0 +1,69 @@
+#pragma once
+
+#include "engine/render/timeline/minimap.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/cursor.h"
+#include "views/common/theme/painter.h"
+#include "views/common/theme/theme.h"
+#include "views/panels/timeline/canvas.h"
+
+#include <QWidget>
+
+#include <memory>
+
+namespace lightcone::timeline {
+
+/// The whole run on one line. Dragging scrolls the canvas.
+class Minimap final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    Minimap(Canvas& canvas, QWidget* parent = nullptr);
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override;
+
+private:
+    void moveTo(double x);
+    [[nodiscard]] double stretch() const;
+
+    Canvas& m_canvas;
+    double m_grip = 0; ///< the distance from the centre of the visible range to where the drag
+                       ///< began
+};
+
+/// The branches of the run; a click selects one. Hidden if there is only one.
+class Branches final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    Branches(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+             QWidget* parent = nullptr);
+
+    [[nodiscard]] picture::Drawing drawing() const;
+    void setWanted(bool wanted);
+
+protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void contextMenuEvent(QContextMenuEvent* event) override;
+
+private:
+    void refresh();
+    [[nodiscard]] session::BranchId at(QPointF point) const;
+
+    const theme::Theme& m_theme;
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    std::unique_ptr<theme::Painter> m_painter;
+    std::unique_ptr<theme::FontMeasure> m_measure;
+    bool m_isWanted = true;
+};
+
+} // namespace lightcone::timeline

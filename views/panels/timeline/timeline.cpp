@@ -1,0 +1,558 @@
+#include "views/panels/timeline/timeline.h"
+
+#include "engine/explain/episodes/figure/figure.h"
+#include "engine/render/drawing/staging.h"
+#include "engine/render/timeline/guesses.h"
+#include "engine/trace/capabilities.h"
+#include "engine/trace/logged.h"
+#include "views/common/run/examples.h"
+#include "views/common/run/selection.h"
+#include "views/common/run/word_completer.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+#include "views/panels/timeline/strand_view.h"
+#include "views/panels/timeline/watch_row.h"
+
+#include <QActionGroup>
+#include <QHBoxLayout>
+#include <QMenu>
+#include <QScrollBar>
+#include <QStyle>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace lightcone::timeline {
+
+namespace {
+
+/// Buttons that go where a row is too narrow for them. Their commands stay in the palette.
+class SpareTools final : public QWidget
+{
+public:
+    explicit SpareTools(QLayout* buttons)
+        : m_buttons(new QWidget(this))
+    {
+        buttons->setContentsMargins(0, 0, 0, 0);
+        m_buttons->setLayout(buttons);
+        m_buttons->installEventFilter(this);
+        setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    }
+
+    [[nodiscard]] QSize sizeHint() const override { return m_buttons->sizeHint(); }
+
+protected:
+    void resizeEvent(QResizeEvent*) override { place(); }
+
+    bool eventFilter(QObject*, QEvent* event) override
+    {
+        if (event->type() == QEvent::LayoutRequest) {
+            updateGeometry();
+            place();
+        }
+        return false;
+    }
+
+private:
+    void place()
+    {
+        // They are moved away, not hidden, so that their layout still tells of changes.
+        const bool fits = width() >= sizeHint().width();
+        m_buttons->setGeometry(QRect(QPoint(fits ? 0 : width(), 0), sizeHint()));
+        for (auto* button : m_buttons->findChildren<QToolButton*>()) {
+            button->setFocusPolicy(fits ? Qt::TabFocus : Qt::NoFocus);
+        }
+    }
+
+    QWidget* m_buttons;
+};
+
+} // namespace
+
+Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+                   QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+    , m_cursor(cursor)
+    , m_run(run)
+    , m_canvas(new Canvas(theme, cursor, run, this))
+    , m_head(new QWidget(this))
+    , m_counts(new QLabel(m_head))
+    , m_filter(new QLineEdit(m_head))
+    , m_cone(new QToolButton(m_head))
+    , m_openFilter(new QToolButton(m_head))
+    , m_title(new QLabel(m_head))
+    , m_strips(new QWidget(this))
+{
+    auto* tools = makeTools();
+    auto* column = new QVBoxLayout(this);
+    column->setSpacing(theme::Space::small);
+    column->addWidget(m_head);
+    auto* whole = new QWidget(this);
+    auto* lanes = new QHBoxLayout(whole);
+    lanes->setContentsMargins(0, 0, 0, 0);
+    lanes->setSpacing(0);
+    lanes->addWidget(m_canvas, 1);
+    lanes->addWidget(makeScrollBar());
+    column->addWidget(whole, 1);
+    auto* strips = new QVBoxLayout(m_strips);
+    strips->setContentsMargins(0, 0, 0, 0);
+    strips->setSpacing(theme::Space::small);
+    m_watches->setSpacing(0);
+    strips->addLayout(m_watches);
+    auto* minimap = new Minimap(*m_canvas, m_strips);
+    strips->addWidget(minimap);
+    auto* branches = new Branches(theme, cursor, run, m_strips);
+    strips->addWidget(branches);
+    // The strip has the whole run already. Each drag in it adds a branch, whose row would move the
+    // lanes under the mouse.
+    connect(m_canvas, &Canvas::shownChanged, minimap, [this, minimap, branches] {
+        minimap->setVisible(!m_canvas->showsOverview() && !m_canvas->isAboveStrip());
+        branches->setWanted(!m_canvas->isAboveStrip());
+        m_cone->setVisible(showsCone());
+    });
+    column->addWidget(m_strips);
+    setAutoFillBackground(true);
+    const auto dress = [this, &theme] {
+        auto colours = palette();
+        colours.setColor(QPalette::Window, theme.colour(picture::Ink::Ground));
+        setPalette(colours);
+        m_filter->setFont(theme.font(picture::Typeface::Data, theme::Type::small));
+    };
+    dress();
+    connect(&theme, &theme::Theme::changed, this, dress);
+    connect(m_canvas, &Canvas::shownChanged, this, &Timeline::showCounts);
+    const auto suggest = [this] {
+        const auto& trace = m_run.trace();
+        m_filter->setPlaceholderText(
+            (trace ? run::Examples(trace->about()) : run::Examples()).event);
+    };
+    suggest();
+    connect(&run, &run::RunView::opened, this, &Timeline::watchAgain);
+    connect(&run, &run::RunView::opened, this, suggest);
+    connect(&run, &run::RunView::opened, this, &Timeline::apply);
+    connect(&run, &run::RunView::branchChanged, this, &Timeline::apply);
+    connect(&run, &run::RunView::stagingChanged, this, &Timeline::showParts);
+    addRequestView(*whole, *tools);
+    followSelectedRange();
+}
+
+/// The canvas shows the selected range, and again after a request or an episode within it.
+void Timeline::followSelectedRange()
+{
+    connect(&m_run, &run::RunView::selectionChanged, this,
+            [this, shown = std::optional<run::TimeRange>(), hadFigure = false]() mutable {
+                const auto& selection = m_run.selection();
+                const auto before = std::exchange(shown, selection.range());
+                const bool hasFigure = selection.request() || selection.episode();
+                const bool returns = std::exchange(hadFigure, hasFigure);
+                if (shown && !hasFigure && (returns || shown != before)) {
+                    m_canvas->showRange(shown->from, shown->to);
+                } else if (before && !shown && m_run.trace() && m_canvas->showsOverview()) {
+                    m_canvas->fit();
+                }
+            });
+}
+
+/// While the selection is shown alone, its messages take the place of the whole run and its tools.
+void Timeline::addRequestView(QWidget& whole, QWidget& tools)
+{
+    auto* strand = new StrandView(m_theme, m_run, this);
+    static_cast<QBoxLayout*>(layout())->addWidget(strand, 1);
+    auto* only = new QToolButton(m_head);
+    only->setObjectName("onlyThisRequest");
+    only->setCheckable(true);
+    auto* row = new QHBoxLayout(m_head);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(&tools, 1);
+    auto* key = new QLabel(m_head);
+    key->setProperty("kind", "muted");
+    key->setTextFormat(Qt::PlainText);
+    key->setMinimumWidth(1);
+    row->addWidget(key, 1, Qt::AlignRight);
+    row->addWidget(only, 0, Qt::AlignRight);
+    const auto refresh = [this, &whole, &tools, strand, only, key] {
+        const auto& selection = m_run.selection();
+        const auto* figure = selection.figure();
+        const bool alone = selection.isAlone();
+        const bool hadFocus = focusProxy() != nullptr && window()->focusWidget() == focusProxy();
+        only->setText(selection.episode() ? tr("Only this episode") : tr("Only this request"));
+        only->setToolTip(
+            selection.episode()
+                ? tr("Keeps the timeline and the steps to the selected episode")
+                : tr("Keeps the timeline, the board and the steps to the selected request"));
+        only->setVisible(selection.request() || (figure != nullptr && figure->hasMessages()));
+        key->setText(alone && figure != nullptr ? q(figure->key) : QString());
+        key->setVisible(alone);
+        only->setChecked(alone);
+        whole.setVisible(!alone);
+        tools.setVisible(!alone);
+        strand->setVisible(alone);
+        setFocusProxy(alone ? static_cast<QWidget*>(strand) : m_canvas);
+        if (hadFocus) {
+            setFocus();
+        }
+        showParts();
+    };
+    refresh();
+    connect(&m_run, &run::RunView::selectionChanged, this, refresh);
+    connect(&m_cursor, &theme::Cursor::shown, this, [this] { m_run.selection().showAlone(false); });
+    connect(only, &QToolButton::clicked, this,
+            [this](bool alone) { m_run.selection().showAlone(alone); });
+}
+
+void Timeline::showOverview()
+{
+    m_run.selection().showAlone(false);
+    m_canvas->showOverview();
+}
+
+void Timeline::showMessages(Instant from, Instant to)
+{
+    m_run.selection().showAlone(false);
+    m_canvas->showMessages(from, to);
+}
+
+void Timeline::setLesson(bool lesson)
+{
+    if (std::exchange(m_lesson, lesson) == lesson) {
+        return;
+    }
+    m_openFilter->setChecked(false);
+    if (lesson) {
+        m_run.selection().clear();
+        filterBy({});
+    }
+    m_canvas->setLesson(lesson);
+    showParts();
+}
+
+bool Timeline::showsCone() const
+{
+    return !m_canvas->showsOverview() && (m_openFilter->isChecked() || m_cursor.cone());
+}
+
+/// With the whole stage of a lesson it has neither a title nor buttons for its axis.
+bool Timeline::isAlone() const
+{
+    const auto& staging = m_run.staging();
+    return staging && staging->timelinePicture && staging->isAlone();
+}
+
+void Timeline::showParts()
+{
+    m_title->setVisible(m_lesson && !isAlone()); // otherwise its panel has a title
+    m_openFilter->setVisible(!isAlone());
+    m_head->setMinimumHeight(m_openFilter->sizeHint().height()); // a new button moves nothing
+    m_filter->setVisible(m_openFilter->isChecked());
+    m_cone->setVisible(showsCone());
+    m_strips->setVisible(!m_lesson && !m_run.selection().isAlone());
+    const int side = m_lesson ? 4 : theme::Space::wide;
+    layout()->setContentsMargins(side, theme::Space::small, side, theme::Space::small);
+    showCounts();
+}
+
+QLayout* Timeline::makeAxisButtons()
+{
+    auto* row = new QHBoxLayout;
+    for (const bool steps : {true, false}) {
+        auto* button = new QToolButton(m_head);
+        button->setObjectName(steps ? "steps" : "time");
+        button->setCheckable(true);
+        const auto refresh = [this, button, steps] {
+            const bool timeless =
+                m_run.trace() && !trace::capabilitiesOf(m_run.trace()->about()).seesTimes;
+            button->setText(steps ? tr("Steps") : timeless ? tr("Compact") : tr("Time"));
+            button->setToolTip(
+                steps          ? tr("Gives each event room for its words, and shrinks idle time")
+                    : timeless ? tr("The log has no times: draws all steps equally wide")
+                               : tr("Draws equal times equally wide"));
+            button->setChecked(m_canvas->showsSteps() == steps);
+            button->setVisible(!m_canvas->showsOverview()
+                               && !(isAlone() && m_canvas->showsSteps()));
+        };
+        refresh();
+        connect(button, &QToolButton::clicked, this, [this, steps, refresh] {
+            m_canvas->chooseSteps(steps);
+            refresh();
+        });
+        connect(m_canvas, &Canvas::shownChanged, button, refresh);
+        row->addWidget(button);
+    }
+    return row;
+}
+
+QLayout* Timeline::makeOverviewButtons()
+{
+    auto* row = new QHBoxLayout;
+    for (const bool overview : {true, false}) {
+        auto* button = new QToolButton(m_head);
+        button->setObjectName(overview ? "overview" : "messages");
+        button->setCheckable(true);
+        button->setText(overview ? tr("Overview") : tr("Messages"));
+        button->setToolTip(overview ? tr("The whole run: its faults, roles and answers (O)")
+                                    : tr("The messages around the cursor (O)"));
+        const auto refresh = [this, button, overview] {
+            button->setChecked(m_canvas->showsOverview() == overview);
+            button->setVisible(!m_lesson);
+        };
+        refresh();
+        connect(button, &QToolButton::clicked, this, [this, overview, refresh] {
+            overview ? m_canvas->showOverview() : m_canvas->showMessages();
+            refresh();
+        });
+        connect(m_canvas, &Canvas::shownChanged, button, refresh);
+        row->addWidget(button);
+    }
+    return row;
+}
+
+QLayout* Timeline::makeClocksButton()
+{
+    using picture::Clocks;
+    auto* button = new QToolButton(m_head);
+    button->setObjectName("clocks");
+    button->setText(tr("Clocks"));
+    button->setToolTip(tr("Numbers the events in which a node sends or receives"));
+    button->setPopupMode(QToolButton::InstantPopup);
+    auto* menu = new QMenu(button);
+    auto* choices = new QActionGroup(menu);
+    for (const auto& [kind, text] : {std::pair(Clocks::None, tr("No clocks")),
+                                     std::pair(Clocks::Lamport, tr("Lamport clocks")),
+                                     std::pair(Clocks::Vector, tr("Vector clocks"))}) {
+        auto* action = choices->addAction(menu->addAction(text));
+        action->setCheckable(true);
+        connect(action, &QAction::triggered, this,
+                [this, clocks = kind] { m_canvas->chooseClocks(clocks); });
+        connect(menu, &QMenu::aboutToShow, action, [this, action, clocks = kind] {
+            action->setChecked(m_canvas->clocks() == clocks);
+        });
+    }
+    button->setMenu(menu);
+    const auto refresh = [this, button] {
+        const auto& shown = m_canvas->prepared();
+        const auto& staging = m_run.staging(); // a lesson has it once it has shown such clocks
+        button->setVisible(shown && !shown->types.empty() && !m_canvas->showsOverview()
+                           && ((staging && (staging->shows("lamport") || staging->shows("vectors")))
+                               || m_canvas->clocks() != Clocks::None));
+    };
+    refresh();
+    connect(m_canvas, &Canvas::shownChanged, button, refresh);
+    connect(&m_run, &run::RunView::stagingChanged, button, refresh);
+    auto* row = new QHBoxLayout;
+    row->addWidget(button);
+    return row;
+}
+
+/// Shown only while some lanes do not fit.
+QWidget* Timeline::makeScrollBar()
+{
+    auto* bar = new QScrollBar(Qt::Vertical, this);
+    bar->hide();
+    bar->setSingleStep(theme::Space::section);
+    connect(bar, &QScrollBar::valueChanged, m_canvas, &Canvas::scrollLanes);
+    connect(m_canvas, &Canvas::shownChanged, bar, [this, bar] {
+        const QSignalBlocker quiet(bar);
+        const auto& shown = m_canvas->prepared();
+        bar->setRange(0, shown ? static_cast<int>(shown->mostScroll) : 0);
+        bar->setPageStep(m_canvas->height());
+        bar->setValue(m_canvas->laneScroll());
+        bar->setVisible(bar->maximum() > 0 && !m_lesson);
+    });
+    return bar;
+}
+
+QWidget* Timeline::makeTools()
+{
+    auto* tools = new QWidget(m_head);
+    auto* row = new QHBoxLayout(tools);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(theme::Space::small);
+    m_title->setProperty("kind", "title");
+    m_title->setText(tr("Messages"));
+    m_title->setIndent(theme::Space::medium);
+    m_counts->setProperty("kind", "muted");
+    m_counts->setTextFormat(Qt::PlainText);
+    m_counts->setMinimumWidth(1);
+    m_counts->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_filter->setAccessibleName(tr("Filter of the timeline"));
+    m_filter->setToolTip(tr("Highlights matching events and dims the rest"));
+    m_filter->setClearButtonEnabled(true);
+    new run::WordCompleter(*m_filter, m_run, query::Scope::Events);
+    m_filter->setMinimumWidth(190);
+    m_cone->setText(tr("Causal cone"));
+    m_cone->setCheckable(true);
+    m_cone->setToolTip(tr("Highlights the causes and consequences of the selected event (C)"));
+    row->addWidget(m_title);
+    row->addSpacing(theme::Space::small);
+    row->addWidget(m_counts, 1);
+    auto* everything = new QToolButton(m_head);
+    everything->setText(tr("Show all"));
+    everything->setToolTip(tr("Some messages, nodes or times are hidden or folded"));
+    everything->hide();
+    connect(everything, &QToolButton::clicked, m_canvas, &Canvas::showEverything);
+    connect(m_canvas, &Canvas::shownChanged, everything,
+            [this, everything] { everything->setVisible(m_canvas->isReduced()); });
+    row->addWidget(everything);
+    row->addWidget(new SpareTools(makeClocksButton()));
+    row->addWidget(new SpareTools(makeAxisButtons()));
+    row->addSpacing(theme::Space::medium);
+    row->addLayout(makeOverviewButtons());
+    m_openFilter->setObjectName("filter");
+    m_openFilter->setText(tr("Filter…"));
+    m_openFilter->setCheckable(true);
+    row->addWidget(m_openFilter);
+    row->addWidget(m_filter);
+    row->addWidget(m_cone);
+    connect(m_openFilter, &QToolButton::toggled, this, &Timeline::showParts);
+    connect(m_openFilter, &QToolButton::clicked, this,
+            [this](bool open) { open ? focusFilter() : filterBy({}); });
+    connect(m_cone, &QToolButton::toggled, &m_cursor, &theme::Cursor::setCone);
+    connect(&m_cursor, &theme::Cursor::changed, this,
+            [this] { m_cone->setChecked(m_cursor.cone()); });
+    connect(m_filter, &QLineEdit::returnPressed, this, [this] {
+        apply();
+        m_canvas->setFocus();
+    });
+    connect(m_filter, &QLineEdit::textChanged, this, [this](const QString& text) {
+        // Clearing the field removes the filter at once; a new filter waits for the Return key.
+        if (text.isEmpty() || !m_wrong.isEmpty()) {
+            apply();
+        }
+    });
+    return tools;
+}
+
+void Timeline::filterBy(const QString& question)
+{
+    if (!question.isEmpty()) {
+        m_run.selection().showAlone(false);
+        m_openFilter->setChecked(true);
+    }
+    m_filter->setText(question);
+    apply();
+}
+
+Result<void> Timeline::watch(const std::string& condition)
+{
+    constexpr qsizetype most = 8;
+    auto query = query::Query::parse(
+        condition, query::Context::of(m_run.trace()->about(), query::Scope::Both));
+    if (!query) {
+        return query.error();
+    }
+    const auto rows = findChildren<WatchRow*>();
+    if (std::ranges::count(rows, query->text(), &WatchRow::text) == 0) {
+        if (rows.size() == most) {
+            delete rows.front();
+        }
+        m_watches->addWidget(new WatchRow(m_theme, m_cursor, m_run, *m_canvas, std::move(*query)));
+    }
+    return {};
+}
+
+/// Keeps the conditions that make sense in the run that was just opened.
+void Timeline::watchAgain()
+{
+    for (const auto* row : findChildren<WatchRow*>()) {
+        const auto condition = row->text();
+        delete row;
+        if (m_run.trace()) {
+            (void)watch(condition);
+        }
+    }
+}
+
+void Timeline::hideFilter()
+{
+    auto* away = new QWidget(this);
+    away->hide();
+    for (auto* each : std::initializer_list<QWidget*>{m_openFilter, m_filter, m_cone}) {
+        each->setParent(away);
+    }
+}
+
+void Timeline::focusFilter()
+{
+    m_openFilter->setChecked(true);
+    m_filter->setFocus(Qt::ShortcutFocusReason);
+    m_filter->selectAll();
+}
+
+void Timeline::apply()
+{
+    const auto text = m_filter->text().trimmed();
+    m_wrong.clear();
+    if (text.isEmpty() || !m_run.isOpen() || !m_run.trace()) {
+        m_canvas->ask({});
+    } else {
+        auto question = query::Query::parse(
+            text.toStdString(), query::Context::of(m_run.trace()->about(), query::Scope::Events));
+        if (question) {
+            m_canvas->ask(std::move(*question));
+        } else {
+            m_wrong = QString::fromStdString(question.error().text());
+        }
+    }
+    m_filter->setProperty("wrong", !m_wrong.isEmpty());
+    m_filter->style()->unpolish(m_filter);
+    m_filter->style()->polish(m_filter);
+    if (m_wrong.isEmpty() && m_applied != text) {
+        m_applied = text;
+        emit filtered(text);
+    }
+    showCounts();
+}
+
+void Timeline::showCounts()
+{
+    if (const QString kind(m_wrong.isEmpty() ? "muted" : "bad");
+        m_counts->property("kind") != kind) {
+        m_counts->setProperty("kind", kind);
+        m_counts->style()->unpolish(m_counts);
+        m_counts->style()->polish(m_counts);
+    }
+    if (!m_wrong.isEmpty()) {
+        m_counts->setText(m_wrong);
+        m_counts->setToolTip(plainTip(m_wrong));
+        return;
+    }
+    m_counts->setToolTip({});
+    const auto& shown = m_canvas->prepared();
+    if (!shown || !m_run.isOpen() || ((m_lesson || shown->isOverview) && !shown->found)) {
+        m_counts->clear();
+        return;
+    }
+    auto text =
+        tr("%1 events · %2 kinds").arg(run::Wording::count(shown->events)).arg(shown->kinds);
+    if (m_counts->isVisible() && fontMetrics().horizontalAdvance(text) > m_counts->width()) {
+        text.clear(); // better than a cut word
+    }
+    if (shown->found) {
+        text = tr("%1 of %2 events")
+                   .arg(run::Wording::count(shown->matches), run::Wording::count(shown->events));
+        if (shown->judged < shown->events) {
+            text += QStringLiteral(" · ")
+                + tr("searching, %1 %")
+                      .arg(shown->judged * 100 / std::max<std::uint64_t>(1, shown->events));
+        }
+        if (!shown->problem.empty()) {
+            text += QStringLiteral(" · ") + QString::fromStdString(shown->problem);
+            m_counts->setToolTip(plainTip(text));
+        }
+    }
+    picture::Words words;
+    run::Wording::translate(words);
+    if (const auto key = picture::keyOfGuesses(shown->drawing, m_run.trace()->about(), words);
+        !key.empty()) {
+        text = shown->found ? text + QStringLiteral(" · ") + q(key) : q(key);
+        m_counts->setToolTip(plainTip(text));
+        if (!shown->found && m_counts->isVisible()
+            && fontMetrics().horizontalAdvance(text) > m_counts->width()) {
+            text = QStringLiteral("◇ ?"); // the tooltip explains it
+        }
+    }
+    m_counts->setText(text);
+}
+
+} // namespace lightcone::timeline

@@ -1,0 +1,199 @@
+#include "views/panels/timeline/timeline_renderer.h"
+
+#include <algorithm>
+#include <bitset>
+#include <utility>
+
+namespace lightcone::timeline {
+
+namespace {
+
+/// State that is kept between two pictures.
+class Pictures
+{
+public:
+    /// Renders a picture. Returns it and whether the filter has more events to check.
+    std::pair<RenderedTimelinePtr, bool> make(RenderRequest& order)
+    {
+        // A request for another run may arrive before its version has changed, so the trace is
+        // compared too.
+        if (!m_index || m_version != order.version || &m_index->trace() != order.trace.get()
+            || m_index->hidden() != order.hidden) {
+            m_index = std::make_unique<picture::TimelineIndex>(order.trace, order.hidden);
+            m_overview = std::make_unique<picture::OverviewIndex>(order.trace);
+            m_version = order.version;
+            m_questionVersion = 0;
+            m_kinds.reset();
+            m_kindsUpTo = 0;
+            m_cone = {};
+            m_filter.reset();
+        }
+        m_index->grow(order.last);
+        m_overview->grow(EventId(m_index->size()));
+        const bool more = judge(order);
+        countKinds();
+
+        auto made = std::make_shared<RenderedTimeline>();
+        auto& options = order.options;
+        placeLanes(order, *made);
+        const auto size = m_index->size();
+        const auto end = std::max(size > 0 ? order.trace->operator[](EventId(size)).at : Instant{},
+                                  options.cursor);
+        if (options.lightCone && !order.overview) {
+            // The causal future grows with the trace.
+            if (m_cone.apex() != options.selected || m_coneSize != size) {
+                m_cone = picture::Cone::of(*m_index, options.selected);
+                m_coneSize = size;
+            }
+            options.cone = options.pastOnly ? m_cone.past() : m_cone;
+            options.lightCone = static_cast<bool>(m_cone.apex());
+        }
+        options.matches = order.question ? m_matches.get() : nullptr;
+        draw(order, end, *made);
+        made->events = size;
+        made->kinds = m_kinds.count();
+        made->serial = order.serial;
+        made->version = order.version;
+        made->trace = order.trace;
+        if (order.question) {
+            made->judged = m_filter->judged();
+            made->matches = m_matches->size();
+            made->found = m_matches;
+            made->problem = m_filter->problem() ? m_filter->problem()->message : std::string();
+        }
+        m_previous = made;
+        m_painter = order.painter;
+        return {made, more};
+    }
+
+private:
+    void placeLanes(RenderRequest& order, RenderedTimeline& made) const
+    {
+        auto& options = order.options;
+        auto& scale = order.scale;
+        options.readableLanes = picture::readableLanes(scale.height);
+        if (order.foldsEqual && !order.overview && m_index->size() > 0) {
+            // Lanes stay apart for a while, so that they do not jump with each event.
+            constexpr std::uint64_t recent = 3'000;
+            constexpr std::size_t neverFolded = 9;
+            const EventId since(std::max(options.selected.value, recent + 1) - recent);
+            made.equal = picture::equalMembers(*m_overview, (*order.trace)[since].at,
+                                               options.cursor, {options.selectedNode},
+                                               std::max(options.readableLanes, neverFolded));
+            options.groups = made.equal;
+        }
+        options.lanes =
+            order.overview ? m_overview->members() : picture::allLanes(*m_index, options);
+        made.lanes = options.lanes;
+        made.types = m_index->types();
+        if (order.overview) {
+            scale.gutter =
+                picture::overviewGutter(order.trace->about(), options.words, *order.measure);
+            return;
+        }
+        scale.gutter = picture::gutterFor(*m_index, options, *order.measure);
+        made.mostScroll = picture::placeLanes(options.lanes.size(), scale.height).mostScroll;
+        options.scroll = std::clamp(options.scroll, 0.0, made.mostScroll);
+    }
+
+    void draw(RenderRequest& order, Instant end, RenderedTimeline& made) const
+    {
+        const auto& options = order.options;
+        if (order.overview) {
+            order.overview->matches = options.matches;
+            made.isOverview = true;
+            made.scale = order.scale;
+            made.drawing = order.onlyLanes
+                ? picture::overviewLanes(*m_overview, order.scale, *order.overview, *order.measure,
+                                         &made.tips)
+                : picture::overview(*m_overview, order.scale, *order.overview, *order.measure,
+                                    &made.tips);
+        } else if (options.steps) {
+            auto steps =
+                picture::timelineSteps(*m_index, order.scale, order.view, options, *order.measure);
+            made.scale = std::move(steps.scale);
+            made.drawing = std::move(steps.drawing);
+        } else {
+            made.scale = order.scale;
+            made.drawing = picture::timeline(*m_index, order.scale, options, *order.measure);
+        }
+        const bool continues = m_previous && m_painter == order.painter;
+        made.image = continues ? m_previous->image : QImage();
+        order.painter->repaint(made.image, continues ? m_previous->drawing : made.drawing,
+                               made.drawing, order.pixelRatio);
+        made.glides = order.glides;
+        made.minimapScale = {made.scale.width, order.minimapHeight, end};
+        if (!options.lesson && !order.overview) {
+            const auto minimap =
+                picture::minimap(*m_index, made.minimapScale, made.scale.first, made.scale.last(),
+                                 options.cursor, options.matches);
+            made.minimap = order.painter->image(minimap, order.pixelRatio);
+        }
+    }
+
+    /// Applies the filter to a range of events. Returns whether some remain.
+    bool judge(const RenderRequest& order)
+    {
+        if (!order.question) {
+            m_filter.reset();
+            m_questionVersion = 0;
+            return false;
+        }
+        if (!m_filter || m_questionVersion != order.questionVersion) {
+            m_filter.emplace(*order.question, order.trace);
+            m_matches = std::make_shared<std::vector<std::uint32_t>>();
+            m_questionVersion = order.questionVersion;
+        }
+        // Limited to a few milliseconds, so that the picture follows the mouse.
+        const auto until = std::min(m_index->size(), m_filter->judged() + 60'000);
+        auto matches = m_matches;
+        if (m_filter->judged() < until) {
+            matches = std::make_shared<std::vector<std::uint32_t>>(*m_matches);
+        }
+        while (m_filter->judged() < until) {
+            if (m_filter->next()) {
+                matches->push_back(static_cast<std::uint32_t>(m_filter->judged()));
+            }
+        }
+        m_matches = std::move(matches);
+        return until < m_index->size();
+    }
+
+    void countKinds()
+    {
+        // New kinds of messages rarely appear late, so later only a sample is read.
+        const auto size = m_index->size();
+        const auto until = std::min(size, m_kindsUpTo + 200'000);
+        for (; m_kindsUpTo < until; ++m_kindsUpTo) {
+            m_kinds.set(static_cast<std::size_t>(m_index->trace()[EventId(m_kindsUpTo + 1)].kind));
+        }
+    }
+
+    std::unique_ptr<picture::TimelineIndex> m_index;
+    std::unique_ptr<picture::OverviewIndex> m_overview;
+    std::uint64_t m_version = 0;
+    picture::Cone m_cone;
+    std::uint64_t m_coneSize = 0;
+    std::uint64_t m_questionVersion = 0;
+    std::optional<query::EventFilter> m_filter;
+    std::shared_ptr<std::vector<std::uint32_t>> m_matches;
+    std::bitset<64> m_kinds;
+    std::uint64_t m_kindsUpTo = 0;
+    RenderedTimelinePtr m_previous;
+    std::shared_ptr<theme::Painter> m_painter; ///< of that picture
+};
+
+} // namespace
+
+TimelineRenderer::TimelineRenderer(QObject* parent)
+    : QObject(parent)
+    , m_worker([this, work = std::make_shared<Pictures>()](RenderRequest& order) {
+        auto [picture, more] = work->make(order);
+        // Qt queues this signal, because the receiver lives on another thread.
+        emit prepared(picture);
+        return more;
+    })
+{
+}
+
+} // namespace lightcone::timeline

@@ -1,0 +1,95 @@
+#pragma once
+
+#include "engine/analysis/query/query.h"
+#include "engine/render/timeline/minimap.h"
+#include "engine/render/timeline/overview.h"
+#include "engine/render/timeline/steps.h"
+#include "views/common/run/worker.h"
+#include "views/common/theme/painter.h"
+#include "views/common/theme/theme.h"
+
+#include <QImage>
+#include <QObject>
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace lightcone::timeline {
+
+/// What a picture should show.
+struct RenderRequest
+{
+    trace::TracePtr trace{};
+    std::uint64_t version = 0; ///< changes with the trace
+    EventId last = trace::newestEvent; ///< the last event that may be shown
+    picture::Scale scale{};
+    picture::TimelineOptions options{};
+    picture::StepAxisView view{}; ///< if the options ask for steps
+    bool glides = false; ///< from the previous picture
+    std::optional<picture::OverviewOptions> overview{}; ///< instead of the messages
+    bool foldsEqual = false; ///< members share lanes if there are too many
+    bool onlyLanes = false; ///< of the overview
+    picture::MessageTypes hidden{};
+    std::optional<query::Query> question{};
+    std::uint64_t questionVersion = 0;
+    double minimapHeight = 30;
+    double pixelRatio = 1;
+    std::shared_ptr<theme::Painter> painter{};
+    std::shared_ptr<const picture::TextMeasure> measure{};
+    std::uint64_t serial = 0;
+};
+
+/// A finished picture with the data for hit-testing.
+struct RenderedTimeline
+{
+    picture::Scale scale{};
+    picture::Drawing drawing{};
+    QImage image{};
+    bool glides = false;
+    picture::MinimapScale minimapScale{};
+    QImage minimap{};
+    std::vector<NodeId> lanes{};
+    std::vector<std::vector<NodeId>> equal{}; ///< the groups that were folded for lack of room
+    bool isOverview = false;
+    std::vector<std::string> tips{}; ///< of an overview, by Subject::count
+    picture::MessageTypes types{};
+    double mostScroll = 0;
+    std::uint64_t events = 0;
+    std::uint64_t judged = 0; ///< how many events the filter has checked
+    std::uint64_t matches = 0;
+    std::size_t kinds = 0;
+    std::uint64_t serial = 0;
+    std::uint64_t version = 0; ///< of its request
+    std::shared_ptr<const std::vector<std::uint32_t>> found{};
+    std::string problem{}; ///< the error from evaluating the query for an event
+    trace::TracePtr trace{};
+};
+
+using RenderedTimelinePtr = std::shared_ptr<const RenderedTimeline>;
+
+/// Renders timelines on a separate thread: layout, painting and filtering. A newer request replaces
+/// one that has not started.
+class TimelineRenderer final : public QObject
+{
+    Q_OBJECT
+
+public:
+    explicit TimelineRenderer(QObject* parent = nullptr);
+
+    void order(RenderRequest order) { m_worker.order(std::move(order)); }
+
+    /// Whether no request is waiting or in progress.
+    [[nodiscard]] bool idle() const { return m_worker.idle(); }
+
+signals:
+    void prepared(const lightcone::timeline::RenderedTimelinePtr& picture);
+
+private:
+    run::Worker<RenderRequest> m_worker;
+};
+
+} // namespace lightcone::timeline

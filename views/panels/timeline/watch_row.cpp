@@ -1,0 +1,202 @@
+#include "views/panels/timeline/watch_row.h"
+
+#include "views/common/theme/text.h"
+
+#include <QKeyEvent>
+#include <QMouseEvent>
+#include <QPainter>
+
+#include <algorithm>
+
+namespace lightcone::timeline {
+
+namespace {
+
+constexpr int watchRowHeight = 26;
+constexpr int watchTextHeight = 17;
+constexpr int removeWidth = 20;
+
+} // namespace
+
+WatchRow::WatchRow(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+                   const Canvas& canvas, query::Query query)
+    : m_theme(theme)
+    , m_cursor(cursor)
+    , m_run(run)
+    , m_canvas(canvas)
+    , m_query(std::move(query))
+    , m_worker([this](Part& part) { return judge(part); })
+{
+    setFixedHeight(watchRowHeight);
+    setFocusPolicy(Qt::StrongFocus);
+    setCursor(Qt::PointingHandCursor);
+    setAccessibleName(tr("Watched: %1").arg(q(text())));
+    setToolTip(tr("Bars show when this holds. A click, ← and → go to where one begins. × or Delete "
+                  "removes the row."));
+    m_later.setSingleShot(true);
+    m_later.setInterval(100);
+    connect(&m_later, &QTimer::timeout, this, &WatchRow::order);
+    connect(&run, &run::RunView::grew, this, [this] {
+        if (!m_later.isActive()) {
+            m_later.start();
+        }
+    });
+    connect(&run, &run::RunView::branchChanged, this, &WatchRow::restart);
+    connect(&canvas, &Canvas::shownChanged, this, qOverload<>(&QWidget::update));
+    order();
+}
+
+bool WatchRow::settled() const
+{
+    return m_found->judged.value >= m_run.events() || !m_found->problem.empty();
+}
+
+void WatchRow::restart()
+{
+    ++m_version;
+    *m_found = {};
+    m_ordered = false;
+    order();
+    update();
+}
+
+void WatchRow::order()
+{
+    constexpr std::uint64_t longest = 1 << 18; // so that removing the row never waits long
+    if (m_ordered || settled()) {
+        return;
+    }
+    m_ordered = true;
+    Part part{m_run.trace(), m_run.states(), m_found->judged,
+              EventId(std::min(m_run.events(), m_found->judged.value + longest)), m_version};
+    if (!m_found->periods.empty()) {
+        part.periods.push_back(m_found->periods.back());
+    }
+    m_worker.order(std::move(part));
+}
+
+/// Runs on the worker's thread.
+bool WatchRow::judge(Part& part)
+{
+    const auto done =
+        addPeriods(m_query, {part.trace, part.states.get(), part.last}, part.after, part.periods);
+    part.problem = done ? std::string() : done.error().message;
+    QMetaObject::invokeMethod(
+        this, [this, part] { receive(part); }, Qt::QueuedConnection);
+    return false;
+}
+
+void WatchRow::receive(const Part& part)
+{
+    if (part.version != m_version || part.trace != m_run.trace()) {
+        return;
+    }
+    if (!m_found->periods.empty()) {
+        m_found->periods.pop_back();
+    }
+    m_found->periods.insert(m_found->periods.end(), part.periods.begin(), part.periods.end());
+    m_found->problem = part.problem;
+    m_found->judged = part.last;
+    m_ordered = false;
+    if (!m_later.isActive()) {
+        order();
+    }
+    update();
+}
+
+/// No event stands for the end of what was judged.
+double WatchRow::xOf(EventId event) const
+{
+    const auto& trace = *m_run.trace();
+    const auto end = event ? event : m_found->judged;
+    return m_canvas.scale().x(
+        end, !event && m_found->judged.value == m_run.events() ? m_run.now() : trace[end].at);
+}
+
+void WatchRow::paintBars(QPainter& painter) const
+{
+    const auto& scale = m_canvas.scale();
+    painter.fillRect(QRectF(scale.gutter, watchTextHeight + 3, scale.plotWidth(), 1),
+                     m_theme.colour(picture::Ink::Line));
+    double painted = scale.gutter;
+    for (auto period = m_found->periods.begin(); painted < scale.width; ++period) {
+        period =
+            std::partition_point(period, m_found->periods.end(), [&](const query::Period& each) {
+                return xOf(each.end) < painted;
+            });
+        if (period == m_found->periods.end() || xOf(period->begin) > scale.width) {
+            break;
+        }
+        const double from = std::max(xOf(period->begin), scale.gutter);
+        painted = std::max(std::min(xOf(period->end), scale.width), from + 2);
+        painter.fillRect(QRectF(from, watchTextHeight, painted - from, 7),
+                         m_theme.colour(picture::Ink::Good));
+    }
+}
+
+void WatchRow::paintEvent(QPaintEvent*)
+{
+    using picture::Ink;
+    QPainter painter(this);
+    const auto& scale = m_canvas.scale();
+    paintBars(painter);
+    if (const double x = scale.x(m_cursor.event(), m_cursor.instant());
+        x >= scale.gutter && x <= scale.width) {
+        painter.fillRect(QRectF(x - 0.7, 0, 1.4, height()), m_theme.colour(Ink::Cursor));
+    }
+    const auto remark = !m_found->problem.empty() ? q(m_found->problem)
+        : !m_found->periods.empty()               ? QString()
+        : settled() || m_run.snapshot().running   ? tr("never so far")
+                                                  : tr("searching…");
+    painter.setFont(m_theme.font(picture::Typeface::Data, theme::Type::small));
+    painter.setPen(m_theme.colour(!m_found->problem.empty() ? Ink::Bad
+                                      : hasFocus()          ? Ink::Cursor
+                                                            : Ink::Muted));
+    const auto label = remark.isEmpty() ? q(text()) : q(text()) + QStringLiteral(" · ") + remark;
+    painter.drawText(QRectF(scale.gutter, 0, scale.plotWidth(), watchTextHeight), Qt::AlignVCenter,
+                     painter.fontMetrics().elidedText(label, Qt::ElideMiddle,
+                                                      static_cast<int>(scale.plotWidth())));
+    painter.setFont(m_theme.font(picture::Typeface::UiBold, theme::Type::body));
+    painter.drawText(QRect(0, 0, removeWidth, height()), Qt::AlignCenter, QStringLiteral("×"));
+}
+
+void WatchRow::goTo(const query::Period& period)
+{
+    if (period.begin.value <= m_run.events()) {
+        m_cursor.setEvent(period.begin, m_run.timeOf(period.begin));
+    }
+}
+
+void WatchRow::mousePressEvent(QMouseEvent* event)
+{
+    constexpr double slack = 4;
+    const double x = event->position().x();
+    if (x < removeWidth) {
+        deleteLater();
+        return;
+    }
+    const auto period = std::ranges::partition_point(
+        m_found->periods, [&](const query::Period& each) { return xOf(each.end) < x - slack; });
+    if (period != m_found->periods.end()) {
+        goTo(*period);
+    }
+}
+
+void WatchRow::keyPressEvent(QKeyEvent* event)
+{
+    const auto here =
+        std::ranges::lower_bound(m_found->periods, m_cursor.event(), {}, &query::Period::begin);
+    const auto next =
+        std::ranges::upper_bound(m_found->periods, m_cursor.event(), {}, &query::Period::begin);
+    if (event->key() == Qt::Key_Delete) {
+        deleteLater();
+    } else if (event->key() == Qt::Key_Right && next != m_found->periods.end()) {
+        goTo(*next);
+    } else if (event->key() == Qt::Key_Left && here != m_found->periods.begin()) {
+        goTo(*std::prev(here));
+    } else {
+        QWidget::keyPressEvent(event);
+    }
+}
+
+} // namespace lightcone::timeline

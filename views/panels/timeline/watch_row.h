@@ -1,0 +1,76 @@
+#pragma once
+
+#include "engine/analysis/query/moment.h"
+#include "views/common/run/of_trace.h"
+#include "views/common/run/worker.h"
+#include "views/panels/timeline/canvas.h"
+
+#include <QTimer>
+#include <QWidget>
+
+#include <memory>
+#include <vector>
+
+namespace lightcone::timeline {
+
+/// A condition below the timeline, on the same axis. Bars show when it holds.
+class WatchRow final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    WatchRow(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+             const Canvas& canvas, query::Query query);
+
+    [[nodiscard]] const std::string& text() const { return m_query.text(); }
+    [[nodiscard]] const std::vector<query::Period>& periods() const { return m_found->periods; }
+
+    /// Whether all events have been judged.
+    [[nodiscard]] bool settled() const;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    /// The next part of the run, and what was found in it.
+    struct Part
+    {
+        trace::TracePtr trace;
+        std::shared_ptr<const trace::StateSource> states;
+        EventId after;
+        EventId last;
+        std::uint64_t version = 0;
+        std::vector<query::Period> periods{}; ///< begins with the last known one
+        std::string problem{};
+    };
+
+    struct Found
+    {
+        std::vector<query::Period> periods{};
+        std::string problem{};
+        EventId judged{};
+    };
+
+    void restart();
+    void order();
+    bool judge(Part& part);
+    void receive(const Part& part);
+    void paintBars(QPainter& painter) const;
+    void goTo(const query::Period& period);
+    [[nodiscard]] double xOf(EventId event) const;
+
+    const theme::Theme& m_theme;
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    const Canvas& m_canvas;
+    const query::Query m_query;
+    run::OfTrace<Found> m_found{m_run};
+    std::uint64_t m_version = 0;
+    bool m_ordered = false;
+    QTimer m_later;
+    run::Worker<Part> m_worker; ///< last, because its thread uses the members above
+};
+
+} // namespace lightcone::timeline

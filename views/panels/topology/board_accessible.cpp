@@ -1,0 +1,67 @@
+#include "views/panels/topology/board_accessible.h"
+
+#include "views/panels/topology/board_view.h"
+
+#include <QAccessibleWidget>
+
+#include <algorithm>
+#include <vector>
+
+namespace lightcone::topology {
+namespace {
+
+QString textInReadingOrder(const picture::Drawing& drawing)
+{
+    std::vector<const picture::TextItem*> texts;
+    for (const auto& item : drawing.items) {
+        if (const auto* text = std::get_if<picture::TextItem>(&item.shape)) {
+            texts.push_back(text);
+        }
+    }
+    std::ranges::stable_sort(texts, {}, [](const auto* text) { return text->at.y; });
+    QStringList rows;
+    for (auto first = texts.begin(); first != texts.end();) {
+        // Texts of different sizes in one row have slightly different baselines.
+        const auto maxY = (*first)->at.y + (*first)->size / 2;
+        const auto end = std::find_if(std::next(first), texts.end(),
+                                      [&](const auto* text) { return text->at.y > maxY; });
+        std::sort(first, end, [](const auto* a, const auto* b) { return a->at.x < b->at.x; });
+        QStringList cells;
+        for (; first != end; ++first) {
+            cells << QString::fromStdString((*first)->text);
+        }
+        rows << cells.join(QStringLiteral(", "));
+    }
+    return rows.join(u'\n');
+}
+
+/// Words the board only when a screen reader asks, because it changes with each frame.
+class AccessibleBoard final : public QAccessibleWidget
+{
+public:
+    explicit AccessibleBoard(BoardView* board)
+        : QAccessibleWidget(board, QAccessible::Chart)
+    {
+    }
+
+    [[nodiscard]] QString text(QAccessible::Text kind) const override
+    {
+        const auto& view = *static_cast<const BoardView*>(widget());
+        // The keyboard's focus on a rule has a description of its own.
+        return kind == QAccessible::Description && !view.algorithm().showsFocus
+            ? textInReadingOrder(view.board().drawing)
+            : QAccessibleWidget::text(kind);
+    }
+};
+
+} // namespace
+
+void installBoardAccessibility()
+{
+    QAccessible::installFactory([](const QString&, QObject* object) -> QAccessibleInterface* {
+        auto* board = qobject_cast<BoardView*>(object);
+        return board != nullptr ? new AccessibleBoard(board) : nullptr;
+    });
+}
+
+} // namespace lightcone::topology

@@ -1,0 +1,314 @@
+#include "views/panels/topology/board_view.h"
+
+#include "engine/render/algorithm/step_rules.h"
+#include "engine/render/drawing/blend.h"
+#include "views/common/run/selection.h"
+#include "views/common/theme/damage.h"
+#include "views/panels/topology/board_accessible.h"
+
+#include <QHelpEvent>
+#include <QKeyEvent>
+#include <QMouseEvent>
+#include <QPaintEngine>
+#include <QPainter>
+#include <QToolTip>
+
+#include <utility>
+
+namespace lightcone::topology {
+
+using picture::Subject;
+
+namespace {
+
+constexpr int animationMilliseconds = 600;
+
+/// Cells that change faster than this cannot be followed, so they are not animated.
+constexpr int calmMilliseconds = 70;
+
+} // namespace
+
+BoardView::BoardView(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+                     QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+    , m_cursor(cursor)
+    , m_run(run)
+    , m_searches([this](Search& search) {
+        const auto event = picture::writerOf(search.cell, *search.states, search.cursor);
+        QMetaObject::invokeMethod(this,
+                                  [this, trace = search.trace, node = search.cell.node, event] {
+                                      goTo(trace, node, event);
+                                  });
+        return false;
+    })
+{
+    installBoardAccessibility();
+    setMouseTracking(true);
+    setFocusPolicy(Qt::StrongFocus);
+    setAttribute(Qt::WA_OpaquePaintEvent);
+    setAccessibleName(tr("Board"));
+    connect(&m_frames, &QTimer::timeout, this, [this] {
+        if (m_moving.elapsed() >= animationMilliseconds) {
+            m_frames.stop();
+        }
+        update();
+    });
+    connect(&theme, &theme::Theme::changed, this, &BoardView::dress);
+    connect(&run, &run::RunView::opened, this, [this] {
+        m_which = 0;
+        m_algorithm = {};
+    });
+    connect(&run, &run::RunView::branchChanged, this, qOverload<>(&QWidget::update));
+    connect(&run, &run::RunView::selectionChanged, this, [this] { layOut(false); });
+    dress();
+}
+
+void BoardView::dress()
+{
+    m_painter = std::make_unique<theme::Painter>(m_theme);
+    m_measure = std::make_unique<theme::FontMeasure>(m_theme);
+    m_image = {};
+    update();
+    layOut(false);
+}
+
+void BoardView::refresh(picture::TopologyOptions options)
+{
+    options.width = width();
+    options.height = height();
+    const bool sameSize = options.width == m_options.width && options.height == m_options.height;
+    const bool same = sameSize && *m_state == shownState() && options.lit == m_options.lit
+        && options.selected == m_options.selected && options.covered == m_options.covered
+        && options.unheard == m_options.unheard && options.words.phrases == m_options.words.phrases
+        && options.words.staging == m_options.words.staging && options.gauges == m_options.gauges
+        && (!m_board->showsAges
+            || (options.now == m_options.now && options.replay == m_options.replay));
+    m_options = std::move(options);
+    if (!same) {
+        layOut(sameSize && !showsPreview());
+    }
+}
+
+void BoardView::setPlaying(bool plays)
+{
+    if (std::exchange(m_algorithm.isPlaying, plays) != plays && !m_algorithm.controls.empty()) {
+        layOut(false);
+    }
+}
+
+void BoardView::layOut(bool animated)
+{
+    const auto story =
+        m_run.selection().isAlone() && !showsPreview() ? m_run.selection().request() : nullptr;
+    m_options.request = {story, story ? &story->shown : nullptr};
+    *m_state = m_run.trace() ? shownState() : nullptr;
+    m_algorithm.isInWindow = isSignalConnected(QMetaMethod::fromSignal(&BoardView::codeWanted));
+    m_algorithm.last = EventId(showsPreview() ? shownTrace()->size() : m_run.events());
+    m_algorithm.controls.clear();
+    auto board = *m_state ? picture::board(m_run.trace()->about(), **m_state, shownTrace().get(),
+                                           m_options, *m_measure, m_which, &m_algorithm)
+                          : picture::Board{};
+    if (m_algorithm.showsFocus) {
+        const picture::Rect all{0, 0, m_options.width, m_options.height};
+        board.drawing.add(
+            picture::RectItem{all.grown(-1), 10, {}, false, {picture::Ink::Calm, 1.5}, true});
+    }
+    const bool wasMoving = isMoving();
+    if (!animated || m_theme.reducedMotion() || m_board->drawing.items.empty()) {
+        m_frames.stop();
+    } else if (picture::changes(m_board->drawing, board.drawing)) {
+        // Rare frames must not make a busy run look calm.
+        const int calm = std::max(calmMilliseconds, 3 * m_run.frameInterval());
+        if (!m_moving.isValid() || m_moving.elapsed() >= calm) {
+            m_before = m_board->drawing;
+            m_frames.start(m_run.frameInterval());
+        } else {
+            m_frames.stop();
+        }
+        m_moving.start();
+    }
+    update(wasMoving || isMoving() ? rect()
+                                   : theme::damageBetween(m_board->drawing, board.drawing));
+    *m_board = std::move(board);
+}
+
+picture::Drawing BoardView::shown() const
+{
+    return picture::blend(m_before, m_board->drawing,
+                          static_cast<double>(m_moving.elapsed()) / animationMilliseconds);
+}
+
+void BoardView::paintEvent(QPaintEvent* /*event*/)
+{
+    QPainter painter(this);
+    if (isMoving() || m_board->drawing.items.empty()
+        || painter.paintEngine()->type() != QPaintEngine::Raster) {
+        painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
+        m_painter->paint(painter, isMoving() ? shown() : m_board->drawing);
+        return;
+    }
+    const double ratio = painter.deviceTransform().m11();
+    m_painter->repaint(m_image, m_inImage, m_board->drawing, ratio);
+    m_inImage = m_board->drawing;
+    painter.drawImage(QPoint(), m_image);
+}
+
+Subject BoardView::subjectAt(QPointF at) const
+{
+    return m_board->drawing.hit({at.x(), at.y()}, 2);
+}
+
+void BoardView::mouseMoveEvent(QMouseEvent* event)
+{
+    const bool leads = subjectAt(event->position()).kind != Subject::Kind::None
+        || m_algorithm.controlAt({event->position().x(), event->position().y()});
+    setCursor(leads ? Qt::PointingHandCursor : Qt::ArrowCursor);
+}
+
+void BoardView::mousePressEvent(QMouseEvent* event)
+{
+    if (event->button() != Qt::LeftButton) {
+        return;
+    }
+    m_algorithm.showsFocus = false;
+    if (const auto control =
+            m_algorithm.controlAt({event->position().x(), event->position().y()})) {
+        use(*control);
+    } else {
+        choose(subjectAt(event->position()));
+    }
+}
+
+void BoardView::wheelEvent(QWheelEvent* event)
+{
+    constexpr int perRow = 60;
+    event->accept(); // the nodes behind the board would zoom
+    if (!m_algorithm.controls.empty()) {
+        m_wheel -= event->angleDelta().y();
+        m_algorithm.scroll(m_wheel / perRow);
+        m_wheel %= perRow;
+        layOut(false);
+    }
+}
+
+void BoardView::keyPressEvent(QKeyEvent* event)
+{
+    if (!*m_state || !takeKey(event->key())) {
+        QWidget::keyPressEvent(event);
+    }
+}
+
+bool BoardView::takeKey(int key)
+{
+    if (key == Qt::Key_B) {
+        const auto count = picture::tabsOf(m_run.trace()->about(), m_options.words).size();
+        choose({Subject::Kind::Tab, {}, {}, {}, m_which + 1 < count ? m_which + 1 : 0});
+        return true;
+    }
+    const bool moves = key == Qt::Key_Up || key == Qt::Key_Down;
+    if (m_algorithm.controls.empty() || (!moves && key != Qt::Key_Return && key != Qt::Key_Enter)) {
+        return false;
+    }
+    m_algorithm.showsFocus = true;
+    m_algorithm.moveFocus(!moves ? 0 : key == Qt::Key_Up ? -1 : 1);
+    if (const auto control = m_algorithm.focused()) {
+        setAccessibleDescription(QString::fromStdString(control->text));
+        moves ? layOut(false) : use(*control);
+    }
+    return true;
+}
+
+void BoardView::use(const picture::RuleControl& control)
+{
+    using Kind = picture::RuleControl::Kind;
+    const auto trace = m_run.trace();
+    if (!*m_state || showsPreview()) {
+        return; // the control is of another trace
+    }
+    m_algorithm.use(control);
+    layOut(false);
+    const auto* rule = picture::algorithmOf(trace->about()).at(control.key.row).rule;
+    if (m_run.has(control.event)) {
+        m_run.selection().clear();
+        m_cursor.setEvent(control.event, m_run.timeOf(control.event));
+        m_cursor.setNode({});
+        emit stepChosen();
+    } else if (control.key.kind == Kind::Code) {
+        emit codeWanted(*rule);
+    } else if (control.key.kind == Kind::Break) {
+        emit mistakeWanted(*rule);
+    }
+}
+
+bool BoardView::showAlgorithm(const QString& rule)
+{
+    if (!*m_state) {
+        return false;
+    }
+    const auto& about = m_run.trace()->about();
+    const auto tabs = picture::tabsOf(about, m_options.words);
+    if (tabs.empty() || tabs.back().kind != "algorithm") {
+        return false;
+    }
+    choose({Subject::Kind::Tab, {}, {}, {}, tabs.size() - 1});
+    const auto rows = picture::algorithmOf(about);
+    for (std::size_t row = 0; row < rows.size(); ++row) {
+        if (rows[row].rule != nullptr && rows[row].rule->name == rule.toStdString()) {
+            m_algorithm.opened.reset();
+            use({{row, picture::RuleControl::Kind::Rule}});
+        }
+    }
+    return true;
+}
+
+void BoardView::choose(const Subject& subject)
+{
+    if (subject.kind == Subject::Kind::Tab) {
+        m_which = subject.count;
+        layOut(false);
+    } else if (subject.kind == Subject::Kind::Node) {
+        m_cursor.setNode(subject.node);
+    } else if (subject.kind == Subject::Kind::Cell && *m_state == m_run.state() && m_run.states()) {
+        m_searches.order(
+            {m_board->cells[subject.count], m_run.trace(), m_run.states(), (*m_state)->event});
+    }
+}
+
+void BoardView::goTo(const trace::TracePtr& trace, NodeId node, EventId event)
+{
+    if (trace == m_run.trace() && event && event.value <= m_run.events()) {
+        m_cursor.setNode(node);
+        m_cursor.setEvent(event, (*trace)[event].at);
+    }
+}
+
+bool BoardView::event(QEvent* event)
+{
+    if (event->type() == QEvent::FocusIn || event->type() == QEvent::FocusOut) {
+        const auto reason = static_cast<QFocusEvent*>(event)->reason();
+        const bool shows = event->type() == QEvent::FocusIn
+            && (reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason);
+        if (std::exchange(m_algorithm.showsFocus, shows) != shows) {
+            layOut(false);
+        }
+    }
+    if (event->type() != QEvent::ToolTip) {
+        return QWidget::event(event);
+    }
+    const auto* help = static_cast<QHelpEvent*>(event);
+    const auto subject = subjectAt(help->pos());
+    if (subject.kind != Subject::Kind::Cell) {
+        QToolTip::hideText();
+        return true;
+    }
+    const auto tip = QString::fromStdString(m_board->cells[subject.count].tip).toHtmlEscaped();
+    QToolTip::showText(help->globalPos(),
+                       QStringLiteral("<b>%1</b>%2%3")
+                           .arg(tip, tip.isEmpty() ? QString() : QStringLiteral("<br>"),
+                                tr("Click goes to the event that wrote this")),
+                       this);
+    return true;
+}
+
+} // namespace lightcone::topology

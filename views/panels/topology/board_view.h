@@ -1,0 +1,113 @@
+#pragma once
+
+#include "engine/render/algorithm/algorithm_view.h"
+#include "engine/render/boards/board.h"
+#include "views/common/run/of_trace.h"
+#include "views/common/run/run_view.h"
+#include "views/common/run/worker.h"
+#include "views/common/theme/painter.h"
+
+#include <QElapsedTimer>
+#include <QImage>
+#include <QTimer>
+#include <QWidget>
+
+#include <memory>
+
+namespace lightcone::topology {
+
+/// The board beside the nodes. It animates cells that change, and a click on a cell goes to the
+/// event that wrote it.
+class BoardView final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    BoardView(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, QWidget* parent);
+
+    /// Shows the run's state with these options, in its own size. It draws nothing if nothing that
+    /// the board shows has changed.
+    void refresh(picture::TopologyOptions options);
+
+    [[nodiscard]] const picture::Board& board() const { return *m_board; }
+    [[nodiscard]] bool isMoving() const { return m_frames.isActive(); }
+    [[nodiscard]] const picture::AlgorithmView& algorithm() const { return m_algorithm; }
+
+    /// A state of another run, which the nodes and the board show while a fault is dragged. Nothing
+    /// in it can be clicked, because its events are not those of the open run.
+    struct Preview
+    {
+        trace::TracePtr trace{};
+        session::StatePtr state{};
+    };
+    void setPreview(Preview preview) { *m_preview = std::move(preview); }
+    [[nodiscard]] bool showsPreview() const { return m_preview->state != nullptr; }
+    [[nodiscard]] const session::StatePtr& shownState() const
+    {
+        return showsPreview() ? m_preview->state : m_run.state();
+    }
+    [[nodiscard]] const trace::TracePtr& shownTrace() const
+    {
+        return showsPreview() ? m_preview->trace : m_run.trace();
+    }
+
+    void setPlaying(bool plays);
+
+    /// Turns to the tab Algorithm, and opens that rule if one is named. False if there is no such
+    /// tab.
+    bool showAlgorithm(const QString& rule = {});
+
+signals:
+    /// A link of a rule has moved the cursor to a step.
+    void stepChosen();
+    void codeWanted(const lightcone::node::RuleCard& rule);
+    void mistakeWanted(const lightcone::node::RuleCard& rule);
+
+protected:
+    void wheelEvent(QWheelEvent* event) override;
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+
+private:
+    /// A search for the event that wrote a cell.
+    struct Search
+    {
+        picture::Cell cell;
+        trace::TracePtr trace;
+        std::shared_ptr<const trace::StateSource> states;
+        EventId cursor;
+    };
+
+    void dress();
+    void layOut(bool animated);
+    void choose(const picture::Subject& subject);
+    void use(const picture::RuleControl& control);
+    bool takeKey(int key);
+    void goTo(const trace::TracePtr& trace, NodeId node, EventId event);
+    [[nodiscard]] picture::Subject subjectAt(QPointF at) const;
+    [[nodiscard]] picture::Drawing shown() const;
+
+    const theme::Theme& m_theme;
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    std::unique_ptr<theme::Painter> m_painter;
+    std::unique_ptr<theme::FontMeasure> m_measure;
+    picture::TopologyOptions m_options;
+    run::OfTrace<session::StatePtr> m_state{m_run}; ///< the one that m_board shows
+    std::size_t m_which = 0; ///< among the run's boards
+    picture::AlgorithmView m_algorithm;
+    int m_wheel = 0; ///< what is left of its turns, in eighths of a degree
+    run::OfTrace<picture::Board> m_board{m_run};
+    picture::Drawing m_before; ///< what the animation leaves
+    QImage m_image;
+    picture::Drawing m_inImage;
+    QElapsedTimer m_moving;
+    QTimer m_frames;
+    run::OfTrace<Preview> m_preview{m_run};
+    run::Worker<Search> m_searches; ///< last, because its thread calls this object
+};
+
+} // namespace lightcone::topology

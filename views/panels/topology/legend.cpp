@@ -1,0 +1,126 @@
+#include "views/panels/topology/legend.h"
+
+#include "views/common/run/wording.h"
+
+#include <QPainter>
+
+#include <algorithm>
+#include <cmath>
+
+namespace lightcone::topology {
+
+using theme::Space;
+
+Legend::Legend(const theme::Theme& theme, QWidget* parent)
+    : QWidget(parent)
+    , m_theme(theme)
+{
+    setAccessibleName(tr("Legend"));
+    connect(&theme, &theme::Theme::changed, this, &Legend::dress);
+    dress();
+}
+
+void Legend::dress()
+{
+    m_painter = std::make_unique<theme::Painter>(m_theme);
+    m_measure = std::make_unique<theme::FontMeasure>(m_theme);
+    arrange();
+}
+
+void Legend::explain(const trace::About& about, double scale,
+                     std::shared_ptr<const picture::Staging> staging)
+{
+    m_staging = std::move(staging);
+    m_about = std::make_unique<trace::About>(about);
+    m_scale = std::clamp(scale, 0.5, 4.0);
+    arrange();
+}
+
+void Legend::arrange()
+{
+    if (!m_about) {
+        return;
+    }
+    auto translated = words();
+    run::Wording::translate(translated.terms, m_about->card.id);
+    translated.terms = translated.terms.staged(m_staging);
+    m_entries = picture::legend(*m_about, translated, *m_measure);
+    QStringList texts;
+    for (const auto& entry : m_entries) {
+        texts << QString::fromStdString(entry.text);
+    }
+    setAccessibleDescription(texts.join(QLatin1Char('\n')));
+    m_drawing = drawn(width());
+    updateGeometry();
+    update();
+}
+
+picture::Drawing Legend::drawn(int width) const
+{
+    const double inner = std::max(100, width - 2 * Space::wide);
+    return picture::drawLegend(m_entries, inner, m_scale, *m_measure);
+}
+
+int Legend::heightForWidth(int width) const
+{
+    return static_cast<int>(std::ceil(drawn(width).height)) + 2 * Space::wide;
+}
+
+QSize Legend::sizeHint() const
+{
+    const int width = static_cast<int>(640 * m_scale) + 2 * Space::wide;
+    return {width, heightForWidth(width)};
+}
+
+void Legend::resizeEvent(QResizeEvent*)
+{
+    m_drawing = drawn(width());
+}
+
+void Legend::paintEvent(QPaintEvent*)
+{
+    QPainter painter(this);
+    painter.fillRect(rect(), m_theme.colour(picture::Ink::Panel));
+    if (isWindow()) {
+        painter.setPen(m_theme.colour(picture::Ink::Line));
+        painter.drawRect(rect().adjusted(0, 0, -1, -1));
+    }
+    painter.translate(Space::wide, Space::wide);
+    m_painter->paint(painter, m_drawing);
+}
+
+picture::LegendWords Legend::words()
+{
+    // {} stays, because the legend fills in the protocol's terms.
+    picture::LegendWords words;
+    words.authority = tr("A thick border: {}").toStdString();
+    words.epoch = tr("The node's {}").toStdString();
+    words.timer = tr("The time until its timer fires").toStdString();
+    words.client = tr("A client: what it asked last, and what it was told").toStdString();
+    words.way = tr("The way that data takes").toStdString();
+    words.message = tr("A message on its way").toStdString();
+    words.refusal = tr("A refusal").toStdString();
+    words.heartbeat = tr("A heartbeat").toStdString();
+    words.stream = tr("Many requests: fresh, waiting, waiting for long").toStdString();
+    words.answers = tr("Their answers: served, refused").toStdString();
+    words.lost = tr("A lost message falls down").toStdString();
+    words.held = tr("A message that a message rule holds back").toStdString();
+    words.wall =
+        tr("A partition. Drag a line between nodes to make one; a click on the wall heals it.")
+            .toStdString();
+    words.cut = tr("A cut link").toStdString();
+    words.changed = tr("A link that is slow or loses messages").toStdString();
+    words.crashed = tr("A crashed node").toStdString();
+    words.paused = tr("A paused node").toStdString();
+    words.faulty = tr("A fault of its disk, or of its clock").toStdString();
+    words.logged = tr("In the timeline: a message whose two ends are logged").toStdString();
+    words.inferred = tr("In the timeline: a message that is inferred, not logged").toStdString();
+    words.guessed =
+        tr("In the timeline: a message whose cause is a guess. In the causal cone it is dotted.")
+            .toStdString();
+    words.lit = tr("What the text is about").toStdString();
+    words.covered = tr("Hidden until you have answered the question").toStdString();
+    return words;
+}
+
+} // namespace lightcone::topology

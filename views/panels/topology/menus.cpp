@@ -1,0 +1,407 @@
+#include "engine/describe/text.h"
+#include "engine/lessons/node_menu.h"
+#include "engine/render/drawing/label.h"
+#include "engine/render/drawing/staging.h"
+#include "views/common/run/glossary.h"
+#include "views/common/run/selection.h"
+#include "views/common/run/system_words.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+#include "views/panels/topology/board_view.h"
+#include "views/panels/topology/node_bar.h"
+#include "views/panels/topology/topology.h"
+
+#include <QAccessible>
+#include <QContextMenuEvent>
+#include <QInputDialog>
+#include <QMenu>
+#include <QToolButton>
+
+namespace lightcone::topology {
+
+using picture::Subject;
+using run::Wording;
+
+using NodeGroup = course::MenuGroup::Kind;
+
+void Topology::offer(QMenu& menu, acts::Menu group, const acts::MenuTarget& target)
+{
+    for (const auto& each : offeredIn(group, target, acts::Surface::Window,
+                                      run::Glossary::of(m_run.trace()->about().card.id).get())) {
+        offer(menu, q(each.label), each.line);
+    }
+}
+
+void Topology::offer(QMenu& menu, const QString& text, const std::string& line)
+{
+    auto* action = menu.addAction(text);
+    action->setData(QString::fromStdString(line));
+    if (const auto reason = m_run.whyNot(line, m_cursor.event())) {
+        action->setEnabled(false);
+        action->setToolTip(plainTip(Wording::said(m_run.trace()->about(), *reason)));
+    } else {
+        action->setToolTip(plainTip(q(line)));
+    }
+    connect(action, &QAction::triggered, this,
+            run::onThisTrace(m_run, [this, line] { act(line); }));
+}
+
+void Topology::makeNodeBar()
+{
+    m_nodeBar = new NodeBar(this);
+    connect(m_nodeBar, &NodeBar::chosen, this,
+            [this](const QString& line) { act(line.toStdString()); });
+    connect(m_nodeBar, &NodeBar::menuWanted, this, [this](QPoint at) {
+        if (m_run.trace() && m_cursor.node()) {
+            openMenu(nodeMenu(m_cursor.node()), at);
+        }
+    });
+}
+
+void Topology::placeNodeBar()
+{
+    const auto node = m_cursor.node();
+    const auto* card = node && !isClient(node) && offersFaults() ? m_layout->find(node) : nullptr;
+    const auto* known = card != nullptr ? m_run.state()->node(node) : nullptr;
+    std::vector<NodeBar::Entry> entries;
+    // An open question hides the fields that decide it, and the offers would tell them.
+    if (known != nullptr && m_covered.empty()) {
+        for (const auto& group :
+             course::nodeMenuOf(m_run.trace()->about(), *m_run.state(), node, options().words)) {
+            for (const auto& [line, label] : group.acts) {
+                if ((group.kind == NodeGroup::Bar || group.kind == NodeGroup::Protocol)
+                    && !m_run.whyNot(line, m_cursor.event())) {
+                    entries.push_back({q(label), q(line)});
+                }
+            }
+        }
+    }
+    // Somebody who follows a request selects nodes by their messages, and wants to see those.
+    if (card == nullptr || entries.empty() || (m_run.selection().request() && !hasFocus())) {
+        m_nodeBar->hide();
+        return;
+    }
+    m_nodeBar->showBelow(node, shownName(node), *m_drawing, *m_layout, entries);
+}
+
+QMenu* Topology::regionMenu(const trace::Region& region, QWidget* parent)
+{
+    const auto shown = plainEntry(q(region.name));
+    auto* menu = new QMenu(tr("Region %1").arg(shown), parent);
+    menu->setToolTipsVisible(true);
+    offer(*menu, tr("Cut off %1").arg(shown), "isolate " + region.name);
+    offer(*menu, tr("Connect %1 again").arg(shown), "heal " + region.name);
+    menu->addSeparator();
+    offer(*menu, tr("Crash all nodes in %1").arg(shown), "crash " + region.name);
+    offer(*menu, tr("Restart all nodes in %1").arg(shown), "restart " + region.name);
+    return menu;
+}
+
+void Topology::openRegionMenu(const Subject& region, QPoint at)
+{
+    if (offersFaults()) {
+        openMenu(regionMenu(m_run.trace()->about().regions.at(region.count), this), at);
+    }
+}
+
+QString Topology::tipOf(const trace::Region& region) const
+{
+    QStringList lines{tr("Region %1").arg(q(region.name)),
+                      tr("Clients: %1").arg(std::ranges::count_if(region.nodes, [](NodeId node) {
+                          return isClient(node);
+                      }))};
+    const auto& all = m_run.trace()->about().regions;
+    for (std::size_t i = 0; i < std::min(all.size(), region.latencies.size()); ++i) {
+        if (&all[i] != &region) {
+            lines
+                << tr("%1 to %2, one way").arg(Wording::time(region.latencies[i]), q(all[i].name));
+        }
+    }
+    return plainTip(lines.join(u'\n'));
+}
+
+QMenu* Topology::nodeMenu(NodeId node)
+{
+    auto* menu = new QMenu(this);
+    menu->setToolTipsVisible(true);
+    const auto called = name(node);
+    if (isClient(node)) {
+        auto* request = menu->addAction(tr("Send a request…"));
+        connect(request, &QAction::triggered, this, [this, node] { emit requestWanted(node); });
+        return menu;
+    }
+    const auto& state = m_run.state();
+    const auto& about = m_run.trace()->about();
+    const trace::ClusterState none{};
+    for (const auto& group :
+         course::nodeMenuOf(about, state ? *state : none, node, options().words)) {
+        const bool hasDialog = group.kind == NodeGroup::Clock || group.kind == NodeGroup::Disk;
+        if (group.acts.empty() || group.kind == NodeGroup::Bar
+            || ((hasDialog || group.kind == NodeGroup::Cpu) && !m_run.can().simulate)
+            || (group.kind == NodeGroup::Protocol && !m_covered.empty())) {
+            continue;
+        }
+        auto* part = group.title.empty() ? menu : menu->addMenu(q(group.title));
+        part->setToolTipsVisible(true);
+        for (const auto& [line, label] : group.acts) {
+            offer(*part, plainEntry(q(label)), line);
+        }
+        part->addSeparator();
+        if (hasDialog) {
+            connect(part->addAction(tr("Set…")), &QAction::triggered, this,
+                    [this, node, kind = group.kind] {
+                        emit kind == NodeGroup::Clock ? clockWanted(node) : diskWanted(node);
+                    });
+        }
+    }
+    for (const auto& region : about.regions) {
+        if (std::ranges::count(region.nodes, node) > 0) {
+            menu->addMenu(regionMenu(region, menu));
+        }
+    }
+    if (const auto& requests = about.card.requests; !requests.empty()) {
+        const auto line = "request " + requests.front().sample + " to " + called;
+        auto* other = menu->addAction(tr("Send a request…"));
+        other->setEnabled(!m_run.whyNot(line, m_cursor.event()));
+        connect(other, &QAction::triggered, this, [this, node] { emit requestWanted(node); });
+    }
+    return menu;
+}
+
+QMenu* Topology::linkMenu(NodeId from, NodeId to)
+{
+    auto* menu = new QMenu(this);
+    menu->setToolTipsVisible(true);
+    const auto a = name(from);
+    const auto b = name(to);
+    const auto arrow = [](const QString& one, const QString& other) {
+        return QStringLiteral("%1 → %2").arg(one, other);
+    };
+    const bool there = isCut(from, to);
+    const bool back = isCut(to, from);
+    if (const auto cut = run::SystemWords::cut(m_run.trace()->about()); !cut.isEmpty()) {
+        menu->addAction(cut)->setEnabled(false);
+    }
+    if (there || back) {
+        offer(*menu, tr("Heal both ways"), "heal " + a + " " + b);
+    }
+    if (!there || !back) {
+        offer(*menu, tr("Cut both ways"), "cut " + a + " " + b);
+    }
+    offer(*menu, (there ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(from), shownName(to))),
+          (there ? "heal " : "cut ") + a + " -> " + b);
+    offer(*menu, (back ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(to), shownName(from))),
+          (back ? "heal " : "cut ") + b + " -> " + a);
+    menu->addSeparator();
+    offer(*menu, acts::Menu::Link, {a + " " + b});
+    connect(menu->addAction(tr("Set…")), &QAction::triggered, this,
+            [this, from, to] { emit linkWanted(from, to); });
+    return menu;
+}
+
+QMenu* Topology::messageMenu(const Subject& flight)
+{
+    auto* menu = new QMenu(this);
+    menu->setToolTipsVisible(true);
+    const auto number = "#" + std::to_string(flight.event.value);
+    offer(*menu, acts::Menu::Message, {number});
+    auto* other = menu->addAction(tr("Delay…"));
+    connect(other, &QAction::triggered, this, [this, number, trace = m_run.trace()] {
+        bool agreed = false;
+        const auto text = QInputDialog::getText(this, tr("Delay the message"), tr("By how much:"),
+                                                QLineEdit::Normal, QStringLiteral("20ms"), &agreed);
+        if (agreed && trace == m_run.trace() && !text.trimmed().isEmpty()) {
+            act("delay " + number + " " + text.trimmed().toStdString());
+        }
+    });
+    menu->addSeparator();
+    auto* sent = menu->addAction(tr("Go to where it was sent"));
+    connect(sent, &QAction::triggered, this, run::onThisTrace(m_run, [this, flight] {
+                if (m_run.has(flight.event)) {
+                    m_cursor.setEvent(flight.event, (*m_run.trace())[flight.event].at);
+                }
+            }));
+    // On a busy link a message usually covers the link, so its menu includes the link's commands.
+    if (flight.node && flight.peer) {
+        auto* link = linkMenu(flight.node, flight.peer);
+        link->setTitle(tr("Link %1 – %2").arg(shownName(flight.node), shownName(flight.peer)));
+        menu->addMenu(link);
+        connect(menu, &QObject::destroyed, link, &QObject::deleteLater);
+    }
+    return menu;
+}
+
+void Topology::openMenu(QMenu* menu, QPoint at)
+{
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->popup(at);
+}
+
+void Topology::contextMenuEvent(QContextMenuEvent* event)
+{
+    // A lesson's stage may have the board alone.
+    const auto at = QPointF(m_board->mapFrom(this, event->pos()));
+    const auto onBoard =
+        m_board->isVisible() ? m_board->board().drawing.hit({at.x(), at.y()}) : Subject{};
+    if (m_drawing->items.empty() && onBoard.kind != Subject::Kind::Node) {
+        return;
+    }
+    const auto subject = onBoard.kind == Subject::Kind::Node ? onBoard : subjectAt(event->pos());
+    // A message's menu also leads to its sending.
+    const bool hasMenu = offersFaults() || subject.kind == Subject::Kind::Flight;
+    switch (hasMenu ? subject.kind : Subject::Kind::None) {
+    case Subject::Kind::Node:
+        m_cursor.setNode(subject.node);
+        return openMenu(nodeMenu(subject.node), event->globalPos());
+    case Subject::Kind::Region:
+        return openRegionMenu(subject, event->globalPos());
+    case Subject::Kind::Link:
+        return openMenu(linkMenu(subject.node, subject.peer), event->globalPos());
+    case Subject::Kind::Flight:
+        return openMenu(messageMenu(subject), event->globalPos());
+    default:
+        break;
+    }
+    auto* menu = new QMenu(this);
+    menu->setToolTipsVisible(true);
+    if (offersFaults()) {
+        connect(menu->addAction(tr("Split the network")), &QAction::triggered, m_partitionButton,
+                [this] { m_partitionButton->setChecked(true); });
+        offer(*menu, tr("Heal all links"), "heal");
+    }
+    auto* reset = menu->addAction(tr("Reset the nodes' positions"));
+    reset->setEnabled(!m_positions.empty());
+    connect(reset, &QAction::triggered, this, &Topology::resetPlacement);
+    auto* whole = menu->addAction(tr("Show the whole picture"));
+    whole->setEnabled(m_zoom.factor > 1);
+    connect(whole, &QAction::triggered, this, [this] { setZoom({}); });
+    menu->addSeparator();
+    connect(menu->addAction(tr("What the marks mean")), &QAction::triggered, this,
+            [this] { showLegend(true); });
+    openMenu(menu, event->globalPos());
+}
+
+QString Topology::spoken(NodeId node) const
+{
+    QStringList parts;
+    for (const auto& item : m_drawing->items) {
+        const auto* text = std::get_if<picture::TextItem>(&item.shape);
+        if (text != nullptr && item.subject.kind == Subject::Kind::Node
+            && item.subject.node == node) {
+            parts << QString::fromStdString(text->text);
+        }
+    }
+    return parts.isEmpty() ? shownName(node) : parts.join(QStringLiteral(", "));
+}
+
+void Topology::announceSelection()
+{
+    const auto node = m_run.trace() ? m_cursor.node() : NodeId();
+    if (std::exchange(m_announced, node) == node) {
+        return;
+    }
+    // Qt tells screen readers of a new name, and they read that of the widget with the focus.
+    setAccessibleName(node ? tr("Topology, selected: %1").arg(spoken(node)) : tr("Topology"));
+    if (node && hasFocus()) {
+        QAccessibleEvent event(this, QAccessible::Focus);
+        QAccessible::updateAccessibility(&event);
+    }
+}
+
+QString Topology::describe(const Subject& subject) const
+{
+    if (!m_run.isOpen() || !m_run.trace() || !m_run.state()) {
+        return {};
+    }
+    const auto& trace = *m_run.trace();
+    const auto cut = run::SystemWords::cut(trace.about());
+    const auto cutLine = cut.isEmpty() ? cut : QStringLiteral("<br>") + cut;
+    // Timers, types and fields would say what a lesson has left out.
+    const bool isMessage =
+        subject.kind == Subject::Kind::Flight || subject.kind == Subject::Kind::Message;
+    if (m_run.staging() && subject.kind == Subject::Kind::Node) {
+        return plainTip(spoken(subject.node));
+    }
+    if (m_run.staging() && isMessage && m_run.has(subject.event)) {
+        const auto label = picture::labelOf(trace, subject.event, m_shownOptions.words);
+        return plainTip(QStringLiteral("%1 → %2\n%3")
+                            .arg(shownName(subject.node), shownName(subject.peer), q(label.text))
+                            .trimmed());
+    }
+    switch (subject.kind) {
+    case Subject::Kind::Node: {
+        const auto* node = m_run.state()->node(subject.node);
+        auto text = QStringLiteral("<b>%1</b>").arg(shownName(subject.node).toHtmlEscaped());
+        if (node == nullptr) {
+            return text;
+        }
+        if (!isClient(subject.node)) {
+            text += QStringLiteral(" · ") + Wording::life(trace, *node, m_run.state()->event);
+        }
+        if (const auto age = run::SystemWords::ageOf(*node)) {
+            text += QStringLiteral("<br>")
+                + (*age == Duration{} ? tr("polled just now")
+                                      : tr("polled %1 ago").arg(Wording::time(*age)));
+        }
+        for (const auto& timer : node->timers) {
+            text += QStringLiteral("<br>")
+                + tr("timer %1 at %2")
+                      .arg(Wording::said(trace.about(), timer.name).toHtmlEscaped(),
+                           Wording::at(timer.due));
+        }
+        if (!node->disk.empty()) {
+            text += QStringLiteral("<br>")
+                + tr("disk: %1").arg(Wording::said(trace.about(), node->disk).toHtmlEscaped());
+        }
+        if (node->unsyncedWrites > 0) {
+            text += QStringLiteral("<br>")
+                + tr("%1 writes not yet durable").arg(Wording::count(node->unsyncedWrites));
+        }
+        return text;
+    }
+    case Subject::Kind::Link:
+        return offersFaults()
+            ? tr("<b>%1 – %2</b><br>Click cuts or heals it, with Shift one way only")
+                    .arg(shownName(subject.node).toHtmlEscaped(),
+                         shownName(subject.peer).toHtmlEscaped())
+                + cutLine
+            : QString();
+    case Subject::Kind::Flight:
+    case Subject::Kind::Message: {
+        if (!subject.event || subject.event.value > m_run.events()) {
+            return {};
+        }
+        auto text = Wording::sentence(trace, subject.event).toHtmlEscaped();
+        const auto& event = trace[subject.event];
+        if (event.payload) {
+            auto value = QString::fromStdString(
+                describe::toText(event.payload->describe(), trace.about().names()));
+            if (value.size() > 400) {
+                value = value.left(400) + QStringLiteral("…");
+            }
+            text += QStringLiteral("<br><code>%1</code>").arg(value.toHtmlEscaped());
+        }
+        for (const auto& flight : m_run.state()->flights) {
+            if (flight.message == subject.event) {
+                text += QStringLiteral("<br>")
+                    + (flight.held ? tr("held by a message rule")
+                                   : tr("arrives %1").arg(Wording::at(flight.due)));
+            }
+        }
+        return text;
+    }
+    case Subject::Kind::Region:
+        return tipOf(trace.about().regions.at(subject.count));
+    case Subject::Kind::Wall:
+        return tr("No message passes this wall. A click heals all links.") + cutLine;
+    case Subject::Kind::None:
+        return offersFaults() ? tr("Drag a line between the nodes to split the network")
+                              : QString();
+    case Subject::Kind::Bundle:
+        return tr("%1 clients").arg(Wording::count(subject.count));
+    default:
+        return {};
+    }
+}
+
+} // namespace lightcone::topology

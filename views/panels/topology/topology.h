@@ -1,0 +1,172 @@
+#pragma once
+
+#include "engine/faults/actions/menus.h"
+#include "engine/render/topology/topology.h"
+#include "views/common/run/of_trace.h"
+#include "views/common/run/run_view.h"
+#include "views/common/theme/cursor.h"
+#include "views/common/theme/painter.h"
+#include "views/common/theme/theme.h"
+
+#include <QWidget>
+
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+class QMenu;
+class QToolButton;
+
+namespace lightcone::topology {
+
+class BoardView;
+class Legend;
+class NodeBar;
+
+/// The cluster at the cursor's instant: cards, links and messages, and the board beside them. The
+/// user's acts become scenario lines.
+class Topology final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    Topology(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
+             QWidget* parent = nullptr);
+
+    /// The current drawing.
+    [[nodiscard]] const picture::Drawing& drawing() const { return *m_drawing; }
+    [[nodiscard]] const picture::TopologyLayout& layout() const { return *m_layout; }
+
+    [[nodiscard]] const BoardView& board() const { return *m_board; }
+
+    /// The cards' positions as text for the settings, and back.
+    [[nodiscard]] QString placement() const;
+    void setPlacement(const QString& text);
+    void resetPlacement();
+
+    /// See BoardView::Preview. nullptr ends it.
+    void showPreview(trace::TracePtr, session::StatePtr);
+
+    /// What lights up while a text is read. An empty value ends it.
+    void setLit(const picture::Lit& lit);
+    void setReplay(const std::optional<picture::Replay>& replay);
+    /// The state fields that cards hide while a question is open. An empty list shows all again.
+    void setCovered(const std::vector<std::string>& fields);
+    /// The size of cards and their type, from 0.5 to 4. Zero, the default: as large as the room
+    /// allows.
+    void setScale(double scale);
+
+    /// The part of the picture that is shown. Wheel and pinch change it, too.
+    [[nodiscard]] const picture::Zoom& zoom() const { return m_zoom; }
+    void setZoom(const picture::Zoom& zoom);
+
+    /// Gives all the room to the nodes or to the board.
+    enum class Parts : std::uint8_t { Both, Nodes, Board };
+    void showParts(Parts parts);
+
+    /// Shows or hides the explanation of all marks.
+    void showLegend(bool shown);
+    [[nodiscard]] bool isLegendShown() const;
+
+    /// The context menus. The caller owns them.
+    QMenu* nodeMenu(NodeId node);
+    QMenu* linkMenu(NodeId from, NodeId to);
+    QMenu* messageMenu(const picture::Subject& flight);
+
+    /// The tooltip for an element, or for the ground between them.
+    [[nodiscard]] QString describe(const picture::Subject& subject) const;
+
+    /// What a screen reader says of a node: the words on its card.
+    [[nodiscard]] QString spoken(NodeId node) const;
+
+    [[nodiscard]] QSize sizeHint() const override { return {900, 380}; }
+    [[nodiscard]] QSize minimumSizeHint() const override { return {320, 140}; }
+
+signals:
+    /// The user wants a dialog with more options than the menu has.
+    void clockWanted(lightcone::NodeId node);
+    void diskWanted(lightcone::NodeId node);
+    void requestWanted(lightcone::NodeId node);
+    void linkWanted(lightcone::NodeId from, lightcone::NodeId to);
+    /// placement() has changed.
+    void placementChanged();
+
+protected:
+    bool event(QEvent* event) override;
+    void paintEvent(QPaintEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+    void mousePressEvent(QMouseEvent* event) override;
+    void mouseMoveEvent(QMouseEvent* event) override;
+    void mouseReleaseEvent(QMouseEvent* event) override;
+    void wheelEvent(QWheelEvent* event) override;
+    void mouseDoubleClickEvent(QMouseEvent* event) override;
+    void contextMenuEvent(QContextMenuEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
+    bool focusNextPrevChild(bool next) override;
+
+private:
+    enum class Drag { None, OnCard, Card, OnGround, Line, Picture };
+
+    void refresh();
+    /// Whether the picture with these options would be the one that is shown.
+    [[nodiscard]] bool isShown(const picture::TopologyOptions& wanted) const;
+    void showPartitionHint(bool shown);
+    void paintPartitionHint(QPainter& painter) const;
+    void announceSelection();
+    void dress();
+    [[nodiscard]] bool offersFaults() const;
+    void makeNodeBar();
+    void placeNodeBar();
+    void placePartitionButton();
+    void act(const std::string& line);
+    void zoomAround(QPointF at, double by);
+    [[nodiscard]] QPointF whole(QPointF seen) const;
+    void toggleLink(NodeId from, NodeId to, bool oneWay);
+    void partitionAlong(QPointF from, QPointF to);
+    void offer(QMenu& menu, acts::Menu group, const acts::MenuTarget& target);
+    void offer(QMenu& menu, const QString& text, const std::string& line);
+    QMenu* regionMenu(const trace::Region& region, QWidget* parent);
+    void openRegionMenu(const picture::Subject& region, QPoint at);
+    [[nodiscard]] QString tipOf(const trace::Region& region) const;
+    void openMenu(QMenu* menu, QPoint at);
+    [[nodiscard]] std::string name(NodeId node) const;
+    [[nodiscard]] QString shownName(NodeId node) const;
+    [[nodiscard]] bool isCut(NodeId from, NodeId to) const;
+    [[nodiscard]] picture::Subject subjectAt(QPointF at) const;
+    [[nodiscard]] picture::TopologyOptions options() const;
+
+    const theme::Theme& m_theme;
+    theme::Cursor& m_cursor;
+    run::RunView& m_run;
+    std::unique_ptr<theme::Painter> m_painter;
+    std::unique_ptr<theme::FontMeasure> m_measure;
+    run::OfTrace<picture::Drawing> m_drawing{m_run};
+    run::OfTrace<picture::TopologyLayout> m_layout{m_run};
+    std::map<NodeId, picture::Point> m_positions;
+    run::OfTrace<picture::Lit> m_lit{m_run};
+    run::OfTrace<std::optional<picture::Replay>> m_replay{m_run};
+    std::vector<std::string> m_covered;
+    double m_scale = 0;
+    Parts m_parts = Parts::Both;
+    picture::Zoom m_zoom;
+    picture::Rect m_area; ///< of the nodes; the board has the rest
+    BoardView* m_board;
+    Legend* m_legend;
+    NodeBar* m_nodeBar = nullptr;
+    QToolButton* m_legendButton;
+    QToolButton* m_partitionButton; ///< checked: the picture shows how to make a partition
+    /// Of m_drawing; nullptr: it must be made again.
+    run::OfTrace<session::StatePtr> m_shownState{m_run};
+    picture::TopologyOptions m_shownOptions;
+    NodeId m_announced{};
+    run::OfTrace<picture::Subject> m_hovered{m_run};
+    Drag m_drag = Drag::None;
+    NodeId m_dragged{};
+    QPointF m_pressed;
+    QPointF m_grip; ///< from the card's centre to where the drag began
+    QPointF m_lineEnd;
+    Qt::KeyboardModifiers m_modifiers;
+};
+
+} // namespace lightcone::topology

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "views/common/run/run_view.h"
+#include "views/common/theme/theme.h"
+#include "views/window/commands/actions.h"
+
+#include <QDialog>
+
+#include <utility>
+#include <vector>
+
+namespace lightcone::window {
+
+/// All shortcuts, by group.
+class KeySheet final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    KeySheet(const theme::Theme& theme, const Actions& interventions, QWidget* parent);
+
+private:
+    /// The keys that only work where the focus is, each with what it does.
+    struct Place
+    {
+        QString title;
+        std::vector<std::pair<QString, QString>> rows;
+    };
+    static std::vector<Place> placesWithKeys();
+};
+
+/// Help for the query language, with the names of the open run.
+class QuestionSheet final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    QuestionSheet(const theme::Theme& theme, const run::RunView& run, QWidget* parent);
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,72 @@
+#pragma once
+
+#include "views/common/run/of_trace.h"
+#include "views/pages/programs/follow_panel.h"
+#include "views/pages/programs/result_strip.h"
+#include "views/window/commands/program_commands.h"
+#include "views/window/stage/stage.h"
+
+#include <QTimer>
+
+#include <optional>
+
+namespace lightcone::window {
+
+/// What the window adds for a run of programs: the targets of a challenge, a new run when its
+/// program changes, following a value, and finding and shrinking.
+class ProgramPanels final : public QObject
+{
+    Q_OBJECT
+
+public:
+    ProgramPanels(const WindowContext& shared, Actions& actions, ProgramCommands& commands,
+                  QWidget& window, Stage& stage);
+
+    void findSeeds() { search(nullptr); }
+    void shrink() { search(m_shared.run.trace()); }
+
+    /// Whether the open run is one of programs, is over, and has broken a rule.
+    [[nodiscard]] bool hasFailed() const;
+
+    /// Lets the story that is shown change to the value of a breach.
+    void followFinding(EventId violation);
+
+    /// The messages of the story, while it is in front.
+    [[nodiscard]] picture::Lit lit() const { return m_storyInFront ? *m_lit : picture::Lit{}; }
+
+signals:
+    void litChanged(const picture::Lit& lit);
+
+private:
+    void adopt();
+    void refresh();
+    void judged();
+    void followSelected();
+    void showStory();
+    void watchProgram();
+    void search(trace::TracePtr failed);
+    [[nodiscard]] bool canFollow() const;
+    [[nodiscard]] bool isBroken() const;
+    [[nodiscard]] programs::RunResult result() const;
+    [[nodiscard]] QString newsOfChallenge(const ResultStrip::Content& content,
+                                          bool otherSettings) const;
+    [[nodiscard]] QString titleOfSmallRun() const;
+    [[nodiscard]] ResultStrip::Content content() const;
+
+    WindowContext m_shared;
+    Actions& m_actions;
+    ProgramCommands& m_commands;
+    QWidget& m_window;
+    Stage& m_stage;
+    FollowPanel* m_follow;
+    ResultStrip* m_strip;
+    std::optional<scenario::Scenario> m_scenario; ///< of the open run, if it is one of programs
+    const programs::Challenge* m_challenge = nullptr;
+    QAction m_back; ///< from a small run to its challenge
+    const programs::Challenge* m_shrunkFrom = nullptr;
+    run::OfTrace<picture::Lit> m_lit{m_shared.run}; ///< of the story
+    bool m_storyInFront = false;
+    QTimer m_watchTimer;
+};
+
+} // namespace lightcone::window

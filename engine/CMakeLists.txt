@@ -114,14 +114,14 @@ endforeach()
 file(CONFIGURE OUTPUT system_names.cpp @ONLY CONTENT [[
 #include <span>
 #include <string_view>
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 constexpr std::string_view systemNames[]{@systemWords@};
 extern constinit const std::span<const std::string_view> realSystems{systemNames};
 }
 ]])
 file(CONFIGURE OUTPUT system_list.cpp @ONLY CONTENT [[
 #include "engine/real/systems/system.h"
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 @systemDeclarations@
 std::span<const System* const> all()
 {

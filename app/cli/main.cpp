@@ -158,7 +158,7 @@ int dispatch(const Words& arguments)
     for (const auto& refusal : modules::refusals()) {
         std::cerr << "lightcone-cli: " << refusal.text() << '\n';
     }
-    for (const auto& flaw : scenario::flawsOfPictures()) {
+    for (const auto& flaw : scenario::parser::flawsOfPictures()) {
         std::cerr << "lightcone-cli: " << flaw << '\n';
     }
     const auto& words = *started;

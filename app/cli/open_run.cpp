@@ -22,11 +22,11 @@ bool isNamedAsOurs(const std::string& path)
 }
 
 /// A pipe can be read only once, so its first byte decides.
-std::variant<std::vector<importing::Input>, session::Recording> logsOrRun(const std::string& path)
+std::variant<std::vector<real::logs::Input>, session::Recording> logsOrRun(const std::string& path)
 {
     std::error_code ignored;
     if (std::filesystem::is_directory(path, ignored)) {
-        return required(importing::readInputs({path}, ShownWork(path).work()));
+        return required(real::logs::readInputs({path}, ShownWork(path).work()));
     }
     std::ifstream in(path, std::ios::binary);
     const auto mark = trace::formats::fileMark;
@@ -35,20 +35,20 @@ std::variant<std::vector<importing::Input>, session::Recording> logsOrRun(const 
     const bool isOurs = mark.starts_with(bytes);
     const bool isFile = !in.is_open() || std::filesystem::is_regular_file(path, ignored);
     if (isFile && !isOurs) {
-        return required(importing::readInputs({path}, ShownWork(path).work()));
+        return required(real::logs::readInputs({path}, ShownWork(path).work()));
     }
     if (isFile) {
         return required(session::openRecording(path, ShownWork(path).work()));
     }
     for (std::string piece(1 << 16, '\0');
-         in && (isOurs || bytes.size() <= importing::limits::bytes);) {
+         in && (isOurs || bytes.size() <= real::logs::limits::bytes);) {
         bytes.append(piece, 0,
                      static_cast<std::size_t>(in.read(piece.data(), std::ssize(piece)).gcount()));
     }
     if (isOurs) {
         return recordingIn(std::move(bytes), path);
     }
-    return std::vector{required(importing::inputOf(path, std::move(bytes)))};
+    return std::vector{required(real::logs::inputOf(path, std::move(bytes)))};
 }
 
 } // namespace
@@ -75,7 +75,7 @@ session::Recording joinLogs(const Words& paths, const Options& given)
     if (!overridesOf(given).empty()) {
         refuse("expected --set and --seed only with a scenario, found logs");
     }
-    const auto inputs = required(importing::readInputs(paths, ShownWork("reading").work()));
+    const auto inputs = required(real::logs::readInputs(paths, ShownWork("reading").work()));
     const auto run = chosenRun(inputs, given);
     return {run.trace, run.states};
 }
@@ -108,7 +108,7 @@ session::Recording openAnyRun(const std::string& path, const Options& given,
         }
     }
     auto opened = logsOrRun(path);
-    if (const auto* inputs = std::get_if<std::vector<importing::Input>>(&opened)) {
+    if (const auto* inputs = std::get_if<std::vector<real::logs::Input>>(&opened)) {
         const auto run = chosenRun(*inputs, given);
         return {run.trace, run.states};
     }
@@ -143,7 +143,7 @@ Words filesBehind(const std::string& file)
 {
     Words files{file};
     if (std::error_code ignored; std::filesystem::is_directory(file, ignored)) {
-        const auto logs = importing::filesBelow(file);
+        const auto logs = real::logs::filesBelow(file);
         files.insert(files.end(), logs.begin(), logs.end());
     }
     if (file.ends_with(".flight")) {

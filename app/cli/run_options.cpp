@@ -25,9 +25,9 @@ std::filesystem::path resources()
     return session::resourceFolder(boost::dll::program_location(), LIGHTCONE_RESOURCE_DIR);
 }
 
-std::vector<scenario::Setting> settingsOf(const Options& options, const std::string& option)
+std::vector<scenario::parser::Setting> settingsOf(const Options& options, const std::string& option)
 {
-    std::vector<scenario::Setting> settings;
+    std::vector<scenario::parser::Setting> settings;
     for (const auto& given : options.list(option)) {
         const auto equals = given.find('=');
         if (equals == 0 || equals == std::string::npos) {
@@ -38,7 +38,7 @@ std::vector<scenario::Setting> settingsOf(const Options& options, const std::str
     return settings;
 }
 
-std::vector<scenario::Setting> overridesOf(const Options& options)
+std::vector<scenario::parser::Setting> overridesOf(const Options& options)
 {
     auto overrides = settingsOf(options, "set");
     if (const auto seed = options.find<std::uint64_t>("seed")) {
@@ -52,8 +52,9 @@ Where whereOf(const Options& options, const trace::TracePtr& trace)
     if (!options.has("where")) {
         return Where{};
     }
-    auto question = query::Query::parse(options.get<std::string>("where"),
-                                        query::Context::of(trace->about(), query::Scope::Events));
+    auto question = analysis::query::Query::parse(
+        options.get<std::string>("where"),
+        analysis::query::Context::of(trace->about(), analysis::query::Scope::Events));
     if (!question) {
         refuse("--where: " + question.error().text());
     }
@@ -61,7 +62,7 @@ Where whereOf(const Options& options, const trace::TracePtr& trace)
     // cached, because an export format may ask about an event more than once.
     struct Judged
     {
-        query::EventFilter filter;
+        analysis::query::EventFilter filter;
         std::vector<bool> answers{};
 
         void upTo(std::uint64_t event)
@@ -73,7 +74,7 @@ Where whereOf(const Options& options, const trace::TracePtr& trace)
     };
     const bool mayFail = question->mayFail();
     const auto judged =
-        std::make_shared<Judged>(Judged{query::EventFilter(std::move(*question), trace)});
+        std::make_shared<Judged>(Judged{analysis::query::EventFilter(std::move(*question), trace)});
     if (mayFail) {
         judged->upTo(trace->size()); // before anything is written
     }
@@ -122,11 +123,12 @@ std::string requestNameOf(const Options& given, const session::Recording& record
     if (name != "slowest") {
         return name;
     }
-    episodes::Finder finder(recording.trace, nullptr);
+    explain::episodes::Finder finder(recording.trace, nullptr);
     finder.grow(EventId(recording.trace->size()));
     const auto slowest = finder.requestStory({.to = Instant::max()},
                                              recording.run ? recording.run->now() : Instant{});
-    return slowest ? analysis::nameOf(slowest->request.id, recording.trace->about()) : name;
+    return slowest ? analysis::requests::nameOf(slowest->request.id, recording.trace->about())
+                   : name;
 }
 
 } // namespace lightcone::cli

@@ -16,10 +16,10 @@ namespace lightcone::cli {
 std::filesystem::path resources();
 
 /// The KEY=VALUE settings of an option, for a scenario's cluster line.
-std::vector<scenario::Setting> settingsOf(const Options&, const std::string& option);
+std::vector<scenario::parser::Setting> settingsOf(const Options&, const std::string& option);
 
 /// The settings from --set and --seed.
-std::vector<scenario::Setting> overridesOf(const Options&);
+std::vector<scenario::parser::Setting> overridesOf(const Options&);
 
 /// The condition of --where; call it for all events in order. An empty function if the option is
 /// missing.

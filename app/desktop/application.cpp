@@ -3,7 +3,7 @@
 #include <cstdio>
 #include <cstdlib>
 
-namespace lightcone::shell {
+namespace lightcone::desktop {
 namespace {
 
 constexpr int noDisplay = 3;
@@ -64,4 +64,4 @@ std::unique_ptr<QApplication> makeApplication(int& argc, char** argv, bool opens
     return application;
 }
 
-} // namespace lightcone::shell
+} // namespace lightcone::desktop

@@ -4,9 +4,9 @@
 
 #include <memory>
 
-namespace lightcone::shell {
+namespace lightcone::desktop {
 
 /// Ends the program with status 3 if it opens a window and there is no display.
 std::unique_ptr<QApplication> makeApplication(int& argc, char** argv, bool opensWindow);
 
-} // namespace lightcone::shell
+} // namespace lightcone::desktop

@@ -28,7 +28,7 @@
 namespace {
 
 using namespace lightcone;
-using shell::resources;
+using desktop::resources;
 
 // For a picture, the run ends with the scenario's last line, although its cluster could continue.
 Result<std::unique_ptr<session::Session>> openToEnd(const std::string& path)
@@ -54,8 +54,10 @@ void listProtocols(window::Services& services)
             {QString::fromStdString(card.id), QString::fromStdString(card.title), counts});
     }
     const auto folder = resources() + QStringLiteral("/scenarios");
-    for (const auto* protocol : shell::inCourseOrder(session::wholeLibrary(folder.toStdString()))) {
-        services.protocols.push_back(start::protocolOfCard(protocol->card(), node::valuesText));
+    for (const auto* protocol :
+         desktop::inCourseOrder(session::wholeLibrary(folder.toStdString()))) {
+        services.protocols.push_back(
+            pages::start::protocolOfCard(protocol->card(), node::valuesText));
     }
 }
 
@@ -67,11 +69,11 @@ window::Services makeServices()
     };
     services.openToEnd = openToEnd;
     services.openText = [](const std::string& text) { return session::openScenario(text); };
-    services.connect = [](const session::ConnectPlan& plan, const Progress& progress) {
-        return modules::loaded<cluster::Module>().connect(plan, progress);
+    services.connect = [](const real::cluster::ConnectPlan& plan, const Progress& progress) {
+        return modules::loaded<real::cluster::Module>().connect(plan, progress);
     };
     services.listProtocols = listProtocols;
-    services.shelves = shell::shelves;
+    services.shelves = desktop::shelves;
     const auto data = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation);
     services.flights = data + QStringLiteral("/lightcone/flights");
     services.unsaved = data + QStringLiteral("/lightcone/unsaved");
@@ -140,7 +142,7 @@ QString understand(const QCommandLineParser& parser, const Options& options,
         return QStringLiteral("one file at a time, unless they are logs, but %1 were given.")
             .arg(files.size());
     }
-    commandLine.file = run::fileSetOf(files);
+    commandLine.file = common::run::fileSetOf(files);
     commandLine.picture = parser.value(options.picture);
     commandLine.request = parser.value(options.request);
     commandLine.episode = parser.value(options.episode);
@@ -161,7 +163,8 @@ QString understand(const QCommandLineParser& parser, const Options& options,
         if (name != QStringLiteral("light") && name != QStringLiteral("dark")) {
             return QStringLiteral("--theme is light or dark, not %1.").arg(name);
         }
-        commandLine.mode = name == QStringLiteral("light") ? theme::Mode::Light : theme::Mode::Dark;
+        commandLine.mode = name == QStringLiteral("light") ? common::theme::Mode::Light
+                                                           : common::theme::Mode::Dark;
     }
     if (parser.isSet(options.size)) {
         const auto parts = parser.value(options.size).split(QLatin1Char('x'));
@@ -259,7 +262,7 @@ int main(int argc, char** argv)
     const PrintableOutput errors(std::cerr, passwords);
     CommandLine line;
     const bool opensWindow = line.opensWindow(withoutQtOptions(argc, argv));
-    const auto application = shell::makeApplication(argc, argv, opensWindow);
+    const auto application = desktop::makeApplication(argc, argv, opensWindow);
     QCoreApplication::setApplicationVersion(QString::fromLatin1(versionWithCommit()));
 
     auto& parser = line.parser;
@@ -282,16 +285,16 @@ int main(int argc, char** argv)
         std::cerr << "lightcone: " << refusal.text() << '\n';
     }
     if (!commandLine.picture.isEmpty()) {
-        for (const auto& flaw : scenario::flawsOfPictures()) {
+        for (const auto& flaw : scenario::parser::flawsOfPictures()) {
             std::cerr << "lightcone: " << flaw << '\n';
         }
         // Ignores the user's settings, so that a picture looks the same for everybody.
         commandLine.settings = QStringLiteral("/nonexistent/lightcone.ini");
-        commandLine.mode = commandLine.mode.value_or(theme::Mode::Dark);
+        commandLine.mode = commandLine.mode.value_or(common::theme::Mode::Dark);
         commandLine.language =
             commandLine.language.isEmpty() ? QStringLiteral("en") : commandLine.language;
     }
-    run::Glossary::setFolder(resources() + QStringLiteral("/scenarios"));
+    common::run::Glossary::setFolder(resources() + QStringLiteral("/scenarios"));
     window::Desktop desktop(makeServices(), commandLine);
     return desktop.run();
 }

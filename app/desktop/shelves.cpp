@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <iterator>
 
-namespace lightcone::shell {
+namespace lightcone::desktop {
 
 QString resources()
 {
@@ -36,7 +36,7 @@ std::vector<const node::Protocol*> inCourseOrder(const std::vector<session::Libr
     return protocols;
 }
 
-std::vector<library::ProtocolGroup> shelves(const QString& language)
+std::vector<panels::library::ProtocolGroup> shelves(const QString& language)
 {
     const auto folder = resources() + QStringLiteral("/scenarios");
     const auto paths = session::allLearningPaths(folder.toStdString());
@@ -45,7 +45,7 @@ std::vector<library::ProtocolGroup> shelves(const QString& language)
         std::ranges::copy_if(path.lessons, std::back_inserter(entries),
                              [&](const auto& entry) { return entry.folder == path.id; });
     }
-    std::vector<library::ProtocolGroup> shelves;
+    std::vector<panels::library::ProtocolGroup> shelves;
     for (const auto* protocol : inCourseOrder(entries)) {
         const auto& card = protocol->card();
         const auto own = QString::fromStdString(modules::lessonsOf(card.id).string());
@@ -53,8 +53,8 @@ std::vector<library::ProtocolGroup> shelves(const QString& language)
         auto shelf = window::shelfOf(path != paths.end() ? *path : session::LearningPath{card.id},
                                      own.isEmpty() ? folder : own, language);
         shelf.family = QString::fromStdString(card.family);
-        shelf.title = run::Glossary::text(card.id, card.title);
-        shelf.summary = run::Glossary::text(card.id, card.summary);
+        shelf.title = common::run::Glossary::text(card.id, card.title);
+        shelf.summary = common::run::Glossary::text(card.id, card.summary);
         shelves.push_back(std::move(shelf));
     }
     for (const auto& path : paths) {
@@ -68,4 +68,4 @@ std::vector<library::ProtocolGroup> shelves(const QString& language)
     return shelves;
 }
 
-} // namespace lightcone::shell
+} // namespace lightcone::desktop

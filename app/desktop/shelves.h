@@ -8,7 +8,7 @@
 
 #include <vector>
 
-namespace lightcone::shell {
+namespace lightcone::desktop {
 
 /// The folder with the lessons and the manual.
 QString resources();
@@ -17,6 +17,6 @@ QString resources();
 std::vector<const node::Protocol*> inCourseOrder(const std::vector<session::LibraryEntry>& entries);
 
 /// The learning paths, with texts in that language.
-std::vector<library::ProtocolGroup> shelves(const QString& language);
+std::vector<panels::library::ProtocolGroup> shelves(const QString& language);
 
-} // namespace lightcone::shell
+} // namespace lightcone::desktop

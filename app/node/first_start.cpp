@@ -23,8 +23,8 @@ bool hasStartNote(const Settings& settings)
     if (settings.stateDirectory.empty()) {
         return false;
     }
-    const auto note =
-        cluster::posixFilesystem().read(settings.stateDirectory + "/" + startNoteName(settings));
+    const auto note = real::cluster::posixFilesystem().read(settings.stateDirectory + "/"
+                                                            + startNoteName(settings));
     return note && *note == startNoteText(settings);
 }
 
@@ -32,7 +32,8 @@ bool hasStartNote(const Settings& settings)
 
 Result<void> checkFirstStart(const Settings& settings, const std::string& again)
 {
-    if (!hasStartNote(settings) || !isUnused(cluster::posixFilesystem(), settings.directory)) {
+    if (!hasStartNote(settings)
+        || !isUnused(real::cluster::posixFilesystem(), settings.directory)) {
         return {};
     }
     const bool isReplaceable =
@@ -54,7 +55,7 @@ Result<void> noteFirstStart(const Settings& settings)
     if (hasStartNote(settings)) {
         return {};
     }
-    auto& files = cluster::posixFilesystem();
+    auto& files = real::cluster::posixFilesystem();
     const auto made = files.makeDirectory(settings.stateDirectory);
     return made ? replaceFile(files, settings.stateDirectory, startNoteName(settings),
                               startNoteText(settings))

@@ -42,7 +42,7 @@ std::string newToken()
 class Maker
 {
 public:
-    Maker(const NewCluster& wanted, std::vector<cluster::MemberAddress> members)
+    Maker(const NewCluster& wanted, std::vector<real::cluster::MemberAddress> members)
         : m_wanted(wanted)
         , m_root(wanted.directory)
         , m_folders{m_root,
@@ -66,9 +66,9 @@ public:
         for (const auto& member : m_folders.members) {
             makeNode(member);
         }
-        for (const auto role :
-             {cluster::Role::Client, cluster::Role::Observer, cluster::Role::Operator}) {
-            if (!m_wanted.tls && role != cluster::Role::Operator) {
+        for (const auto role : {real::cluster::Role::Client, real::cluster::Role::Observer,
+                                real::cluster::Role::Operator}) {
+            if (!m_wanted.tls && role != real::cluster::Role::Operator) {
                 continue; // without certificates all of them would be identical
             }
             makeVisitor(role);
@@ -83,26 +83,26 @@ private:
         if (fs::exists(m_root, error) && !fs::is_empty(m_root, error)) {
             refuse("expected a new or an empty directory", m_root.string());
         }
-        required(cluster::makePrivateFolder(m_root));
+        required(real::cluster::makePrivateFolder(m_root));
     }
 
     void makeAuthority()
     {
-        m_folders.authority = required(cluster::makeAuthority(m_wanted.name));
+        m_folders.authority = required(real::cluster::makeAuthority(m_wanted.name));
         say("authority", "the key that signs certificates: keep it offline");
         required(m_folders.writeAuthority());
     }
 
-    void makeNode(const cluster::MemberAddress& member)
+    void makeNode(const real::cluster::MemberAddress& member)
     {
         say(member.name, fmt::format("peer port {}, control port {}", member.peer, member.control));
         required(m_folders.writeNode(member));
     }
 
-    void makeVisitor(cluster::Role role)
+    void makeVisitor(real::cluster::Role role)
     {
-        const auto* what = role == cluster::Role::Client ? "may ask"
-            : role == cluster::Role::Observer
+        const auto* what = role == real::cluster::Role::Client ? "may ask"
+            : role == real::cluster::Role::Observer
             ? "may watch"
             : "may watch, send requests and, where nodes allow it, inject faults";
         say(describe::nameOf(role), what);
@@ -116,7 +116,7 @@ private:
 
     const NewCluster& m_wanted;
     fs::path m_root;
-    cluster::ClusterFolders m_folders;
+    real::cluster::ClusterFolders m_folders;
     std::vector<std::string> m_said;
 };
 
@@ -136,7 +136,7 @@ Assignments completed(const node::Card& card, Assignments given, Duration roundT
             more.emplace_back(parameter.name, parameter.live);
         }
     }
-    std::ranges::copy(cluster::timeoutsFor(card, roundTrip), std::back_inserter(more));
+    std::ranges::copy(real::cluster::timeoutsFor(card, roundTrip), std::back_inserter(more));
     for (const auto& each : more) {
         if (!names(given, each.first)) {
             given.push_back(each);
@@ -161,8 +161,8 @@ Result<node::SetupPtr> setupAt(const node::Protocol& protocol, const Assignments
 /// possible they leave a margin, so that a heartbeat does not end up just below a given time-out.
 Duration roundTripBeside(const node::Protocol& protocol, const Assignments& given)
 {
-    constexpr auto step = cluster::defaultsRoundTrip;
-    for (const int margin : {cluster::roundTripMargin, 1}) {
+    constexpr auto step = real::cluster::defaultsRoundTrip;
+    for (const int margin : {real::cluster::roundTripMargin, 1}) {
         for (auto roundTrip = usualRoundTrip; roundTrip >= step; roundTrip -= step) {
             if (setupAt(protocol, given, roundTrip)
                 && setupAt(protocol, given, margin * roundTrip)) {
@@ -190,10 +190,10 @@ void countNodesFromHosts(const node::Protocol& protocol, NewCluster& wanted)
     }
 }
 
-std::vector<cluster::MemberAddress> membersOn(const std::vector<Machine>& machines,
-                                              const node::Setup& setup)
+std::vector<real::cluster::MemberAddress> membersOn(const std::vector<Machine>& machines,
+                                                    const node::Setup& setup)
 {
-    std::vector<cluster::MemberAddress> members;
+    std::vector<real::cluster::MemberAddress> members;
     for (const auto& machine : machines) {
         members.insert(members.end(), machine.members.begin(), machine.members.end());
     }
@@ -209,9 +209,9 @@ void describeTimeouts(const NewCluster& wanted, const node::Card& card, const no
     }
     made.facts.push_back(fmt::format("The time-outs are for a round trip of up to {} between "
                                      "machines; --round-trip changes that.",
-                                     toText(std::max(written, cluster::defaultsRoundTrip))));
+                                     toText(std::max(written, real::cluster::defaultsRoundTrip))));
     const auto meant = wanted.roundTrip.value_or(usualRoundTrip);
-    if (const auto longer = cluster::longerTimeouts(card, setup.parameters, meant);
+    if (const auto longer = real::cluster::longerTimeouts(card, setup.parameters, meant);
         !longer.empty()) {
         made.warnings.push_back(
             fmt::format("--set leaves time-outs too short for a round trip of {}, which needs {}",
@@ -229,7 +229,7 @@ MadeCluster makeCluster(const NewCluster& asked)
     const auto& card = protocol.card();
     wanted.protocol = card.id;
     wanted.name = wanted.name.empty() ? card.id : wanted.name;
-    wanted.id = wanted.id.empty() ? cluster::drawId() : wanted.id;
+    wanted.id = wanted.id.empty() ? real::cluster::drawId() : wanted.id;
     if (wanted.asService && !areRemote(wanted.hosts)) {
         refuse("--service: expected --host with the machines that run the services");
     }

@@ -10,16 +10,16 @@ namespace lightcone::node_program {
 
 namespace {
 
-spdlog::level::level_enum levelOf(cluster::LogLevel level)
+spdlog::level::level_enum levelOf(real::cluster::LogLevel level)
 {
     switch (level) {
-    case cluster::LogLevel::Debug:
+    case real::cluster::LogLevel::Debug:
         return spdlog::level::debug;
-    case cluster::LogLevel::Info:
+    case real::cluster::LogLevel::Info:
         return spdlog::level::info;
-    case cluster::LogLevel::Warning:
+    case real::cluster::LogLevel::Warning:
         return spdlog::level::warn;
-    case cluster::LogLevel::Error:
+    case real::cluster::LogLevel::Error:
         return spdlog::level::err;
     }
     return spdlog::level::info;
@@ -30,7 +30,7 @@ bool isPlain(std::string_view text)
     return !text.empty() && text.find_first_of(" \"=\t\r\n\\") == std::string_view::npos;
 }
 
-std::string asText(std::string_view what, std::span<const cluster::LogField> fields)
+std::string asText(std::string_view what, std::span<const real::cluster::LogField> fields)
 {
     std::string line(what);
     for (const auto& field : fields) {
@@ -44,7 +44,7 @@ std::string asText(std::string_view what, std::span<const cluster::LogField> fie
 }
 
 /// The members without braces; the pattern adds time and level.
-std::string asJson(std::string_view what, std::span<const cluster::LogField> fields)
+std::string asJson(std::string_view what, std::span<const real::cluster::LogField> fields)
 {
     std::string line = "\"what\":" + boost::json::serialize(boost::json::string(what));
     for (const auto& field : fields) {
@@ -56,7 +56,7 @@ std::string asJson(std::string_view what, std::span<const cluster::LogField> fie
 
 } // namespace
 
-cluster::Log openLog(const Settings& settings, const Passwords& passwords)
+real::cluster::Log openLog(const Settings& settings, const Passwords& passwords)
 {
     auto sink = std::make_shared<spdlog::sinks::stderr_sink_mt>();
     auto logger = std::make_shared<spdlog::logger>(settings.name, std::move(sink));
@@ -66,8 +66,9 @@ cluster::Log openLog(const Settings& settings, const Passwords& passwords)
                         spdlog::pattern_time_type::utc);
     logger->set_level(spdlog::level::from_str(settings.logLevel));
     logger->flush_on(spdlog::level::debug);
-    return cluster::Log([logger, json, passwords](cluster::LogLevel level, std::string_view what,
-                                                  std::span<const cluster::LogField> fields) {
+    return real::cluster::Log([logger, json,
+                               passwords](real::cluster::LogLevel level, std::string_view what,
+                                          std::span<const real::cluster::LogField> fields) {
         const auto at = levelOf(level);
         if (logger->should_log(at)) {
             logger->log(at, passwords.hiddenIn(json ? asJson(what, fields) : asText(what, fields)));

@@ -87,8 +87,8 @@ std::string portsComment(const Machine& machine)
     std::vector<std::uint16_t> control;
     for (const auto& member : machine.members) {
         names.push_back(member.name);
-        peer.push_back(cluster::parseAddress(member.peer)->port);
-        control.push_back(cluster::parseAddress(member.control)->port);
+        peer.push_back(real::cluster::parseAddress(member.peer)->port);
+        control.push_back(real::cluster::parseAddress(member.control)->port);
     }
     return fmt::format("# {} runs {}. Open TCP {} for nodes and clients, and {} for operators.",
                        machine.host, fmt::join(names, ", "), fmt::join(peer, ", "),
@@ -169,13 +169,13 @@ bool areSeveral(const std::vector<std::string>& hosts)
 bool areRemote(const std::vector<std::string>& hosts)
 {
     return std::ranges::any_of(hosts, [](const auto& host) {
-        return !cluster::isLoopback({host, 0});
+        return !real::cluster::isLoopback({host, 0});
     });
 }
 
 std::vector<Machine> placeMembers(const NewCluster& wanted, const node::Setup& setup, bool spread)
 {
-    using cluster::controlOffset;
+    using real::cluster::controlOffset;
     const auto count = setup.members.size();
     constexpr std::size_t highestPort = 65535;
     if (wanted.basePort + controlOffset + count > highestPort || wanted.basePort == 0
@@ -192,12 +192,13 @@ std::vector<Machine> placeMembers(const NewCluster& wanted, const node::Setup& s
             machines, machineKey(host), [](const Machine& each) { return machineKey(each.host); });
         auto& machine = known != machines.end()
             ? *known
-            : machines.emplace_back(Machine{host, cluster::isLoopback({host, 0})});
+            : machines.emplace_back(Machine{host, real::cluster::isLoopback({host, 0})});
         const auto port = static_cast<std::uint16_t>(
             wanted.basePort + 1 + (wanted.samePorts ? machine.members.size() : i));
-        const cluster::Address peer{host, port};
-        const cluster::Address control{host, static_cast<std::uint16_t>(port + controlOffset)};
-        required(cluster::parseAddress(peer.text()));
+        const real::cluster::Address peer{host, port};
+        const real::cluster::Address control{host,
+                                             static_cast<std::uint16_t>(port + controlOffset)};
+        required(real::cluster::parseAddress(peer.text()));
         if (host.starts_with('-')) {
             refuse("--host: expected a name or an address, found '" + host + "'");
         }

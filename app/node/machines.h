@@ -14,7 +14,7 @@ struct Machine
 {
     std::string host{};
     bool isLoopback = false;
-    std::vector<cluster::MemberAddress> members{};
+    std::vector<real::cluster::MemberAddress> members{};
 };
 
 /// A text as one word of a shell.

@@ -166,7 +166,7 @@ void takeMembers(const options::variables_map& given, WantedSettings& wanted)
     wanted.membersAt.reset();
     for (const auto& each : members) {
         auto pair = pairOf(each, "--member NAME=HOST:PORT[,HOST:PORT]");
-        cluster::MemberAddress member;
+        real::cluster::MemberAddress member;
         member.name = pair.first;
         const auto comma = pair.second.find(',');
         member.peer = pair.second.substr(0, comma);
@@ -174,7 +174,7 @@ void takeMembers(const options::variables_map& given, WantedSettings& wanted)
             member.control = pair.second.substr(comma + 1);
         }
         for (const auto& address : {member.peer, member.control}) {
-            if (auto read = cluster::parseAddress(address); !address.empty() && !read) {
+            if (auto read = real::cluster::parseAddress(address); !address.empty() && !read) {
                 refuse("--member " + member.name + ": " + read.error().message);
             }
         }
@@ -217,19 +217,19 @@ void takeFlags(const options::variables_map& given, WantedSettings& wanted)
     takeMembers(given, wanted);
 }
 
-cluster::DaemonPlan planOf(const Settings& settings)
+real::cluster::DaemonPlan planOf(const Settings& settings)
 {
-    auto plan = static_cast<const cluster::DaemonPlan&>(settings);
+    auto plan = static_cast<const real::cluster::DaemonPlan&>(settings);
     plan.software = software;
     if (!settings.tlsFiles.given()) {
         return plan;
     }
-    plan.tls = required(cluster::openTls(settings.tlsFiles));
+    plan.tls = required(real::cluster::openTls(settings.tlsFiles));
     const auto& own = *plan.tls;
     const auto misfit = [&](std::string message) {
         refuse(std::move(message), settings.tlsFiles.certificate);
     };
-    if (own.role != cluster::Role::Peer) {
+    if (own.role != real::cluster::Role::Peer) {
         misfit("a node needs a certificate whose OU is 'peer'");
     }
     if (own.name != settings.name) {
@@ -251,7 +251,7 @@ cluster::DaemonPlan planOf(const Settings& settings)
 class Shutdown
 {
 public:
-    Shutdown(boost::asio::io_context& io, const cluster::Daemon& daemon)
+    Shutdown(boost::asio::io_context& io, const real::cluster::Daemon& daemon)
         : m_io(io)
         , m_daemon(daemon)
         , m_timer(io)
@@ -271,7 +271,7 @@ public:
 
 private:
     boost::asio::io_context& m_io;
-    const cluster::Daemon& m_daemon;
+    const real::cluster::Daemon& m_daemon;
     boost::asio::steady_timer m_timer;
     int m_waits = 0;
 };
@@ -292,18 +292,19 @@ bool mayPass(const Error& error)
             make_error_code(boost::asio::error::host_not_found_try_again).message());
 }
 
-Result<std::unique_ptr<cluster::Daemon>>
-openPatiently(boost::asio::io_context& io, const cluster::DaemonPlan& plan, const cluster::Log& log)
+Result<std::unique_ptr<real::cluster::Daemon>> openPatiently(boost::asio::io_context& io,
+                                                             const real::cluster::DaemonPlan& plan,
+                                                             const real::cluster::Log& log)
 {
     constexpr int mostAttempts = 30;
     std::string said;
     for (int attempt = 1;; ++attempt) {
-        auto daemon = cluster::Daemon::open(io.get_executor(), plan, log);
+        auto daemon = real::cluster::Daemon::open(io.get_executor(), plan, log);
         if (daemon || !mayPass(daemon.error()) || attempt == mostAttempts) {
             return daemon;
         }
         if (auto why = daemon.error().text(); why != said) {
-            log(cluster::LogLevel::Warning, "cannot start yet", {{"why", why}});
+            log(real::cluster::LogLevel::Warning, "cannot start yet", {{"why", why}});
             said = std::move(why);
         }
         std::this_thread::sleep_for(std::chrono::seconds(1));
@@ -312,7 +313,7 @@ openPatiently(boost::asio::io_context& io, const cluster::DaemonPlan& plan, cons
 
 /// Each connection needs a file descriptor, and some must always remain for storage. The usual soft
 /// limit of 1,024 is only for programs that call select(), see systemd.exec(5).
-void keepDescriptorsForTheDisk(cluster::TransportSettings& settings)
+void keepDescriptorsForTheDisk(real::cluster::TransportSettings& settings)
 {
     constexpr rlim_t kept = 128;
     constexpr rlim_t enough = 65536;
@@ -368,7 +369,7 @@ int serve(const Settings& settings, const std::string& again, const Passwords& p
         return mayPass(daemon.error()) ? failed : wrong;
     }
     if (const auto noted = noteFirstStart(settings); !noted) {
-        log(cluster::LogLevel::Warning,
+        log(real::cluster::LogLevel::Warning,
             "cannot note its start, so it will not notice a missing data volume",
             {{"why", noted.error().text()},
              {"next", "give --state-dir a folder that it can write"}});
@@ -383,12 +384,12 @@ int serve(const Settings& settings, const std::string& again, const Passwords& p
     };
     (*daemon)->onCrash = [] { ::kill(::getpid(), SIGKILL); };
     (*daemon)->onFailed = [&](const Error& error) {
-        log(cluster::LogLevel::Error, "the node cannot continue", {{"why", error.text()}});
+        log(real::cluster::LogLevel::Error, "the node cannot continue", {{"why", error.text()}});
         status = failed;
         leave();
     };
     (*daemon)->onDisowned = [&](const Error& error) {
-        log(cluster::LogLevel::Error, "the node cannot take part",
+        log(real::cluster::LogLevel::Error, "the node cannot take part",
             {{"why", error.text()}, {"next", "lightcone-node inspect " + again}});
         status = wrong;
         leave();
@@ -396,14 +397,14 @@ int serve(const Settings& settings, const std::string& again, const Passwords& p
     signals.async_wait([&](const boost::system::error_code& cancelled, int signal) {
         if (!cancelled) {
             const std::string why = signal == SIGTERM ? "SIGTERM" : "SIGINT";
-            log(cluster::LogLevel::Info, "leaving", {{"why", why}});
+            log(real::cluster::LogLevel::Info, "leaving", {{"why", why}});
             (*daemon)->stop(why);
             leave();
         }
     });
     (*daemon)->begin(settings.members);
     const auto control = (*daemon)->controlAddress();
-    log(cluster::LogLevel::Info, "serving",
+    log(real::cluster::LogLevel::Info, "serving",
         {{"protocol", settings.protocol->card().id},
          {"cluster", settings.cluster},
          {"boot", std::to_string((*daemon)->host().incarnation())},
@@ -413,7 +414,7 @@ int serve(const Settings& settings, const std::string& again, const Passwords& p
          {"faults", settings.allowFaults ? "allowed" : "refused"}});
     io.run();
     daemon->reset();
-    log(cluster::LogLevel::Info, "left");
+    log(real::cluster::LogLevel::Info, "left");
     return status;
 }
 
@@ -464,7 +465,7 @@ void takeMachines(const options::variables_map& given, NewCluster& wanted)
     if (given.count("round-trip") != 0) {
         const auto& word = given["round-trip"].as<std::string>();
         const auto time = parseDuration(word);
-        if (!time || *time <= Duration::zero() || *time > cluster::longestRoundTrip) {
+        if (!time || *time <= Duration::zero() || *time > real::cluster::longestRoundTrip) {
             refuse("--round-trip: expected a time above 0 and up to 1s, such as 250ms, found '"
                    + word + "'");
         }
@@ -515,7 +516,7 @@ bool needsWholeValue(const std::string& option, const std::string& value)
     if (option == "member") { // A member's name may be "password".
         const auto addresses = value.substr(value.find('=') + 1);
         return withoutPassword(addresses) == addresses && value.find('@') == std::string::npos
-            && cluster::parseAddress(addresses.substr(0, addresses.find(',')));
+            && real::cluster::parseAddress(addresses.substr(0, addresses.find(',')));
     }
     std::error_code ignored;
     return option == "set" || option == "data" || option == "state-dir" || option == "dir"

@@ -52,15 +52,15 @@ void agreeTo(const Repair& repair, const std::string& loss)
 /// A data directory, read without a boot.
 struct Offline
 {
-    std::unique_ptr<cluster::DirectoryLock> lock; ///< none on a copy that cannot be written
-    cluster::FolderIdentity identity;
-    cluster::FolderFooting footing;
-    cluster::Salvaged data;
+    std::unique_ptr<real::cluster::DirectoryLock> lock; ///< none on a copy that cannot be written
+    real::cluster::FolderIdentity identity;
+    real::cluster::FolderFooting footing;
+    real::cluster::Salvaged data;
     node::SetupPtr setup; ///< with the members that operators have added
-    std::vector<cluster::MemberAddress> members; ///< the same, without the removed ones
-    cluster::FolderMembers configured;
-    std::optional<cluster::FolderMembers> before; ///< those of the directory, if they differ
-    cluster::FolderParameters parameters; ///< as configured
+    std::vector<real::cluster::MemberAddress> members; ///< the same, without the removed ones
+    real::cluster::FolderMembers configured;
+    std::optional<real::cluster::FolderMembers> before; ///< those of the directory, if they differ
+    real::cluster::FolderParameters parameters; ///< as configured
     std::vector<node::Reconfiguration> changes; ///< see harmfulChanges()
     bool removed = false;
     std::unique_ptr<node::Node> node;
@@ -77,7 +77,7 @@ struct Offline
 
     [[nodiscard]] bool hasOtherHistory() const
     {
-        return identity.outdated.find(cluster::twoHistories) != std::string::npos;
+        return identity.outdated.find(real::cluster::twoHistories) != std::string::npos;
     }
 };
 
@@ -85,7 +85,7 @@ Offline readOffline(const Repair& repair)
 {
     const auto& settings = repair.settings;
     const auto& directory = settings.directory;
-    auto& files = cluster::posixFilesystem();
+    auto& files = real::cluster::posixFilesystem();
     if (const auto names = files.list(directory); !names) {
         refuse(names.error().message
                + "; mount its volume, or if the data is lost: " + commandFor(repair, "replace"));
@@ -96,9 +96,9 @@ Offline readOffline(const Repair& repair)
     } else if (lock.error().code == Error::Code::InUse) {
         refuse(lock.error().message + "; stop that node, or ask it with 'lightcone-cli status'");
     }
-    const cluster::Owner owner{settings.cluster, settings.protocol->card().id, settings.self};
-    auto data = cluster::salvage(files, directory, *settings.protocol, owner,
-                                 cluster::StorageLimits{}.firstSegmentBytes);
+    const real::cluster::Owner owner{settings.cluster, settings.protocol->card().id, settings.self};
+    auto data = real::cluster::salvage(files, directory, *settings.protocol, owner,
+                                       real::cluster::StorageLimits{}.firstSegmentBytes);
     if (!data) {
         refuse(data.error().message
                + "; if there is no other copy of it: " + commandFor(repair, "replace"));
@@ -110,18 +110,18 @@ Offline readOffline(const Repair& repair)
         }
         return read ? *read : typename decltype(read)::value_type{};
     };
-    offline.identity = valueOf(cluster::storedIdentity(files, directory));
-    offline.footing =
-        valueOf(cluster::storedFooting(files, directory)).value_or(cluster::FolderFooting{});
-    const auto roster = valueOf(cluster::loadRoster(files, directory));
+    offline.identity = valueOf(real::cluster::storedIdentity(files, directory));
+    offline.footing = valueOf(real::cluster::storedFooting(files, directory))
+                          .value_or(real::cluster::FolderFooting{});
+    const auto roster = valueOf(real::cluster::loadRoster(files, directory));
     const auto members =
-        cluster::merged(*settings.protocol, {settings.setup, settings.members, {}}, roster);
+        real::cluster::merged(*settings.protocol, {settings.setup, settings.members, {}}, roster);
     offline.setup = members ? members->setup : settings.setup;
     offline.members = members ? members->members : settings.members;
-    offline.configured = cluster::fixedMembersOf(*settings.protocol, settings.setup, settings.self,
-                                                 settings.members);
-    if (const auto stored = valueOf(cluster::storedMembers(files, directory));
-        stored && !cluster::haveSameMembers(*stored, offline.configured)) {
+    offline.configured = real::cluster::fixedMembersOf(*settings.protocol, settings.setup,
+                                                       settings.self, settings.members);
+    if (const auto stored = valueOf(real::cluster::storedMembers(files, directory));
+        stored && !real::cluster::haveSameMembers(*stored, offline.configured)) {
         offline.before = stored;
         offline.members = stored->members;
         offline.members.insert(offline.members.end(), roster.added.begin(), roster.added.end());
@@ -131,9 +131,10 @@ Offline readOffline(const Repair& repair)
     offline.removed = std::ranges::count(roster.removed, settings.self) != 0;
     const auto& protocol = *settings.protocol;
     const auto& disk = *offline.data.recovered.disk;
-    offline.parameters = cluster::fixedParametersOf(protocol, *settings.setup);
-    offline.changes = harmfulChanges(
-        protocol, disk, valueOf(cluster::storedParameters(files, directory)), offline.parameters);
+    offline.parameters = real::cluster::fixedParametersOf(protocol, *settings.setup);
+    offline.changes =
+        harmfulChanges(protocol, disk, valueOf(real::cluster::storedParameters(files, directory)),
+                       offline.parameters);
     // A node must not boot on data that has another meaning.
     const auto empty = protocol.makeDisk();
     offline.node = node::nodeOnDisk(protocol, settings.self, offline.setup,
@@ -166,7 +167,7 @@ Offline readUndamaged(const Repair& repair)
 
 Result<void> keepConfiguration(const Repair& repair, const Offline& offline)
 {
-    auto& files = cluster::posixFilesystem();
+    auto& files = real::cluster::posixFilesystem();
     const auto kept = keepParameters(files, repair.settings.directory, offline.parameters);
     return kept ? keepMembers(files, repair.settings.directory, offline.configured) : kept;
 }
@@ -180,9 +181,9 @@ std::string unprovenEndText(const Offline& offline)
 /// After readmit(), so that an interruption does not let the node start as if it had all its data.
 Result<void> acceptUnprovenEnd(const Repair& repair, const Offline& offline)
 {
-    return offline.data.unprovenEnd
-        ? acceptEnd(cluster::posixFilesystem(), repair.settings.directory, offline.data.recovered)
-        : Result<void>();
+    return offline.data.unprovenEnd ? acceptEnd(real::cluster::posixFilesystem(),
+                                                repair.settings.directory, offline.data.recovered)
+                                    : Result<void>();
 }
 
 /// One line for each.
@@ -214,13 +215,13 @@ std::string footingText(node::Footing footing)
 
 void printRow(std::string_view name, const std::string& text)
 {
-    std::cout << fmt::format("  {:8} {}\n", name, cluster::printable(text));
+    std::cout << fmt::format("  {:8} {}\n", name, real::cluster::printable(text));
 }
 
 /// The log of a protocol that changes its members names them itself, whatever is configured.
 bool needsAlone(const Repair& repair, const Offline& offline)
 {
-    return offline.before && cluster::changesMembers(repair.settings.protocol->card());
+    return offline.before && real::cluster::changesMembers(repair.settings.protocol->card());
 }
 
 void printWaysOut(const Repair& repair, const Offline& offline, bool hasKeys)
@@ -298,7 +299,7 @@ void inspect(const Repair& repair)
         printRow("members", members);
     }
     if (offline.before) {
-        printRow("before", cluster::membersText(*offline.before) + ", not as configured now");
+        printRow("before", real::cluster::membersText(*offline.before) + ", not as configured now");
     }
     for (const auto& change : offline.changes) {
         printRow("refuses", change.text);
@@ -307,7 +308,7 @@ void inspect(const Repair& repair)
     if (contents) {
         printRow("keys", std::to_string(contents->size()));
     }
-    for (const auto& name : discardedFiles(cluster::posixFilesystem(), settings.directory)) {
+    for (const auto& name : discardedFiles(real::cluster::posixFilesystem(), settings.directory)) {
         printRow("dropped", "the writes in " + name);
     }
     if (!offline.identity.outdated.empty()) {
@@ -353,9 +354,10 @@ void snapshot(const Repair& repair)
             std::filesystem::is_regular_file(target, ignored) ? fmt::format(
                 "{} It replaces the file {}, whose contents are lost.", loss, repair.output)
                                                               : loss);
-    required(writeFile(repair.output,
-                       cluster::encodeSnapshot({settings.cluster, settings.protocol->card().id,
-                                                cluster::wallNow(), std::move(*contents)})));
+    required(
+        writeFile(repair.output,
+                  real::cluster::encodeSnapshot({settings.cluster, settings.protocol->card().id,
+                                                 real::cluster::wallNow(), std::move(*contents)})));
     std::cout << fmt::format("saved {} in {}. To fill a new cluster:\n"
                              "  lightcone-cli restore NEW/operator/cluster.toml {}\n",
                              keys, repair.output, shellWord(repair.output));
@@ -375,8 +377,8 @@ void replace(const Repair& repair)
     if (asks) {
         agreeTo(repair, settings.name + " " + text + ".");
     }
-    required(cluster::beginReplacement(cluster::posixFilesystem(), settings.directory,
-                                       cluster::wallNow()));
+    required(real::cluster::beginReplacement(real::cluster::posixFilesystem(), settings.directory,
+                                             real::cluster::wallNow()));
     std::cout << fmt::format("{} begins anew in {}.{} Start it:\n  {}\n", settings.name,
                              settings.directory, asks ? "" : " It " + text + ".",
                              commandFor(repair, ""));
@@ -388,30 +390,30 @@ std::vector<std::string> checkOthersAreDown(const Repair& repair, const Offline&
 {
     const auto& settings = repair.settings;
     const auto& card = settings.protocol->card();
-    const auto tls =
-        settings.tlsFiles.given() ? cluster::openTls(settings.tlsFiles) : cluster::TlsPtr();
+    const auto tls = settings.tlsFiles.given() ? real::cluster::openTls(settings.tlsFiles)
+                                               : real::cluster::TlsPtr();
     if (!tls) {
         refuse("cannot ask whether the other members run: " + tls.error().text());
     }
-    cluster::Hello hello;
+    real::cluster::Hello hello;
     hello.software = "lightcone-node recover";
     hello.cluster = settings.cluster;
     hello.protocol = card.id;
-    hello.shapes = cluster::exchangedShapes(card);
+    hello.shapes = real::cluster::exchangedShapes(card);
     hello.from = settings.self;
     hello.belongs.clusterId = settings.clusterId;
-    hello.belongs.exchanged = cluster::messageShapes(card);
+    hello.belongs.exchanged = real::cluster::messageShapes(card);
     const auto voters = offline.before
         ? offline.before->voters
         : node::rescueOf(*settings.protocol).positionOf(*offline.node, false).members;
     std::vector<std::string> names;
     std::size_t voting = 0;
     std::string why;
-    for (const auto& peer : cluster::probePeers(hello, *tls, offline.members)) {
+    for (const auto& peer : real::cluster::probePeers(hello, *tls, offline.members)) {
         if (!peer.presence.hasData) {
             continue;
         }
-        names.push_back(cluster::printable(peer.member.name));
+        names.push_back(real::cluster::printable(peer.member.name));
         voting += static_cast<std::size_t>(std::ranges::count(voters, peer.member.id));
         if (peer.presence.leads || peer.hasRemovedAsker) {
             why = names.back() + (peer.presence.leads ? " leads" : " has removed " + settings.name);
@@ -427,7 +429,7 @@ std::vector<std::string> checkOthersAreDown(const Repair& repair, const Offline&
         "nothing was changed, because {0} still {1} and {2}: they may have writes that {3} lacks. "
         "Start {3} as it is, or replace it; to give up their data, stop them and repeat this "
         "command",
-        cluster::namesText(names), names.size() == 1 ? "runs" : "run,", why, settings.name));
+        real::cluster::namesText(names), names.size() == 1 ? "runs" : "run,", why, settings.name));
 }
 
 void recover(const Repair& repair)
@@ -444,13 +446,13 @@ void recover(const Repair& repair)
     if (needsAlone(repair, offline) && !repair.alone) {
         refuse(fmt::format("{} belongs to a cluster of {}: put these members back into the "
                            "configuration, or run {}",
-                           settings.directory, cluster::membersText(*offline.before),
+                           settings.directory, real::cluster::membersText(*offline.before),
                            commandFor(repair, "recover --alone")));
     }
     const auto running = checkOthersAreDown(repair, offline);
     if (!running.empty()) {
-        std::cout << "Still running, and perhaps with later data: " << cluster::namesText(running)
-                  << ".\n";
+        std::cout << "Still running, and perhaps with later data: "
+                  << real::cluster::namesText(running) << ".\n";
     }
     const auto last = rescue.positionOf(*offline.node, false).last;
     const auto loss = fmt::format(
@@ -462,14 +464,15 @@ void recover(const Repair& repair)
         offline.footing.footing == node::Footing::CatchingUp ? ", and which has not caught up"
                                                              : "");
     agreeTo(repair, unprovenEndText(offline) + changesText(offline) + loss);
-    const auto now = cluster::wallNow();
-    const cluster::FolderFooting next{node::Footing::Founder,
-                                      std::max(now, offline.footing.lineage + 1)};
-    required(cluster::readmit(cluster::posixFilesystem(), settings.directory, next, now));
+    const auto now = real::cluster::wallNow();
+    const real::cluster::FolderFooting next{node::Footing::Founder,
+                                            std::max(now, offline.footing.lineage + 1)};
+    required(
+        real::cluster::readmit(real::cluster::posixFilesystem(), settings.directory, next, now));
     required(acceptUnprovenEnd(repair, offline));
     offline.lock.reset();
-    const auto storage = cluster::Storage::open(settings.directory, *settings.protocol,
-                                                {settings.cluster, settings.self});
+    const auto storage = real::cluster::Storage::open(settings.directory, *settings.protocol,
+                                                      {settings.cluster, settings.self});
     auto done = storage ? (*storage)->commit(*writes) : storage.error();
     done = done ? (*storage)->close() : done;
     // Last, so that an interrupted recovery does not let the node start with other members.
@@ -516,10 +519,10 @@ void agreeAndCopyKeys(const Repair& repair, const Offline& offline, std::string_
     }
     agreeTo(repair, loss + advice);
     if (!contents.empty()) {
-        required(cluster::replaceFile(
-            cluster::posixFilesystem(), settings.directory, copy,
-            cluster::encodeSnapshot({settings.cluster, settings.protocol->card().id,
-                                     cluster::wallNow(), std::move(contents)})));
+        required(real::cluster::replaceFile(
+            real::cluster::posixFilesystem(), settings.directory, copy,
+            real::cluster::encodeSnapshot({settings.cluster, settings.protocol->card().id,
+                                           real::cluster::wallNow(), std::move(contents)})));
     }
 }
 
@@ -534,7 +537,8 @@ void unmark(const Repair& repair)
     if (offline.hasOtherHistory()) {
         refuse(fmt::format("the mark of {} cannot be lifted, because {} and one must be "
                            "given up; next: {}",
-                           settings.name, cluster::twoHistories, commandFor(repair, "inspect")));
+                           settings.name, real::cluster::twoHistories,
+                           commandFor(repair, "inspect")));
     }
     const auto [kind, text] =
         node::rescueOf(*settings.protocol).replacement(*offline.setup, settings.self);
@@ -543,7 +547,7 @@ void unmark(const Repair& repair)
         "member has it. ",
         settings.name,
         isMarked ? fmt::format("{} was marked: {}.\n", settings.name,
-                               cluster::printable(offline.identity.outdated))
+                               real::cluster::printable(offline.identity.outdated))
                  : "",
         isMarked ? "after this copy was taken" : "beyond the end of this log");
     if (kind == node::Replacement::Kind::Breaks) {
@@ -562,28 +566,29 @@ void unmark(const Repair& repair)
     if (next.footing != node::Footing::CatchingUp) {
         next.footing = node::Footing::Restored;
     }
-    required(
-        cluster::readmit(cluster::posixFilesystem(), settings.directory, next, cluster::wallNow()));
+    required(real::cluster::readmit(real::cluster::posixFilesystem(), settings.directory, next,
+                                    real::cluster::wallNow()));
     required(acceptUnprovenEnd(repair, offline));
     std::cout << (isMarked ? "The mark is lifted. " : "") << "Start the node:\n  "
               << commandFor(repair, "") << '\n';
 }
 
-std::string otherMembersText(const Repair& repair, const cluster::FolderMembers& before,
-                             const cluster::FolderMembers& now)
+std::string otherMembersText(const Repair& repair, const real::cluster::FolderMembers& before,
+                             const real::cluster::FolderMembers& now)
 {
     auto text = fmt::format(
         "{} belongs to a cluster of {}, and will belong to one of {}. No data moves: the cluster "
         "loses each key whose place depends on the members.\n",
-        repair.settings.directory, cluster::membersText(before), cluster::membersText(now));
+        repair.settings.directory, real::cluster::membersText(before),
+        real::cluster::membersText(now));
     auto leaving = before;
     std::erase_if(leaving.members, [&](const auto& each) {
-        return std::ranges::count(now.members, each.name, &cluster::MemberAddress::name) != 0;
+        return std::ranges::count(now.members, each.name, &real::cluster::MemberAddress::name) != 0;
     });
     if (!leaving.members.empty()) {
         text += fmt::format("It also loses all that is only on {}: save those keys there with "
                             "'lightcone-node snapshot'.\n",
-                            cluster::membersText(leaving));
+                            real::cluster::membersText(leaving));
     }
     return text;
 }
@@ -616,7 +621,7 @@ void reset(const Repair& repair)
                         "Members that still have data refuse it. If its old data returns, all "
                         "writes since now are lost.",
                         settings.name));
-    required(cluster::beginAnew(cluster::posixFilesystem(), settings.directory));
+    required(real::cluster::beginAnew(real::cluster::posixFilesystem(), settings.directory));
     std::cout << "Start the node:\n  " << commandFor(repair, "") << '\n';
 }
 

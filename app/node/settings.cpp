@@ -13,13 +13,13 @@ namespace lightcone::node_program {
 
 namespace {
 
-using cluster::TomlFile;
-using cluster::TomlTable;
+using real::cluster::TomlFile;
+using real::cluster::TomlTable;
 
 constexpr std::array logLevels{"debug", "info", "warning", "error"};
 
 template <class T>
-Given given(const cluster::Placed<T>& placed, const std::string& file)
+Given given(const real::cluster::Placed<T>& placed, const std::string& file)
 {
     return {placed.value, file, placed.line, placed.column};
 }
@@ -51,9 +51,9 @@ void readParameters(TomlTable& root, const std::string& file, WantedSettings& wa
     }
 }
 
-cluster::Address addressOf(const Given& text)
+real::cluster::Address addressOf(const Given& text)
 {
-    const auto address = cluster::parseAddress(text.text);
+    const auto address = real::cluster::parseAddress(text.text);
     return required(address ? address : text.wrong(address.error().message));
 }
 
@@ -76,14 +76,14 @@ Result<node::SetupPtr> setupOf(const node::Protocol& protocol, const WantedSetti
 }
 
 /// Assigns ids to the names and checks that all members are listed.
-Result<std::vector<cluster::MemberAddress>> membersOf(const node::Setup& setup,
-                                                      const WantedSettings& wanted)
+Result<std::vector<real::cluster::MemberAddress>> membersOf(const node::Setup& setup,
+                                                            const WantedSettings& wanted)
 {
     const auto at = wanted.membersAt.value_or(Given{});
-    std::vector<cluster::MemberAddress> out;
+    std::vector<real::cluster::MemberAddress> out;
     for (const auto& member : setup.members) {
         const auto found =
-            std::ranges::find(wanted.members, member.name, &cluster::MemberAddress::name);
+            std::ranges::find(wanted.members, member.name, &real::cluster::MemberAddress::name);
         if (found == wanted.members.end()) {
             return at.wrong("the cluster has a member '" + member.name
                             + "', and its address is not given: [[member]] name = \"" + member.name
@@ -98,7 +98,7 @@ Result<std::vector<cluster::MemberAddress>> membersOf(const node::Setup& setup,
         out.push_back(std::move(whole));
     }
     for (const auto& member : wanted.members) {
-        if (std::ranges::find(out, member.name, &cluster::MemberAddress::name) == out.end()) {
+        if (std::ranges::find(out, member.name, &real::cluster::MemberAddress::name) == out.end()) {
             return at.wrong(
                 "'" + member.name + "' is not a member: with these parameters there are "
                 + std::to_string(setup.members.size()) + ", from '" + setup.members.front().name
@@ -157,9 +157,9 @@ void understandPlace(const WantedSettings& wanted, Settings& settings)
 /// Checks before opening any port that only authorised parties can connect.
 void checkSafety(const WantedSettings& wanted, const Settings& settings)
 {
-    const auto open = [&](const cluster::Address& address, const std::optional<Given>& at,
+    const auto open = [&](const real::cluster::Address& address, const std::optional<Given>& at,
                           std::string_view what) {
-        if (!settings.tlsFiles.given() && !cluster::isLoopback(address)) {
+        if (!settings.tlsFiles.given() && !real::cluster::isLoopback(address)) {
             refuse(at.value_or(Given{}).wrong(
                 "the " + std::string(what) + " would listen on " + address.text()
                 + " without TLS, where anybody could connect: give [tls] authority, certificate "
@@ -205,8 +205,8 @@ WantedSettings readNodeFile(const std::string& path)
               {{"peer", &wanted.peer}, {"control", &wanted.control}, {"metrics", &wanted.metrics}});
     readTable(root, "log", path, {{"level", &wanted.logLevel}, {"format", &wanted.logFormat}});
     readParameters(root, path, wanted);
-    wanted.members = required(cluster::readMembers(root));
-    wanted.tls = required(cluster::readTlsFiles(root, file));
+    wanted.members = required(real::cluster::readMembers(root));
+    wanted.tls = required(real::cluster::readTlsFiles(root, file));
     required(root.finish());
     return wanted;
 }
@@ -246,7 +246,7 @@ Settings understand(const WantedSettings& wanted)
         if (settings.tlsFiles.given()) {
             refuse(wanted.tokenFile->wrong("expected either TLS or a token, not both"));
         }
-        settings.token = required(cluster::readTokenFile(wanted.tokenFile->text));
+        settings.token = required(real::cluster::readTokenFile(wanted.tokenFile->text));
     }
     checkSafety(wanted, settings);
     return settings;

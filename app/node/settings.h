@@ -40,9 +40,9 @@ struct WantedSettings
     std::optional<Given> logFormat{};
     std::optional<bool> allowFaults{};
     std::vector<std::pair<std::string, Given>> parameters{};
-    std::vector<cluster::MemberAddress> members{};
+    std::vector<real::cluster::MemberAddress> members{};
     std::optional<Given> membersAt{}; ///< the position of the members in the file
-    cluster::TlsFiles tls{};
+    real::cluster::TlsFiles tls{};
 };
 
 /// Reads a node's configuration file. Relative paths start at its folder.
@@ -52,14 +52,15 @@ enum class LogFormat : unsigned char { Text, Json };
 
 /// The interpreted configuration, checked as far as possible without opening anything. So the
 /// plan's `tls` is not yet read from `tlsFiles`.
-struct Settings : cluster::DaemonPlan
+struct Settings : real::cluster::DaemonPlan
 {
     std::string name{};
     std::string stateDirectory{}; ///< for the note of its first start; empty: it has none
-    cluster::TlsFiles tlsFiles{};
+    real::cluster::TlsFiles tlsFiles{};
     std::string logLevel = "info";
     LogFormat logFormat = LogFormat::Text;
-    std::vector<cluster::MemberAddress> members{}; ///< all members of the setup, with their ids
+    std::vector<real::cluster::MemberAddress>
+        members{}; ///< all members of the setup, with their ids
 };
 
 Settings understand(const WantedSettings&);

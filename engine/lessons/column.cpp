@@ -9,18 +9,18 @@
 #include <fmt/format.h>
 #include <sstream>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
 using session::LineResult;
 
 /// A task without buttons offers the requests of its solution below the hint.
-std::vector<std::string> requestsOf(const scenario::Task& task)
+std::vector<std::string> requestsOf(const scenario::parser::Task& task)
 {
     std::vector<std::string> lines;
     for (const auto& line : task.solution) {
-        const bool sends =
-            scenario::isLineOf<scenario::Request>(line) || scenario::isLineOf<scenario::Load>(line);
+        const bool sends = scenario::parser::isLineOf<scenario::parser::Request>(line)
+            || scenario::parser::isLineOf<scenario::parser::Load>(line);
         if (sends && task.buttons.empty() && std::ranges::count(lines, line) == 0) {
             lines.push_back(line);
         }
@@ -135,7 +135,7 @@ private:
     void tellRefusal()
     {
         const auto refusal = m_machine.refusal();
-        const auto& staging = picture::stagingOf(m_host.words);
+        const auto& staging = render::stagingOf(m_host.words);
         if (!refusal || m_machine.asksNow() || !staging.shows("reasons")
             || !staging.showsMessage(run(), refusal)) {
             return;
@@ -145,7 +145,7 @@ private:
             add(Kind::Link, own("Show {node}'s refusal", {who}), "refusal");
             return;
         }
-        if (const auto reason = picture::reasonOf(run(), refusal)) {
+        if (const auto reason = render::reasonOf(run(), refusal)) {
             add(Kind::Alarm, own("{node} refused: {why}", {who, m_host.words.said(reason->text)}));
         }
         add(Kind::Link, own("Show the moment of this text again"), "now");
@@ -219,7 +219,7 @@ private:
         }
     }
 
-    void tellTry(const scenario::Try& tried)
+    void tellTry(const scenario::parser::Try& tried)
     {
         add(m_machine.isOnItsWay() ? Kind::Text : Kind::Earlier, told(tried.text));
         if (!m_machine.isOnItsWay()) {
@@ -246,7 +246,7 @@ private:
         }
     }
 
-    void tellSolution(const scenario::Task& task)
+    void tellSolution(const scenario::parser::Task& task)
     {
         add(Kind::Earlier, told(task.text));
         addText(
@@ -255,7 +255,7 @@ private:
         add(Kind::Link, own("Now do it yourself"), "task");
     }
 
-    void tellTask(const scenario::Task& task)
+    void tellTask(const scenario::parser::Task& task)
     {
         add(Kind::Earlier, own("Task"));
         addText(told(task.text));
@@ -291,13 +291,14 @@ private:
         add(Kind::Link, own("Begin the task again"), "task");
     }
 
-    void tellHint(const scenario::Task& task)
+    void tellHint(const scenario::parser::Task& task)
     {
         add(Kind::Note, task.hint.empty() ? task.hint : own("Hint: {hint}", {told(task.hint)}));
         for (int i = 0; const auto& line : requestsOf(task)) {
             add(Kind::Link,
-                own(scenario::isLineOf<scenario::Load>(line) ? "Set the traffic: {load}"
-                                                             : "Send “{request}”",
+                own(scenario::parser::isLineOf<scenario::parser::Load>(line)
+                        ? "Set the traffic: {load}"
+                        : "Send “{request}”",
                     {line.substr(line.find(' ') + 1)}),
                 fmt::format("send {}", i++));
         }
@@ -310,7 +311,7 @@ private:
     Column m_column;
 };
 
-std::vector<std::string> followInTask(LessonMachine& machine, const scenario::Task& task,
+std::vector<std::string> followInTask(LessonMachine& machine, const scenario::parser::Task& task,
                                       std::string_view verb, std::size_t index)
 {
     if (verb == "hint") {
@@ -332,7 +333,7 @@ Column columnOf(const LessonMachine& machine, const ColumnHost& host)
     return ColumnWriter(machine, host).write();
 }
 
-std::vector<OfferGroup> offersOf(const LessonMachine& machine, const picture::Words& words)
+std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Words& words)
 {
     using Kind = OfferGroup::Kind;
     const auto& all = machine.offers();
@@ -419,4 +420,4 @@ std::optional<std::size_t> choiceOfKey(std::span<const std::string> choices, cha
     return std::nullopt;
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

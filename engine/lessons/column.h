@@ -5,7 +5,7 @@
 #include <span>
 
 /// The column beside a lesson's pictures. The window and playable pages only draw it.
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 struct Entry
 {
@@ -41,7 +41,7 @@ struct Column
 /// What only the host knows.
 struct ColumnHost
 {
-    picture::Words words; ///< of the pictures, with their stage
+    render::Words words; ///< of the pictures, with their stage
     std::vector<std::string> learned{}; ///< translated
     std::string howToAct{}; ///< with its mouse or finger, translated
     bool plays = false;
@@ -62,7 +62,7 @@ struct OfferGroup
 };
 
 /// A lesson always has the same groups and entries, so that each can keep its place.
-std::vector<OfferGroup> offersOf(const LessonMachine&, const picture::Words&);
+std::vector<OfferGroup> offersOf(const LessonMachine&, const render::Words&);
 
 /// Does what an entry's input says. Returns the acts that the host must give to the session. Any
 /// text is safe.
@@ -74,4 +74,4 @@ char keyOfChoice(std::span<const std::string> choices, std::size_t index);
 /// Where the keys are letters, a digit chooses the answer that is this digit.
 std::optional<std::size_t> choiceOfKey(std::span<const std::string> choices, char key);
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

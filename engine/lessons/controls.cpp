@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 #include <set>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
 constexpr int claimSeeds = 10;
@@ -19,17 +19,18 @@ constexpr Duration longestSpan = std::chrono::seconds(60);
 constexpr std::array<std::string_view, 5> plainFigures{"p50", "p99", "done", "failed", "broken"};
 
 /// nullptr for a figure that is not about requests.
-const measure::Definition* tableRowOf(Measure::Kind kind)
+const analysis::metrics::Definition* tableRowOf(Measure::Kind kind)
 {
-    constexpr std::array rows{measure::Measure::P50, measure::Measure::P99, measure::Measure::Done,
-                              measure::Measure::Unsuccessful};
+    constexpr std::array rows{analysis::metrics::Measure::P50, analysis::metrics::Measure::P99,
+                              analysis::metrics::Measure::Done,
+                              analysis::metrics::Measure::Unsuccessful};
     const auto index = static_cast<std::size_t>(kind);
-    return index < rows.size() ? &measure::definitionOf(rows.at(index)) : nullptr;
+    return index < rows.size() ? &analysis::metrics::definitionOf(rows.at(index)) : nullptr;
 }
 
-Result<Measure> measureOf(const scenario::Figure& figure)
+Result<Measure> measureOf(const scenario::parser::Figure& figure)
 {
-    auto words = scenario::splitOutsideQuotes(figure.measure, ' ');
+    auto words = scenario::parser::splitOutsideQuotes(figure.measure, ' ');
     const auto take = [&](std::string_view word) {
         const bool isThere = !words.empty() && words.front() == word;
         words.erase(words.begin(), words.begin() + (isThere ? 1 : 0));
@@ -46,7 +47,7 @@ Result<Measure> measureOf(const scenario::Figure& figure)
         measure.kind = static_cast<Measure::Kind>(plain - plainFigures.begin());
         if (measure.better == Measure::Better::Neither) {
             const auto* row = tableRowOf(measure.kind);
-            const bool isMore = row != nullptr && row->better == measure::Better::More;
+            const bool isMore = row != nullptr && row->better == analysis::metrics::Better::More;
             measure.better = isMore ? Measure::Better::More : Measure::Better::Less;
         }
         return measure;
@@ -72,7 +73,7 @@ public:
         , m_from(from)
     {
         // A request from before the choice says nothing about it.
-        const analysis::Model model(*recording.trace);
+        const analysis::requests::Model model(*recording.trace);
         for (const auto& request : model.ended()) {
             if (request.wanted >= from) {
                 m_totals.add(request);
@@ -97,7 +98,7 @@ private:
     [[nodiscard]] Result<Reading> valueOf(const Measure& measure) const
     {
         if (const auto* row = tableRowOf(measure.kind)) {
-            Reading reading{row->read(m_totals), row->unit == measure::Unit::Time};
+            Reading reading{row->read(m_totals), row->unit == analysis::metrics::Unit::Time};
             if (measure.kind == Measure::Kind::Failed && measure.label.empty()) {
                 reading.whole = static_cast<double>(m_totals.ended());
             }
@@ -124,8 +125,10 @@ private:
 
     [[nodiscard]] Result<Reading> amountOf(const std::string& text) const
     {
-        const auto amount = query::Query::amountOf(
-            text, query::Context::of(m_recording.trace->about(), query::Scope::Cluster),
+        const auto amount = analysis::query::Query::amountOf(
+            text,
+            analysis::query::Context::of(m_recording.trace->about(),
+                                         analysis::query::Scope::Cluster),
             m_recording.run->cluster());
         return amount ? Result<Reading>(Reading{amount->number, amount->isTime}) : amount.error();
     }
@@ -133,12 +136,12 @@ private:
     [[nodiscard]] Result<Reading> eventsOf(const std::string& text) const
     {
         const auto& trace = m_recording.trace;
-        auto parsed =
-            query::Query::parse(text, query::Context::of(trace->about(), query::Scope::Events));
+        auto parsed = analysis::query::Query::parse(
+            text, analysis::query::Context::of(trace->about(), analysis::query::Scope::Events));
         if (!parsed) {
             return parsed.error();
         }
-        query::EventFilter filter(std::move(*parsed), trace);
+        analysis::query::EventFilter filter(std::move(*parsed), trace);
         double count = 0;
         for (EventId id(1); id <= m_recording.run->last(); ++id.value) {
             count += filter.next() && (*trace)[id].at >= m_from ? 1 : 0;
@@ -148,16 +151,16 @@ private:
 
     const session::Recording& m_recording;
     Instant m_from;
-    measure::Totals m_totals;
+    analysis::metrics::Totals m_totals;
 };
 
-Result<Figures> measureRun(const std::string& text, const scenario::Control& control,
+Result<Figures> measureRun(const std::string& text, const scenario::parser::Control& control,
                            const Progress& work)
 {
     const auto measures = measuresOf(control);
     const auto span = measures ? spanOf(control) : measures.error();
     auto parsed = span
-        ? scenario::parseScenario(fmt::format("{}run {}ns\n", text, span->count() + 1))
+        ? scenario::parser::parseScenario(fmt::format("{}run {}ns\n", text, span->count() + 1))
         : span.error();
     const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
     const auto recording = plan ? session::recordScenario(*plan, work) : plan.error();
@@ -169,14 +172,14 @@ Result<Figures> measureRun(const std::string& text, const scenario::Control& con
     for (std::size_t i = 0; i < lines.size(); ++i) {
         // Only an act or a wait that fails keeps the later lines from running.
         if (lines[i].expects
-            || std::holds_alternative<scenario::Ask>((*plan)->lines[i].line.statement)) {
+            || std::holds_alternative<scenario::parser::Ask>((*plan)->lines[i].line.statement)) {
             continue;
         }
-        if (lines[i].is == script::LineReport::Is::Failed) {
+        if (lines[i].is == scenario::interpreter::LineReport::Is::Failed) {
             return fail(lines[i].verdict.sentence());
         }
         figures.missesAWait =
-            figures.missesAWait || lines[i].is == script::LineReport::Is::NotJudged;
+            figures.missesAWait || lines[i].is == scenario::interpreter::LineReport::Is::NotJudged;
     }
     // The choice's lines were executed just before the span.
     const FigureReader reader(*recording,
@@ -194,13 +197,13 @@ Result<Figures> measureRun(const std::string& text, const scenario::Control& con
 }
 
 /// Whether one choice is better than another, for the lesson's seed and for nine of ten others.
-Result<void> checkClaim(const session::Recording& lesson, scenario::Control control,
-                        const scenario::Claim& claim, const Progress& work)
+Result<void> checkClaim(const session::Recording& lesson, scenario::parser::Control control,
+                        const scenario::parser::Claim& claim, const Progress& work)
 {
     auto name = claim.figure;
     std::erase(name, '"');
-    const auto own = std::ranges::find(control.figures, name, &scenario::Figure::label);
-    control.figures = {own != control.figures.end() ? *own : scenario::Figure{{}, name}};
+    const auto own = std::ranges::find(control.figures, name, &scenario::parser::Figure::label);
+    control.figures = {own != control.figures.end() ? *own : scenario::parser::Figure{{}, name}};
     const auto measure = measureOf(control.figures.front());
     if (!measure || measure->better == Measure::Better::Neither) {
         return fail(fmt::format("expected 'better: A than B in FIGURE' with {}, or the label of a "
@@ -208,7 +211,8 @@ Result<void> checkClaim(const session::Recording& lesson, scenario::Control cont
                                 fmt::join(plainFigures, ", ")));
     }
     const auto readingOf = [&](const std::string& value, int seed) -> Result<Reading> {
-        const auto choice = std::ranges::find(control.choices, value, &scenario::Choice::value);
+        const auto choice =
+            std::ranges::find(control.choices, value, &scenario::parser::Choice::value);
         if (choice == control.choices.end()) {
             return fail(fmt::format("expected one of its choices, found '{}'", value));
         }
@@ -250,9 +254,9 @@ Result<void> checkClaim(const session::Recording& lesson, scenario::Control cont
 
 } // namespace
 
-Result<std::vector<Measure>> measuresOf(const scenario::Control& control)
+Result<std::vector<Measure>> measuresOf(const scenario::parser::Control& control)
 {
-    static const std::vector<scenario::Figure> usual{
+    static const std::vector<scenario::parser::Figure> usual{
         {"", "broken"}, {"", "p50"}, {"", "p99"}, {"", "done"}, {"", "failed"}};
     std::vector<Measure> measures;
     for (const auto& figure : control.figures.empty() ? usual : control.figures) {
@@ -271,7 +275,7 @@ std::string_view labelOf(Measure::Kind kind)
     return row != nullptr ? row->label : "Broken checks";
 }
 
-Result<Duration> spanOf(const scenario::Control& control)
+Result<Duration> spanOf(const scenario::parser::Control& control)
 {
     const auto span = control.span.empty() ? usualSpan : parseDuration(control.span);
     if (!span || *span < Duration{} || *span > longestSpan) {
@@ -291,13 +295,13 @@ bool isBetter(const Measure& measure, const Reading& reading, const Reading& tha
                                                     : *reading.number > *than.number);
 }
 
-std::optional<std::size_t> firstTextOf(const scenario::Scenario& lesson,
-                                       const scenario::Control& control)
+std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario& lesson,
+                                       const scenario::parser::Control& control)
 {
     std::optional<std::size_t> newest;
     for (const auto& line : lesson.lines) {
-        const auto* say = std::get_if<scenario::Say>(&line.statement);
-        if (say == nullptr && !std::holds_alternative<scenario::Ask>(line.statement)) {
+        const auto* say = std::get_if<scenario::parser::Say>(&line.statement);
+        if (say == nullptr && !std::holds_alternative<scenario::parser::Ask>(line.statement)) {
             continue;
         }
         newest = newest ? *newest + 1 : 0;
@@ -309,7 +313,8 @@ std::optional<std::size_t> firstTextOf(const scenario::Scenario& lesson,
     return control.from.empty() ? newest : std::nullopt;
 }
 
-Variation withChoice(Variation variation, const scenario::Control& control, std::size_t choice)
+Variation withChoice(Variation variation, const scenario::parser::Control& control,
+                     std::size_t choice)
 {
     const auto& value = control.choices.at(choice).value;
     std::erase_if(variation.settings,
@@ -323,15 +328,17 @@ Variation withChoice(Variation variation, const scenario::Control& control, std:
     return variation;
 }
 
-Figures figuresOf(const scenario::Scenario& lesson, const LessonEnd& end, const Variation& before,
-                  const scenario::Control& control, std::size_t choice, const Progress& work)
+Figures figuresOf(const scenario::parser::Scenario& lesson, const LessonEnd& end,
+                  const Variation& before, const scenario::parser::Control& control,
+                  std::size_t choice, const Progress& work)
 {
     auto figures =
         measureRun(scenarioOf(lesson, end, withChoice(before, control, choice)), control, work);
     return figures ? std::move(*figures) : Figures{.failure = figures.error().message};
 }
 
-Result<void> checkFigureWords(const scenario::Scenario& lesson, const scenario::Control& control)
+Result<void> checkFigureWords(const scenario::parser::Scenario& lesson,
+                              const scenario::parser::Control& control)
 {
     if (!control.from.empty() && !firstTextOf(lesson, control)) {
         return fail(fmt::format("expected words of one of the lesson's texts after 'from:', found "
@@ -343,8 +350,8 @@ Result<void> checkFigureWords(const scenario::Scenario& lesson, const scenario::
     return span ? Result<void>() : span.error();
 }
 
-Result<void> checkControl(const session::Recording& lesson, const scenario::Control& control,
-                          const Progress& work)
+Result<void> checkControl(const session::Recording& lesson,
+                          const scenario::parser::Control& control, const Progress& work)
 {
     if (control.choices.size() < 2 || (control.setting.empty() && control.lines.empty())) {
         return fail(
@@ -366,4 +373,4 @@ Result<void> checkControl(const session::Recording& lesson, const scenario::Cont
     return {};
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -10,7 +10,7 @@ struct Recording;
 }
 
 /// The switches and sliders of a lesson, and the figures that compare their choices.
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 /// How one figure is measured.
 struct Measure
@@ -41,33 +41,35 @@ struct Figures
 };
 
 /// The control's own figures, or else broken promises, latencies and answers.
-Result<std::vector<Measure>> measuresOf(const scenario::Control&);
+Result<std::vector<Measure>> measuresOf(const scenario::parser::Control&);
 
 /// Of a figure without a label of its own.
 std::string_view labelOf(Measure::Kind);
 
 /// How long a choice runs on while it is measured.
-Result<Duration> spanOf(const scenario::Control&);
+Result<Duration> spanOf(const scenario::parser::Control&);
 
 bool isBetter(const Measure&, const Reading&, const Reading& than);
 
 /// The number of the text, from 0, from which the control is offered. Nothing if no text has the
 /// words of its `from:`.
-std::optional<std::size_t> firstTextOf(const scenario::Scenario&, const scenario::Control&);
+std::optional<std::size_t> firstTextOf(const scenario::parser::Scenario&,
+                                       const scenario::parser::Control&);
 
 /// A setting counts from the beginning; lines are executed at the variation's end.
-Variation withChoice(Variation, const scenario::Control&, std::size_t choice);
+Variation withChoice(Variation, const scenario::parser::Control&, std::size_t choice);
 
 /// Runs a choice on for the control's span. A setting is measured over the whole run, and lines
 /// over the span alone.
-Figures figuresOf(const scenario::Scenario& lesson, const LessonEnd&, const Variation& before,
-                  const scenario::Control&, std::size_t choice, const Progress& = {});
+Figures figuresOf(const scenario::parser::Scenario& lesson, const LessonEnd&,
+                  const Variation& before, const scenario::parser::Control&, std::size_t choice,
+                  const Progress& = {});
 
 /// What is wrong in `from:`, `figure:` and `span:` without a run.
-Result<void> checkFigureWords(const scenario::Scenario&, const scenario::Control&);
+Result<void> checkFigureWords(const scenario::parser::Scenario&, const scenario::parser::Control&);
 
 /// Runs each choice after a recording of the whole lesson, and each claim for ten more seeds.
-Result<void> checkControl(const session::Recording& lesson, const scenario::Control&,
+Result<void> checkControl(const session::Recording& lesson, const scenario::parser::Control&,
                           const Progress& = {});
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

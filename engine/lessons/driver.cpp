@@ -6,10 +6,10 @@
 #include <tuple>
 #include <utility>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
-session::BranchTree onlyBranchOf(const scenario::PlanPtr& plan)
+session::BranchTree onlyBranchOf(const scenario::parser::PlanPtr& plan)
 {
     session::BranchTree branches;
     branches.add(
@@ -21,7 +21,7 @@ session::BranchTree onlyBranchOf(const scenario::PlanPtr& plan)
 
 } // namespace
 
-LessonDriver::LessonDriver(const scenario::PlanPtr& plan, Progress progress)
+LessonDriver::LessonDriver(const scenario::parser::PlanPtr& plan, Progress progress)
     : m_core(onlyBranchOf(plan))
     , m_progress(std::move(progress))
     , m_view(m_core.takeView())
@@ -115,15 +115,16 @@ void LessonDriver::runTo(const LessonEnd& began, Duration after, std::uint64_t e
     runUntil(until);
 }
 
-void LessonDriver::choose(const scenario::Setting& setting)
+void LessonDriver::choose(const scenario::parser::Setting& setting)
 {
     const auto& controls = m_machine.offers().controls;
-    const auto control = std::ranges::find(controls, setting.key, &scenario::Control::setting);
+    const auto control =
+        std::ranges::find(controls, setting.key, &scenario::parser::Control::setting);
     if (control == controls.end()) {
         return;
     }
     const auto& choices = control->choices;
-    const auto choice = std::ranges::find(choices, setting.value, &scenario::Choice::value);
+    const auto choice = std::ranges::find(choices, setting.value, &scenario::parser::Choice::value);
     if (choice != choices.end()) {
         m_machine.choose(static_cast<std::size_t>(control - controls.begin()),
                          static_cast<std::size_t>(choice - choices.begin()));
@@ -163,4 +164,4 @@ Result<TaskStatus> LessonDriver::attempt(std::size_t task, const Variation& vari
     return trial.status;
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

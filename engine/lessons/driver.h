@@ -4,7 +4,7 @@
 #include "engine/scenario/parser/plan.h"
 #include "engine/session/core/session_core.h"
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 /// Hosts a LessonMachine on a simulated session, on the caller's thread. The run never plays by
 /// itself: its time passes only in runFor(). Transitions are jumps, unless setMoves() says
@@ -13,7 +13,7 @@ class LessonDriver
 {
 public:
     /// Cancelling ends settle() early.
-    explicit LessonDriver(const scenario::PlanPtr&, Progress = {});
+    explicit LessonDriver(const scenario::parser::PlanPtr&, Progress = {});
 
     /// Call settle() after an input.
     [[nodiscard]] LessonMachine& machine() { return m_machine; }
@@ -38,7 +38,7 @@ private:
     void endCommand();
     void report();
     void runTo(const LessonEnd& began, Duration after, std::uint64_t events);
-    void choose(const scenario::Setting&);
+    void choose(const scenario::parser::Setting&);
 
     session::SessionCore m_core;
     Progress m_progress;
@@ -48,4 +48,4 @@ private:
     std::string m_problem; ///< the session's, when it last had one
 };
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
 /// A session that shows the whole recording, and whose questions are not answered yet.
@@ -67,7 +67,7 @@ ToldText presentTextOf(const LessonMachine& machine, const trace::Trace& trace)
 
 /// Goes through the lesson as a reader does.
 std::vector<ToldText> textsOf(const session::Recording& recording,
-                              const scenario::Narration& narration)
+                              const scenario::parser::Narration& narration)
 {
     LessonMachine machine;
     machine.setMoves(false);
@@ -84,7 +84,8 @@ std::vector<ToldText> textsOf(const session::Recording& recording,
 
 } // namespace
 
-LessonSchedule scheduleOf(const session::Recording& recording, const scenario::Narration& narration)
+LessonSchedule scheduleOf(const session::Recording& recording,
+                          const scenario::parser::Narration& narration)
 {
     LessonSchedule schedule;
     schedule.texts = textsOf(recording, narration);
@@ -104,4 +105,4 @@ LessonSchedule scheduleOf(const session::Recording& recording, const scenario::N
     return schedule;
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

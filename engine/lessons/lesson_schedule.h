@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 /// A text at which a lesson stops.
 struct ToldText
@@ -22,7 +22,7 @@ struct ToldText
     EventId at{};
     Duration comes{}; ///< from the beginning of the lesson
     Duration stands{}; ///< its reading time, with a question's choices and a verdict's answer
-    lesson::Focus focus{};
+    scenario::pacing::Focus focus{};
     std::vector<std::string> choices{}; ///< of a question and its verdict
     std::string answer{}; ///< the right choice; empty if there is none
     std::vector<std::string> covered{}; ///< the state fields that decide a question
@@ -38,6 +38,6 @@ struct LessonSchedule
 };
 
 /// The recording must come from recordScenario() or a real system. The texts are translated.
-LessonSchedule scheduleOf(const session::Recording&, const scenario::Narration& = {});
+LessonSchedule scheduleOf(const session::Recording&, const scenario::parser::Narration& = {});
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -10,7 +10,7 @@
 #include <tuple>
 #include <utility>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
 /// Nodes start within the first events.
@@ -270,9 +270,9 @@ void LessonMachine::await()
     m_elapsed = {};
 }
 
-lesson::Pacing LessonMachine::pacingOf(EventId from, EventId to) const
+scenario::pacing::Pacing LessonMachine::pacingOf(EventId from, EventId to) const
 {
-    return m_showsEverything ? lesson::Pacing(branch().trace, from, to)
+    return m_showsEverything ? scenario::pacing::Pacing(branch().trace, from, to)
                              : stagedPacing(branch().trace, from, to);
 }
 
@@ -287,8 +287,9 @@ void LessonMachine::prepareRepeat()
         return;
     }
     const auto& trace = *branch().trace;
-    const auto staging =
-        m_showsEverything ? nullptr : scenario::StageDirector(branch().trace).stagingAt(here());
+    const auto staging = m_showsEverything
+        ? nullptr
+        : scenario::parser::StageDirector(branch().trace).stagingAt(here());
     const auto isSeen = [&](EventId message) {
         return !staging || staging->boardPicture
             || (staging->nodesPicture && staging->showsMessage(trace, message));
@@ -326,16 +327,16 @@ void LessonMachine::holdStill()
     m_shown.repeat.reset();
 }
 
-std::optional<picture::Replay> LessonMachine::replay() const
+std::optional<render::Replay> LessonMachine::replay() const
 {
     if (!isRepeating()) {
         return std::nullopt;
     }
     const auto& pacing = m_shown.repeat.value();
-    return picture::Replay{pacing.eventAt(m_shown.repeated), pacing.instantAt(m_shown.repeated)};
+    return render::Replay{pacing.eventAt(m_shown.repeated), pacing.instantAt(m_shown.repeated)};
 }
 
-const lesson::Focus& LessonMachine::focus() const
+const scenario::pacing::Focus& LessonMachine::focus() const
 {
     return m_shown.focus;
 }
@@ -456,7 +457,7 @@ void LessonMachine::peek(EventId event)
     moveCursor(event, timeOf(event));
     m_starting = false;
     m_put = m_shown.peeked = event;
-    m_shown.focus = lesson::focusOn(*branch().trace, {&event, 1}, event);
+    m_shown.focus = scenario::pacing::focusOn(*branch().trace, {&event, 1}, event);
     m_output.changed = true;
 }
 
@@ -467,10 +468,11 @@ void LessonMachine::showPlace()
         const auto& trace = *branch().trace;
         const auto at = here();
         const auto before = m_place > 0 ? m_story.stops()[m_place - 1].at : EventId{};
-        m_shown.focus = stop()->kind == Stop::Kind::Verdict ? lesson::focusOn(trace, {&at, 1}, at)
-            : told->about.empty()                           ? lesson::focusOf(trace, before, at)
-                                                            : told->about;
-        m_shown.refusal = lesson::refusalOf(trace, before, at, m_shown.focus);
+        m_shown.focus = stop()->kind == Stop::Kind::Verdict
+            ? scenario::pacing::focusOn(trace, {&at, 1}, at)
+            : told->about.empty() ? scenario::pacing::focusOf(trace, before, at)
+                                  : told->about;
+        m_shown.refusal = scenario::pacing::refusalOf(trace, before, at, m_shown.focus);
     }
     m_elapsed = {};
     setPhase(asksNow() ? Phase::Asking : Phase::Standing);
@@ -579,4 +581,4 @@ std::optional<Duration> LessonMachine::skipping() const
     return m_way && m_way->pacing ? m_way->pacing->skippedAt(m_elapsed) : std::nullopt;
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

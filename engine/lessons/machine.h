@@ -11,7 +11,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 class TaskJudge;
 struct Grades;
@@ -211,9 +211,9 @@ public:
     [[nodiscard]] const session::Snapshot& snapshot() const { return m_snapshot; }
 
     /// What the present text is about. Nothing while the picture moves.
-    [[nodiscard]] const lesson::Focus& focus() const;
+    [[nodiscard]] const scenario::pacing::Focus& focus() const;
     /// The moment whose messages are repeated now. The cursor stays at the text.
-    [[nodiscard]] std::optional<picture::Replay> replay() const;
+    [[nodiscard]] std::optional<render::Replay> replay() const;
     [[nodiscard]] EventId peeked() const { return m_shown.peeked; }
     /// The refusal that the present text is about; none if there is none.
     [[nodiscard]] EventId refusal() const { return m_shown.refusal; }
@@ -226,9 +226,9 @@ public:
     [[nodiscard]] double read() const;
     [[nodiscard]] const LessonWords& words() const { return m_words; }
 
-    [[nodiscard]] const scenario::Offers& offers() const { return m_lesson->offers; }
+    [[nodiscard]] const scenario::parser::Offers& offers() const { return m_lesson->offers; }
     /// The typos in the offers that can be found without a run.
-    [[nodiscard]] std::vector<scenario::OfferFlaw> typos() const;
+    [[nodiscard]] std::vector<scenario::parser::OfferFlaw> typos() const;
     /// Whether a control can be used now: from the text that speaks of it.
     [[nodiscard]] bool isOffered(std::size_t control) const;
     [[nodiscard]] const Trial& trial() const { return m_trial; }
@@ -252,7 +252,7 @@ private:
         EventId to{};
         std::optional<std::size_t> place{}; ///< the target stop; none: a new stop
         bool hidden = false; ///< views do not see the events ahead
-        std::optional<lesson::Pacing> pacing{}; ///< none while the engine still runs
+        std::optional<scenario::pacing::Pacing> pacing{}; ///< none while the engine still runs
     };
 
     /// Where the reader left the lesson.
@@ -270,10 +270,10 @@ private:
 
     struct Shown
     {
-        lesson::Focus focus{};
+        scenario::pacing::Focus focus{};
         EventId peeked{};
         EventId refusal{};
-        std::optional<lesson::Pacing> repeat{};
+        std::optional<scenario::pacing::Pacing> repeat{};
         Duration repeated{}; ///< negative while the picture rests
     };
 
@@ -306,7 +306,7 @@ private:
     void showPlace();
     void prepareRepeat();
     void repeatOn(Duration);
-    [[nodiscard]] lesson::Pacing pacingOf(EventId from, EventId to) const;
+    [[nodiscard]] scenario::pacing::Pacing pacingOf(EventId from, EventId to) const;
     void skipOn();
     [[nodiscard]] bool isAt(const Bookmark&) const;
     [[nodiscard]] EventId here() const;
@@ -360,7 +360,8 @@ private:
     LessonCursor m_cursor;
     std::optional<std::pair<EventId, Instant>> m_limit; ///< of what views see
 
-    std::shared_ptr<const scenario::Scenario> m_lesson = std::make_shared<scenario::Scenario>();
+    std::shared_ptr<const scenario::parser::Scenario> m_lesson =
+        std::make_shared<scenario::parser::Scenario>();
     Story m_story;
     std::size_t m_place = 0;
     Phase m_phase = Phase::Exploring;
@@ -389,4 +390,4 @@ private:
     std::array<std::uint64_t, 2> m_jobs{};
 };
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
 /// The last event up to `most` that two runs have in common.
@@ -225,4 +225,4 @@ void LessonMachine::land()
     }
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

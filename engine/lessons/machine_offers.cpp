@@ -8,18 +8,20 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 namespace {
 
 /// The choice that the `set` lines among these leave the control at.
-std::size_t choiceAfter(const std::vector<std::string>& lines, const scenario::Control& control)
+std::size_t choiceAfter(const std::vector<std::string>& lines,
+                        const scenario::parser::Control& control)
 {
     auto chosen = control.initial;
     for (const auto& line : lines) {
         const auto setting = settingIn(line);
         for (std::size_t i = 0; setting && i < control.choices.size(); ++i) {
-            chosen = *setting == scenario::Setting{control.setting, control.choices[i].value}
+            chosen =
+                *setting == scenario::parser::Setting{control.setting, control.choices[i].value}
                 ? i
                 : chosen;
         }
@@ -29,12 +31,12 @@ std::size_t choiceAfter(const std::vector<std::string>& lines, const scenario::C
 
 } // namespace
 
-std::vector<scenario::OfferFlaw> LessonMachine::typos() const
+std::vector<scenario::parser::OfferFlaw> LessonMachine::typos() const
 {
     if (offers().texts().empty()) {
         return offers().typos;
     }
-    const auto plan = scenario::prepare(*m_lesson);
+    const auto plan = scenario::parser::prepare(*m_lesson);
     return plan ? typosInOffers(**plan) : offers().typos;
 }
 
@@ -95,14 +97,14 @@ void LessonMachine::startTask(std::size_t index)
     send({.kind = Command::SwitchTo, .number = m_left->branch.value});
     send({.kind = Command::Fork,
           .event = m_left->last,
-          .text = picture::fill(m_words.task, {std::to_string(index + 1)})});
+          .text = render::fill(m_words.task, {std::to_string(index + 1)})});
     followEnd();
 }
 
 void LessonMachine::resumeTask(std::size_t index, session::BranchId branch,
                                const std::vector<std::size_t>& chosen)
 {
-    const auto fits = [](std::size_t choice, const scenario::Control& control) {
+    const auto fits = [](std::size_t choice, const scenario::parser::Control& control) {
         return choice < control.choices.size();
     };
     if (!hasEnded() || index >= offers().tasks.size()
@@ -136,7 +138,7 @@ void LessonMachine::showSolution()
         m_trial.chosen[i] = choiceAfter(offers().tasks[*task].solution, offers().controls[i]);
     }
     showVariant(lessonWith(*m_lesson, offers().tasks[*task].solution),
-                picture::fill(m_words.solution, {std::to_string(*task + 1)}),
+                render::fill(m_words.solution, {std::to_string(*task + 1)}),
                 Awaited::FromWhereItParts);
 }
 
@@ -194,9 +196,9 @@ void LessonMachine::choose(std::size_t control, std::size_t choice)
     // A task needs the end at once, because its acts follow there.
     const bool goesOn = which.setting.empty() || hasLoad(text) || m_trial.task;
     showVariant(std::move(text),
-                picture::fill(m_words.choice,
-                              {m_words.translate(which.label),
-                               m_words.translate(which.choices.at(choice).label)}),
+                render::fill(m_words.choice,
+                             {m_words.translate(which.label),
+                              m_words.translate(which.choices.at(choice).label)}),
                 goesOn ? Awaited::FromItsEnd : Awaited::FromWhereItParts);
     compare();
 }
@@ -356,7 +358,7 @@ void LessonMachine::jobDone(const LessonJob& job, const LessonJob::Outcome& outc
             // The grader needs this run, which an undo or the next choice would take away.
             send({.kind = Command::Fork,
                   .event = last(),
-                  .text = "✓ " + picture::fill(m_words.task, {std::to_string(*m_trial.task + 1)})});
+                  .text = "✓ " + render::fill(m_words.task, {std::to_string(*m_trial.task + 1)})});
             send({.kind = Command::SwitchTo, .number = m_snapshot.current.value});
         }
     }
@@ -372,4 +374,4 @@ void LessonMachine::jobsLost()
     }
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 const session::Branch& LessonMachine::branch() const
 {
@@ -117,10 +117,10 @@ void LessonMachine::startOver()
     m_stepped = m_put = {};
     const auto text = branch().trace ? branch().trace->about().scenario : std::string();
     if (text != m_lesson->text) {
-        auto parsed = scenario::parseScenario(text);
-        auto lesson = parsed ? std::move(*parsed) : scenario::Scenario();
+        auto parsed = scenario::parser::parseScenario(text);
+        auto lesson = parsed ? std::move(*parsed) : scenario::parser::Scenario();
         lesson.text = text;
-        m_lesson = std::make_shared<scenario::Scenario>(std::move(lesson));
+        m_lesson = std::make_shared<scenario::parser::Scenario>(std::move(lesson));
         m_first.clear();
         m_solved.clear();
     }
@@ -246,4 +246,4 @@ void LessonMachine::settleOnCursor()
     m_output.changed = true;
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

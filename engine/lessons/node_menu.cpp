@@ -8,18 +8,18 @@
 
 #include <algorithm>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
 /// All that a pointer can do to links, for the keyboard.
-std::vector<acts::OfferedAct> actsOnLinks(const trace::About& about,
-                                          const trace::ClusterState& state, NodeId node,
-                                          const picture::Words& words)
+std::vector<faults::actions::OfferedAct> actsOnLinks(const trace::About& about,
+                                                     const trace::ClusterState& state, NodeId node,
+                                                     const render::Words& words)
 {
-    std::vector<acts::OfferedAct> links;
-    std::vector<acts::OfferedAct> pairs;
+    std::vector<faults::actions::OfferedAct> links;
+    std::vector<faults::actions::OfferedAct> pairs;
     for (const auto& other : about.members) {
-        if (other.id == node || !picture::stagingOf(words).shows(other.id)) {
+        if (other.id == node || !render::stagingOf(words).shows(other.id)) {
             continue;
         }
         const auto shown = shownName(about, other.id, words);
@@ -27,12 +27,12 @@ std::vector<acts::OfferedAct> actsOnLinks(const trace::About& about,
         links.push_back(
             {(cut ? "heal " : "cut ") + about.nameOf(node) + " " + other.name,
              phrased(words, cut ? "Heal the link to {node}" : "Cut the link to {node}", {shown})});
-        picture::Split sides;
+        render::Split sides;
         for (const auto& each : about.members) {
             sides.at(each.id == node || each.id == other.id ? 0 : 1).push_back(each.id);
         }
         if (!sides[1].empty()) {
-            pairs.push_back({picture::partitionLine(about, sides),
+            pairs.push_back({render::partitionLine(about, sides),
                              phrased(words, "Isolate together with {node}", {shown})});
         }
     }
@@ -50,15 +50,15 @@ bool isCut(const trace::ClusterState& state, NodeId one, NodeId other)
 }
 
 std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::ClusterState& state,
-                                  NodeId node, const picture::Words& words)
+                                  NodeId node, const render::Words& words)
 {
     using Kind = MenuGroup::Kind;
     const auto* known = state.node(node);
-    const acts::MenuTarget target{about.nameOf(node),
-                                  known != nullptr ? known->life : trace::Life::NotStarted,
-                                  shownName(about, node, words)};
-    const auto of = [&](acts::Menu menu) {
-        return offeredIn(menu, target, acts::Surface::Window, words.phrases.get());
+    const faults::actions::MenuTarget target{
+        about.nameOf(node), known != nullptr ? known->life : trace::Life::NotStarted,
+        shownName(about, node, words)};
+    const auto of = [&](faults::actions::Menu menu) {
+        return offeredIn(menu, target, faults::actions::Surface::Window, words.phrases.get());
     };
     // A load takes the first free client, so the last one is the least likely to hang in a request.
     const auto from =
@@ -67,8 +67,8 @@ std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::Cluste
         : "";
     // The protocol's own requests speak of roles, so a lesson that hides those has none.
     MenuGroup protocol{Kind::Protocol};
-    if (known != nullptr && picture::stagingOf(words).roles.all) {
-        for (const auto& each : picture::offersOf(about, state, node)) {
+    if (known != nullptr && render::stagingOf(words).roles.all) {
+        for (const auto& each : render::offersOf(about, state, node)) {
             protocol.acts.push_back({each.line + from, words.said(each.words)});
         }
     }
@@ -78,15 +78,15 @@ std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::Cluste
         requests.acts.push_back({"request " + sample + " to " + target.written,
                                  phrased(words, "Request {sample}", {sample})});
     }
-    return {{Kind::Bar, of(acts::Menu::NodeBar)},
-            {Kind::Life, of(acts::Menu::Life)},
+    return {{Kind::Bar, of(faults::actions::Menu::NodeBar)},
+            {Kind::Life, of(faults::actions::Menu::Life)},
             protocol,
-            {Kind::Network, of(acts::Menu::Node)},
+            {Kind::Network, of(faults::actions::Menu::Node)},
             {Kind::Links, actsOnLinks(about, state, node, words), phrased(words, "Links")},
-            {Kind::Clock, of(acts::Menu::Clock), phrased(words, "Clock")},
-            {Kind::Disk, of(acts::Menu::Disk), phrased(words, "Disk")},
-            {Kind::Cpu, of(acts::Menu::Cpu), phrased(words, "Processor")},
+            {Kind::Clock, of(faults::actions::Menu::Clock), phrased(words, "Clock")},
+            {Kind::Disk, of(faults::actions::Menu::Disk), phrased(words, "Disk")},
+            {Kind::Cpu, of(faults::actions::Menu::Cpu), phrased(words, "Processor")},
             requests};
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -4,7 +4,7 @@
 #include "engine/render/drawing/words.h"
 #include "engine/trace/trace.h"
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 struct MenuGroup
 {
@@ -20,16 +20,16 @@ struct MenuGroup
         Cpu
     };
     Kind kind = Kind::Bar; ///< the bar has the acts of Life with short labels
-    std::vector<acts::OfferedAct> acts{};
+    std::vector<faults::actions::OfferedAct> acts{};
     std::string title{}; ///< of a submenu
 };
 
 /// What the window and playable pages offer for a member, in the words of its picture. Whether a
 /// line is possible now, only the session knows.
 std::vector<MenuGroup> nodeMenuOf(const trace::About&, const trace::ClusterState&, NodeId,
-                                  const picture::Words&);
+                                  const render::Words&);
 
 /// In either direction.
 bool isCut(const trace::ClusterState&, NodeId, NodeId);
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

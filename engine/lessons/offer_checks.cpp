@@ -9,15 +9,15 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
 /// Runs the lesson with further lines. The error is the first of these lines that fails.
-Result<session::Recording> recordWith(const scenario::Scenario& lesson,
+Result<session::Recording> recordWith(const scenario::parser::Scenario& lesson,
                                       const std::vector<std::string>& lines, const Progress& work)
 {
     const auto own = static_cast<std::size_t>(std::ranges::count(lessonWith(lesson, {}), '\n'));
-    auto scenario = scenario::parseScenario(lessonWith(lesson, lines));
+    auto scenario = scenario::parser::parseScenario(lessonWith(lesson, lines));
     const auto plan = scenario ? prepare(std::move(*scenario)) : scenario.error();
     auto recording = plan ? session::recordScenario(*plan, work) : plan.error();
     if (!recording) {
@@ -32,10 +32,10 @@ Result<session::Recording> recordWith(const scenario::Scenario& lesson,
 }
 
 /// The first line that the lesson's protocol cannot read.
-Result<void> checkWords(const scenario::Plan& plan, const std::vector<std::string>& lines)
+Result<void> checkWords(const scenario::parser::Plan& plan, const std::vector<std::string>& lines)
 {
     for (const auto& text : lines) {
-        auto line = scenario::parseLine(text, plan.scenario.cluster.protocol);
+        auto line = scenario::parser::parseLine(text, plan.scenario.cluster.protocol);
         if (const auto planned = line ? planLine(plan, std::move(*line)) : line.error(); !planned) {
             return planned.error();
         }
@@ -43,10 +43,10 @@ Result<void> checkWords(const scenario::Plan& plan, const std::vector<std::strin
     return {};
 }
 
-Result<void> checkSolutionWords(const scenario::Plan& plan, std::vector<std::string> lines)
+Result<void> checkSolutionWords(const scenario::parser::Plan& plan, std::vector<std::string> lines)
 {
     const auto isChoice = [](const auto& line) { return settingIn(line).has_value(); };
-    const auto chosen = scenario::parseScenario(
+    const auto chosen = scenario::parser::parseScenario(
         lessonWith(plan.scenario, {lines.begin(), std::ranges::find_if_not(lines, isChoice)}));
     if (!chosen || !choicesIn(chosen->cluster, plan.scenario)) {
         return fail("expected a choice of one of the lesson's controls after 'set'");
@@ -55,7 +55,8 @@ Result<void> checkSolutionWords(const scenario::Plan& plan, std::vector<std::str
     return checkWords(plan, lines);
 }
 
-Result<void> checkControlWords(const scenario::Plan& plan, const scenario::Control& control)
+Result<void> checkControlWords(const scenario::parser::Plan& plan,
+                               const scenario::parser::Control& control)
 {
     for (const auto& choice : control.choices) {
         if (!control.setting.empty()) {
@@ -85,23 +86,24 @@ public:
         }
     }
 
-    std::vector<scenario::OfferFlaw> with(std::vector<scenario::OfferFlaw> others = {}) const
+    std::vector<scenario::parser::OfferFlaw>
+    with(std::vector<scenario::parser::OfferFlaw> others = {}) const
     {
         for (const auto& flaw : m_flaws) {
-            if (std::ranges::count(others, flaw.line, &scenario::OfferFlaw::line) == 0) {
+            if (std::ranges::count(others, flaw.line, &scenario::parser::OfferFlaw::line) == 0) {
                 others.push_back(flaw);
             }
         }
-        std::ranges::stable_sort(others, {}, &scenario::OfferFlaw::line);
+        std::ranges::stable_sort(others, {}, &scenario::parser::OfferFlaw::line);
         return others;
     }
 
 private:
-    std::vector<scenario::OfferFlaw> m_flaws;
+    std::vector<scenario::parser::OfferFlaw> m_flaws;
 };
 
-Result<void> checkWaiting(const scenario::Scenario& lesson, const scenario::Task& task,
-                          const Progress& work)
+Result<void> checkWaiting(const scenario::parser::Scenario& lesson,
+                          const scenario::parser::Task& task, const Progress& work)
 {
     auto wait = Duration(std::chrono::seconds(2));
     for (const auto& step : task.steps) {
@@ -116,8 +118,8 @@ Result<void> checkWaiting(const scenario::Scenario& lesson, const scenario::Task
                                                       : Result<void>();
 }
 
-Result<void> checkSolution(const scenario::Scenario& lesson, const scenario::Task& task,
-                           const Progress& work)
+Result<void> checkSolution(const scenario::parser::Scenario& lesson,
+                           const scenario::parser::Task& task, const Progress& work)
 {
     const auto status = judgeLines(lesson, task, task.solution, work);
     if (!status) {
@@ -136,7 +138,8 @@ Result<void> checkSolution(const scenario::Scenario& lesson, const scenario::Tas
 
 } // namespace
 
-Result<TaskStatus> judgeLines(const scenario::Scenario& lesson, const scenario::Task& task,
+Result<TaskStatus> judgeLines(const scenario::parser::Scenario& lesson,
+                              const scenario::parser::Task& task,
                               const std::vector<std::string>& lines, const Progress& work)
 {
     auto choices = lines;
@@ -153,7 +156,7 @@ Result<TaskStatus> judgeLines(const scenario::Scenario& lesson, const scenario::
     return judge->status();
 }
 
-std::vector<scenario::OfferFlaw> typosInOffers(const scenario::Plan& plan)
+std::vector<scenario::parser::OfferFlaw> typosInOffers(const scenario::parser::Plan& plan)
 {
     const auto& offers = plan.scenario.offers;
     FlawList flaws;
@@ -176,7 +179,8 @@ std::vector<scenario::OfferFlaw> typosInOffers(const scenario::Plan& plan)
     return flaws.with(offers.typos);
 }
 
-std::vector<scenario::OfferFlaw> flawsOfOffers(const scenario::PlanPtr& plan, const Progress& work)
+std::vector<scenario::parser::OfferFlaw> flawsOfOffers(const scenario::parser::PlanPtr& plan,
+                                                       const Progress& work)
 {
     if (auto typos = typosInOffers(*plan); !typos.empty()) {
         return typos;
@@ -204,4 +208,4 @@ std::vector<scenario::OfferFlaw> flawsOfOffers(const scenario::PlanPtr& plan, co
     return flaws.with();
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

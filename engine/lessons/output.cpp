@@ -3,7 +3,7 @@
 #include "engine/session/core/session_core.h"
 #include "engine/session/session.h"
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 void giveTo(session::Session& session, const LessonCommand& command)
 {
@@ -83,4 +83,4 @@ void giveTo(session::SessionCore& core, const LessonCommand& command)
     }
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -17,7 +17,7 @@ class SessionCore;
 } // namespace lightcone::session
 
 /// What a LessonMachine asks of its host.
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 struct LessonCommand
 {
@@ -72,4 +72,4 @@ struct LessonOutput
     bool changed = false; ///< the stop, the text, the phase or the trial
 };
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
 /// Whether the card lists the request of this offer as a `repair`.
@@ -57,4 +57,4 @@ std::vector<std::string> repairLines(const trace::About& about, const trace::Clu
     return lines;
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

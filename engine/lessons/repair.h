@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 /// The scenario lines that end all faults of a state. Nodes come back after their links and disks.
 /// Clocks are reset only if `isSimulated`, because a real clock is always a little off.
 std::vector<std::string> repairLines(const trace::About&, const trace::ClusterState&,
                                      bool isSimulated);
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -9,7 +9,7 @@
 #include <array>
 #include <fmt/ranges.h>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
 /// "Primary-and-backups" becomes "primary" and "backup".
@@ -62,19 +62,19 @@ int rankOfPhrase(const std::string& phrase, const std::vector<SearchTerm>& terms
 
 std::string narrationIn(const std::filesystem::path& file, std::string_view language)
 {
-    const auto lesson = scenario::parseScenario(language::readText(file));
+    const auto lesson = scenario::parser::parseScenario(language::readText(file));
     if (!lesson) {
         return {};
     }
     auto texts = lesson->learned;
     for (const auto& line : lesson->lines) {
-        if (const auto* say = std::get_if<scenario::Say>(&line.statement)) {
+        if (const auto* say = std::get_if<scenario::parser::Say>(&line.statement)) {
             texts.push_back(say->text);
-        } else if (const auto* ask = std::get_if<scenario::Ask>(&line.statement)) {
+        } else if (const auto* ask = std::get_if<scenario::parser::Ask>(&line.statement)) {
             texts.insert(texts.end(), {ask->text, ask->because.value_or("")});
         }
     }
-    const auto told = scenario::Narration::beside(file, language);
+    const auto told = scenario::parser::Narration::beside(file, language);
     std::string all;
     for (const auto& text : texts) {
         all += text + " " + (told && told->knows(text) ? (*told)(text) + " " : "");
@@ -120,4 +120,4 @@ int rankOf(std::string_view typed, const std::vector<SearchTerm>& terms)
                     2 * found < count ? 0 : sum / count / 2);
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 /// What a search reads of a lesson.
 struct Findable
@@ -41,4 +41,4 @@ constexpr int clearRank = 20;
 /// ranks, the earlier lesson should be shown first.
 int rankOf(std::string_view typed, const std::vector<SearchTerm>&);
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

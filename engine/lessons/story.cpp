@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
 /// The typical duration of the transition between two texts.
@@ -72,19 +72,19 @@ Score scoreOf(const Story::Lines& lines, const Answers& answers)
 Duration timeToRead(const session::LineResult& line, Stop::Kind kind, const Translate& translate)
 {
     if (kind == Stop::Kind::Verdict) {
-        return lesson::readingTime(translate(line.answer.value_or("")) + " "
-                                   + translate(line.because));
+        return scenario::pacing::readingTime(translate(line.answer.value_or("")) + " "
+                                             + translate(line.because));
     }
     auto text = translate(line.text);
     for (const auto& choice : line.choices) {
         text += " " + translate(choice);
     }
-    return lesson::readingTime(text);
+    return scenario::pacing::readingTime(text);
 }
 
-lesson::Pacing stagedPacing(const trace::TracePtr& trace, EventId from, EventId to)
+scenario::pacing::Pacing stagedPacing(const trace::TracePtr& trace, EventId from, EventId to)
 {
-    scenario::StageDirector director(trace);
+    scenario::parser::StageDirector director(trace);
     const auto isSeen = [&](EventId message) {
         const auto staging = director.stagingAt(std::max(message, EventId(from.value + 1)));
         return !staging || staging->boardPicture || staging->showsMessage(*trace, message);
@@ -115,4 +115,4 @@ Duration timeLeft(const Story& story, const Story::Lines& lines, std::size_t tol
     return left;
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 /// Translates a text of the scenario, or returns it unchanged.
 using Translate = std::function<std::string(const std::string&)>;
@@ -80,7 +80,7 @@ Duration timeLeft(const Story& story, const Story::Lines& lines, std::size_t tol
 
 /// The pace between two events of a lesson. A message that its stage lines hide takes no time,
 /// unless a board shows what it does.
-lesson::Pacing stagedPacing(const trace::TracePtr&, EventId from, EventId to);
+scenario::pacing::Pacing stagedPacing(const trace::TracePtr&, EventId from, EventId to);
 
 /// Two digits are enough for a time that is read in passing: 160 ms, not 162.82 ms.
 Duration rounded(Duration time);
@@ -88,4 +88,4 @@ Duration rounded(Duration time);
 /// The time to read a text, a question with its choices, or a verdict with its answer.
 Duration timeToRead(const session::LineResult& line, Stop::Kind, const Translate& translate);
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -9,11 +9,11 @@
 #include <fmt/format.h>
 #include <span>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
-std::string choiceInWords(const TrialWording& wording, const scenario::Control& control,
-                          const scenario::Choice& choice)
+std::string choiceInWords(const TrialWording& wording, const scenario::parser::Control& control,
+                          const scenario::parser::Choice& choice)
 {
     return phrased(wording.words, "{control}: {choice}",
                    {wording.told(control.label), wording.told(choice.label)});
@@ -27,21 +27,22 @@ std::string solutionStep(const TrialWording& wording, std::span<const std::strin
     const auto setting = settingIn(line);
     for (const auto& control : wording.offers.controls) {
         for (const auto& choice : control.choices) {
-            if (setting == scenario::Setting{control.setting, choice.value}) {
+            if (setting == scenario::parser::Setting{control.setting, choice.value}) {
                 return choiceInWords(wording, control, choice);
             }
         }
     }
-    if (scenario::isLineOf<scenario::Until>(line)) { // its query says nothing to a newcomer
+    if (scenario::parser::isLineOf<scenario::parser::Until>(
+            line)) { // its query says nothing to a newcomer
         const bool isLast = std::ranges::all_of(lines.subspan(1), [](const auto& each) {
-            return scenario::isLineOf<scenario::Expect>(each);
+            return scenario::parser::isLineOf<scenario::parser::Expect>(each);
         });
         return phrased(words,
                        isLast || line.starts_with("until replied") ? "Wait for the result"
                                                                    : "Wait for the right moment");
     }
-    const auto [word, arguments] = acts::splitVerb(line);
-    const auto* card = acts::findVerb(word);
+    const auto [word, arguments] = faults::actions::splitVerb(line);
+    const auto* card = faults::actions::findVerb(word);
     const std::string_view step = card != nullptr ? card->step
         : word == "run"                           ? "Let {time} pass"
                                                   : "";
@@ -50,20 +51,20 @@ std::string solutionStep(const TrialWording& wording, std::span<const std::strin
     }
     // The lesson's own name for a node counts before a translation of the real one.
     const std::string rest(arguments);
-    const auto renamed = picture::Words{.staging = words.staging}.said(rest);
+    const auto renamed = render::Words{.staging = words.staging}.said(rest);
     return phrased(words, step, {renamed != rest ? renamed : words.said(rest)});
 }
 
-std::string readingInWords(const picture::Words& words, const Reading& reading)
+std::string readingInWords(const render::Words& words, const Reading& reading)
 {
     const auto textOf = [&](double number) {
         if (std::abs(number) >= 1e18 || (!reading.isTime && std::abs(number) < 100)) {
             return fmt::format("{:.3g}", number);
         }
         const auto whole = std::llround(number);
-        return reading.isTime ? lightcone::toText(rounded(Duration(whole)))
-                              : (whole < 0 ? "-" : "")
-                + picture::grouped(static_cast<std::uint64_t>(std::abs(whole)));
+        return reading.isTime
+            ? lightcone::toText(rounded(Duration(whole)))
+            : (whole < 0 ? "-" : "") + render::grouped(static_cast<std::uint64_t>(std::abs(whole)));
     };
     if (!reading.number) {
         return "–";
@@ -101,7 +102,7 @@ ComparedFigure comparedFigure(const TrialWording& wording, const Measure& measur
     return figure;
 }
 
-std::string spanInWords(const picture::Words& words, const scenario::Control& control)
+std::string spanInWords(const render::Words& words, const scenario::parser::Control& control)
 {
     const auto read = spanOf(control);
     const auto span = read ? *read : Duration{};
@@ -116,7 +117,7 @@ std::string spanInWords(const picture::Words& words, const scenario::Control& co
 
 } // namespace
 
-std::string phrased(const picture::Words& words, std::string_view pattern,
+std::string phrased(const render::Words& words, std::string_view pattern,
                     std::initializer_list<std::string_view> values)
 {
     auto text = words.phrases ? (*words.phrases)(pattern) : std::string(pattern);
@@ -167,7 +168,7 @@ std::vector<std::string> TrialWording::solution() const
                 && std::ranges::mismatch(each.lines, rest).in1 == each.lines.end();
         });
         const bool isButton = button != task.buttons.end();
-        if (isButton || !scenario::isLineOf<scenario::Expect>(rest.front())) {
+        if (isButton || !scenario::parser::isLineOf<scenario::parser::Expect>(rest.front())) {
             steps.push_back(isButton ? told(button->label) : solutionStep(*this, rest));
         }
         rest = rest.subspan(isButton ? button->lines.size() : 1);
@@ -208,10 +209,10 @@ std::optional<ComparedChoices> TrialWording::comparison() const
     return compared;
 }
 
-std::string shownName(const trace::About& about, NodeId node, const picture::Words& words)
+std::string shownName(const trace::About& about, NodeId node, const render::Words& words)
 {
-    const auto& names = picture::stagingOf(words).nodeNames;
+    const auto& names = render::stagingOf(words).nodeNames;
     return names.contains(node) ? names.at(node) : about.nameOf(node);
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -3,15 +3,15 @@
 #include "engine/lessons/machine.h"
 #include "engine/render/drawing/words.h"
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 /// Translates the pattern, then fills its places in order. They have names, because a template
 /// with {} would also match the texts of people's lessons.
-std::string phrased(const picture::Words& words, std::string_view pattern,
+std::string phrased(const render::Words& words, std::string_view pattern,
                     std::initializer_list<std::string_view> values = {});
 
 /// The name that the pictures give a node.
-std::string shownName(const trace::About&, NodeId, const picture::Words&);
+std::string shownName(const trace::About&, NodeId, const render::Words&);
 
 /// One figure of a control's last two choices: the one before, and the present one.
 struct ComparedFigure
@@ -37,10 +37,10 @@ struct ComparedChoices
 /// the names that the pictures show.
 struct TrialWording
 {
-    const scenario::Offers& offers;
+    const scenario::parser::Offers& offers;
     const Trial& trial;
     Translate told; ///< for the lesson's texts
-    picture::Words words;
+    render::Words words;
 
     /// Why the open task is not solved: a headline, and perhaps a second line.
     [[nodiscard]] std::string standing() const;
@@ -50,4 +50,4 @@ struct TrialWording
     [[nodiscard]] std::optional<ComparedChoices> comparison() const;
 };
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

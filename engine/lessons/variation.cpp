@@ -7,7 +7,7 @@
 #include <functional>
 #include <map>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
 /// Its event marks the lesson's end in a run with other settings.
@@ -19,37 +19,37 @@ constexpr std::string_view readersActs = "# The reader's acts\n";
 /// How much longer than the whole lesson a line without `within` waits with other settings.
 constexpr Duration longerWait = std::chrono::seconds(5);
 
-bool isText(const scenario::Line& line)
+bool isText(const scenario::parser::Line& line)
 {
-    return std::holds_alternative<scenario::Say>(line.statement)
-        || std::holds_alternative<scenario::Ask>(line.statement);
+    return std::holds_alternative<scenario::parser::Say>(line.statement)
+        || std::holds_alternative<scenario::parser::Ask>(line.statement);
 }
 
-bool isIntervention(const scenario::Line& line)
+bool isIntervention(const scenario::parser::Line& line)
 {
-    return line.when && line.when->kind == scenario::When::Kind::Event;
+    return line.when && line.when->kind == scenario::parser::When::Kind::Event;
 }
 
 /// What becomes of a line of the lesson with other settings; empty: it is left out.
-std::string withOtherSettings(scenario::Line line, Duration longestWait)
+std::string withOtherSettings(scenario::parser::Line line, Duration longestWait)
 {
-    if (auto* until = std::get_if<scenario::Until>(&line.statement)) {
+    if (auto* until = std::get_if<scenario::parser::Until>(&line.statement)) {
         until->mayMiss = true;
         until->within = until->within.value_or(longestWait);
-    } else if (!std::holds_alternative<scenario::Act>(line.statement)
-               && !std::holds_alternative<scenario::Let>(line.statement)
-               && !std::holds_alternative<scenario::RunFor>(line.statement)) {
+    } else if (!std::holds_alternative<scenario::parser::Act>(line.statement)
+               && !std::holds_alternative<scenario::parser::Let>(line.statement)
+               && !std::holds_alternative<scenario::parser::RunFor>(line.statement)) {
         if (!line.when) {
             return {};
         }
-        line.statement = scenario::RunFor{Duration(1)};
+        line.statement = scenario::parser::RunFor{Duration(1)};
     }
     return toText(line) + "\n";
 }
 
 /// The lesson's text up to its end, with those settings. Comments and stage lines stay.
-std::string lessonUpTo(const scenario::Scenario& lesson, const LessonEnd& end,
-                       const std::vector<scenario::Setting>& settings)
+std::string lessonUpTo(const scenario::parser::Scenario& lesson, const LessonEnd& end,
+                       const std::vector<scenario::parser::Setting>& settings)
 {
     auto cluster = lesson.cluster;
     for (const auto& setting : settings) {
@@ -89,32 +89,34 @@ std::string lessonUpTo(const scenario::Scenario& lesson, const LessonEnd& end,
 }
 
 /// The choices of the lesson's controls in a cluster line, if they are not the lesson's.
-std::vector<scenario::Setting> settingsChosenIn(const scenario::Scenario& lesson,
-                                                const scenario::Cluster& cluster)
+std::vector<scenario::parser::Setting> settingsChosenIn(const scenario::parser::Scenario& lesson,
+                                                        const scenario::parser::Cluster& cluster)
 {
     auto settings = cluster.settings;
-    std::erase_if(settings, [&](const scenario::Setting& setting) {
+    std::erase_if(settings, [&](const scenario::parser::Setting& setting) {
         return std::ranges::count(lesson.cluster.settings, setting) > 0
-            || std::ranges::none_of(lesson.offers.controls, [&](const scenario::Control& control) {
-                   return control.setting == setting.key
-                       && std::ranges::count(control.choices, setting.value,
-                                             &scenario::Choice::value)
-                       > 0;
-               });
+            || std::ranges::none_of(lesson.offers.controls,
+                                    [&](const scenario::parser::Control& control) {
+                                        return control.setting == setting.key
+                                            && std::ranges::count(control.choices, setting.value,
+                                                                  &scenario::parser::Choice::value)
+                                            > 0;
+                                    });
     });
     return settings;
 }
 
 /// Without those that the lesson has anyway. A control's first choice may be the protocol's
 /// default.
-std::vector<scenario::Setting> changesIn(const scenario::Scenario& lesson,
-                                         std::vector<scenario::Setting> settings)
+std::vector<scenario::parser::Setting> changesIn(const scenario::parser::Scenario& lesson,
+                                                 std::vector<scenario::parser::Setting> settings)
 {
     const auto& own = lesson.cluster.settings;
     const auto& controls = lesson.offers.controls;
-    std::erase_if(settings, [&](const scenario::Setting& setting) {
-        const auto named = std::ranges::find(own, setting.key, &scenario::Setting::key);
-        const auto control = std::ranges::find(controls, setting.key, &scenario::Control::setting);
+    std::erase_if(settings, [&](const scenario::parser::Setting& setting) {
+        const auto named = std::ranges::find(own, setting.key, &scenario::parser::Setting::key);
+        const auto control =
+            std::ranges::find(controls, setting.key, &scenario::parser::Control::setting);
         return named != own.end()
             ? named->value == setting.value
             : control != controls.end() && control->initial < control->choices.size()
@@ -123,16 +125,17 @@ std::vector<scenario::Setting> changesIn(const scenario::Scenario& lesson,
     return settings;
 }
 
-bool marksItsEnd(const scenario::Scenario& run)
+bool marksItsEnd(const scenario::parser::Scenario& run)
 {
-    return std::ranges::any_of(run.lines, [](const scenario::Line& line) {
-        return std::holds_alternative<scenario::Expect>(line.statement)
+    return std::ranges::any_of(run.lines, [](const scenario::parser::Line& line) {
+        return std::holds_alternative<scenario::parser::Expect>(line.statement)
             && toText(line) == endOfLesson;
     });
 }
 
 /// Release 0.3 ran a choice as the acts of the lesson and of the reader, at their old times.
-bool isChoiceOfOldRelease(const scenario::Scenario& lesson, const scenario::Scenario& run)
+bool isChoiceOfOldRelease(const scenario::parser::Scenario& lesson,
+                          const scenario::parser::Scenario& run)
 {
     return std::ranges::any_of(lesson.lines, isText) && std::ranges::none_of(run.lines, isText)
         && !marksItsEnd(run);
@@ -156,7 +159,7 @@ Duration timeOfLineAfter(const trace::Trace& trace, const LessonEnd& end, EventI
 
 } // namespace
 
-std::optional<scenario::Setting> settingIn(std::string_view line)
+std::optional<scenario::parser::Setting> settingIn(std::string_view line)
 {
     constexpr std::string_view verb = "set ";
     const auto equals = line.find('=');
@@ -165,13 +168,14 @@ std::optional<scenario::Setting> settingIn(std::string_view line)
     }
     std::string value(line.substr(equals + 1));
     std::erase(value, '"');
-    return scenario::Setting{std::string(line.substr(verb.size(), equals - verb.size())), value};
+    return scenario::parser::Setting{std::string(line.substr(verb.size(), equals - verb.size())),
+                                     value};
 }
 
-std::string lessonWith(const scenario::Scenario& scenario, const std::vector<std::string>& lines,
-                       const std::string& then)
+std::string lessonWith(const scenario::parser::Scenario& scenario,
+                       const std::vector<std::string>& lines, const std::string& then)
 {
-    std::vector<scenario::Setting> settings;
+    std::vector<scenario::parser::Setting> settings;
     std::string added;
     for (const auto& line : lines) {
         if (const auto setting = settingIn(line)) {
@@ -181,10 +185,12 @@ std::string lessonWith(const scenario::Scenario& scenario, const std::vector<std
         }
     }
     const auto text = lessonUpTo(scenario, {}, changesIn(scenario, settings)) + added;
-    return then.empty() ? text : text + toText(scenario::Statement(scenario::Say{then})) + "\n";
+    return then.empty()
+        ? text
+        : text + toText(scenario::parser::Statement(scenario::parser::Say{then})) + "\n";
 }
 
-std::string scenarioOf(const scenario::Scenario& lesson, const LessonEnd& end,
+std::string scenarioOf(const scenario::parser::Scenario& lesson, const LessonEnd& end,
                        const Variation& variation)
 {
     const auto settings = changesIn(lesson, variation.settings);
@@ -204,10 +210,10 @@ std::string scenarioOf(const scenario::Scenario& lesson, const LessonEnd& end,
     return text;
 }
 
-std::optional<LessonEnd> lessonEndIn(const scenario::Scenario& lesson, const LessonEnd& own,
+std::optional<LessonEnd> lessonEndIn(const scenario::parser::Scenario& lesson, const LessonEnd& own,
                                      const trace::Trace& trace, EventId last)
 {
-    const auto run = scenario::parseScenario(trace.about().scenario);
+    const auto run = scenario::parser::parseScenario(trace.about().scenario);
     if (run && isChoiceOfOldRelease(lesson, *run)) {
         return LessonEnd{std::min(eventAt(trace, own.at), last), own.at, own.texts};
     }
@@ -233,12 +239,12 @@ std::vector<TimedAct> actsAfter(const trace::Trace& trace, const LessonEnd& end,
     return acts;
 }
 
-Variation variationIn(const scenario::Scenario& lesson, const LessonEnd& own,
+Variation variationIn(const scenario::parser::Scenario& lesson, const LessonEnd& own,
                       const trace::Trace& trace, EventId last, Instant now)
 {
     Variation variation;
-    if (const auto run = scenario::parseScenario(trace.about().scenario)) {
-        const auto lines = [](const scenario::Scenario& of) {
+    if (const auto run = scenario::parser::parseScenario(trace.about().scenario)) {
+        const auto lines = [](const scenario::parser::Scenario& of) {
             return std::ranges::count_if(of.lines, std::not_fn(isIntervention));
         };
         variation.settings = settingsChosenIn(lesson, run->cluster);
@@ -261,11 +267,11 @@ Variation variationIn(const scenario::Scenario& lesson, const LessonEnd& own,
 
 bool hasLoad(std::string_view text)
 {
-    const auto parsed = scenario::parseScenario(text);
-    return parsed && std::ranges::any_of(parsed->lines, [](const scenario::Line& line) {
-               const auto* act = std::get_if<scenario::Act>(&line.statement);
-               return act != nullptr && std::holds_alternative<scenario::Load>(*act);
+    const auto parsed = scenario::parser::parseScenario(text);
+    return parsed && std::ranges::any_of(parsed->lines, [](const scenario::parser::Line& line) {
+               const auto* act = std::get_if<scenario::parser::Act>(&line.statement);
+               return act != nullptr && std::holds_alternative<scenario::parser::Load>(*act);
            });
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

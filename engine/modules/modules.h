@@ -41,7 +41,7 @@ std::filesystem::path lessonsOf(std::string_view protocol);
 /// Loads a shipped module, and returns what the function `entry` in it returns.
 Result<const void*> load(std::string_view name, const char* entry);
 
-/// The functions of a module: load<find::Module>().
+/// The functions of a module: load<search::find::Module>().
 template <class Module>
 Result<const Module*> load()
 {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 StagePlaces placePictures(const trace::About& about, double width, double height,
                           const Staging* staging)
@@ -64,4 +64,4 @@ Drawing stage(const trace::About& about, const trace::ClusterState& state,
     return drawing;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -2,7 +2,7 @@
 
 #include "engine/render/boards/board.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The stage has the nodes and their board: side by side, or above each other where it is narrow.
 struct StagePlaces
@@ -24,4 +24,4 @@ StagePlaces placePictures(const trace::About&, double width, double height, cons
 Drawing stage(const trace::About&, const trace::ClusterState&, const trace::Trace*,
               const TopologyOptions&, const TextMeasure&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -7,14 +7,14 @@ namespace lightcone::session {
 namespace {
 
 LineResult questionResult(const Runner& run, const Answers& answers, std::size_t line,
-                          const scenario::Ask& ask)
+                          const scenario::parser::Ask& ask)
 {
     using State = LineResult::State;
     const auto& state = run.lines()[line];
     LineResult result{run.plan().lines[line].line.place.line, ask.text};
     result.kind = LineResult::Kind::Ask;
     result.at = state.at;
-    result.about = state.about ? *state.about : lesson::Focus{};
+    result.about = state.about ? *state.about : scenario::pacing::Focus{};
     result.choices = ask.choices;
     result.answer = ask.answer;
     result.because = ask.because.value_or("");
@@ -27,8 +27,10 @@ LineResult questionResult(const Runner& run, const Answers& answers, std::size_t
     if (given != answers.end()) {
         result.given = given->second;
     }
-    if (state.is == script::LineState::Is::Ahead || state.is == script::LineState::Is::Failed) {
-        result.state = state.is == script::LineState::Is::Ahead ? State::Ahead : State::Failed;
+    if (state.is == scenario::interpreter::LineState::Is::Ahead
+        || state.is == scenario::interpreter::LineState::Is::Failed) {
+        result.state =
+            state.is == scenario::interpreter::LineState::Is::Ahead ? State::Ahead : State::Failed;
         return result;
     }
     const bool isOpen = result.judged && !state.decidedAt && !run.over();
@@ -51,12 +53,14 @@ std::vector<LineResult> linesOf(const Runner& run, const Answers& answers)
     for (std::size_t i = 0; i < reports.size(); ++i) {
         const auto& planned = run.plan().lines[i];
         const auto& state = run.lines()[i];
-        if (const auto* ask = script::statementOf<scenario::Ask>(planned)) {
+        if (const auto* ask = scenario::interpreter::statementOf<scenario::parser::Ask>(planned)) {
             all.push_back(questionResult(run, answers, i, *ask));
-        } else if (const auto* say = script::statementOf<scenario::Say>(planned)) {
+        } else if (const auto* say =
+                       scenario::interpreter::statementOf<scenario::parser::Say>(planned)) {
             all.push_back({reports[i].line, say->text,
                            state.at ? LineResult::State::Told : LineResult::State::Ahead, state.at,
-                           LineResult::Kind::Say, state.about ? *state.about : lesson::Focus{}});
+                           LineResult::Kind::Say,
+                           state.about ? *state.about : scenario::pacing::Focus{}});
         } else if (auto result = resultOf(reports[i])) {
             all.push_back(std::move(*result));
         }
@@ -64,9 +68,9 @@ std::vector<LineResult> linesOf(const Runner& run, const Answers& answers)
     return all;
 }
 
-std::optional<LineResult> resultOf(const script::LineReport& line)
+std::optional<LineResult> resultOf(const scenario::interpreter::LineReport& line)
 {
-    using Is = script::LineReport::Is;
+    using Is = scenario::interpreter::LineReport::Is;
     using State = LineResult::State;
     if (!line.expects && line.is != Is::Failed) {
         return std::nullopt;
@@ -83,12 +87,15 @@ std::optional<LineResult> resultOf(const script::LineReport& line)
                       .how = line.verdict.sentence()};
 }
 
-void describeLines(const std::vector<script::LineReport>& lines,
-                   const std::vector<script::Remark>& remarks, EventId shown, Snapshot& snapshot)
+void describeLines(const std::vector<scenario::interpreter::LineReport>& lines,
+                   const std::vector<scenario::interpreter::Remark>& remarks, EventId shown,
+                   Snapshot& snapshot)
 {
     for (const auto& line : lines) {
-        if (auto result = resultOf(
-                line.at > shown ? script::LineReport{line.line, line.text, line.expects} : line)) {
+        if (auto result =
+                resultOf(line.at > shown
+                             ? scenario::interpreter::LineReport{line.line, line.text, line.expects}
+                             : line)) {
             snapshot.lessons.push_back(std::move(*result));
         }
     }

@@ -18,10 +18,10 @@ using Answers = std::map<std::size_t, std::string>;
 std::vector<LineResult> linesOf(const Runner&, const Answers&);
 
 /// An expectation, or a line that has failed, as a snapshot has it; nothing for other lines.
-std::optional<LineResult> resultOf(const script::LineReport&);
+std::optional<LineResult> resultOf(const scenario::interpreter::LineReport&);
 
 /// Adds these, and the remarks, as far as they were known at an event.
-void describeLines(const std::vector<script::LineReport>&, const std::vector<script::Remark>&,
-                   EventId shown, Snapshot&);
+void describeLines(const std::vector<scenario::interpreter::LineReport>&,
+                   const std::vector<scenario::interpreter::Remark>&, EventId shown, Snapshot&);
 
 } // namespace lightcone::session

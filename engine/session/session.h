@@ -72,8 +72,8 @@ struct LineResult
     EventId at{};
     Kind kind = Kind::Expect; ///< also for a line that could not be executed
 
-    /// For Say and Ask: what the line names; empty: lesson::focusOf() finds it.
-    lesson::Focus about{};
+    /// For Say and Ask: what the line names; empty: scenario::pacing::focusOf() finds it.
+    scenario::pacing::Focus about{};
 
     std::string how{}; ///< for a line that failed or is not judged: why
 
@@ -159,9 +159,9 @@ struct Snapshot
     Pace pace{};
     BranchId current{};
     std::vector<Branch> branches{};
-    std::vector<judge::Check> checks{};
+    std::vector<analysis::checkers::Check> checks{};
     std::vector<LineResult> lessons{};
-    std::vector<script::Remark> remarks{};
+    std::vector<scenario::interpreter::Remark> remarks{};
     EventId opensAt{}; ///< where a saved session was left; none for any other run
     std::vector<LiveNode> nodes{}; ///< of a session that watches real nodes
     Following following{};

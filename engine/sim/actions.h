@@ -88,11 +88,11 @@ struct RestoreDisk
 struct SetCpu
 {
     NodeId node;
-    faults::CpuCondition condition{};
+    faults::network::CpuCondition condition{};
 };
 
 /// Closes a connection: messages under way on it are lost, and its sender notices. It opens again
-/// after faults::Network::reconnect. Without `to`: all connections of that node.
+/// after faults::network::Network::reconnect. Without `to`: all connections of that node.
 struct Close
 {
     NodeId from;
@@ -103,7 +103,7 @@ struct Close
 /// A verb for each member of a region that it fits, or for the links that leave the region.
 struct OnRegion
 {
-    acts::Verb verb = acts::Verb::Crash;
+    faults::actions::Verb verb = faults::actions::Verb::Crash;
     std::string region;
     std::string other{}; ///< for Cut and Heal: only the links to that region
     trace::Direction direction = trace::Direction::Both;
@@ -193,26 +193,26 @@ using Action = std::variant<Request, Load, StopLoad, Crash, Restart, StartNode, 
 /// The verb of an action that has only a node, or only the ends of a link. Such an action is bound
 /// and printed by its members.
 template <class>
-inline constexpr auto plainVerb = acts::Verb::Other;
+inline constexpr auto plainVerb = faults::actions::Verb::Other;
 template <>
-inline constexpr auto plainVerb<Crash> = acts::Verb::Crash;
+inline constexpr auto plainVerb<Crash> = faults::actions::Verb::Crash;
 template <>
-inline constexpr auto plainVerb<Restart> = acts::Verb::Restart;
+inline constexpr auto plainVerb<Restart> = faults::actions::Verb::Restart;
 template <>
-inline constexpr auto plainVerb<StartNode> = acts::Verb::Start;
+inline constexpr auto plainVerb<StartNode> = faults::actions::Verb::Start;
 template <>
-inline constexpr auto plainVerb<Pause> = acts::Verb::Pause;
+inline constexpr auto plainVerb<Pause> = faults::actions::Verb::Pause;
 template <>
-inline constexpr auto plainVerb<Resume> = acts::Verb::Resume;
+inline constexpr auto plainVerb<Resume> = faults::actions::Verb::Resume;
 template <>
-inline constexpr auto plainVerb<Isolate> = acts::Verb::Isolate;
+inline constexpr auto plainVerb<Isolate> = faults::actions::Verb::Isolate;
 template <>
-inline constexpr auto plainVerb<Rejoin> = acts::Verb::Heal;
+inline constexpr auto plainVerb<Rejoin> = faults::actions::Verb::Heal;
 template <>
-inline constexpr auto plainVerb<Cut> = acts::Verb::Cut;
+inline constexpr auto plainVerb<Cut> = faults::actions::Verb::Cut;
 template <>
-inline constexpr auto plainVerb<Heal> = acts::Verb::Heal;
+inline constexpr auto plainVerb<Heal> = faults::actions::Verb::Heal;
 template <>
-inline constexpr auto plainVerb<Close> = acts::Verb::Close;
+inline constexpr auto plainVerb<Close> = faults::actions::Verb::Close;
 
 } // namespace lightcone::sim

@@ -34,7 +34,8 @@ Backups::Backups(const MemberView& view)
 {
     const auto count = view.memberCount();
     for (Slot member = 0; member < count; ++member) {
-        m_members.push_back({{ancestry::Guard(view.idOf(member))}, std::vector<Link>(count)});
+        m_members.push_back(
+            {{faults::disk_guard::Guard(view.idOf(member))}, std::vector<Link>(count)});
         boot(view, member, 0);
     }
     for (Slot from = 0; from < count; ++from) {
@@ -115,7 +116,7 @@ void Backups::replace(const RecoveryPort& port, Slot slot, EventId act)
 {
     swap(port, slot, act, {}, Shared<node::Disk>(port.protocol().makeDisk()));
     auto& member = m_members[slot];
-    member.stored = {ancestry::Guard(port.idOf(slot))};
+    member.stored = {faults::disk_guard::Guard(port.idOf(slot))};
     member.skipped = port.storageOf(slot).durable();
     boot(port, slot, static_cast<std::int64_t>(++m_lastNumber));
 }
@@ -291,8 +292,9 @@ std::string Backups::refusalOf(const MemberView& view, Slot from, Slot to) const
     const auto known = judge.counts.find(from);
     const auto why = !m_comparesCounts
         ? judge.guard.whyRefused(name, view.idOf(from), m_members[from].stored.guard.own())
-        : known != judge.counts.end() ? ancestry::whyOutdated(name, known->second, countsOf(from))
-                                      : std::string();
+        : known != judge.counts.end()
+        ? faults::disk_guard::whyOutdated(name, known->second, countsOf(from))
+        : std::string();
     return why.empty() ? why
                        : fmt::format("{} does not accept it: {}", view.nameOf(view.idOf(to)), why);
 }
@@ -305,7 +307,7 @@ EventId Backups::causeFor(Slot member) const
     return own != m_swaps.rend() ? own->act : m_swaps.empty() ? EventId{} : m_swaps.back().act;
 }
 
-ancestry::Counts Backups::countsOf(Slot member) const
+faults::disk_guard::Counts Backups::countsOf(Slot member) const
 {
     const auto& own = m_members[member].stored.guard.own();
     return {std::to_string(own.disk), own.disk, own.bootCount(), own.boots.back().id,

@@ -45,7 +45,7 @@ private:
 /// Serves a member's messages and timers one at a time, in the order of their arrival.
 struct Processor
 {
-    faults::CpuCondition condition{};
+    faults::network::CpuCondition condition{};
     Duration stepTime{};
     std::deque<Due> queue{}; ///< it works on the first
     Instant freeSince{};

@@ -13,13 +13,16 @@ namespace {
 /// Gives an action the names of its nodes. engine/faults/actions has the words.
 struct Writer
 {
-    using Verb = acts::Verb;
+    using Verb = faults::actions::Verb;
 
     const describe::NodeNames& names;
     std::span<const std::string> timers;
 
-    [[nodiscard]] acts::NodeReference of(NodeId node) const { return {{names.name(node)}}; }
-    [[nodiscard]] std::optional<acts::NodeReference> ofAny(NodeId node) const
+    [[nodiscard]] faults::actions::NodeReference of(NodeId node) const
+    {
+        return {{names.name(node)}};
+    }
+    [[nodiscard]] std::optional<faults::actions::NodeReference> ofAny(NodeId node) const
     {
         return node ? std::optional(of(node)) : std::nullopt;
     }
@@ -27,17 +30,17 @@ struct Writer
 
     static std::string onMessage(Verb verb, EventId message, Duration by = {})
     {
-        return toText(acts::MessageAction{verb, message, by});
+        return toText(faults::actions::MessageAction{verb, message, by});
     }
     [[nodiscard]] std::string fire(NodeId node, std::string timer, When when,
                                    std::uint64_t about = 0) const
     {
-        return toText(acts::Fire{of(node), std::move(timer), about, when == When::Due});
+        return toText(faults::actions::Fire{of(node), std::move(timer), about, when == When::Due});
     }
 
-    static std::vector<acts::Setting> settings(const LinkChange& change)
+    static std::vector<faults::actions::Setting> settings(const LinkChange& change)
     {
-        std::vector<acts::Setting> all;
+        std::vector<faults::actions::Setting> all;
         const auto add = [&](const char* key, const auto& value, auto textOf) {
             if (value) {
                 all.push_back({key, textOf(*value)});
@@ -68,20 +71,25 @@ struct Writer
 
     std::string operator()(const Request& act) const
     {
-        return toText(acts::Request{{request(*act.body)},
-                                    ofAny(act.client != clientId(1) ? act.client : NodeId{}),
-                                    ofAny(act.to)});
+        return toText(
+            faults::actions::Request{{request(*act.body)},
+                                     ofAny(act.client != clientId(1) ? act.client : NodeId{}),
+                                     ofAny(act.to)});
     }
     std::string operator()(const Load& act) const
     {
         return fmt::format("(load of {} clients)", act.clients.size());
     }
     std::string operator()(const StopLoad&) const { return "(no more load)"; }
-    std::string operator()(const Reseed& act) const { return toText(acts::Reseed{act.seed}); }
+    std::string operator()(const Reseed& act) const
+    {
+        return toText(faults::actions::Reseed{act.seed});
+    }
     std::string operator()(const OnRegion& act) const
     {
         const std::string between = isOneWay(act) ? " -> " : " ";
-        return acts::lineOf(act.verb, act.region + (act.other.empty() ? "" : between + act.other));
+        return faults::actions::lineOf(act.verb,
+                                       act.region + (act.other.empty() ? "" : between + act.other));
     }
     template <class Plain>
     std::string operator()(const Plain& act) const
@@ -89,15 +97,19 @@ struct Writer
         constexpr auto verb = plainVerb<Plain>;
         static_assert(verb != Verb::Other);
         if constexpr (requires { act.node; }) {
-            return acts::lineOf(verb, names.name(act.node));
+            return faults::actions::lineOf(verb, names.name(act.node));
         } else {
-            return toText(acts::LinkAction{verb, of(act.from), ofAny(act.to), isOneWay(act)});
+            return toText(
+                faults::actions::LinkAction{verb, of(act.from), ofAny(act.to), isOneWay(act)});
         }
     }
-    std::string operator()(const HealAll&) const { return toText(acts::LinkAction{Verb::Heal}); }
+    std::string operator()(const HealAll&) const
+    {
+        return toText(faults::actions::LinkAction{Verb::Heal});
+    }
     std::string operator()(const Partition& act) const
     {
-        acts::Partition written;
+        faults::actions::Partition written;
         for (const auto& group : act.groups) {
             std::ranges::transform(group, std::back_inserter(written.groups.emplace_back()),
                                    [this](NodeId node) { return of(node); });
@@ -106,60 +118,65 @@ struct Writer
     }
     std::string operator()(const ChangeNetwork& act) const
     {
-        return toText(acts::Link{.settings = settings(act.change)});
+        return toText(faults::actions::Link{.settings = settings(act.change)});
     }
     std::string operator()(const ChangeLink& act) const
     {
-        return toText(acts::Link{of(act.from), of(act.to), isOneWay(act), settings(act.change)});
+        return toText(
+            faults::actions::Link{of(act.from), of(act.to), isOneWay(act), settings(act.change)});
     }
     std::string operator()(const ResetLink& act) const
     {
-        return toText(acts::Link{of(act.from), of(act.to), isOneWay(act)});
+        return toText(faults::actions::Link{of(act.from), of(act.to), isOneWay(act)});
     }
-    std::string operator()(const ResetNetwork&) const { return toText(acts::Link{}); }
+    std::string operator()(const ResetNetwork&) const { return toText(faults::actions::Link{}); }
     std::string operator()(const AddRule& act) const
     {
         const auto& rule = act.rule;
-        return toText(
-            acts::AddRule{rule.action, rule.delay, rule.message.empty() ? "any" : rule.message,
-                          rule.from ? std::optional(of(*rule.from)) : std::nullopt,
-                          rule.to ? std::optional(of(*rule.to)) : std::nullopt,
-                          rule.limit > 0 ? std::optional(rule.limit) : std::nullopt,
-                          rule.chance < 1 ? std::optional(rule.chance) : std::nullopt, act.name});
+        return toText(faults::actions::AddRule{
+            rule.action, rule.delay, rule.message.empty() ? "any" : rule.message,
+            rule.from ? std::optional(of(*rule.from)) : std::nullopt,
+            rule.to ? std::optional(of(*rule.to)) : std::nullopt,
+            rule.limit > 0 ? std::optional(rule.limit) : std::nullopt,
+            rule.chance < 1 ? std::optional(rule.chance) : std::nullopt, act.name});
     }
     std::string operator()(const RemoveRule& act) const
     {
-        return toText(acts::RemoveRule{act.rule});
+        return toText(faults::actions::RemoveRule{act.rule});
     }
-    std::string operator()(const ClearRules&) const { return toText(acts::RemoveRule{}); }
+    std::string operator()(const ClearRules&) const
+    {
+        return toText(faults::actions::RemoveRule{});
+    }
     std::string operator()(const SetClock& act) const
     {
-        return toText(acts::SetClock{of(act.node), act.offset, act.rate});
+        return toText(faults::actions::SetClock{of(act.node), act.offset, act.rate});
     }
     std::string operator()(const SetCpu& act) const
     {
-        return toText(acts::SetCpu{of(act.node), act.condition});
+        return toText(faults::actions::SetCpu{of(act.node), act.condition});
     }
     std::string operator()(const SetDisk& act) const
     {
         const auto& disk = act.condition;
-        const auto state = disk.kind == DiskKind::Healthy ? acts::DiskState::Ok
-            : disk.kind == DiskKind::Full                 ? acts::DiskState::Full
-            : disk.kind == DiskKind::Slow                 ? acts::DiskState::Slow
-                                                          : acts::DiskState::Forgets;
-        return toText(acts::SetDisk{of(act.node), state, disk.factor, disk.latency, disk.writes});
+        const auto state = disk.kind == DiskKind::Healthy ? faults::actions::DiskState::Ok
+            : disk.kind == DiskKind::Full                 ? faults::actions::DiskState::Full
+            : disk.kind == DiskKind::Slow                 ? faults::actions::DiskState::Slow
+                                                          : faults::actions::DiskState::Forgets;
+        return toText(
+            faults::actions::SetDisk{of(act.node), state, disk.factor, disk.latency, disk.writes});
     }
     std::string operator()(const ReplaceDisk& act) const
     {
-        return toText(acts::SetDisk{of(act.node), acts::DiskState::Replaced});
+        return toText(faults::actions::SetDisk{of(act.node), faults::actions::DiskState::Replaced});
     }
     std::string operator()(const SaveDisk& act) const
     {
-        return toText(acts::SetDisk{of(act.node), acts::DiskState::Saved});
+        return toText(faults::actions::SetDisk{of(act.node), faults::actions::DiskState::Saved});
     }
     std::string operator()(const RestoreDisk& act) const
     {
-        return toText(acts::SetDisk{of(act.node), acts::DiskState::Restored});
+        return toText(faults::actions::SetDisk{of(act.node), faults::actions::DiskState::Restored});
     }
     std::string operator()(const DeliverMessage& act) const
     {

@@ -80,7 +80,7 @@ Row chance(std::string_view name, std::string_view text, double Settings::*membe
 
 Row time(std::string_view name, std::string_view text, Duration Settings::*member)
 {
-    return parsed(name, text, member, faults::readTime,
+    return parsed(name, text, member, faults::network::readTime,
                   [](Duration duration) { return toScenarioText(duration); });
 }
 
@@ -207,7 +207,7 @@ Result<void> assign(Settings& settings, std::string_view name, std::string_view 
         }
         return fail("there is no setting '" + std::string(name) + "': expected one of " + known);
     }
-    auto read = row->read(settings, faults::trimmed(text));
+    auto read = row->read(settings, faults::network::trimmed(text));
     if (!read) {
         return fail(std::string(name) + ": " + read.error().message);
     }

@@ -34,16 +34,16 @@ struct Settings
     Duration clientBackOff = node::ClientSettings{}.backOff;
     Duration clientPatience = node::ClientSettings{}.patience;
     bool retryRefused = node::ClientSettings{}.retryRefused;
-    Bandwidth bandwidth = faults::unlimited;
-    std::string geography{}; ///< as acts::regionsOf() reads it
+    Bandwidth bandwidth = faults::network::unlimited;
+    std::string geography{}; ///< as faults::actions::regionsOf() reads it
     Duration cpuTime{};
     std::uint32_t cpuQueue = 1000;
-    Bandwidth nodeBandwidth = faults::unlimited;
+    Bandwidth nodeBandwidth = faults::network::unlimited;
 
     /// Whether the members are machines with limits. Only those lose unsent bytes in a crash.
     [[nodiscard]] bool hasLimits() const
     {
-        return cpuTime > Duration::zero() || nodeBandwidth != faults::unlimited;
+        return cpuTime > Duration::zero() || nodeBandwidth != faults::network::unlimited;
     }
 
     [[nodiscard]] LinkModel link() const;

@@ -84,7 +84,7 @@ SiteRunner::SiteRunner(const World& world)
     : m_world(world)
 {
     // The caller decides the fate of messages.
-    m_world.m_network = faults::Network(world.everyone(), {}, Dice());
+    m_world.m_network = faults::network::Network(world.everyone(), {}, Dice());
     m_world.m_processors.clear();
 }
 

@@ -60,7 +60,7 @@ std::vector<NodeId> endsOf(const node::Setup& setup, std::uint32_t clients)
 
 std::vector<trace::Region> checkedRegions(const node::Setup& setup, const Settings& settings)
 {
-    auto regions = acts::regionsOf(settings.geography, setup.members, settings.clients);
+    auto regions = faults::actions::regionsOf(settings.geography, setup.members, settings.clients);
     check(regions.has_value(), "regions that fit the cluster");
     return std::move(*regions);
 }
@@ -98,8 +98,8 @@ World::World(const node::Protocol& protocol, node::SetupPtr setup, const Setting
 }
 
 World::World(const node::Protocol& protocol, node::SetupPtr setup, const Settings& settings,
-             std::vector<ResumedMember> survivors, const faults::Network& network, EventId last,
-             Instant now)
+             std::vector<ResumedMember> survivors, const faults::network::Network& network,
+             EventId last, Instant now)
     : World(protocol, std::move(setup), settings)
 {
     m_network.inherit(network);

@@ -72,7 +72,7 @@ public:
     /// Continues another run after event `last`, on its network. Members that are not listed never
     /// started. Messages under way and writes that were not durable are lost.
     World(const node::Protocol&, node::SetupPtr, const Settings&, std::vector<ResumedMember>,
-          const faults::Network&, EventId last, Instant now);
+          const faults::network::Network&, EventId last, Instant now);
 
     World(const World&);
     World(World&&) noexcept;
@@ -133,7 +133,7 @@ public:
 
     /// The messages under way, oldest first.
     [[nodiscard]] std::vector<Packet> packets() const;
-    [[nodiscard]] const faults::Network& network() const { return m_network; }
+    [[nodiscard]] const faults::network::Network& network() const { return m_network; }
 
     /// Whether a load may still begin operations.
     [[nodiscard]] bool hasLoad() const;
@@ -158,7 +158,7 @@ public:
         return m_machines[placeOf(member)].storage.condition();
     }
 
-    [[nodiscard]] faults::CpuCondition cpuOf(NodeId member) const;
+    [[nodiscard]] faults::network::CpuCondition cpuOf(NodeId member) const;
 
     /// Whether the member's disk was replaced, and the member has not caught up yet.
     [[nodiscard]] bool isRejoining(NodeId member) const
@@ -293,7 +293,7 @@ private:
     [[nodiscard]] std::optional<std::uint32_t> findPacket(EventId name) const;
 
     // Queues and connections: world_links.cpp
-    faults::Fate transmit(Packet&);
+    faults::network::Fate transmit(Packet&);
     void occupy(Slot from, Slot to, Instant until);
     void dropUnsent(Slot, trace::Sink*);
     [[nodiscard]] std::vector<std::uint32_t> packetsOn(Slot from, Slot to) const;
@@ -337,7 +337,7 @@ private:
     std::vector<Machine> m_machines;
     Clients m_clients;
     Loads m_loads;
-    faults::Network m_network;
+    faults::network::Network m_network;
     std::vector<Packet> m_packets;
     std::vector<std::uint32_t> m_freePackets;
     std::vector<Timer> m_timers;

@@ -103,7 +103,7 @@ void World::ActionHandler::operator()(const Resume& resume) const
     world.resume(world.placeOf(resume.node), act, sink);
 }
 
-void World::ActionHandler::operator()(const faults::NetworkFault& fault) const
+void World::ActionHandler::operator()(const faults::network::NetworkFault& fault) const
 {
     for (const auto& change : world.m_network.apply(fault)) {
         world.record(sink, [&] { return change.event(act, world.m_instant); });

@@ -85,7 +85,7 @@ struct World::ActionHandler
     void operator()(const StartNode&) const;
     void operator()(const Pause&) const;
     void operator()(const Resume&) const;
-    void operator()(const faults::NetworkFault&) const;
+    void operator()(const faults::network::NetworkFault&) const;
     void operator()(const Close&) const;
     void operator()(const SetClock&) const;
     void operator()(const SetDisk&) const;

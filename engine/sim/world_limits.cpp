@@ -14,9 +14,10 @@ void World::addProcessors()
     startReports();
 }
 
-faults::CpuCondition World::cpuOf(NodeId member) const
+faults::network::CpuCondition World::cpuOf(NodeId member) const
 {
-    return m_processors.empty() ? faults::CpuCondition{} : m_processors[placeOf(member)].condition;
+    return m_processors.empty() ? faults::network::CpuCondition{}
+                                : m_processors[placeOf(member)].condition;
 }
 
 void World::setCpu(const SetCpu& set)
@@ -27,7 +28,7 @@ void World::setCpu(const SetCpu& set)
     cpu.condition = set.condition;
     cpu.stepTime = time > Duration::zero()
         ? time
-        : faults::queueTime(static_cast<double>(settings().cpuTime.count()) * factor);
+        : faults::network::queueTime(static_cast<double>(settings().cpuTime.count()) * factor);
     planCpu(placeOf(set.node));
 }
 

@@ -9,24 +9,24 @@ namespace lightcone::sim {
 
 /// Sends a message where a bandwidth may apply. Its bytes stream through the sender's uplink and
 /// the link at the same time, so the later of the two decides.
-faults::Fate World::transmit(Packet& packet)
+faults::network::Fate World::transmit(Packet& packet)
 {
     const auto from = idOf(packet.from);
     const auto to = idOf(packet.to);
     const auto uplink =
-        isMember(packet.from) && from != to ? settings().nodeBandwidth : faults::unlimited;
+        isMember(packet.from) && from != to ? settings().nodeBandwidth : faults::network::unlimited;
     const bool isNarrow = m_network.isNarrow(from, to);
     Bytes bytes;
-    if (isNarrow || uplink != faults::unlimited) {
+    if (isNarrow || uplink != faults::network::unlimited) {
         packet.payload->encode(bytes);
     }
     packet.lastByte = m_instant;
-    if (uplink != faults::unlimited) {
+    if (uplink != faults::network::unlimited) {
         const auto takes = 1e9 * static_cast<double>(bytes.size()) / static_cast<double>(uplink);
         packet.bottleneck = trace::Resource::Uplink;
         packet.firstByte = std::max(m_instant, m_busyLinks[{packet.from, packet.from}].until());
         const auto waits = static_cast<double>((packet.firstByte - m_instant).count());
-        packet.lastByte = packet.uplinkDone = m_instant + faults::queueTime(waits + takes);
+        packet.lastByte = packet.uplinkDone = m_instant + faults::network::queueTime(waits + takes);
         occupy(packet.from, packet.from, packet.lastByte);
     }
     const auto linkFree = std::max(m_instant, m_network.queueEndOf(from, to));

@@ -42,7 +42,8 @@ EventId World::leave(Packet packet, EventId cause, trace::Sink* sink)
         drop(*findPacket(name), DropReason::Down, sink);
         return name;
     }
-    const auto fate = settings().nodeBandwidth != faults::unlimited || m_network.isNarrow(from, to)
+    const auto fate =
+        settings().nodeBandwidth != faults::network::unlimited || m_network.isNarrow(from, to)
         ? transmit(packet)
         : m_network.send(from, to, packet.payload->name(), m_instant);
     packet.due = fate.due;

@@ -8,16 +8,16 @@
 namespace lightcone::sim {
 namespace {
 
-std::optional<Action> partForMember(acts::Verb verb, NodeId node)
+std::optional<Action> partForMember(faults::actions::Verb verb, NodeId node)
 {
     switch (verb) {
-    case acts::Verb::Crash:
+    case faults::actions::Verb::Crash:
         return Crash{node};
-    case acts::Verb::Restart:
+    case faults::actions::Verb::Restart:
         return Restart{node};
-    case acts::Verb::Pause:
+    case faults::actions::Verb::Pause:
         return Pause{node};
-    case acts::Verb::Resume:
+    case faults::actions::Verb::Resume:
         return Resume{node};
     default:
         return std::nullopt;
@@ -29,8 +29,9 @@ void addPartsForLinks(const OnRegion& act, NodeId from, const trace::Region& oth
 {
     for (const auto to : other.nodes) {
         if (!isClient(from) || !isClient(to)) {
-            parts.push_back(act.verb == acts::Verb::Heal ? Action(Heal{from, to, act.direction})
-                                                         : Cut{from, to, act.direction});
+            parts.push_back(act.verb == faults::actions::Verb::Heal
+                                ? Action(Heal{from, to, act.direction})
+                                : Cut{from, to, act.direction});
         }
     }
 }
@@ -65,9 +66,9 @@ bool World::restartsRegion() const
 
 World::Checking::Reason World::Checking::operator()(const OnRegion& act) const
 {
-    return world.partsOf(act).empty()
-        ? Reason(fmt::format("{} has nothing to {}", act.region, acts::cardOf(act.verb).word))
-        : std::nullopt;
+    return world.partsOf(act).empty() ? Reason(fmt::format("{} has nothing to {}", act.region,
+                                                           faults::actions::cardOf(act.verb).word))
+                                      : std::nullopt;
 }
 
 void World::ActionHandler::operator()(const OnRegion& whole) const

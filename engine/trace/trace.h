@@ -103,8 +103,8 @@ public:
     /// People's notes and arrows. Readers of the trace may change them.
     [[nodiscard]] Annotations& annotations() const { return m_annotations; }
 
-    /// Storage for analysis::Model, which all readers of this trace share. The first call makes it.
-    /// A fork has its own.
+    /// Storage for analysis::requests::Model, which all readers of this trace share. The first call
+    /// makes it. A fork has its own.
     [[nodiscard]] std::shared_ptr<void> model(std::shared_ptr<void> (*make)(const Trace&)) const;
 
     /// A new trace that begins with the first `last` events of this one.

@@ -33,14 +33,14 @@ struct Track
     std::size_t which = 0; ///< of the boards
     std::vector<boost::json::array> steps{}; ///< the drawings on the way to each step
     boost::json::array sizes{}; ///< each change: step, drawing of that step, width, height
-    picture::Rect place{}; ///< empty while the lesson does not show this picture
+    render::Rect place{}; ///< empty while the lesson does not show this picture
     std::size_t newest = 0;
     bool ages = false; ///< the newest drawing changes with the time alone
 };
 
 std::vector<Track> tracksOf(const Story& story)
 {
-    const auto boards = std::min(picture::boardsOf(story.trace().about()).size(), mostBoards);
+    const auto boards = std::min(render::boardsOf(story.trace().about()).size(), mostBoards);
     std::vector<Track> tracks;
     for (const bool narrow : {false, true}) {
         if (story.recording.states) {
@@ -59,9 +59,9 @@ std::vector<Track> tracksOf(const Story& story)
 }
 
 /// The room of a track's picture. One that a lesson shows alone gets that of the others too.
-picture::Rect placeOf(const Track& track, const Story& story, const picture::Staging* staged)
+render::Rect placeOf(const Track& track, const Story& story, const render::Staging* staged)
 {
-    const picture::Staging everything;
+    const render::Staging everything;
     const auto& staging = staged != nullptr ? *staged : everything;
     const auto& about = story.trace().about();
     const double width = track.narrow ? 374 : 940;
@@ -70,15 +70,15 @@ picture::Rect placeOf(const Track& track, const Story& story, const picture::Sta
         const double wide = staging.isAlone() ? 670 - gaugeBandHeight(staging) : 330;
         const double height = track.narrow ? std::clamp(60 + 34 * lanes, 262.0, 460.0) : wide;
         const bool isShown = staging.timelinePicture || !story.recording.states;
-        return isShown ? picture::Rect{0, 0, width, height} : picture::Rect{};
+        return isShown ? render::Rect{0, 0, width, height} : render::Rect{};
     }
     const bool hasBoth =
-        staging.nodesPicture && staging.boardPicture && !picture::boardsOf(about).empty();
+        staging.nodesPicture && staging.boardPicture && !render::boardsOf(about).empty();
     const double height = track.narrow && hasBoth ? 540
         : staging.timelinePicture                 ? 340
         : track.narrow                            ? 420
                                                   : 670;
-    const auto places = picture::placeStage(about, width, height, staged);
+    const auto places = render::placeStage(about, width, height, staged);
     return track.kind == Track::Kind::Nodes ? places.nodes
         : track.kind == Track::Kind::Board  ? places.board
                                             : places.gauges;
@@ -100,13 +100,13 @@ struct Script
 
 Script scriptOf(const Story& story, bool onlyStills)
 {
-    std::vector<lesson::Pacing> ways;
+    std::vector<scenario::pacing::Pacing> ways;
     Duration whole{};
     // A story opens on its first step, so there is no way to it.
     auto from = story.steps.front().at;
     for (const auto& step : story.steps) {
         whole +=
-            ways.emplace_back(course::stagedPacing(story.recording.trace, from, step.at)).length();
+            ways.emplace_back(lessons::stagedPacing(story.recording.trace, from, step.at)).length();
         from = step.at;
     }
     const auto beat = std::max(usualBeat, whole / mostBeats);
@@ -141,7 +141,7 @@ Script scriptOf(const Story& story, bool onlyStills)
     return script;
 }
 
-picture::Drawing drawingOf(const Scene& scene, Track& track)
+render::Drawing drawingOf(const Scene& scene, Track& track)
 {
     track.ages = track.kind != Track::Kind::Timeline && track.place.height > 0;
     if (track.place.height <= 0) {
@@ -158,7 +158,7 @@ picture::Drawing drawingOf(const Scene& scene, Track& track)
 }
 
 /// Notes the size of the track's next drawing, if it is another.
-void resize(Track& track, std::size_t step, const picture::Rect& place)
+void resize(Track& track, std::size_t step, const render::Rect& place)
 {
     const auto before = std::exchange(track.place, place);
     if (track.sizes.empty() || before.width != place.width || before.height != place.height) {
@@ -176,7 +176,7 @@ Result<std::string> filmOf(const Story& story, const Progress& progress, bool on
     auto tracks = tracksOf(story);
     Reel reel;
     const auto filmed =
-        forEachScene(story, script.moments, picture::SvgMeasure(), progress,
+        forEachScene(story, script.moments, render::SvgMeasure(), progress,
                      [&](std::size_t i, const Scene& scene) {
                          const auto& beat = script.beats[i];
                          const bool same = beat.number > 2 && !beat.stands

@@ -15,18 +15,18 @@ namespace lightcone::web {
 
 namespace {
 
-using picture::Ink;
+using render::Ink;
 
 /// The variables of the style sheet: each ink by its number, and some by their name.
-Result<std::string> coloursOf(const std::filesystem::path& resources, picture::Shade shade)
+Result<std::string> coloursOf(const std::filesystem::path& resources, render::Shade shade)
 {
     const auto file = resources / "theme" / "tokens.json";
-    const auto palette = picture::Palette::read(language::readText(file), shade);
+    const auto palette = render::Palette::read(language::readText(file), shade);
     if (!palette) {
         return Error{palette.error().message, file.string()};
     }
-    std::string css = shade == picture::Shade::Dark ? "color-scheme:dark;" : "color-scheme:light;";
-    for (std::size_t i = 0; i < picture::inkCount; ++i) {
+    std::string css = shade == render::Shade::Dark ? "color-scheme:dark;" : "color-scheme:light;";
+    for (std::size_t i = 0; i < render::inkCount; ++i) {
         const auto rgb = palette->colours.at(i);
         css += fmt::format("--i{}:#{:02X}{:02X}{:02X};", i, rgb.red, rgb.green, rgb.blue);
     }
@@ -121,8 +121,8 @@ Result<std::string> html(const Document& document, const Wording& wording,
                          const std::filesystem::path& resources)
 {
     const auto style = webFile(resources, "page.css");
-    const auto light = coloursOf(resources, picture::Shade::Light);
-    const auto dark = coloursOf(resources, picture::Shade::Dark);
+    const auto light = coloursOf(resources, render::Shade::Light);
+    const auto dark = coloursOf(resources, render::Shade::Dark);
     const auto more = document.plays ? webFile(resources, "play.css") : style;
     for (const auto* part : {&style, &more, &light, &dark}) {
         if (!*part) {

@@ -26,9 +26,9 @@ const std::string& scenarioToPlay(const Source& source)
 
 std::optional<OnlyAFilm> whyOnlyAFilm(const Source& source)
 {
-    const auto parsed = scenario::parseScenario(scenarioToPlay(source));
-    if (!parsed || parsed->cluster.protocol == scenario::programCluster
-        || scenario::isRealSystem(*parsed)) {
+    const auto parsed = scenario::parser::parseScenario(scenarioToPlay(source));
+    if (!parsed || parsed->cluster.protocol == scenario::parser::programCluster
+        || scenario::parser::isRealSystem(*parsed)) {
         return OnlyAFilm{
             "This page is a film, because only a simulated run can go on in a browser."};
     }
@@ -61,7 +61,7 @@ std::string openingOf(const Source& source, const Neighbours& neighbours)
     const auto& whole = scenarioToPlay(source);
     const auto text = session::withMarks(whole, session::readMarks(whole));
     boost::json::object opening{
-        {"scenario", source.solutions ? text : scenario::withoutSolutions(text)},
+        {"scenario", source.solutions ? text : scenario::parser::withoutSolutions(text)},
         {"name", source.file.empty() ? "session" : source.file.stem().string() + "-session"},
         {"next", neighbours.next}};
     if (source.language != "en") {

@@ -14,7 +14,7 @@ namespace lightcone::web {
 
 namespace {
 
-using namespace picture;
+using namespace render;
 
 template <class... Parts>
 std::uint64_t hashOf(Parts... parts)

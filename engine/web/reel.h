@@ -14,7 +14,7 @@ class Reel
 {
 public:
     /// The number of the drawing; equal drawings have the same one.
-    std::size_t add(const picture::Drawing&);
+    std::size_t add(const render::Drawing&);
 
     /// The members "looks", "items" and "drawings" of a JSON object.
     [[nodiscard]] std::string json() const;

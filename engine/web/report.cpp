@@ -24,7 +24,7 @@ namespace lightcone::web {
 
 namespace {
 
-using episodes::Episode;
+using explain::episodes::Episode;
 
 constexpr double reportWidth = 960;
 constexpr std::size_t mostPictured = 12; ///< episodes; a ticket takes no large files
@@ -32,8 +32,8 @@ constexpr std::size_t mostPictured = 12; ///< episodes; a ticket takes no large 
 class ReportWriter
 {
 public:
-    ReportWriter(const Story& run, const episodes::Figures& figures, const Source& source,
-                 const picture::Palette& palette)
+    ReportWriter(const Story& run, const explain::episodes::Figures& figures, const Source& source,
+                 const render::Palette& palette)
         : m_run(run)
         , m_figures(figures)
         , m_source(source)
@@ -46,7 +46,8 @@ public:
     {
     }
 
-    Result<std::string> body(const episodes::Story& story, Instant from, const Progress& progress)
+    Result<std::string> body(const explain::episodes::Story& story, Instant from,
+                             const Progress& progress)
     {
         const auto pictures = picturesOf(story.episodes, progress);
         if (!pictures) {
@@ -54,9 +55,9 @@ public:
         }
         auto out = "<body class=\"report\">\n" + element("h1", title())
             + element("p", origin(), R"( class="place")") + overviewOf(story, from);
-        const auto outline = incidents::outlineOf(m_figures.finder(), story);
+        const auto outline = explain::incidents::outlineOf(m_figures.finder(), story);
         for (const auto& entry : outline.entries) {
-            const auto* incident = std::get_if<incidents::Incident>(&entry);
+            const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
             if (incident == nullptr) {
                 const auto& episode = std::get<Episode>(entry);
                 const auto index =
@@ -72,7 +73,8 @@ public:
         out += element("h2", m_own("At the end"))
             + element(
                    "p",
-                   fmt::format("{}", fmt::join(episodes::presentOf(story, m_about, m_words), " ")))
+                   fmt::format(
+                       "{}", fmt::join(explain::episodes::presentOf(story, m_about, m_words), " ")))
             + checksOf(story.last) + recipe();
         return Result<std::string>(boost::system::in_place_value, out + "</body>");
     }
@@ -99,7 +101,7 @@ private:
     [[nodiscard]] std::string recipe() const
     {
         const auto& given = m_source.scenario.empty() ? m_about.scenario : m_source.scenario;
-        const auto scenario = session::imprintOf(m_about, given, {}, m_words).scenario;
+        const auto scenario = explain::episodes::imprintOf(m_about, given, {}, m_words).scenario;
         return scenario.empty() ? scenario
                                 : element("h2", m_own("Repeat this run"))
                 + element("p",
@@ -117,7 +119,7 @@ private:
             return toSvg(scene.timeline({0, 0, reportWidth, 260}), m_palette, m_own("Timeline"));
         }
         std::string out;
-        for (const auto& band : episodes::bandsOf(figure.strand, reportWidth, m_measure)) {
+        for (const auto& band : explain::episodes::bandsOf(figure.strand, reportWidth, m_measure)) {
             out += toSvg(band, m_palette, m_own("Timeline"));
         }
         return out + element("p", figure.key, R"( class="place")");
@@ -134,7 +136,7 @@ private:
             && (comes || event.kind == Is::Send || event.kind == Is::Drop
                 || event.kind == Is::Request)) {
             return fmt::format("{}{} {}: {}", node, comes ? "←" : "→", m_about.nameOf(event.peer),
-                               picture::labelOf(m_run.trace(), id, m_words).text)
+                               render::labelOf(m_run.trace(), id, m_words).text)
                 + (event.kind == Is::Drop ? " · " + m_words.said("lost") : "");
         }
         if (event.kind == Is::Timer) {
@@ -143,7 +145,7 @@ private:
                                             m_about.nameOf(event.node)));
         }
         const bool explains = event.kind == Is::Violation || event.kind == Is::Gap;
-        const auto landmark = explains ? "" : picture::landmarkWords(m_about, event, 1, m_words);
+        const auto landmark = explains ? "" : render::landmarkWords(m_about, event, 1, m_words);
         return landmark.empty()
             ? node + m_words.said(trace::formats::Wording(m_about).sentence(event))
             : (event.kind == Is::Cut || event.kind == Is::Heal ? "" : node) + landmark;
@@ -164,17 +166,17 @@ private:
             const auto& quoted = episode.logged->quotes.front().time;
             text = quoted.find(':') != std::string::npos ? quoted + " · " : "";
         }
-        return text + episodes::instantText(episode.from, m_about);
+        return text + explain::episodes::instantText(episode.from, m_about);
     }
 
-    [[nodiscard]] std::string overviewOf(const episodes::Story& story, Instant from) const
+    [[nodiscard]] std::string overviewOf(const explain::episodes::Story& story, Instant from) const
     {
-        picture::OverviewOptions options{.now = story.now, .words = m_words};
+        render::OverviewOptions options{.now = story.now, .words = m_words};
         showInOverview(story, m_about, options);
         const auto height =
             130 + 34 * static_cast<double>(std::min<std::size_t>(m_about.members.size(), 10));
-        return toSvg(picture::overview(m_run.recording.trace,
-                                       {from, story.now, reportWidth, height}, options, m_measure),
+        return toSvg(render::overview(m_run.recording.trace, {from, story.now, reportWidth, height},
+                                      options, m_measure),
                      m_palette, m_own("Overview"));
     }
 
@@ -185,15 +187,15 @@ private:
     {
         std::vector<std::pair<EventId, std::size_t>> shown;
         for (std::size_t i = 0; i < all.size(); ++i) {
-            if (const auto event = episodes::focusOf(all[i], m_run.trace()).event;
-                event && all[i].kind != episodes::Kind::Start) {
+            if (const auto event = explain::episodes::focusOf(all[i], m_run.trace()).event;
+                event && all[i].kind != explain::episodes::Kind::Start) {
                 shown.emplace_back(event, i);
             }
         }
         std::ranges::stable_sort(shown, std::greater(), [&](const auto& each) {
             const auto& episode = all[each.second];
-            return std::tuple(episode.kind == episodes::Kind::BrokenCheck, episode.cost.unserved,
-                              episode.consequences.size());
+            return std::tuple(episode.kind == explain::episodes::Kind::BrokenCheck,
+                              episode.cost.unserved, episode.consequences.size());
         });
         shown.resize(std::min(shown.size(), mostPictured));
         std::ranges::sort(shown);
@@ -242,7 +244,7 @@ private:
 
     [[nodiscard]] std::string sectionOf(const Episode& episode, const std::string& pictures) const
     {
-        const auto wording = episodes::wordingOf(episode, m_about, m_words);
+        const auto wording = explain::episodes::wordingOf(episode, m_about, m_words);
         auto out = "<section>\n<h2>" + escaped(wording.title) + element("time", timeOf(episode))
             + "</h2>\n";
         for (const auto& line : wording.lines) {
@@ -251,7 +253,7 @@ private:
         return out + evidenceOf(episode) + pictures + "</section>\n";
     }
 
-    static std::string tableOf(const incidents::TableText& table)
+    static std::string tableOf(const explain::incidents::TableText& table)
     {
         std::string rows;
         const auto add = [&](const std::string& label, const std::vector<std::string>& cells,
@@ -272,8 +274,8 @@ private:
     }
 
     /// Its episodes add only their evidence and their pictures.
-    [[nodiscard]] std::string sectionOf(const incidents::Incident& incident,
-                                        const episodes::Story& story,
+    [[nodiscard]] std::string sectionOf(const explain::incidents::Incident& incident,
+                                        const explain::episodes::Story& story,
                                         const std::vector<std::string>& pictures,
                                         const Progress& progress) const
     {
@@ -281,7 +283,7 @@ private:
         auto out = "<section>\n<h2>" + escaped(text.headline)
             + element("time",
                       timeOfDayAt(incident.begins)
-                          + episodes::instantText(incident.begins, m_about))
+                          + explain::episodes::instantText(incident.begins, m_about))
             + "</h2>\n" + element("p", fmt::to_string(fmt::join(text.summary, " "))) + "<ol>\n";
         for (const auto& line : text.lines) {
             out += "<li><time>" + escaped(line.time) + "</time>" + escaped(line.text)
@@ -296,8 +298,9 @@ private:
         }
         for (const auto index : incident.episodes) {
             const auto& episode = story.episodes[index];
-            if (episode.kind != episodes::Kind::Outage) {
-                out += "<h3>" + escaped(episodes::wordingOf(episode, m_about, m_words).title)
+            if (episode.kind != explain::episodes::Kind::Outage) {
+                out += "<h3>"
+                    + escaped(explain::episodes::wordingOf(episode, m_about, m_words).title)
                     + element("time", timeOf(episode)) + "</h3>\n";
             }
             out += evidenceOf(episode) + pictures[index];
@@ -307,7 +310,7 @@ private:
 
     [[nodiscard]] std::string checksOf(EventId last) const
     {
-        judge::RecordedChecks recorded(m_about);
+        analysis::checkers::RecordedChecks recorded(m_about);
         recorded.grow(m_run.trace(), last);
         std::string items;
         for (const auto& check : recorded.checks()) {
@@ -323,14 +326,14 @@ private:
     }
 
     const Story& m_run;
-    const episodes::Figures& m_figures;
+    const explain::episodes::Figures& m_figures;
     const Source& m_source;
     const trace::About& m_about;
     const language::Phrases& m_own;
-    const picture::Words& m_words;
-    const picture::Palette& m_palette;
+    const render::Words& m_words;
+    const render::Palette& m_palette;
     std::optional<trace::TimeOfDay> m_logBegan;
-    picture::SvgMeasure m_measure;
+    render::SvgMeasure m_measure;
 };
 
 } // namespace
@@ -342,14 +345,14 @@ Result<std::string> report(const Source& source, const Progress& progress)
         return run.error();
     }
     const auto tokens = source.resources / "theme" / "tokens.json";
-    const auto palette = picture::Palette::read(language::readText(tokens), picture::Shade::Light);
+    const auto palette = render::Palette::read(language::readText(tokens), render::Shade::Light);
     if (!palette) {
         return Error{palette.error().message, tokens.string()};
     }
     const auto last = source.last ? source.last : EventId(run->trace().size());
     const auto from = source.first.value > 1 ? run->instantOf(source.first) : Instant{};
-    const episodes::Figures figures(run->recording.trace, run->recording.states, last,
-                                    run->instantOf(last), run->wording.pictures, progress);
+    const explain::episodes::Figures figures(run->recording.trace, run->recording.states, last,
+                                             run->instantOf(last), run->wording.pictures, progress);
     if (progress.cancelled()) {
         return fail("cancelled");
     }

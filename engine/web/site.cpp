@@ -37,7 +37,7 @@ struct Listed
 constexpr std::size_t picturedLessons = 3;
 
 /// As an attribute: "100,60,log replication;…"
-std::string searchTermsOf(const course::Findable& lesson)
+std::string searchTermsOf(const lessons::Findable& lesson)
 {
     std::string all;
     for (const auto& [text, whole, part] : termsOf(lesson)) {
@@ -53,7 +53,7 @@ std::string coverOf(const Source& source)
     if (!story) {
         return {};
     }
-    picture::Palette numbered;
+    render::Palette numbered;
     for (std::uint8_t ink = 0; auto& colour : numbered.colours) {
         colour = {0, 0, ink++};
     }
@@ -61,8 +61,8 @@ std::string coverOf(const Source& source)
     auto moment = Moment::at(*story, story->steps[story->steps.size() / 2]);
     moment.lit = {};
     std::ignore = forEachScene(
-        *story, {&moment, 1}, picture::SvgMeasure(), {}, [&](std::size_t, const Scene& scene) {
-            const picture::Rect place{0, 0, 590, 380};
+        *story, {&moment, 1}, render::SvgMeasure(), {}, [&](std::size_t, const Scene& scene) {
+            const render::Rect place{0, 0, 590, 380};
             const auto* staged = scene.staging();
             const bool hasStage = source.recording.states
                 && (staged == nullptr || staged->nodesPicture || staged->boardPicture);
@@ -90,7 +90,7 @@ Source sourceOf(const SiteOptions& options, const std::filesystem::path& file)
 Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
 {
     const auto paths =
-        scenario::Narration::beside(options.scenarios / "courses.txt", options.language);
+        scenario::parser::Narration::beside(options.scenarios / "courses.txt", options.language);
     if (!paths) {
         return paths.error();
     }
@@ -102,7 +102,7 @@ Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
             ? (*paths)(path.title)
             : wording.told(protocol != nullptr ? protocol->card().title : path.id);
         for (auto entry : path.lessons) {
-            auto narration = scenario::Narration::beside(entry.file, options.language);
+            auto narration = scenario::parser::Narration::beside(entry.file, options.language);
             if (!narration) {
                 return narration.error();
             }
@@ -115,7 +115,7 @@ Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
                                  {entry.title, english},
                                  title,
                                  entry.summary,
-                                 course::narrationIn(entry.file, options.language),
+                                 lessons::narrationIn(entry.file, options.language),
                                  entry.core})
                 : "";
             auto page = entry.file.lexically_relative(options.scenarios).replace_extension(".html");
@@ -275,7 +275,7 @@ Result<void> writePlayground(const SiteOptions& options, const std::filesystem::
         return written;
     }
     const auto title = titleOfPlayground(options, protocol);
-    auto parsed = scenario::parseScenario(fmt::format(
+    auto parsed = scenario::parser::parseScenario(fmt::format(
         "# {}\ncluster {} seed=1 clients=3\nload rate=10/s keys=5\nrun 500ms\n", title, protocol));
     const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
     auto recording = plan ? session::recordScenario(*plan) : plan.error();

@@ -17,7 +17,7 @@ namespace lightcone::web {
 
 namespace {
 
-using namespace picture;
+using namespace render;
 
 constexpr double slideMargin = 16;
 constexpr double columnWidth = 336;
@@ -152,8 +152,9 @@ public:
         for (const auto& each : order) {
             moments.push_back({each.first, m_run.instantOf(each.first)});
         }
-        episodes::Figure end{m_run.wording.own("At the end")};
-        for (const auto& line : episodes::presentOf(story, m_run.trace().about(), m_words)) {
+        explain::episodes::Figure end{m_run.wording.own("At the end")};
+        for (const auto& line :
+             explain::episodes::presentOf(story, m_run.trace().about(), m_words)) {
             end.lines.push_back({line});
         }
         std::vector<Topic> topics(all.size() + 2);
@@ -198,11 +199,11 @@ private:
     };
 
     /// The slide of a fault shows the nodes before it is mended.
-    [[nodiscard]] EventId shownAt(const episodes::Episode& episode) const
+    [[nodiscard]] EventId shownAt(const explain::episodes::Episode& episode) const
     {
-        const auto focus = episodes::focusOf(episode, m_run.trace()).event;
-        const bool isMended =
-            episode.kind == episodes::Kind::Fault && !episode.open && episode.to > episode.from;
+        const auto focus = explain::episodes::focusOf(episode, m_run.trace()).event;
+        const bool isMended = episode.kind == explain::episodes::Kind::Fault && !episode.open
+            && episode.to > episode.from;
         return isMended ? std::min(focus, eventAt(m_run.trace(), episode.to - Duration(1))) : focus;
     }
 
@@ -219,7 +220,7 @@ private:
     }
 
     /// Messages that do not fit below the nodes get slides of their own.
-    [[nodiscard]] Topic topicOf(const episodes::Figure& figure, const Scene& scene) const
+    [[nodiscard]] Topic topicOf(const explain::episodes::Figure& figure, const Scene& scene) const
     {
         constexpr double leastStage = 280;
         Topic topic{{{figure.title, 24, Ink::Text, Typeface::UiBold}}};
@@ -231,7 +232,7 @@ private:
             addPictures(topic.addSlide(), m_run, scene, columnWidth);
             return topic;
         }
-        auto bands = episodes::bandsOf(figure.strand, room.width, m_measure);
+        auto bands = explain::episodes::bandsOf(figure.strand, room.width, m_measure);
         const double above = room.height - bands.front().height - slideMargin;
         if (m_run.recording.states && above >= leastStage) {
             auto both = scene.stage({0, 0, room.width, above});
@@ -251,7 +252,7 @@ private:
     const Words& m_words;
     const TextMeasure& m_measure;
     const Progress& m_progress;
-    episodes::Figures m_figures;
+    explain::episodes::Figures m_figures;
 };
 
 } // namespace

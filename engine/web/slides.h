@@ -13,8 +13,8 @@ constexpr double slideHeight = 720;
 
 /// A slide for each step of a lesson, or for each episode of another run, with its text beside the
 /// pictures. Pictures need the colour of the ground behind them.
-Result<std::vector<picture::Drawing>> slides(const Source&, const picture::TextMeasure&,
-                                             const Progress&);
+Result<std::vector<render::Drawing>> slides(const Source&, const render::TextMeasure&,
+                                            const Progress&);
 
 enum class Still : std::uint8_t {
     Stage, ///< the nodes with their board
@@ -22,6 +22,6 @@ enum class Still : std::uint8_t {
 };
 
 /// A picture without a text, right after the source's last event.
-Result<picture::Drawing> still(const Source&, Still, const picture::TextMeasure&);
+Result<render::Drawing> still(const Source&, Still, const render::TextMeasure&);
 
 } // namespace lightcone::web

@@ -30,7 +30,7 @@ std::string landmarkOf(const Story& story, const trace::Event& event)
     const auto& words = story.wording.pictures;
     const auto said = [&](const std::string& pattern) {
         const auto& about = story.trace().about();
-        return picture::fill(pattern, {about.nameOf(event.node), about.nameOf(event.peer)});
+        return render::fill(pattern, {about.nameOf(event.node), about.nameOf(event.peer)});
     };
     switch (event.kind) {
     case Kind::Crash:
@@ -64,7 +64,7 @@ std::string notesBetween(const Story& story, EventId after, EventId last)
         const auto& event = story.trace()[EventId(id)];
         if (const auto note = event.kind == Kind::Note ? textOf(event) : ""; !note.empty()) {
             const auto shown = story.wording.told(note);
-            notes.insert(0, "\n" + picture::noteOf(story.trace().about(), event.node, note, shown));
+            notes.insert(0, "\n" + render::noteOf(story.trace().about(), event.node, note, shown));
             ++found;
         }
     }
@@ -139,11 +139,11 @@ std::vector<Step> stepsOfRun(const Story& story, EventId last)
     return steps;
 }
 
-bool tells(const scenario::Scenario& scenario)
+bool tells(const scenario::parser::Scenario& scenario)
 {
-    return std::ranges::any_of(scenario.lines, [](const scenario::Line& line) {
-        return std::holds_alternative<scenario::Say>(line.statement)
-            || std::holds_alternative<scenario::Ask>(line.statement);
+    return std::ranges::any_of(scenario.lines, [](const scenario::parser::Line& line) {
+        return std::holds_alternative<scenario::parser::Say>(line.statement)
+            || std::holds_alternative<scenario::parser::Ask>(line.statement);
     });
 }
 
@@ -159,7 +159,7 @@ std::optional<session::Recording> lessonBehind(const session::Recording& recordi
         return tells(*real) ? std::optional(recording) : std::nullopt;
     }
     const auto& about = recording.trace->about();
-    auto scenario = scenario::parseScenario(about.scenario, about.origin);
+    auto scenario = scenario::parser::parseScenario(about.scenario, about.origin);
     if (!scenario || !tells(*scenario)) {
         return std::nullopt;
     }
@@ -169,7 +169,7 @@ std::optional<session::Recording> lessonBehind(const session::Recording& recordi
     bounded.cancelled = [&progress, left = last.value / 4096 + 256]() mutable {
         return left-- == 0 || progress.cancelled();
     };
-    const auto plan = scenario::prepare(std::move(*scenario));
+    const auto plan = scenario::parser::prepare(std::move(*scenario));
     auto again = plan ? session::recordScenario(*plan, bounded) : plan.error();
     if (!again) {
         return std::nullopt;
@@ -181,7 +181,7 @@ std::optional<session::Recording> lessonBehind(const session::Recording& recordi
     return std::move(*again);
 }
 
-void addClosing(Story& story, const scenario::Scenario& scenario, bool solutions)
+void addClosing(Story& story, const scenario::parser::Scenario& scenario, bool solutions)
 {
     const auto& wording = story.wording;
     for (const auto& text : scenario.learned) {
@@ -216,7 +216,7 @@ void addClosing(Story& story, const scenario::Scenario& scenario, bool solutions
 void addLesson(Story& story, const session::Recording& lesson, EventId last, bool solutions)
 {
     const auto& wording = story.wording;
-    auto texts = course::scheduleOf(lesson).texts;
+    auto texts = lessons::scheduleOf(lesson).texts;
     const bool ends = texts.empty() || texts.back().at <= last;
     for (auto& step : texts) {
         if (step.at > story.from && step.at <= last) {
@@ -280,7 +280,7 @@ Result<Story> momentOf(const Source& source)
     Story story{source.recording, std::move(*wording)};
     story.from = EventId(source.first ? source.first.value - 1 : 0);
     story.steps.push_back({Step::Kind::Text, "", last});
-    if (const auto scenario = scenario::parseScenario(about.scenario, about.origin)) {
+    if (const auto scenario = scenario::parser::parseScenario(about.scenario, about.origin)) {
         story.title = story.wording.told(scenario->title);
         story.summary = story.wording.told(scenario->summary);
     }
@@ -306,7 +306,7 @@ Result<Story> storyOf(const Source& source, const Progress& progress)
         }
         addLesson(*story, *lesson, last, source.solutions);
         if (lesson->run && source.warn) {
-            for (const auto& typo : course::typosInOffers(lesson->run->plan())) {
+            for (const auto& typo : lessons::typosInOffers(lesson->run->plan())) {
                 source.warn({typo.text, source.file.string(), typo.line});
             }
             for (const auto& failure : lesson->run->failures()) {
@@ -322,7 +322,7 @@ Result<Story> storyOf(const Source& source, const Progress& progress)
                                 mostSteps, story->steps.size()));
     }
     for (auto& step : story->steps) {
-        step.stands = std::max(step.stands, lesson::readingTime(step.text));
+        step.stands = std::max(step.stands, scenario::pacing::readingTime(step.text));
     }
     return story;
 }

@@ -10,7 +10,7 @@
 
 namespace lightcone::web {
 
-using Step = course::ToldText;
+using Step = lessons::ToldText;
 
 /// Something that people can do in the window. Pages and slides only say it.
 struct Suggestion

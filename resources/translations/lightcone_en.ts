@@ -2,7 +2,7 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en_US" sourcelanguage="en">
 <context>
-    <name>lightcone::window::CompareWords</name>
+    <name>lightcone::pages::compare::CompareWords</name>
     <message numerus="yes">
         <source>%n nodes</source>
         <translation>
@@ -12,7 +12,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::CompareColumn</name>
+    <name>lightcone::pages::compare::CompareColumn</name>
     <message numerus="yes">
         <source>%n hold</source>
         <translation>
@@ -32,7 +32,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::inspector::Inspector</name>
+    <name>lightcone::panels::inspector::Inspector</name>
     <message numerus="yes">
         <source>Show %n more fields</source>
         <translation>

@@ -67,7 +67,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::charts::Charts</name>
+    <name>lightcone::panels::charts::Charts</name>
     <message>
         <source>More of the charts</source>
         <translation>图表的更多操作</translation>
@@ -122,7 +122,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::charts::MeasureWords</name>
+    <name>lightcone::panels::charts::MeasureWords</name>
     <message>
         <source>%1 B</source>
         <translation>%1 B</translation>
@@ -137,7 +137,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::charts::Panel</name>
+    <name>lightcone::panels::charts::Panel</name>
     <message>
         <source>Save, copy or close this chart</source>
         <translation>保存、复制或关闭此图表</translation>
@@ -168,7 +168,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::charts::PlotModel</name>
+    <name>lightcone::panels::charts::PlotModel</name>
     <message>
         <source> (left)</source>
         <translation>（左）</translation>
@@ -207,7 +207,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::charts::PlotView</name>
+    <name>lightcone::panels::charts::PlotView</name>
     <message>
         <source>No request was answered here.</source>
         <translation>这段时间内没有请求得到回答。</translation>
@@ -234,7 +234,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::charts::TopicWords</name>
+    <name>lightcone::panels::charts::TopicWords</name>
     <message>
         <source>succeeded</source>
         <translation>成功</translation>
@@ -401,7 +401,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::connecting::ConnectDialog</name>
+    <name>lightcone::dialogs::connect::ConnectDialog</name>
     <message>
         <source>Connect to nodes</source>
         <translation>连接到节点</translation>
@@ -472,7 +472,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::connecting::FormFields</name>
+    <name>lightcone::dialogs::connect::FormFields</name>
     <message>
         <source>…</source>
         <translation>…</translation>
@@ -491,7 +491,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::connecting::SystemForm</name>
+    <name>lightcone::dialogs::connect::SystemForm</name>
     <message>
         <source>&amp;More settings</source>
         <translation>更多设置(&amp;M)</translation>
@@ -506,7 +506,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::connecting::WatchForm</name>
+    <name>lightcone::dialogs::connect::WatchForm</name>
     <message>
         <source>Lightcone only reads the members&apos; status, twice a second. It writes nothing, causes no fault, and sees neither their messages nor your data.</source>
         <translation>Lightcone 只读取成员的状态，每秒两次。它不写入任何内容，不制造故障，也看不到成员之间的消息和你的数据。</translation>
@@ -569,7 +569,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::run::SystemWords</name>
+    <name>lightcone::common::run::SystemWords</name>
     <message>
         <source>A cut loses messages: they never arrive.</source>
         <translation>切断会丢失消息：它们不会再到达。</translation>
@@ -580,7 +580,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::connecting::NodeModel</name>
+    <name>lightcone::dialogs::connect::NodeModel</name>
     <message>
         <source>connecting</source>
         <translation>正在连接</translation>
@@ -643,7 +643,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::connecting::Nodes</name>
+    <name>lightcone::dialogs::connect::Nodes</name>
     <message>
         <source>No real nodes are connected. Use the File menu to connect to some or to start a cluster.</source>
         <translation>没有观察任何真实节点：可在“文件”菜单中连接到节点，或在本机启动一个集群。</translation>
@@ -662,7 +662,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::connecting::ProgramLog</name>
+    <name>lightcone::dialogs::connect::ProgramLog</name>
     <message>
         <source>Whose log is shown</source>
         <translation>显示谁的日志</translation>
@@ -685,7 +685,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::connecting::StartDialog</name>
+    <name>lightcone::dialogs::connect::StartDialog</name>
     <message>
         <source>Start a real cluster here</source>
         <translation>在本机启动真实集群</translation>
@@ -748,7 +748,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::events::EventList</name>
+    <name>lightcone::panels::events::EventList</name>
     <message>
         <source>Events</source>
         <translation>事件</translation>
@@ -771,7 +771,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::events::EventModel</name>
+    <name>lightcone::panels::events::EventModel</name>
     <message>
         <source>Event</source>
         <translation>事件</translation>
@@ -802,7 +802,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::events::Events</name>
+    <name>lightcone::panels::events::Events</name>
     <message>
         <source>Go to its guessed cause</source>
         <translation>跳到推测的原因</translation>
@@ -853,7 +853,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::exporting::ExportDialog</name>
+    <name>lightcone::dialogs::exports::ExportDialog</name>
     <message>
         <source>With the solutions of tasks</source>
         <translation>包含任务的解法</translation>
@@ -952,7 +952,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::exporting::Offers</name>
+    <name>lightcone::dialogs::exports::Offers</name>
     <message>
         <source>Written, but a line of the lesson fails: %1</source>
         <translation>已写入，但本课有一行失败：%1</translation>
@@ -1079,7 +1079,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::exporting::Preview</name>
+    <name>lightcone::dialogs::exports::Preview</name>
     <message>
         <source>Preview</source>
         <translation>预览</translation>
@@ -1105,7 +1105,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::inspector::AccountView</name>
+    <name>lightcone::panels::inspector::AccountView</name>
     <message>
         <source>BY THE RULE</source>
         <translation>依据的规则</translation>
@@ -1152,7 +1152,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::inspector::CodeDialog</name>
+    <name>lightcone::panels::inspector::CodeDialog</name>
     <message>
         <source>The code of this rule</source>
         <translation>这条规则的代码</translation>
@@ -1167,7 +1167,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::inspector::CheckModel</name>
+    <name>lightcone::panels::inspector::CheckModel</name>
     <message>
         <source>not judged</source>
         <translation>未判定</translation>
@@ -1250,7 +1250,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::inspector::Checks</name>
+    <name>lightcone::panels::inspector::Checks</name>
     <message>
         <source>Checks</source>
         <translation>检查项</translation>
@@ -1261,7 +1261,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::inspector::FieldModel</name>
+    <name>lightcone::panels::inspector::FieldModel</name>
     <message numerus="yes">
         <source>%n more before</source>
         <translation>
@@ -1282,7 +1282,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::inspector::FieldTree</name>
+    <name>lightcone::panels::inspector::FieldTree</name>
     <message>
         <source>State of the node</source>
         <translation>节点的状态</translation>
@@ -1301,7 +1301,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::inspector::FlightModel</name>
+    <name>lightcone::panels::inspector::FlightModel</name>
     <message>
         <source>held by a message rule</source>
         <translation>被消息规则扣留</translation>
@@ -1340,7 +1340,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::inspector::Flights</name>
+    <name>lightcone::panels::inspector::Flights</name>
     <message>
         <source>Next events</source>
         <translation>接下来可能发生的事</translation>
@@ -1415,7 +1415,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::inspector::Inspector</name>
+    <name>lightcone::panels::inspector::Inspector</name>
     <message>
         <source>after</source>
         <translation>在此之前：</translation>
@@ -1546,14 +1546,14 @@
     </message>
 </context>
 <context>
-    <name>lightcone::lessons::Choices</name>
+    <name>lightcone::pages::lesson::Choices</name>
     <message>
         <source>Answer %1: %2</source>
         <translation>答案 %1：%2</translation>
     </message>
 </context>
 <context>
-    <name>lightcone::lessons::Dots</name>
+    <name>lightcone::pages::lesson::Dots</name>
     <message>
         <source>All %1 texts are told</source>
         <translation>%1 段文字已全部讲完</translation>
@@ -1564,7 +1564,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::lessons::Heading</name>
+    <name>lightcone::pages::lesson::Heading</name>
     <message>
         <source>%1 · %2 of %3</source>
         <translation>%1 · 第 %2 课，共 %3 课</translation>
@@ -1583,7 +1583,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::lessons::LoadChart</name>
+    <name>lightcone::pages::lesson::LoadChart</name>
     <message>
         <source>Measured over the last %1</source>
         <translation>按最近 %1 统计</translation>
@@ -1598,7 +1598,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::lessons::Panel</name>
+    <name>lightcone::pages::lesson::Panel</name>
     <message>
         <source>Line %1 of this lesson: %2</source>
         <translation>本课第 %1 行：%2</translation>
@@ -1693,7 +1693,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::lessons::Player</name>
+    <name>lightcone::pages::lesson::Player</name>
     <message>
         <source>task %1</source>
         <translation>任务 %1</translation>
@@ -1716,7 +1716,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::lessons::Strip</name>
+    <name>lightcone::pages::lesson::Strip</name>
     <message>
         <source>Back to the lesson</source>
         <translation>回到课程</translation>
@@ -1824,7 +1824,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::library::Library</name>
+    <name>lightcone::panels::library::Library</name>
     <message>
         <source>Search runs and lessons</source>
         <translation>搜索运行和课程</translation>
@@ -1839,14 +1839,14 @@
     </message>
 </context>
 <context>
-    <name>lightcone::library::LibraryModel</name>
+    <name>lightcone::panels::library::LibraryModel</name>
     <message>
         <source>Recent files</source>
         <translation>最近的文件</translation>
     </message>
 </context>
 <context>
-    <name>lightcone::logs::Findings</name>
+    <name>lightcone::panels::logs::Findings</name>
     <message>
         <source>Nothing is judged. If this is Raft, mark its terms, roles and votes in the mapping.</source>
         <translation>没有判定任何规则。如果这是 Raft，请在映射中标出任期、角色和投票。</translation>
@@ -1961,7 +1961,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::LogsDialog</name>
+    <name>lightcone::dialogs::general::LogsDialog</name>
     <message>
         <source>Open logs</source>
         <translation>打开日志</translation>
@@ -2103,7 +2103,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::MappingDialog</name>
+    <name>lightcone::dialogs::general::MappingDialog</name>
     <message>
         <source>Something else</source>
         <translation>其他含义</translation>
@@ -2206,7 +2206,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::logs::LogLines</name>
+    <name>lightcone::panels::logs::LogLines</name>
     <message>
         <source>The lines of the file</source>
         <translation>文件中的行</translation>
@@ -2233,7 +2233,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::run::Evidence</name>
+    <name>lightcone::common::run::Evidence</name>
     <message>
         <source>Its cause is a guess: %1 from %2 is only the newest message that %3 had received.</source>
         <translation>其原因只是推测：来自 %2 的 %1 不过是 %3 当时最近收到的消息。</translation>
@@ -2279,7 +2279,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::run::Wording</name>
+    <name>lightcone::common::run::Wording</name>
     <message>
         <source>step %1</source>
         <translation>第 %1 步</translation>
@@ -2686,7 +2686,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::timeline::Branches</name>
+    <name>lightcone::panels::timeline::Branches</name>
     <message>
         <source>Branches</source>
         <translation>分支</translation>
@@ -2713,7 +2713,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::timeline::Canvas</name>
+    <name>lightcone::panels::timeline::Canvas</name>
     <message>
         <source>Timeline</source>
         <translation>时间线</translation>
@@ -2732,7 +2732,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::timeline::DiagramDescriber</name>
+    <name>lightcone::panels::timeline::DiagramDescriber</name>
     <message>
         <source>sent %1</source>
         <translation>发送于 %1</translation>
@@ -2807,7 +2807,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::strip::FaultEditor</name>
+    <name>lightcone::panels::strip::FaultEditor</name>
     <message>
         <source>its branch is gone</source>
         <translation>它的分支已不存在</translation>
@@ -2830,7 +2830,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::strip::FaultStrip</name>
+    <name>lightcone::panels::strip::FaultStrip</name>
     <message>
         <source>Faults and answers of the whole run</source>
         <translation>整个运行的故障与应答</translation>
@@ -2877,7 +2877,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::strip::RangeDetails</name>
+    <name>lightcone::panels::strip::RangeDetails</name>
     <message>
         <source>Figures of the range</source>
         <translation>这段时间的数据</translation>
@@ -2912,7 +2912,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::timeline::Minimap</name>
+    <name>lightcone::panels::timeline::Minimap</name>
     <message>
         <source>The whole run</source>
         <translation>整个运行过程</translation>
@@ -2923,7 +2923,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::timeline::StrandView</name>
+    <name>lightcone::panels::timeline::StrandView</name>
     <message>
         <source>Messages of the episode</source>
         <translation>这段经过的消息</translation>
@@ -2934,7 +2934,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::timeline::Timeline</name>
+    <name>lightcone::panels::timeline::Timeline</name>
     <message>
         <source>Only this episode</source>
         <translation>只看这段经过</translation>
@@ -3053,7 +3053,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::topology::Legend</name>
+    <name>lightcone::panels::topology::Legend</name>
     <message>
         <source>In the timeline: a message whose two ends are logged</source>
         <translation>时间线中：两端都有日志记录的消息</translation>
@@ -3152,7 +3152,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::topology::Topology</name>
+    <name>lightcone::panels::topology::Topology</name>
     <message>
         <source>What the marks mean</source>
         <translation>各种标记的含义</translation>
@@ -3608,7 +3608,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::SystemConsent</name>
+    <name>lightcone::dialogs::general::SystemConsent</name>
     <message>
         <source>It starts %1 nodes on this computer, with %2</source>
         <translation>它会在这台计算机上启动 %1 个节点，使用 %2</translation>
@@ -3643,7 +3643,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::CompareChoice</name>
+    <name>lightcone::pages::compare::CompareChoice</name>
     <message>
         <source>With other settings:</source>
         <translation>使用其他设置：</translation>
@@ -3682,7 +3682,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::CompareCharts</name>
+    <name>lightcone::pages::compare::CompareCharts</name>
     <message>
         <source>Both runs</source>
         <translation>两次运行</translation>
@@ -3713,7 +3713,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::CompareColumn</name>
+    <name>lightcone::pages::compare::CompareColumn</name>
     <message>
         <source>no success for</source>
         <translation>无一成功的时长</translation>
@@ -3921,14 +3921,14 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::CompareOverview</name>
+    <name>lightcone::pages::compare::CompareOverview</name>
     <message>
         <source>A double click shows the messages. The wheel zooms both runs.</source>
         <translation>双击可查看消息。滚轮同时缩放两次运行。</translation>
     </message>
 </context>
 <context>
-    <name>lightcone::window::ComparePage</name>
+    <name>lightcone::pages::compare::ComparePage</name>
     <message>
         <source>Try both with many seeds</source>
         <translation>用多个种子试验两者</translation>
@@ -4019,7 +4019,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::CompareSide</name>
+    <name>lightcone::pages::compare::CompareSide</name>
     <message>
         <source>Overview of %1</source>
         <translation>%1 的概览</translation>
@@ -4030,7 +4030,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::CompareWords</name>
+    <name>lightcone::pages::compare::CompareWords</name>
     <message>
         <source>This is one seed, so chance may decide it. “What if…” tries many.</source>
         <translation>这只是一个种子，结果可能出于偶然。“如果…”会试验多个种子。</translation>
@@ -4150,7 +4150,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::DifferencesModel</name>
+    <name>lightcone::pages::compare::DifferencesModel</name>
     <message>
         <source>difference</source>
         <translation>差值</translation>
@@ -4392,7 +4392,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::LinkDialog</name>
+    <name>lightcone::dialogs::general::LinkDialog</name>
     <message>
         <source>Only in this direction</source>
         <translation>仅此方向</translation>
@@ -4439,7 +4439,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::experiments::DesignForm</name>
+    <name>lightcone::pages::experiment::DesignForm</name>
     <message>
         <source>VARY</source>
         <translation>改变</translation>
@@ -4526,7 +4526,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::experiments::RemedyPage</name>
+    <name>lightcone::pages::experiment::RemedyPage</name>
     <message>
         <source>What would have helped?</source>
         <translation>怎样做会有帮助？</translation>
@@ -4541,14 +4541,14 @@
     </message>
 </context>
 <context>
-    <name>lightcone::experiments::RunStory</name>
+    <name>lightcone::pages::experiment::RunStory</name>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
 </context>
 <context>
-    <name>lightcone::experiments::ExperimentPage</name>
+    <name>lightcone::pages::experiment::ExperimentPage</name>
     <message>
         <source>Save…</source>
         <translation>保存…</translation>
@@ -5671,7 +5671,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::PartitionDialog</name>
+    <name>lightcone::dialogs::general::PartitionDialog</name>
     <message>
         <source>Partition</source>
         <translation>网络分区</translation>
@@ -5741,7 +5741,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::Transport</name>
+    <name>lightcone::common::run::Transport</name>
     <message>
         <source>as fast as possible</source>
         <translation>全速运行</translation>
@@ -5780,7 +5780,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::UntilDialog</name>
+    <name>lightcone::dialogs::general::UntilDialog</name>
     <message>
         <source>Run until</source>
         <translation>运行到</translation>
@@ -5843,7 +5843,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::start::NewRunDialog</name>
+    <name>lightcone::pages::start::NewRunDialog</name>
     <message>
         <source>New run</source>
         <translation>新建运行</translation>
@@ -5958,7 +5958,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::start::PathCard</name>
+    <name>lightcone::pages::start::PathCard</name>
     <message>
         <source>%1 questions</source>
         <translation>%1 个问题</translation>
@@ -5985,7 +5985,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::start::StartPage</name>
+    <name>lightcone::pages::start::StartPage</name>
     <message>
         <source>%1: many runs answer each question</source>
         <translation>%1：每个问题都由多次运行来回答</translation>
@@ -6080,7 +6080,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::editor::Document</name>
+    <name>lightcone::panels::editor::Document</name>
     <message>
         <source>edited text</source>
         <translation>编辑后的文本</translation>
@@ -6091,7 +6091,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::editor::ScenarioPane</name>
+    <name>lightcone::panels::editor::ScenarioPane</name>
     <message>
         <source>The text of the scenario</source>
         <translation>场景的文本</translation>
@@ -6172,7 +6172,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::ManualViewer</name>
+    <name>lightcone::dialogs::general::ManualViewer</name>
     <message>
         <source>Back</source>
         <translation>后退</translation>
@@ -6191,7 +6191,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::FollowPanel</name>
+    <name>lightcone::pages::programs::FollowPanel</name>
     <message>
         <source>A guess: %1</source>
         <translation>推测：%1</translation>
@@ -6313,7 +6313,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::ResultStrip</name>
+    <name>lightcone::pages::programs::ResultStrip</name>
     <message>
         <source>Result</source>
         <translation>结果</translation>
@@ -6336,7 +6336,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::SeedDialog</name>
+    <name>lightcone::pages::programs::SeedDialog</name>
     <message>
         <source>Add random partitions</source>
         <translation>加入随机分区</translation>
@@ -6399,7 +6399,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::StoryView</name>
+    <name>lightcone::pages::programs::StoryView</name>
     <message>
         <source>Who got the value from whom</source>
         <translation>谁从谁那里得到了这个值</translation>
@@ -6481,7 +6481,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::connecting::HealthDialog</name>
+    <name>lightcone::dialogs::connect::HealthDialog</name>
     <message>
         <source>Warning: %1</source>
         <translation>警告：%1</translation>
@@ -6584,7 +6584,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::operations::OperationModel</name>
+    <name>lightcone::panels::operations::OperationModel</name>
     <message>
         <source>stale read</source>
         <translation>过期读取</translation>
@@ -6687,7 +6687,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::operations::RequestDetails</name>
+    <name>lightcone::panels::operations::RequestDetails</name>
     <message>
         <source>‹ Back to the request</source>
         <translation>‹ 返回请求</translation>
@@ -6714,7 +6714,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::operations::Operations</name>
+    <name>lightcone::panels::operations::Operations</name>
     <message>
         <source>Which operations</source>
         <translation>显示哪些操作</translation>
@@ -6745,7 +6745,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::FindDialog</name>
+    <name>lightcone::dialogs::general::FindDialog</name>
     <message>
         <source>Change nothing before %1</source>
         <translation>%1 之前保持不变</translation>
@@ -6956,7 +6956,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::connecting::RecorderDialog</name>
+    <name>lightcone::dialogs::connect::RecorderDialog</name>
     <message>
         <source>Flight recorder</source>
         <translation>飞行记录器</translation>
@@ -7051,7 +7051,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::timeline::WatchRow</name>
+    <name>lightcone::panels::timeline::WatchRow</name>
     <message>
         <source>Watched: %1</source>
         <translation>监视：%1</translation>
@@ -7116,7 +7116,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::ConsentDialog</name>
+    <name>lightcone::dialogs::general::ConsentDialog</name>
     <message>
         <source>What will be started</source>
         <translation>将要启动的内容</translation>
@@ -7151,7 +7151,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::ProgramDialog</name>
+    <name>lightcone::dialogs::general::ProgramDialog</name>
     <message>
         <source>Run again when the program changes</source>
         <translation>程序改动后重新运行</translation>
@@ -7246,7 +7246,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::window::RuleDialog</name>
+    <name>lightcone::dialogs::general::RuleDialog</name>
     <message>
         <source>Message rules</source>
         <translation>消息规则</translation>
@@ -7486,14 +7486,14 @@
     </message>
 </context>
 <context>
-    <name>lightcone::lessons::OfferList</name>
+    <name>lightcone::pages::lesson::OfferList</name>
     <message>
         <source>%1: %2</source>
         <translation>%1：%2</translation>
     </message>
 </context>
 <context>
-    <name>lightcone::topology::BoardView</name>
+    <name>lightcone::panels::topology::BoardView</name>
     <message>
         <source>Board</source>
         <translation>数据板</translation>
@@ -7519,7 +7519,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::episodes::EpisodeList</name>
+    <name>lightcone::panels::episodes::EpisodeList</name>
     <message>
         <source>What happened</source>
         <translation>发生了什么</translation>
@@ -7570,7 +7570,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::episodes::EpisodeRow</name>
+    <name>lightcone::panels::episodes::EpisodeRow</name>
     <message>
         <source>What would have helped?</source>
         <translation>怎样做会有帮助？</translation>
@@ -7601,7 +7601,7 @@
     </message>
 </context>
 <context>
-    <name>lightcone::topology::NodeBar</name>
+    <name>lightcone::panels::topology::NodeBar</name>
     <message>
         <source>Actions for the selected node</source>
         <translation>对所选节点的操作</translation>

@@ -6,7 +6,7 @@
 #include <ctime>
 #include <functional>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 /// The processor time to read and judge a history, in seconds.
@@ -80,6 +80,6 @@ BENCHMARK_CAPTURE(transactions, registersOfTenKeys, Objects::Registers, StrongRe
 BENCHMARK(kafka)->Apply(once);
 
 } // namespace
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers
 
 BENCHMARK_MAIN();

@@ -63,7 +63,8 @@ private:
         };
         put(); // The files are ready after the first answer.
         double puts = 0;
-        for (const auto end = cluster::steadyNow() + lasts; cluster::steadyNow() < end; ++puts) {
+        for (const auto end = real::cluster::steadyNow() + lasts; real::cluster::steadyNow() < end;
+             ++puts) {
             put();
         }
         clients.first.close();
@@ -87,7 +88,7 @@ private:
     /// Ends the process when the asker closes its connection.
     [[noreturn]] void serve(const std::string& name, Socket& asker, Socket* follower)
     {
-        const auto file = cluster::posixFilesystem().create(m_directory.path / name);
+        const auto file = real::cluster::posixFilesystem().create(m_directory.path / name);
         // Page by page: after a large write, the system would write back large pieces.
         const std::string page(4096, '\0');
         bool works = file.has_value();
@@ -116,7 +117,7 @@ private:
         return !error;
     }
 
-    cluster::testing::TemporaryDirectory m_directory;
+    real::cluster::testing::TemporaryDirectory m_directory;
     boost::asio::io_context m_io;
     std::string m_bytes;
 };

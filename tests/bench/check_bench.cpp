@@ -17,7 +17,7 @@
 
 /// The cost of judging a history. The target for 10,000 operations by 50 clients on 10 keys is 0.1
 /// s.
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 struct Plan
@@ -320,6 +320,6 @@ void readAndWrite(benchmark::State& state)
 BENCHMARK(readAndWrite)->Unit(benchmark::kMillisecond);
 
 } // namespace
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers
 
 BENCHMARK_MAIN();

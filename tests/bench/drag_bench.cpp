@@ -9,7 +9,7 @@
 
 /// The time from a move of a fault until the strip has painted its run. The aim is 100 ms for
 /// 20,000 events. The fault is early, so nearly all of the run is simulated again.
-namespace lightcone::strip {
+namespace lightcone::panels::strip {
 namespace {
 
 template <class Done>
@@ -26,8 +26,8 @@ void followADrag(benchmark::State& state)
 {
     using namespace std::chrono_literals;
     const std::chrono::seconds length(state.range(0));
-    const theme::Theme theme;
-    run::RunView run;
+    const common::theme::Theme theme;
+    common::run::RunView run;
     FaultStrip strip(theme, run, nullptr);
     strip.resize(900, strip.height());
     strip.show();
@@ -67,7 +67,7 @@ BENCHMARK(followADrag)
     ->Unit(benchmark::kMillisecond);
 
 } // namespace
-} // namespace lightcone::strip
+} // namespace lightcone::panels::strip
 
 int main(int count, char** arguments)
 {

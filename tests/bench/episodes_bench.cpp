@@ -10,7 +10,7 @@
 
 /// `explain` on a file of a million events, beside `stats` and three `when` queries on states that
 /// never hold. As on the command line, each of them opens the file. The aim is a ratio up to 1.
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 template <class Work>
@@ -25,19 +25,21 @@ double secondsOn(const std::string& path, Work work)
 double secondsOfPeers(const std::string& path, const std::string& number)
 {
     auto seconds = secondsOn(path, [](const session::Recording& run, EventId last) {
-        measure::Meter meter(run.trace);
+        analysis::metrics::Meter meter(run.trace);
         meter.grow(last);
-        benchmark::DoNotOptimize(measure::totalsOf(meter));
-        benchmark::DoNotOptimize(measure::ofStates(*run.trace, *run.states, last));
+        benchmark::DoNotOptimize(analysis::metrics::totalsOf(meter));
+        benchmark::DoNotOptimize(analysis::metrics::ofStates(*run.trace, *run.states, last));
     });
     for (const auto* pattern :
          {"any({} > 999999999)", "max({}) > 999999998", "count({} > 999999997) > 1"}) {
         seconds += secondsOn(path, [&](const session::Recording& run, EventId last) {
-            const auto context = query::Context::of(run.trace->about(), query::Scope::Both);
+            const auto context =
+                analysis::query::Context::of(run.trace->about(), analysis::query::Scope::Both);
             const auto question =
-                query::Query::parse(fmt::format(fmt::runtime(pattern), number), context).value();
-            benchmark::DoNotOptimize(
-                momentAfter(question, query::Past{run.trace, run.states.get(), last}, {}));
+                analysis::query::Query::parse(fmt::format(fmt::runtime(pattern), number), context)
+                    .value();
+            benchmark::DoNotOptimize(momentAfter(
+                question, analysis::query::Past{run.trace, run.states.get(), last}, {}));
         });
     }
     return seconds;
@@ -52,7 +54,7 @@ void explainBesidePeers(benchmark::State& state, std::string text, const std::st
     }
     const auto path =
         (std::filesystem::temp_directory_path() / "episodes_bench.lightcone").string();
-    const auto plan = prepare(scenario::parseScenario(text).value()).value();
+    const auto plan = prepare(scenario::parser::parseScenario(text).value()).value();
     session::saveRecording(session::recordScenario(plan).value(), path).value();
     for ([[maybe_unused]] auto each : state) {
         const auto own = secondsOn(path, [&](const session::Recording& run, EventId last) {
@@ -78,6 +80,6 @@ BENCHMARK_CAPTURE(explainBesidePeers, loadBalancer,
     ->Iterations(1);
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes
 
 BENCHMARK_MAIN();

@@ -34,7 +34,7 @@ public:
     }
 
     /// Throws if the connection fails.
-    void open(const cluster::Address& address)
+    void open(const real::cluster::Address& address)
     {
         namespace ip = boost::asio::ip;
         m_socket.connect({ip::make_address(address.host), address.port});

@@ -81,7 +81,7 @@ public:
         m_processes[i]->wait();
     }
 
-    [[nodiscard]] const std::vector<cluster::Address>& addresses() const { return m_clients; }
+    [[nodiscard]] const std::vector<real::cluster::Address>& addresses() const { return m_clients; }
 
     std::shared_ptr<EtcdConnection> connect(boost::asio::io_context& io, std::uint32_t i)
     {
@@ -98,7 +98,7 @@ public:
     std::uint32_t leader(boost::asio::io_context& io)
     {
         std::optional<std::uint32_t> found;
-        cluster::testing::runUntil(
+        real::cluster::testing::runUntil(
             io,
             [&] {
                 for (std::uint32_t i = 0; i < 3 && !found; ++i) {
@@ -113,7 +113,7 @@ public:
                             found = i;
                         }
                     });
-                    cluster::testing::runUntil(
+                    real::cluster::testing::runUntil(
                         io, [&] { return answered; }, std::chrono::milliseconds(500));
                     connection->close();
                 }
@@ -127,10 +127,10 @@ public:
     }
 
 private:
-    cluster::PortRange m_ports = cluster::PortRange::reserve(3).value();
-    cluster::testing::TemporaryDirectory m_directory;
-    std::vector<cluster::Address> m_clients;
-    std::vector<cluster::Address> m_peers;
+    real::cluster::PortRange m_ports = real::cluster::PortRange::reserve(3).value();
+    real::cluster::testing::TemporaryDirectory m_directory;
+    std::vector<real::cluster::Address> m_clients;
+    std::vector<real::cluster::Address> m_peers;
     std::string m_all;
     std::vector<std::unique_ptr<test::Process>> m_processes;
 };

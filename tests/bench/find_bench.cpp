@@ -8,13 +8,13 @@
 #include <string>
 
 // How long a search needs for each known mistake. The argument is the most seconds for one.
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 void measure(const std::string& protocol, const std::string& mistake, Duration most)
 {
     const auto parsed =
-        scenario::parseScenario(fmt::format("cluster {} mistake={}\n", protocol, mistake));
+        scenario::parser::parseScenario(fmt::format("cluster {} mistake={}\n", protocol, mistake));
     const auto plan = parsed ? prepare(*parsed) : parsed.error();
     if (!plan) {
         std::cout << mistake << ": " << plan.error().text() << '\n';
@@ -41,7 +41,7 @@ void measure(const std::string& protocol, const std::string& mistake, Duration m
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find
 
 int main(int argc, char** argv)
 {
@@ -51,7 +51,7 @@ int main(int argc, char** argv)
         << "| protocol | mistake | found after | steps | what broke |\n|---|---|---|---|---|\n";
     for (const auto* protocol : node::catalog()) {
         for (const auto& mistake : protocol->card().mistakes) {
-            find::measure(protocol->card().id, mistake.name, seconds);
+            search::find::measure(protocol->card().id, mistake.name, seconds);
         }
     }
 }

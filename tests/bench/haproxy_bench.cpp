@@ -23,9 +23,9 @@ using namespace std::chrono_literals;
 constexpr std::uint32_t clients = 16;
 constexpr Duration warmUp = 1s;
 
-scenario::Scenario scenarioOf(Duration time)
+scenario::parser::Scenario scenarioOf(Duration time)
 {
-    return scenario::parseScenario(
+    return scenario::parser::parseScenario(
                fmt::format(
                    "cluster haproxy backends=3 serviceTime=0ms concurrency={0} clients={0}\n"
                    "load rate=max keys=1000\nrun {1}\nstop\n",
@@ -34,20 +34,20 @@ scenario::Scenario scenarioOf(Duration time)
 }
 
 /// Runs a backend that takes no time, and records nothing.
-class BareHost final : public systems::ServiceHost
+class BareHost final : public real::systems::ServiceHost
 {
 public:
-    BareHost(systems::Loop& loop, const systems::Layout& layout, NodeId id)
+    BareHost(real::systems::Loop& loop, const real::systems::Layout& layout, NodeId id)
         : m_loop(loop)
         , m_layout(layout)
         , m_id(id)
-        , m_backend(systems::haproxy::backendOf(*this).value())
+        , m_backend(real::systems::haproxy::backendOf(*this).value())
     {
     }
 
-    systems::Loop& loop() override { return m_loop; }
-    [[nodiscard]] const systems::Layout& layout() const override { return m_layout; }
-    [[nodiscard]] const systems::Site& site() const override { return m_layout.of(m_id); }
+    real::systems::Loop& loop() override { return m_loop; }
+    [[nodiscard]] const real::systems::Layout& layout() const override { return m_layout; }
+    [[nodiscard]] const real::systems::Site& site() const override { return m_layout.of(m_id); }
     std::any& shared() override { return m_database; }
     std::uint16_t portTo(NodeId) override { return 0; }
     void after(Duration, std::function<void()> step) override { m_loop.post(std::move(step)); }
@@ -58,20 +58,20 @@ public:
     void log(std::string_view) override { }
 
 private:
-    systems::Loop& m_loop;
-    const systems::Layout& m_layout;
+    real::systems::Loop& m_loop;
+    const real::systems::Layout& m_layout;
     NodeId m_id;
     std::any m_database;
-    std::unique_ptr<systems::Service> m_backend;
+    std::unique_ptr<real::systems::Service> m_backend;
 };
 
 /// The same configuration, backends and clients, but HAProxy dials the backends themselves.
 double directly(Duration time)
 {
-    const auto plan = systems::planOf(scenarioOf(time)).value();
-    const auto places = systems::Processes::prepare(*plan, {0, 0, 0, 0}).value();
+    const auto plan = real::systems::planOf(scenarioOf(time)).value();
+    const auto places = real::systems::Processes::prepare(*plan, {0, 0, 0, 0}).value();
     auto layout = places->layout();
-    systems::Loop loop;
+    real::systems::Loop loop;
     std::list<BareHost> backends;
     for (auto& site : layout.sites) {
         site.proxyPort = site.peerPort;
@@ -79,15 +79,15 @@ double directly(Duration time)
             backends.emplace_back(loop, layout, site.member.id);
         }
     }
-    const auto balancer = systems::haproxy::balancerId;
+    const auto balancer = real::systems::haproxy::balancerId;
     for (const auto& [name, content] : plan->system->launch(layout, balancer).files) {
         writeFile(layout.of(balancer).folder / name, content).value();
     }
     places->start(balancer).value();
 
     const auto request =
-        node::makePayloadOf<systems::haproxy::Request>(systems::haproxy::Fetch{"k1"});
-    std::vector<std::unique_ptr<systems::Client>> callers;
+        node::makePayloadOf<real::systems::haproxy::Request>(real::systems::haproxy::Fetch{"k1"});
+    std::vector<std::unique_ptr<real::systems::Client>> callers;
     std::uint64_t done = 0;
     auto begin = Instant(1min);
     std::function<void(std::size_t)> ask = [&](std::size_t i) {
@@ -115,9 +115,9 @@ double directly(Duration time)
     return static_cast<double>(done) / std::chrono::duration<double>(time).count();
 }
 
-double watched(run::RunView& run, Duration time)
+double watched(common::run::RunView& run, Duration time)
 {
-    run.open(session::startSystem(session::planSystem(scenarioOf(time)).value()));
+    run.open(real::systems::startSystem(real::systems::planSystem(scenarioOf(time)).value()));
     QEventLoop events;
     QTimer look;
     QObject::connect(&look, &QTimer::timeout, [&] {
@@ -147,20 +147,22 @@ int main(int argc, char** argv)
     QApplication application(argc, argv);
     const auto words = QApplication::arguments();
     const std::chrono::seconds time(words.value(1, "5").toInt());
-    if (const auto plan = session::planSystem(scenarioOf(time)); !plan) {
+    if (const auto plan = real::systems::planSystem(scenarioOf(time)); !plan) {
         fmt::print(stderr, "{}\n", plan.error().message);
         return 2;
     }
     for (int round = 0; round < words.value(2, "3").toInt(); ++round) {
         const auto direct = directly(time);
         const QTemporaryDir folder;
-        theme::Theme theme;
+        common::theme::Theme theme;
         theme.applyTo(application);
-        run::RunView run;
-        window::Transport transport(run.cursor(), run);
+        common::run::RunView run;
+        common::run::Transport transport(run.cursor(), run);
         window::Settings settings(folder.filePath("settings.ini"));
         window::Services services;
-        services.shelves = [](const QString&) { return std::vector<library::ProtocolGroup>(); };
+        services.shelves = [](const QString&) {
+            return std::vector<panels::library::ProtocolGroup>();
+        };
         window::MainWindow window({theme, run.cursor(), run, transport, settings, services});
         window.show();
         QApplication::processEvents();

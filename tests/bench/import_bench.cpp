@@ -16,7 +16,7 @@
 
 /// The cost of importing a text log, from the file to the run. The aims: at most ten times the time
 /// of `grep -cP` with the same pattern, and a tenth of the time of ShiViz' parser.
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::string_view form = R"(^(?<time>\d+) (?<topic>\w+) S(?<node>\d+)\S* (?<text>.*))";
@@ -227,6 +227,6 @@ BENCHMARK_CAPTURE(shivizSample, mostBytes, "ewd998.log")
     ->Unit(benchmark::kMillisecond);
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs
 
 BENCHMARK_MAIN();

@@ -23,16 +23,16 @@ namespace lightcone::bench {
 class Listeners
 {
 public:
-    Listeners(const std::vector<cluster::Address>& controls, const std::string& token)
+    Listeners(const std::vector<real::cluster::Address>& controls, const std::string& token)
     {
         for (std::size_t i = 0; i < controls.size(); ++i) {
             m_ears.push_back(std::make_unique<Counter>(*this));
-            cluster::Explorer::Plan plan;
+            real::cluster::Explorer::Plan plan;
             plan.address = controls[i];
-            plan.hello = cluster::explorersHello("bench", "", token);
+            plan.hello = real::cluster::explorersHello("bench", "", token);
             plan.hello.to = NodeId(static_cast<std::uint32_t>(i + 1));
-            m_explorers.push_back(
-                std::make_unique<cluster::Explorer>(m_io.get_executor(), plan, *m_ears.back()));
+            m_explorers.push_back(std::make_unique<real::cluster::Explorer>(m_io.get_executor(),
+                                                                            plan, *m_ears.back()));
             m_explorers.back()->start();
         }
         m_thread = std::thread([this] { m_io.run(); });
@@ -55,21 +55,21 @@ public:
     [[nodiscard]] bool areOpen() const { return m_opened == m_ears.size(); }
 
 private:
-    class Counter final : public cluster::NodeObserver
+    class Counter final : public real::cluster::NodeObserver
     {
     public:
         explicit Counter(Listeners& listeners)
             : m_listeners(&listeners)
         {
         }
-        Result<cluster::ExplorerMessage> onOpened(const cluster::Welcome&) override
+        Result<real::cluster::ExplorerMessage> onOpened(const real::cluster::Welcome&) override
         {
             ++m_listeners->m_opened;
-            return cluster::ExplorerMessage(cluster::Watch{});
+            return real::cluster::ExplorerMessage(real::cluster::Watch{});
         }
-        Result<void> onNodeMessage(cluster::NodeMessage& message) override
+        Result<void> onNodeMessage(real::cluster::NodeMessage& message) override
         {
-            if (const auto* told = std::get_if<cluster::InputBatch>(&message)) {
+            if (const auto* told = std::get_if<real::cluster::InputBatch>(&message)) {
                 m_listeners->m_entries += told->stretch.count;
             }
             return {};
@@ -93,7 +93,7 @@ private:
     mutable std::mutex m_mutex;
     std::string m_whyClosed; ///< empty: no conversation ended
     std::vector<std::unique_ptr<Counter>> m_ears;
-    std::vector<std::unique_ptr<cluster::Explorer>> m_explorers;
+    std::vector<std::unique_ptr<real::cluster::Explorer>> m_explorers;
     std::thread m_thread;
 };
 

@@ -43,8 +43,8 @@ namespace lightcone::bench {
 namespace {
 
 using namespace std::chrono_literals;
-using cluster::steadyNow;
-using cluster::testing::runUntil;
+using real::cluster::steadyNow;
+using real::cluster::testing::runUntil;
 
 constexpr auto afterRestart = 400ms; ///< for the killed member to catch up
 
@@ -171,23 +171,25 @@ public:
         m_client.settings.backOff = 5ms;
         if (plan.tls) {
             const auto file =
-                cluster::readClusterFile(m_cluster.path("cluster/client/cluster.toml")).value();
-            m_client.tls = cluster::openTls(file.tls).value();
+                real::cluster::readClusterFile(m_cluster.path("cluster/client/cluster.toml"))
+                    .value();
+            m_client.tls = real::cluster::openTls(file.tls).value();
         }
         boost::asio::io_context io(1);
         open(io); // they get their ports before others look for free ones
     }
 
-    std::unique_ptr<cluster::ClusterClient> open(boost::asio::io_context& io)
+    std::unique_ptr<real::cluster::ClusterClient> open(boost::asio::io_context& io)
     {
-        std::unique_ptr<cluster::ClusterClient> client;
+        std::unique_ptr<real::cluster::ClusterClient> client;
         std::optional<bool> opened;
         const bool isOpen = runUntil(
             io,
             [&] {
                 if (!client || opened == false) {
                     opened.reset();
-                    client = std::make_unique<cluster::ClusterClient>(io.get_executor(), m_client);
+                    client =
+                        std::make_unique<real::cluster::ClusterClient>(io.get_executor(), m_client);
                     client->open([&](const Result<void>& done) { opened = done.has_value(); });
                 }
                 return opened.value_or(false);
@@ -199,12 +201,12 @@ public:
         return client;
     }
 
-    cluster::LoadResult load(boost::asio::io_context& io, const cluster::LoadPlan& plan)
+    real::cluster::LoadResult load(boost::asio::io_context& io, const real::cluster::LoadPlan& plan)
     {
         const auto client = open(io);
-        const auto load = cluster::Load::prepare(io.get_executor(), *client, plan).value();
-        std::optional<cluster::LoadResult> result;
-        load->start([&](const cluster::LoadResult& whole) {
+        const auto load = real::cluster::Load::prepare(io.get_executor(), *client, plan).value();
+        std::optional<real::cluster::LoadResult> result;
+        load->start([&](const real::cluster::LoadResult& whole) {
             result = whole;
             io.stop();
         });
@@ -225,18 +227,18 @@ private:
     }
 
     test::RealCluster m_cluster;
-    cluster::ClientPlan m_client;
+    real::cluster::ClientPlan m_client;
 };
 
-cluster::LoadPlan loadOf(const Plan& plan, std::uint32_t clients)
+real::cluster::LoadPlan loadOf(const Plan& plan, std::uint32_t clients)
 {
-    cluster::LoadPlan load;
+    real::cluster::LoadPlan load;
     load.clients = clients;
     load.warmUp = 1s;
     load.lasts = plan.lasts;
     const auto& raft = *node::findProtocol("raft");
     node::WorkloadPlan workload;
-    workload.mix = scenario::parseMix("put", raft, describe::plainNames()).value();
+    workload.mix = scenario::parser::parseMix("put", raft, describe::plainNames()).value();
     workload.keys = plan.keys;
     workload.length = plan.valueBytes;
     load.workload = node::Workload::make(raft, std::move(workload)).value();
@@ -347,7 +349,7 @@ void measureWatching(const Plan& plan)
     Lightcone cluster(plan);
     const auto& controls = cluster.cluster().controls;
     const auto token =
-        cluster::readClusterFile(cluster.cluster().path("cluster/operator/cluster.toml"))
+        real::cluster::readClusterFile(cluster.cluster().path("cluster/operator/cluster.toml"))
             .value()
             .token;
     std::cout << fmt::format("\nWith an explorer, {} clients, {} each:\n\n"
@@ -394,18 +396,19 @@ Duration ourGap(Lightcone& ours)
     }();
     std::optional<NodeId> leader;
     std::vector<std::size_t> idle;
-    const auto ask = [&](const cluster::ClusterClient::OnAnswered& onAnswered) {
+    const auto ask = [&](const real::cluster::ClusterClient::OnAnswered& onAnswered) {
         if (idle.empty()) {
             idle.push_back(client->addClient());
         }
         const auto place = idle.back();
         idle.pop_back();
-        client->submit(place, body, [&idle, place, onAnswered](const cluster::Answered& answered) {
-            idle.push_back(place);
-            onAnswered(answered);
-        });
+        client->submit(place, body,
+                       [&idle, place, onAnswered](const real::cluster::Answered& answered) {
+                           idle.push_back(place);
+                           onAnswered(answered);
+                       });
     };
-    ask([&](const cluster::Answered& answered) { leader = answered.by; });
+    ask([&](const real::cluster::Answered& answered) { leader = answered.by; });
     runUntil(io, [&] { return leader.has_value(); });
     const auto victim = leader.value().value;
     const auto killed = steadyNow();
@@ -415,7 +418,7 @@ Duration ourGap(Lightcone& ours)
     runUntil(io, [&] {
         if (steadyNow() >= next) {
             next += probeEvery;
-            ask([&](const cluster::Answered& answered) {
+            ask([&](const real::cluster::Answered& answered) {
                 if (!first && answered.answer == node::Answer::Done) {
                     first = steadyNow();
                 }
@@ -429,7 +432,7 @@ Duration ourGap(Lightcone& ours)
     const auto gap = first.value() - killed;
     // All three are back before the next one.
     bool back = false;
-    ask([&](const cluster::Answered&) { back = true; });
+    ask([&](const real::cluster::Answered&) { back = true; });
     runUntil(io, [&] { return back; });
     runUntil(
         io, [] { return false; }, afterRestart);

@@ -8,7 +8,7 @@
 #include <benchmark/benchmark.h>
 
 /// The cost of measuring and drawing a run with a million operations.
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 namespace {
 
 using trace::Channel;
@@ -147,7 +147,8 @@ void readStates(benchmark::State& state)
     const auto text = "# Many clients\ncluster load_balancer backends=1 seed=1 latency=1us clients="
         + std::to_string(state.range(0))
         + "\nload loop=open rate=80/s duration=2s keys=1000\nrun 3s\n";
-    const auto plan = scenario::prepare(*scenario::parseScenario(text, "many.scenario"));
+    const auto plan =
+        scenario::parser::prepare(*scenario::parser::parseScenario(text, "many.scenario"));
     const auto recording = session::recordScenario(*plan).value();
     const EventId last(recording.trace->size());
     for (auto _ : state) {
@@ -158,6 +159,6 @@ void readStates(benchmark::State& state)
 BENCHMARK(readStates)->Arg(25)->Arg(100)->Arg(200)->Arg(1000)->Unit(benchmark::kMillisecond);
 
 } // namespace
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics
 
 BENCHMARK_MAIN();

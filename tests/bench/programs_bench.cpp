@@ -19,33 +19,33 @@ int main(int argc, char** argv)
     using namespace lightcone;
     QApplication application(argc, argv);
     const auto words = QApplication::arguments();
-    scenario::Scenario wanted;
+    scenario::parser::Scenario wanted;
     wanted.cluster.settings = {{"command", words.value(1).toStdString()},
                                {"rate", words.value(2, "5500").toStdString()},
                                {"time", words.value(3, "20").toStdString() + "s"},
                                {"workload", "echo"},
                                {"nodes", "5"},
                                {"clients", "20"}};
-    const auto plan = session::planPrograms(wanted);
+    const auto plan = real::programs::planPrograms(wanted);
     if (!plan) {
         fmt::print(stderr, "{}\n", plan.error().message);
         return 2;
     }
 
     const QTemporaryDir folder;
-    theme::Theme theme;
+    common::theme::Theme theme;
     theme.applyTo(application);
-    run::RunView run;
-    theme::Cursor& cursor = run.cursor();
-    window::Transport transport(cursor, run);
+    common::run::RunView run;
+    common::theme::Cursor& cursor = run.cursor();
+    common::run::Transport transport(cursor, run);
     window::Settings settings(folder.filePath("settings.ini"));
     window::Services services;
-    services.shelves = [](const QString&) { return std::vector<library::ProtocolGroup>(); };
+    services.shelves = [](const QString&) { return std::vector<panels::library::ProtocolGroup>(); };
     window::MainWindow window({theme, cursor, run, transport, settings, services});
     window.show();
     QApplication::processEvents();
 
-    auto session = session::startPrograms(*plan);
+    auto session = real::programs::startPrograms(*plan);
     session->play({});
     QElapsedTimer clock;
     clock.start();
@@ -72,7 +72,7 @@ int main(int argc, char** argv)
     const auto last = ages.back();
     std::ranges::sort(ages);
     fmt::print("{}: {:.0f} messages/s; behind by {} (median), {} (most), {} (in the end)\n",
-               run::Wording::status(run.snapshot()).toStdString(),
+               common::run::Wording::status(run.snapshot()).toStdString(),
                static_cast<double>(messages) / seconds.count(), toText(ages[ages.size() / 2]),
                toText(ages.back()), toText(last));
     return 0;

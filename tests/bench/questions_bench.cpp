@@ -41,7 +41,7 @@ void timed(
 
 void askForEvents(MainWindow& window)
 {
-    auto* table = window.findChild<operations::Operations*>();
+    auto* table = window.findChild<panels::operations::Operations*>();
     const auto listed = [&] { return table->model().settled() && table->model().total() > 0; };
     timed(
         "the slowest requests", [&] { window.actions()["operations"]->trigger(); }, listed);
@@ -50,8 +50,8 @@ void askForEvents(MainWindow& window)
     timed(
         "those never answered",
         [&] { table->findChild<QComboBox*>()->setCurrentText("Never answered"); }, listed);
-    auto* timeline = window.findChild<timeline::Timeline*>();
-    const auto& events = window.findChild<events::Events*>()->model();
+    auto* timeline = window.findChild<panels::timeline::Timeline*>();
+    const auto& events = window.findChild<panels::events::Events*>()->model();
     for (const auto* filter : {"operation == c4#300", "underway > 4900us", "anyKey == k7"}) {
         timed(
             filter, [&] { timeline->filterBy(filter); },
@@ -64,7 +64,7 @@ void askForEvents(MainWindow& window)
 void askForMoments(MainWindow& window)
 {
     window.actions()["until"]->trigger();
-    auto* dialog = window.findChild<UntilDialog*>();
+    auto* dialog = window.findChild<dialogs::general::UntilDialog*>();
     dialog->findChild<QComboBox*>()->setEditText("max(term) > 1");
     for (const std::string button : {"first", "next", "previous"}) {
         timed(button + " moment",
@@ -72,20 +72,20 @@ void askForMoments(MainWindow& window)
     }
     timed(
         "a watched row", [&] { dialog->findChild<QPushButton*>("watch")->click(); },
-        [&] { return window.findChild<timeline::WatchRow*>()->settled(); });
+        [&] { return window.findChild<panels::timeline::WatchRow*>()->settled(); });
 }
 
 /// Measures the time from a question in the window to its complete answer.
 void askEverything()
 {
     const QTemporaryDir folder;
-    theme::Theme theme;
-    run::RunView run;
-    theme::Cursor& cursor = run.cursor();
-    Transport transport{cursor, run};
+    common::theme::Theme theme;
+    common::run::RunView run;
+    common::theme::Cursor& cursor = run.cursor();
+    common::run::Transport transport{cursor, run};
     Settings settings{folder.filePath(QStringLiteral("settings.ini"))};
     Services services{
-        {}, [](const QString&) { return std::vector<library::ProtocolGroup>(); }, {}, {}};
+        {}, [](const QString&) { return std::vector<panels::library::ProtocolGroup>(); }, {}, {}};
     MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
     window.resize(1400, 900);
     window.show();
@@ -95,9 +95,10 @@ void askEverything()
     fmt::print("| question, of {} events | answered after |\n|---|---|\n", run.events());
     askForEvents(window);
     askForMoments(window);
-    const auto plan = prepare(scenario::parseScenario(longRun).value(), {{"preVote", "false"}});
+    const auto plan =
+        prepare(scenario::parser::parseScenario(longRun).value(), {{"preVote", "false"}});
     const auto other = session::RunSoFar::of(session::recordScenario(plan.value()).value());
-    Compared both;
+    pages::compare::Compared both;
     timed(
         "the comparison of two runs",
         [&] { both.read(session::RunSoFar::of(run.snapshot().branch()), other).value(); },

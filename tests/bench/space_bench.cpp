@@ -9,7 +9,7 @@
 #include <fstream>
 #include <unistd.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 namespace {
 
@@ -57,7 +57,7 @@ void measureModel(bool reduced, unsigned threads)
 
 void measureProtocol(const std::string& id)
 {
-    const auto plan = prepare(scenario::parseScenario("cluster " + id).value()).value();
+    const auto plan = prepare(scenario::parser::parseScenario("cluster " + id).value()).value();
     Search goal{.time = std::chrono::seconds(2),
                 .endsWithFirst = false,
                 .shrinks = false,
@@ -77,11 +77,11 @@ void measureProtocol(const std::string& id)
 
 } // namespace
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find
 
 int main()
 {
-    using namespace lightcone::find;
+    using namespace lightcone::search::find;
     fmt::print(
         "| two-phase commit with 8 participants | threads | states | time |\n|---|---|---|---|\n");
     measureSpin();

@@ -1,6 +1,6 @@
-// The cost of making batches of records durable: with the log of engine/real/cluster and, if RocksDB is
-// installed, with its write-ahead log, in the same directory and run. The directory is created in
-// the current one, or in LIGHTCONE_BENCH_DIR. It should be on the disk that nodes use.
+// The cost of making batches of records durable: with the log of engine/real/cluster and, if
+// RocksDB is installed, with its write-ahead log, in the same directory and run. The directory is
+// created in the current one, or in LIGHTCONE_BENCH_DIR. It should be on the disk that nodes use.
 //
 //     bench_storage --benchmark_counters_tabular=true
 
@@ -87,11 +87,11 @@ private:
 void ownLog(benchmark::State& state)
 {
     const Directory directory;
-    cluster::StorageLimits limits;
+    real::cluster::StorageLimits limits;
     limits.firstSegmentBytes = std::uint64_t{64} << 20;
     limits.segmentBytes = limits.firstSegmentBytes;
-    auto storage = cluster::Storage::open(directory.path() + "/node", test::notebook(),
-                                          {"bench", NodeId(1)}, limits);
+    auto storage = real::cluster::Storage::open(directory.path() + "/node", test::notebook(),
+                                                {"bench", NodeId(1)}, limits);
     const auto batch = static_cast<std::size_t>(state.range(0));
     const std::vector<node::PayloadPtr> records(batch, test::line(std::string(recordBytes, 'x')));
     Latencies latencies;

@@ -16,7 +16,7 @@ namespace {
 
 using namespace lightcone;
 using namespace std::chrono_literals;
-namespace systems = systems;
+namespace systems = real::systems;
 
 constexpr std::uint32_t clients = 16;
 constexpr Duration warmUp = 2s;
@@ -27,9 +27,9 @@ std::string clusterWords()
     return QApplication::arguments().value(3, "etcd nodes=3").toStdString();
 }
 
-scenario::Scenario scenarioOf(Duration time)
+scenario::parser::Scenario scenarioOf(Duration time)
 {
-    return scenario::parseScenario(
+    return scenario::parser::parseScenario(
                fmt::format("cluster {} clients={}\nload rate=max mix=put keys=1000\nrun {}\nstop\n",
                            clusterWords(), clients, toScenarioText(warmUp + time)))
         .value();
@@ -38,13 +38,15 @@ scenario::Scenario scenarioOf(Duration time)
 /// The same commands and the same client, but the members dial each other.
 double directly(Duration time)
 {
-    const auto plan = systems::planOf(scenarioOf(time)).value();
-    systems::DirectCluster cluster(plan);
+    const auto plan = real::systems::planOf(scenarioOf(time)).value();
+    real::systems::DirectCluster cluster(plan);
     auto& loop = cluster.loop;
     const auto servers = cluster.awaitServers();
-    const auto& line = std::get<scenario::Act>(plan->bound->scenario.lines.front().statement);
-    const auto workload = std::get<sim::Load>(systems::actionOf(line, *plan).value()).workload;
-    std::vector<std::unique_ptr<systems::Client>> callers;
+    const auto& line =
+        std::get<scenario::parser::Act>(plan->bound->scenario.lines.front().statement);
+    const auto workload =
+        std::get<sim::Load>(real::systems::actionOf(line, *plan).value()).workload;
+    std::vector<std::unique_ptr<real::systems::Client>> callers;
     std::vector<node::PayloadPtr> requests(clients);
     std::uint64_t number = 0;
     std::uint64_t done = 0;
@@ -70,9 +72,9 @@ double directly(Duration time)
     return static_cast<double>(done) / std::chrono::duration<double>(time).count();
 }
 
-double watched(run::RunView& run, Duration time)
+double watched(common::run::RunView& run, Duration time)
 {
-    run.open(session::startSystem(session::planSystem(scenarioOf(time)).value()));
+    run.open(real::systems::startSystem(real::systems::planSystem(scenarioOf(time)).value()));
     QEventLoop events;
     QTimer look;
     QObject::connect(&look, &QTimer::timeout, [&] {
@@ -102,20 +104,22 @@ int main(int argc, char** argv)
     QApplication application(argc, argv);
     const auto words = QApplication::arguments();
     const std::chrono::seconds time(words.value(1, "10").toInt());
-    if (const auto plan = session::planSystem(scenarioOf(time)); !plan) {
+    if (const auto plan = real::systems::planSystem(scenarioOf(time)); !plan) {
         fmt::print(stderr, "{}\n", plan.error().message);
         return 2;
     }
     for (int round = 0; round < words.value(2, "3").toInt(); ++round) {
         const auto direct = directly(time);
         const QTemporaryDir folder;
-        theme::Theme theme;
+        common::theme::Theme theme;
         theme.applyTo(application);
-        run::RunView run;
-        window::Transport transport(run.cursor(), run);
+        common::run::RunView run;
+        common::run::Transport transport(run.cursor(), run);
         window::Settings settings(folder.filePath("settings.ini"));
         window::Services services;
-        services.shelves = [](const QString&) { return std::vector<library::ProtocolGroup>(); };
+        services.shelves = [](const QString&) {
+            return std::vector<panels::library::ProtocolGroup>();
+        };
         window::MainWindow window({theme, run.cursor(), run, transport, settings, services});
         window.show();
         QApplication::processEvents();

@@ -18,7 +18,7 @@ namespace {
 struct Scene
 {
     explicit Scene(std::uint64_t events)
-        : trace(picture::sample::longRun(5, events))
+        : trace(render::sample::longRun(5, events))
         , index(trace)
         , spans(trace)
         , measure(theme)
@@ -26,31 +26,31 @@ struct Scene
     {
         index.grow();
         spans.grow();
-        options.lanes = picture::allLanes(index);
+        options.lanes = render::allLanes(index);
         options.selected = EventId(events / 2);
         options.cursor = (*trace)[options.selected].at;
     }
 
-    [[nodiscard]] picture::Scale scale(int zoom) const
+    [[nodiscard]] render::Scale scale(int zoom) const
     {
         const auto whole = (*trace)[EventId(index.size())].at - Instant{};
         auto length = whole;
         for (int i = 0; i < zoom; ++i) {
             length /= 10;
         }
-        picture::Scale scale;
+        render::Scale scale;
         scale.width = 1600;
         scale.height = 900;
         return scale.fitted(Instant{} + (whole - length) / 2, Instant{} + (whole + length) / 2);
     }
 
-    theme::Theme theme;
+    common::theme::Theme theme;
     std::shared_ptr<trace::Trace> trace;
-    picture::TimelineIndex index;
-    picture::OverviewIndex spans;
-    picture::TimelineOptions options;
-    theme::FontMeasure measure;
-    theme::Painter painter;
+    render::TimelineIndex index;
+    render::OverviewIndex spans;
+    render::TimelineOptions options;
+    common::theme::FontMeasure measure;
+    common::theme::Painter painter;
 };
 
 Scene& scene(std::int64_t millions)
@@ -66,7 +66,7 @@ void layout(benchmark::State& state)
     const auto scale = s.scale(static_cast<int>(state.range(1)));
     std::size_t items = 0;
     for (auto _ : state) {
-        items = picture::timeline(s.index, scale, s.options, s.measure).items.size();
+        items = render::timeline(s.index, scale, s.options, s.measure).items.size();
         benchmark::DoNotOptimize(items);
     }
     state.counters["items"] = static_cast<double>(items);
@@ -78,7 +78,7 @@ void frame(benchmark::State& state)
     auto& s = scene(state.range(0));
     const auto scale = s.scale(static_cast<int>(state.range(1)));
     for (auto _ : state) {
-        const auto drawing = picture::timeline(s.index, scale, s.options, s.measure);
+        const auto drawing = render::timeline(s.index, scale, s.options, s.measure);
         const auto image = s.painter.image(drawing, 1);
         benchmark::DoNotOptimize(image.constBits());
     }
@@ -91,7 +91,7 @@ void overview(benchmark::State& state)
     auto& s = scene(state.range(0));
     const auto scale = s.scale(static_cast<int>(state.range(1)));
     for (auto _ : state) {
-        const auto image = s.painter.image(picture::overview(s.spans, scale, {}, s.measure), 1);
+        const auto image = s.painter.image(render::overview(s.spans, scale, {}, s.measure), 1);
         benchmark::DoNotOptimize(image.constBits());
     }
 }
@@ -101,9 +101,9 @@ BENCHMARK(overview)->ArgsProduct({{1, 10}, {0, 1, 2, 3, 4}})->Unit(benchmark::kM
 void steps(benchmark::State& state)
 {
     auto& s = scene(state.range(0));
-    const picture::StepAxisView view{.anchor = s.options.selected, .x = 800};
+    const render::StepAxisView view{.anchor = s.options.selected, .x = 800};
     for (auto _ : state) {
-        const auto steps = picture::timelineSteps(s.index, s.scale(0), view, s.options, s.measure);
+        const auto steps = render::timelineSteps(s.index, s.scale(0), view, s.options, s.measure);
         const auto image = s.painter.image(steps.drawing, 1);
         benchmark::DoNotOptimize(image.constBits());
     }
@@ -113,7 +113,7 @@ BENCHMARK(steps)->Arg(1)->Arg(10)->Unit(benchmark::kMillisecond);
 void takeIn(benchmark::State& state)
 {
     for (auto _ : state) {
-        picture::TimelineIndex index(scene(1).trace);
+        render::TimelineIndex index(scene(1).trace);
         index.grow();
         benchmark::DoNotOptimize(index.size());
     }
@@ -123,7 +123,7 @@ BENCHMARK(takeIn)->Unit(benchmark::kMillisecond);
 void takeInSpans(benchmark::State& state)
 {
     for (auto _ : state) {
-        picture::OverviewIndex index(scene(1).trace);
+        render::OverviewIndex index(scene(1).trace);
         index.grow();
         benchmark::DoNotOptimize(index.size());
     }

@@ -46,7 +46,7 @@ constexpr std::uint32_t backends = 8;
 /// A balancer in the first column, its backends in the second one.
 trace::About plan()
 {
-    auto about = picture::sample::about(backends + 1);
+    auto about = render::sample::about(backends + 1);
     about.card.state = describe::shapeOf<Server>();
     for (auto& member : about.members) {
         member.tier = member.id == NodeId(1) ? 0 : 1;
@@ -98,10 +98,10 @@ struct Load
 
     /// The nodes and the board, as the window lays them out. A queue ages, so it does both each
     /// time.
-    [[nodiscard]] std::array<picture::Drawing, 2> drawings() const
+    [[nodiscard]] std::array<render::Drawing, 2> drawings() const
     {
         const auto& about = trace->about();
-        const auto places = picture::placeStage(about, options.width, options.height);
+        const auto places = render::placeStage(about, options.width, options.height);
         auto nodes = options;
         nodes.width = places.nodes.width;
         nodes.height = places.nodes.height;
@@ -109,17 +109,17 @@ struct Load
         board.width = places.board.width;
         board.height = places.board.height;
         check(board.width > 0, "a board beside the nodes");
-        benchmark::DoNotOptimize(picture::placeNodes(about, state, nodes));
-        return {picture::topology(about, state, trace.get(), nodes, measure),
-                picture::board(about, state, trace.get(), board, measure).drawing};
+        benchmark::DoNotOptimize(render::placeNodes(about, state, nodes));
+        return {render::topology(about, state, trace.get(), nodes, measure),
+                render::board(about, state, trace.get(), board, measure).drawing};
     }
 
-    theme::Theme theme;
+    common::theme::Theme theme;
     std::shared_ptr<trace::Trace> trace;
     trace::ClusterState state;
-    picture::TopologyOptions options;
-    theme::FontMeasure measure;
-    theme::Painter painter;
+    render::TopologyOptions options;
+    common::theme::FontMeasure measure;
+    common::theme::Painter painter;
 };
 
 void layout(benchmark::State& state)

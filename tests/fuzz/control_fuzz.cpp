@@ -13,15 +13,15 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     using namespace lightcone;
     const BytesView bytes(reinterpret_cast<const char*>(data), size);
-    if (const auto wanted = cluster::readExplorerMessage(bytes)) {
-        const auto again = cluster::readExplorerMessage(cluster::toBody(*wanted));
+    if (const auto wanted = real::cluster::readExplorerMessage(bytes)) {
+        const auto again = real::cluster::readExplorerMessage(real::cluster::toBody(*wanted));
         check(again.has_value(), "a message that was read can be read again");
     }
-    if (const auto word = cluster::readNodeMessage(bytes)) {
-        const auto again = cluster::readNodeMessage(cluster::toBody(*word));
+    if (const auto word = real::cluster::readNodeMessage(bytes)) {
+        const auto again = real::cluster::readNodeMessage(real::cluster::toBody(*word));
         check(again.has_value(), "a word that was read can be read again");
-        if (const auto* told = std::get_if<cluster::InputBatch>(&*word)) {
-            const auto entries = cluster::entriesOf(told->stretch);
+        if (const auto* told = std::get_if<real::cluster::InputBatch>(&*word)) {
+            const auto entries = real::cluster::entriesOf(told->stretch);
             check(!entries || entries->size() == told->stretch.count, "as many as it says");
         }
     }
@@ -29,9 +29,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         const auto again = trace::symptomNoteIn(note->text());
         check(again && again->symptom == note->symptom, "a note that was read can be read again");
     }
-    const auto checkpoint = describe::fromBytes<cluster::Checkpoint>(bytes);
+    const auto checkpoint = describe::fromBytes<real::cluster::Checkpoint>(bytes);
     if (checkpoint) {
-        (void)cluster::diceOf(checkpoint->dice);
+        (void)real::cluster::diceOf(checkpoint->dice);
     }
     return 0;
 }

@@ -28,7 +28,7 @@ void checkPlace(const Error& error, std::string_view text)
 /// A written value reads back the same.
 void checkValues(std::string_view text)
 {
-    history::edn::Reader reader(text);
+    analysis::history::edn::Reader reader(text);
     while (true) {
         const auto value = reader.next();
         if (!value) {
@@ -38,11 +38,12 @@ void checkValues(std::string_view text)
         if (!*value) {
             return;
         }
-        const auto written = history::edn::toText(**value);
-        history::edn::Reader again(written);
+        const auto written = analysis::history::edn::toText(**value);
+        analysis::history::edn::Reader again(written);
         const auto back = again.next();
         check(back.has_value() && back->has_value(), "a written value that can be read");
-        check(history::edn::toText(**back) == written, "a written value that says the same");
+        check(analysis::history::edn::toText(**back) == written,
+              "a written value that says the same");
     }
 }
 
@@ -54,24 +55,24 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     const std::string_view text(reinterpret_cast<const char*>(data), std::min(size, longestText));
     checkValues(text);
-    const auto history = history::readJepsen(text);
+    const auto history = analysis::history::readJepsen(text);
     if (!history) {
         checkPlace(history.error(), text);
         return 0;
     }
-    const auto judgement =
-        judge::checkLinearizability(*history, judge::modelFor(*history), {.steps = 20'000});
+    const auto judgement = analysis::checkers::checkLinearizability(
+        *history, analysis::checkers::modelFor(*history), {.steps = 20'000});
     check(judgement.has_value() || judgement.error().line >= 1, "an operation that is no model's");
     if (judgement) {
         for (const auto& key : judgement->keys) {
-            check(key.culprit.has_value() == (key.standing == judge::Standing::Broken),
+            check(key.culprit.has_value() == (key.standing == analysis::checkers::Standing::Broken),
                   "an impossible history has its culprit");
             check(key.order.size() == key.points.size(), "a point for each operation");
         }
         std::ostringstream out;
-        history::writeJepsen(out, *history);
+        analysis::history::writeJepsen(out, *history);
         const auto written = out.str();
-        const auto again = history::readJepsen(written);
+        const auto again = analysis::history::readJepsen(written);
         check(again.has_value(), "a written history that can be read");
         check(again->operations().size() == history->operations().size(), "all of the operations");
     }

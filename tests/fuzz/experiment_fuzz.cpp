@@ -3,7 +3,7 @@
 /// Any bytes are an experiment, the result of a shard, or an error.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
-    using namespace lightcone::experiment;
+    using namespace lightcone::search::experiment;
     const std::string_view text(reinterpret_cast<const char*>(data),
                                 std::min<std::size_t>(size, 8192));
     const auto design = parseDesign(text, "fuzz.scenario");

@@ -14,7 +14,7 @@
 #include <cstdint>
 
 using namespace lightcone;
-using namespace lightcone::systems;
+using namespace lightcone::real::systems;
 
 namespace {
 

@@ -10,8 +10,8 @@ namespace {
 
 using namespace lightcone;
 
-void checkBreach(const judge::JudgedHistory& judged, const judge::Verdict& breach,
-                 std::size_t lines)
+void checkBreach(const analysis::checkers::JudgedHistory& judged,
+                 const analysis::checkers::Verdict& breach, std::size_t lines)
 {
     const auto isLine = [&](std::uint64_t event) {
         return judged.lines.contains(event) && judged.lines.at(event) <= lines;
@@ -39,15 +39,15 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const std::string_view text(reinterpret_cast<const char*>(data),
                                 std::min<std::size_t>(size, 8192));
     const auto lines = static_cast<std::size_t>(std::ranges::count(text, '\n')) + 1;
-    judge::HistoryOptions options{"", judge::Isolation::ReadUncommitted};
-    const auto workload = judge::workloadOf(describe::TextSource::of(text), options);
-    if (workload && *workload == judge::linearizableWorkload) {
+    analysis::checkers::HistoryOptions options{"", analysis::checkers::Isolation::ReadUncommitted};
+    const auto workload = analysis::checkers::workloadOf(describe::TextSource::of(text), options);
+    if (workload && *workload == analysis::checkers::linearizableWorkload) {
         return 0;
     }
-    auto broken = judge::Isolation::None;
-    for (const auto model : judge::allIsolations()) {
+    auto broken = analysis::checkers::Isolation::None;
+    for (const auto model : analysis::checkers::allIsolations()) {
         options.isolation = model;
-        const auto judged = judge::judgeHistory(text, options);
+        const auto judged = analysis::checkers::judgeHistory(text, options);
         if (!judged) {
             check(!judged.error().message.empty() && judged.error().line <= lines,
                   "an error with a line of the text");

@@ -60,12 +60,12 @@ void lookAt(const Opened& opened)
     for (std::uint64_t id = 1; id <= last; ++id) {
         const auto& event = trace[EventId(id)];
         check(event.cause.value < id, "a cause before its event");
-        const picture::Words words;
-        const picture::AccountSource source{trace, nullptr, EventId(last), words};
+        const render::Words words;
+        const render::AccountSource source{trace, nullptr, EventId(last), words};
         if (isStep(event)) {
             (void)accountOfStep(source, EventId(id));
             (void)accountOfNode(source, event.node, EventId(id), EventId(id));
-        } else if (const auto message = picture::messageBehind(trace, EventId(id))) {
+        } else if (const auto message = render::messageBehind(trace, EventId(id))) {
             (void)accountOfMessage(source, message);
         }
         if (event.payload) {

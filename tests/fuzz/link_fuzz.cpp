@@ -10,7 +10,7 @@
 #include <cstring>
 
 using namespace lightcone;
-using namespace lightcone::cluster;
+using namespace lightcone::real::cluster;
 
 namespace {
 

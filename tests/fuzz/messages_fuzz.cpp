@@ -9,7 +9,7 @@
 #include <cstdint>
 
 using namespace lightcone;
-using namespace lightcone::cluster;
+using namespace lightcone::real::cluster;
 
 namespace {
 

@@ -11,7 +11,7 @@
 #include <cstdint>
 
 using namespace lightcone;
-using namespace lightcone::systems;
+using namespace lightcone::real::systems;
 
 namespace {
 

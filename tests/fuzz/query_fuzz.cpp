@@ -27,10 +27,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     state.nodes.resize(1);
     state.nodes[0].id = NodeId(1);
     state.nodes[0].state = describe::toValue(State{});
-    const query::RecordedCluster cluster(state);
-    for (const auto scope :
-         {query::Scope::Events, query::Scope::Cluster, query::Scope::Node, query::Scope::Both}) {
-        const auto query = query::Query::parse(text, query::Context::of(about, scope));
+    const analysis::query::RecordedCluster cluster(state);
+    for (const auto scope : {analysis::query::Scope::Events, analysis::query::Scope::Cluster,
+                             analysis::query::Scope::Node, analysis::query::Scope::Both}) {
+        const auto query =
+            analysis::query::Query::parse(text, analysis::query::Context::of(about, scope));
         if (!query) {
             check(query.error().column >= 1 && query.error().column <= size + 1,
                   "an error within the text");

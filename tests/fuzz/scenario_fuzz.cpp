@@ -24,10 +24,10 @@ void checkPlace(const Error& error, std::string_view text)
 }
 
 /// A written line reads back the same.
-void checkLine(const scenario::Line& line)
+void checkLine(const scenario::parser::Line& line)
 {
-    const auto written = scenario::toText(line);
-    const auto back = scenario::parseLine(written);
+    const auto written = scenario::parser::toText(line);
+    const auto back = scenario::parser::parseLine(written);
     check(back.has_value(), "a written line that can be read");
     check(*back == line, "a written line that says the same");
 }
@@ -39,10 +39,11 @@ void checkLine(const scenario::Line& line)
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     const std::string_view text(reinterpret_cast<const char*>(data), std::min(size, longestText));
-    static const auto raft = scenario::prepare(*scenario::parseScenario("cluster raft")).value();
-    check(text.ends_with(scenario::completionsAfter(text, raft->about).prefix),
+    static const auto raft =
+        scenario::parser::prepare(*scenario::parser::parseScenario("cluster raft")).value();
+    check(text.ends_with(scenario::parser::completionsAfter(text, raft->about).prefix),
           "a completion of the text's end");
-    const auto scenario = scenario::parseScenario(text, "fuzz.scenario");
+    const auto scenario = scenario::parser::parseScenario(text, "fuzz.scenario");
     if (!scenario) {
         checkPlace(scenario.error(), text);
         return 0;
@@ -50,7 +51,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     for (const auto& line : scenario->lines) {
         checkLine(line);
     }
-    if (const auto plan = scenario::prepare(*scenario); !plan) {
+    if (const auto plan = scenario::parser::prepare(*scenario); !plan) {
         checkPlace(plan.error(), text);
     }
     return 0;

@@ -13,7 +13,7 @@
 namespace {
 
 using namespace lightcone;
-using namespace lightcone::importing;
+using namespace lightcone::real::logs;
 
 constexpr std::size_t longestText = 4096;
 constexpr std::uint64_t mostUnpacked = 1 << 16;

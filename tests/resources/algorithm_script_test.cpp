@@ -68,7 +68,7 @@ struct AlgorithmRuns
 class MarkedRun
 {
 public:
-    MarkedRun(const std::string& text, const std::vector<scenario::Setting>& settings)
+    MarkedRun(const std::string& text, const std::vector<scenario::parser::Setting>& settings)
         : m_runner(planFor(text, settings))
         , m_trace(std::make_shared<trace::Trace>(m_runner.world().about()))
     {
@@ -119,11 +119,12 @@ public:
     RuleNames told;
 
 private:
-    static scenario::PlanPtr planFor(const std::string& text,
-                                     const std::vector<scenario::Setting>& settings)
+    static scenario::parser::PlanPtr planFor(const std::string& text,
+                                             const std::vector<scenario::parser::Setting>& settings)
     {
-        auto parsed = scenario::parseScenario(text);
-        const auto plan = parsed ? scenario::prepare(std::move(*parsed), settings) : parsed.error();
+        auto parsed = scenario::parser::parseScenario(text);
+        const auto plan =
+            parsed ? scenario::parser::prepare(std::move(*parsed), settings) : parsed.error();
         if (!plan) {
             throw std::runtime_error(plan.error().text() + " in " + text.substr(0, 100));
         }
@@ -207,7 +208,7 @@ private:
     void fill(const std::string& words, EventId id, std::span<const node::RuleValue> values,
               const describe::Value* after)
     {
-        const auto filled = picture::fillTold(words, *m_trace, id, values, {nullptr, after}, {});
+        const auto filled = render::fillTold(words, *m_trace, id, values, {nullptr, after}, {});
         (filled.isWhole ? told : flaws).insert(filled.text);
     }
 

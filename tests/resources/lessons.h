@@ -58,7 +58,7 @@ inline std::vector<std::string> lessonNames()
 /// For a folder, or for a scenario's name.
 inline bool isOfRealSystem(const std::string& name)
 {
-    return std::ranges::count(scenario::realSystems, name.substr(0, name.find('/'))) > 0;
+    return std::ranges::count(scenario::parser::realSystems, name.substr(0, name.find('/'))) > 0;
 }
 
 inline std::vector<std::string> onlySimulated(std::vector<std::string> names)
@@ -67,10 +67,10 @@ inline std::vector<std::string> onlySimulated(std::vector<std::string> names)
     return names;
 }
 
-inline scenario::Scenario scenarioNamed(const std::string& name)
+inline scenario::parser::Scenario scenarioNamed(const std::string& name)
 {
     const auto path = (scenarioFolder() / (name + ".scenario")).string();
-    return scenario::parseScenario(scenarioTextOf(path).value(), path).value();
+    return scenario::parser::parseScenario(scenarioTextOf(path).value(), path).value();
 }
 
 /// The folders with scenarios: "raft".
@@ -86,7 +86,7 @@ inline std::vector<std::string> folderNames()
 /// Runs a scenario to the end of its last line. Throws an error in its text.
 inline Recording performScenario(const std::string& name, const std::string& mistake = {})
 {
-    std::vector<scenario::Setting> overrides;
+    std::vector<scenario::parser::Setting> overrides;
     if (!mistake.empty()) {
         overrides.push_back({"mistake", mistake, {0, 0}, {0, 0}});
     }

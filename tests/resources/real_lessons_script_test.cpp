@@ -7,7 +7,8 @@
 
 #include <gmock/gmock.h>
 
-/// What comes with a lesson on a real system. tests/engine/real/support/hosting runs the lessons themselves.
+/// What comes with a lesson on a real system. tests/engine/real/support/hosting runs the lessons
+/// themselves.
 namespace lightcone::session {
 namespace {
 
@@ -49,7 +50,7 @@ TEST_P(RealLessonFiles, OpenWithAllTheirTextsAndQuestions)
         }
         texts += line.kind == LineResult::Kind::Expect ? 0 : 1;
     }
-    EXPECT_EQ(course::scheduleOf(performScenario(GetParam())).texts.size(), texts);
+    EXPECT_EQ(lessons::scheduleOf(performScenario(GetParam())).texts.size(), texts);
     EXPECT_GE(texts, 4U);
 }
 

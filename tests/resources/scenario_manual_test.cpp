@@ -25,10 +25,10 @@ std::string between(const std::string& text, const std::string& begin, const std
 TEST(ScenarioManual, ItsExampleRuns)
 {
     const auto text = between(manual(), "```\n", "```");
-    auto scenario = scenario::parseScenario(text, "scenarios.md");
+    auto scenario = scenario::parser::parseScenario(text, "scenarios.md");
     ASSERT_TRUE(scenario) << scenario.error().text();
     EXPECT_EQ(scenario->title, "The leader crashes: who leads next?");
-    auto plan = scenario::prepare(std::move(*scenario));
+    auto plan = scenario::parser::prepare(std::move(*scenario));
     ASSERT_TRUE(plan) << plan.error().text();
     const auto recording = recordScenario(*plan);
     ASSERT_TRUE(recording) << recording.error().text();
@@ -85,7 +85,7 @@ TEST(ScenarioManual, TheLinesOfItsTablesAreLines)
             }
             verb = line.substr(0, line.rfind(' '));
             line = std::regex_replace(line, std::regex("hold\\|drop"), "hold|drop");
-            const auto parsed = scenario::parseLine(filledIn(line));
+            const auto parsed = scenario::parser::parseLine(filledIn(line));
             EXPECT_TRUE(parsed) << line << " as " << filledIn(line) << ": "
                                 << parsed.error().text();
             ++tried;
@@ -104,9 +104,10 @@ TEST(ScenarioManual, TheSettingsOfAWorkloadAreSettings)
         }
         const auto setting = row.substr(3, row.find('`', 3) - 3);
         const std::string before = setting.starts_with("arrivals=") ? "loop=open " : "";
-        auto scenario = scenario::parseScenario("cluster raft clients=4\nload " + before + setting);
+        auto scenario =
+            scenario::parser::parseScenario("cluster raft clients=4\nload " + before + setting);
         ASSERT_TRUE(scenario) << setting << ": " << scenario.error().text();
-        const auto plan = scenario::prepare(std::move(*scenario));
+        const auto plan = scenario::parser::prepare(std::move(*scenario));
         EXPECT_TRUE(plan) << setting << ": " << plan.error().text();
         ++tried;
     }

@@ -23,7 +23,7 @@ TEST_P(AnyScenario, PassesAndReachesItsLastLine)
     const auto& lines = recording.run->lines();
     EXPECT_FALSE(lines.empty());
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        EXPECT_NE(lines[i].is, script::LineState::Is::Ahead)
+        EXPECT_NE(lines[i].is, scenario::interpreter::LineState::Is::Ahead)
             << "never reached: " << recording.run->plan().lines[i].text;
     }
 }
@@ -42,12 +42,12 @@ TEST_P(Lesson, ExplainsAndChecksSomething)
     EXPECT_FALSE(written.title.empty());
     EXPECT_FALSE(written.summary.empty());
     const auto count = [&](auto is) { return std::ranges::count_if(written.lines, is); };
-    const auto says = count([](const scenario::Line& line) {
-        return std::holds_alternative<scenario::Say>(line.statement);
+    const auto says = count([](const scenario::parser::Line& line) {
+        return std::holds_alternative<scenario::parser::Say>(line.statement);
     });
-    const auto checks = count([](const scenario::Line& line) {
-        const auto* until = std::get_if<scenario::Until>(&line.statement);
-        return std::holds_alternative<scenario::Expect>(line.statement)
+    const auto checks = count([](const scenario::parser::Line& line) {
+        const auto* until = std::get_if<scenario::parser::Until>(&line.statement);
+        return std::holds_alternative<scenario::parser::Expect>(line.statement)
             || (until != nullptr && until->within);
     });
     EXPECT_GE(says, 3);
@@ -87,7 +87,7 @@ TEST_P(ScenarioFolder, ShowsTheMistakesThatItsTextsSuggest)
             ASSERT_NE(card, cards.end()) << name << ": '" << mistake << "' has no card";
             const auto failures = run->failures();
             EXPECT_TRUE(std::ranges::any_of(failures,
-                                            [&](const judge::Verdict& each) {
+                                            [&](const analysis::checkers::Verdict& each) {
                                                 return each.text.starts_with("'" + card->caughtBy
                                                                              + "' was broken: ");
                                             }))

@@ -26,10 +26,10 @@ TEST_P(ToldLesson, HasAGoodPace)
 {
     const auto recording = performScenario(GetParam());
     const auto file = scenarioFolder() / (GetParam() + ".scenario");
-    const auto chinese = scenario::Narration::beside(file, "zh_CN");
+    const auto chinese = scenario::parser::Narration::beside(file, "zh_CN");
     ASSERT_TRUE(chinese) << chinese.error().text();
-    for (const auto& narration : {scenario::Narration(), *chinese}) {
-        const auto schedule = course::scheduleOf(recording, narration);
+    for (const auto& narration : {scenario::parser::Narration(), *chinese}) {
+        const auto schedule = lessons::scheduleOf(recording, narration);
         EXPECT_GE(schedule.texts.size(), 3U);
         EXPECT_LE(schedule.longestWait, seconds(3)) << "the picture stands still";
         EXPECT_LE(schedule.length, minutes(10)) << "too long";
@@ -37,7 +37,7 @@ TEST_P(ToldLesson, HasAGoodPace)
             const auto& text = schedule.texts[i];
             const auto next =
                 i + 1 < schedule.texts.size() ? schedule.texts[i + 1].comes : schedule.length;
-            EXPECT_GE(next - text.comes, lesson::readingTime(text.text)) << text.text;
+            EXPECT_GE(next - text.comes, scenario::pacing::readingTime(text.text)) << text.text;
         }
     }
 }
@@ -47,7 +47,7 @@ TEST(ToldLessons, AnEventDecidesEachQuestion)
     std::string missing;
     for (const auto& name : lessonNames()) {
         for (const auto& line : scenarioNamed(name).lines) {
-            const auto* ask = std::get_if<scenario::Ask>(&line.statement);
+            const auto* ask = std::get_if<scenario::parser::Ask>(&line.statement);
             if (ask != nullptr && !ask->when) {
                 missing +=
                     name + ".scenario:" + std::to_string(line.place.line) + ": " + ask->text + "\n";

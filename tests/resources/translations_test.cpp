@@ -15,18 +15,18 @@ namespace {
 using Texts = std::vector<std::string>;
 
 /// All texts of a scenario that users see.
-Texts textsOf(const scenario::Scenario& scenario)
+Texts textsOf(const scenario::parser::Scenario& scenario)
 {
     Texts texts{scenario.title, scenario.summary};
     texts.insert(texts.end(), scenario.learned.begin(), scenario.learned.end());
     const auto offered = scenario.offers.texts();
     texts.insert(texts.end(), offered.begin(), offered.end());
-    const auto staged = scenario::stageTexts(scenario);
+    const auto staged = scenario::parser::stageTexts(scenario);
     texts.insert(texts.end(), staged.begin(), staged.end());
     for (const auto& line : scenario.lines) {
-        if (const auto* say = std::get_if<scenario::Say>(&line.statement)) {
+        if (const auto* say = std::get_if<scenario::parser::Say>(&line.statement)) {
             texts.push_back(say->text);
-        } else if (const auto* ask = std::get_if<scenario::Ask>(&line.statement)) {
+        } else if (const auto* ask = std::get_if<scenario::parser::Ask>(&line.statement)) {
             texts.push_back(ask->text);
             texts.insert(texts.end(), ask->choices.begin(), ask->choices.end());
             if (ask->because) {
@@ -120,7 +120,8 @@ INSTANTIATE_TEST_SUITE_P(Chinese, Translation, testing::ValuesIn(translatedNames
 TEST_P(Translation, CoversEveryTextAndNothingElse)
 {
     const auto path = scenarioFolder() / GetParam();
-    const auto narration = scenario::Narration::beside(path.string() + ".scenario", "zh_CN");
+    const auto narration =
+        scenario::parser::Narration::beside(path.string() + ".scenario", "zh_CN");
     ASSERT_TRUE(narration) << narration.error().text();
     auto pairs = readPairs(translationOf(GetParam()));
     std::set<std::string> used;

@@ -78,7 +78,7 @@ std::vector<std::string> partsOf(const std::string& path)
 TEST_P(Words, CoverWhatCardsAndChartsShowOfAState)
 {
     using describe::Facet;
-    for (const auto& gauge : measure::gaugesOf(card.state)) {
+    for (const auto& gauge : analysis::metrics::gaugesOf(card.state)) {
         for (const auto& part : partsOf(gauge.path)) {
             expectTranslated(phrases, part, "a chart");
         }

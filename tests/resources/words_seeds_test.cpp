@@ -51,9 +51,9 @@ TEST_P(SeededWords, AreTranslated)
     for (std::uint64_t seed = 1; seed <= test::scaledSeeds(20); ++seed) {
         for (const auto& mistake : mistakes) {
             const auto text = randomScenario(card, mistake, seed);
-            auto scenario = scenario::parseScenario(text);
+            auto scenario = scenario::parser::parseScenario(text);
             ASSERT_TRUE(scenario) << scenario.error().text() << "\n" << text;
-            const auto plan = scenario::prepare(std::move(*scenario));
+            const auto plan = scenario::parser::prepare(std::move(*scenario));
             if (!plan) {
                 continue; // A mistake can need other parameters.
             }

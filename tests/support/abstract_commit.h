@@ -166,12 +166,12 @@ Machine::invariants(const node::SetupPtr& setup)
     return list;
 }
 
-inline scenario::PlanPtr planWith(const std::string& settings)
+inline scenario::parser::PlanPtr planWith(const std::string& settings)
 {
     static const node::Hosted<Machine> hosted;
     const std::array<const node::Protocol*, 1> known{&hosted};
-    return prepare(scenario::parseScenario("cluster abstract_commit " + settings).value(), {},
-                   known)
+    return prepare(scenario::parser::parseScenario("cluster abstract_commit " + settings).value(),
+                   {}, known)
         .value();
 }
 

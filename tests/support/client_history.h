@@ -12,10 +12,10 @@
 /// The clients' view of a random run, for the linearizability checker.
 namespace lightcone::test {
 
-/// Calls ask(operation) for each request, which returns a history::Operation or nothing, and
-/// end(history, place, operation) for each answer, in order.
+/// Calls ask(operation) for each request, which returns a analysis::history::Operation or nothing,
+/// and end(history, place, operation) for each answer, in order.
 template <class Ask, class End>
-history::History historyOf(const History& operations, Ask ask, End end)
+analysis::history::History historyOf(const History& operations, Ask ask, End end)
 {
     std::map<EventId, std::size_t> happenings;
     for (std::size_t i = 0; i < operations.size(); ++i) {
@@ -24,12 +24,12 @@ history::History historyOf(const History& operations, Ask ask, End end)
             happenings[operations[i].answered] = i;
         }
     }
-    history::History history;
+    analysis::history::History history;
     std::map<std::size_t, std::size_t> places;
     for (const auto& [event, number] : happenings) {
         const auto& operation = operations[number];
         if (event == operation.asked) {
-            if (std::optional<history::Operation> made = ask(operation)) {
+            if (std::optional<analysis::history::Operation> made = ask(operation)) {
                 made->process = number; // A process must not continue after a timeout.
                 made->at = operation.begun;
                 places[number] = history.invoke(std::move(*made));
@@ -42,11 +42,12 @@ history::History historyOf(const History& operations, Ask ask, End end)
 }
 
 /// Returns a message if no order explains the clients' answers.
-inline std::optional<std::string> whyNotLinearizable(const history::History& history)
+inline std::optional<std::string> whyNotLinearizable(const analysis::history::History& history)
 {
-    judge::SearchLimits limits;
+    analysis::checkers::SearchLimits limits;
     limits.steps = 300'000;
-    const auto judgement = judge::checkLinearizability(history, judge::Model::Kv, limits);
+    const auto judgement =
+        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, limits);
     if (!judgement) {
         return judgement.error().message;
     }
@@ -55,9 +56,10 @@ inline std::optional<std::string> whyNotLinearizable(const history::History& his
                             : std::optional("not linearizable: " + sentence(history, *worst));
 }
 
-inline history::Datum datumOf(const std::optional<std::string>& value)
+inline analysis::history::Datum datumOf(const std::optional<std::string>& value)
 {
-    return value ? history::Datum(history::datum(*value)) : history::Datum();
+    return value ? analysis::history::Datum(analysis::history::datum(*value))
+                 : analysis::history::Datum();
 }
 
 /// For SeedPlan::judge of a protocol that replicates the key-value store: its key-value operations
@@ -65,13 +67,15 @@ inline history::Datum datumOf(const std::optional<std::string>& value)
 inline std::optional<std::string> whyStoreIsNotLinearizable(const History& operations)
 {
     const auto ask = [](const Operation& operation) {
-        return history::operationOf(operation.request->describe());
+        return analysis::history::operationOf(operation.request->describe());
     };
-    const auto end = [](history::History& history, std::size_t place, const Operation& operation) {
+    const auto end = [](analysis::history::History& history, std::size_t place,
+                        const Operation& operation) {
         if (operation.answer == node::Answer::Done) {
-            history::endAnswered(history, place, *operation.ended, operation.reply->describe());
+            analysis::history::endAnswered(history, place, *operation.ended,
+                                           operation.reply->describe());
         } else {
-            history.end(place, history::Ending::Unknown, *operation.ended);
+            history.end(place, analysis::history::Ending::Unknown, *operation.ended);
         }
     };
     return whyNotLinearizable(historyOf(operations, ask, end));

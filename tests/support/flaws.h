@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// Whether a text sticks out of the cell or card that was drawn for it.
 inline bool leavesItsBox(const Drawing& drawing, std::size_t place, const Rect& box)
@@ -80,4 +80,4 @@ inline std::vector<std::string> allTexts(const Drawing& drawing)
     return texts;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

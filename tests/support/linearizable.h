@@ -15,7 +15,7 @@
 namespace lightcone::test {
 
 /// The key-value operations; others are ignored.
-inline history::History keyValueHistory(const History& operations)
+inline analysis::history::History keyValueHistory(const History& operations)
 {
     struct Happening
     {
@@ -33,12 +33,12 @@ inline history::History keyValueHistory(const History& operations)
     std::stable_sort(happenings.begin(), happenings.end(), [](const auto& a, const auto& b) {
         return std::pair(a.at, a.ends) < std::pair(b.at, b.ends);
     });
-    history::History history;
+    analysis::history::History history;
     std::map<std::size_t, std::size_t> places;
     for (const auto& [at, ends, number] : happenings) {
         const auto& operation = operations[number];
         if (!ends) {
-            if (auto made = history::operationOf(operation.request->describe())) {
+            if (auto made = analysis::history::operationOf(operation.request->describe())) {
                 made->process = number;
                 made->at = at;
                 places[number] = history.invoke(std::move(*made));
@@ -46,9 +46,9 @@ inline history::History keyValueHistory(const History& operations)
         } else if (const auto place = places.find(number); place == places.end()) {
             continue;
         } else if (operation.answer == node::Answer::Done) {
-            history::endAnswered(history, place->second, at, operation.reply->describe());
+            analysis::history::endAnswered(history, place->second, at, operation.reply->describe());
         } else {
-            history.end(place->second, history::Ending::Unknown, at);
+            history.end(place->second, analysis::history::Ending::Unknown, at);
         }
     }
     return history;
@@ -59,14 +59,16 @@ inline std::optional<std::string> isLinearizable(const sim::World& /*world*/,
                                                  const History& operations)
 {
     const auto history = keyValueHistory(operations);
-    judge::SearchLimits limits;
+    analysis::checkers::SearchLimits limits;
     limits.steps = 300'000;
-    const auto judgement = judge::checkLinearizability(history, judge::Model::Kv, limits);
+    const auto judgement =
+        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, limits);
     if (!judgement) {
         return judgement.error().message;
     }
     const auto* worst = judgement->worst(history);
-    return worst == nullptr ? std::nullopt : std::optional(judge::sentence(history, *worst));
+    return worst == nullptr ? std::nullopt
+                            : std::optional(analysis::checkers::sentence(history, *worst));
 }
 
 } // namespace lightcone::test

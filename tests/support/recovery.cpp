@@ -41,10 +41,10 @@ private:
     std::vector<Instant>* m_times;
 };
 
-scenario::PlanPtr preparedRecovery(const std::string& text)
+scenario::parser::PlanPtr preparedRecovery(const std::string& text)
 {
-    const auto parsed = scenario::parseScenario(text);
-    const auto plan = parsed ? scenario::prepare(*parsed, {}) : parsed.error();
+    const auto parsed = scenario::parser::parseScenario(text);
+    const auto plan = parsed ? scenario::parser::prepare(*parsed, {}) : parsed.error();
     if (!plan) {
         throw std::invalid_argument(plan.error().text() + "\n" + text);
     }

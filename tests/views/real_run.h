@@ -24,7 +24,7 @@ bool waitUntil(Done done)
 }
 
 /// Opens a scenario and runs it to its end, until everything is judged.
-inline void perform(run::RunView& run, const std::string& scenario)
+inline void perform(common::run::RunView& run, const std::string& scenario)
 {
     auto opened = session::openScenario(scenario + "\nstop\n");
     ASSERT_TRUE(opened) << opened.error().text();

@@ -85,8 +85,8 @@ Desktop::Desktop(Services services, CommandLine commandLine, QObject* parent)
     m_theme.setMode(m_commandLine.mode.value_or(m_settings.mode()));
     m_theme.setReducedMotion(m_settings.reducedMotion());
     m_theme.applyTo(*qApp);
-    m_transport.setPace(m_settings.pace(Transport::defaultPace));
-    connect(&m_transport, &Transport::changed, this,
+    m_transport.setPace(m_settings.pace(common::run::Transport::defaultPace));
+    connect(&m_transport, &common::run::Transport::changed, this,
             [this] { m_settings.setPace(m_transport.chosenPace()); });
     const auto remembered = m_settings.language();
     m_language = !m_commandLine.language.isEmpty() ? m_commandLine.language
@@ -188,11 +188,11 @@ void Desktop::replaceWindow()
 
 QString Desktop::fileToOpen() const
 {
-    auto paths = run::pathsIn(m_commandLine.file);
+    auto paths = common::run::pathsIn(m_commandLine.file);
     for (auto& path : paths) {
         path = QDir::cleanPath(QFileInfo(path).absoluteFilePath());
     }
-    return m_commandLine.file.isEmpty() ? m_services.first : run::fileSetOf(paths);
+    return m_commandLine.file.isEmpty() ? m_services.first : common::run::fileSetOf(paths);
 }
 
 int Desktop::run()
@@ -221,7 +221,8 @@ void Desktop::start()
     m_window->show();
     const auto file = fileToOpen();
     const auto refusals = modules::refusals();
-    if (const auto flaws = scenario::flawsOfPictures(); !refusals.empty() || !flaws.empty()) {
+    if (const auto flaws = scenario::parser::flawsOfPictures();
+        !refusals.empty() || !flaws.empty()) {
         QStringList sentences;
         for (const auto& flaw : flaws) {
             sentences << QString::fromStdString(flaw);
@@ -310,7 +311,7 @@ int Desktop::drawPicture()
 {
     const auto file = fileToOpen();
     const QFileInfo out(m_commandLine.picture);
-    if (!theme::isPictureEnding(out.suffix().toLower())) {
+    if (!common::theme::isPictureEnding(out.suffix().toLower())) {
         tell(tr("%1 cannot be written as a picture: its name must end in .png, .pdf or .svg.")
                  .arg(m_commandLine.picture));
         return 2;
@@ -328,17 +329,17 @@ int Desktop::drawPicture()
         settleRunForPicture(file);
     }
     if (m_run.isOpen() && (!m_commandLine.request.isEmpty() || !m_commandLine.episode.isEmpty())) {
-        const auto figure = exporting::Offers(m_theme, m_run)
+        const auto figure = dialogs::exports::Offers(m_theme, m_run)
                                 .named(m_commandLine.request.toStdString(),
                                        m_commandLine.episode.toStdString())({});
         return statusOfPicture(
-            figure ? exporting::writeProduct(*figure, m_theme, m_commandLine.picture)
+            figure ? dialogs::exports::writeProduct(*figure, m_theme, m_commandLine.picture)
                    : figure.error());
     }
     waitForPicture(longestRun, [this] { return m_window->experiments().settled(); });
     waitForPicture(settleTime, [] { return false; });
-    const auto written =
-        theme::writePicture(m_commandLine.picture, m_window->size(), [this](QPainter& painter) {
+    const auto written = common::theme::writePicture(
+        m_commandLine.picture, m_window->size(), [this](QPainter& painter) {
             m_window->render(&painter, QPoint(), QRegion(),
                              QWidget::DrawWindowBackground | QWidget::DrawChildren);
         });

@@ -26,7 +26,7 @@ struct CommandLine
     QString file; ///< the file to open, or a set of logs; empty: the start page
     QString picture; ///< where to write the window's picture; empty: show the window
     QSize size{1680, 1050}; ///< the size of that picture
-    std::optional<theme::Mode> mode{};
+    std::optional<common::theme::Mode> mode{};
     std::optional<std::uint64_t> at{}; ///< the event to show; otherwise the end
     QString language{}; ///< empty: the remembered or the system's language
     QString settings{}; ///< an alternative settings file; empty: the user's
@@ -53,7 +53,7 @@ public:
 
     [[nodiscard]] Autosave& autosave() { return m_autosave; }
     [[nodiscard]] MainWindow& window() const { return *m_window; }
-    [[nodiscard]] run::RunView& runView() { return m_run; }
+    [[nodiscard]] common::run::RunView& runView() { return m_run; }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -74,10 +74,10 @@ private:
     Settings m_settings;
     PortalSettings m_portal{this};
     Magnifier m_magnifier;
-    theme::Theme m_theme;
-    run::RunView m_run;
-    theme::Cursor& m_cursor = m_run.cursor();
-    Transport m_transport;
+    common::theme::Theme m_theme;
+    common::run::RunView m_run;
+    common::theme::Cursor& m_cursor = m_run.cursor();
+    common::run::Transport m_transport;
     Autosave m_autosave;
     ModuleWatch m_modules;
     QString m_language;

@@ -10,12 +10,12 @@
 
 namespace lightcone::window {
 
-library::Item itemOf(const session::LibraryEntry& entry, const QString& language)
+panels::library::Item itemOf(const session::LibraryEntry& entry, const QString& language)
 {
     const auto path = q(entry.file.string());
     const Translation translation(path, language);
-    library::Item item{translation.of(q(entry.title)), translation.of(q(entry.summary)), path,
-                       entry.minutes};
+    panels::library::Item item{translation.of(q(entry.title)), translation.of(q(entry.summary)),
+                               path, entry.minutes};
     for (const auto& name : entry.mistakes) {
         item.mistakes << q(name);
     }
@@ -27,17 +27,17 @@ library::Item itemOf(const session::LibraryEntry& entry, const QString& language
     return item;
 }
 
-library::ProtocolGroup shelfOf(const session::LearningPath& path, const QString& folder,
-                               const QString& language)
+panels::library::ProtocolGroup shelfOf(const session::LearningPath& path, const QString& folder,
+                                       const QString& language)
 {
     const Translation translation(folder + QStringLiteral("/courses.txt"), language);
     const auto summary = translation.of(q(path.summary));
-    library::ProtocolGroup shelf{QStringLiteral("Across the protocols"),
-                                 translation.of(q(path.title)),
-                                 summary,
-                                 {},
-                                 summary,
-                                 q(path.id)};
+    panels::library::ProtocolGroup shelf{QStringLiteral("Across the protocols"),
+                                         translation.of(q(path.title)),
+                                         summary,
+                                         {},
+                                         summary,
+                                         q(path.id)};
     for (const auto& entry : path.lessons) {
         shelf.items.push_back(itemOf(entry, language));
         shelf.items.back().borrowed = entry.folder != path.id;
@@ -45,10 +45,10 @@ library::ProtocolGroup shelfOf(const session::LearningPath& path, const QString&
     return shelf;
 }
 
-library::ProtocolGroup realSystemsShelf(const std::vector<session::LibraryEntry>& entries,
-                                        const QString& language)
+panels::library::ProtocolGroup realSystemsShelf(const std::vector<session::LibraryEntry>& entries,
+                                                const QString& language)
 {
-    library::ProtocolGroup shelf{
+    panels::library::ProtocolGroup shelf{
         QStringLiteral("Real systems"),
         QCoreApplication::translate("lightcone::window::RealShelf", "Real programs"),
         QCoreApplication::translate(
@@ -59,7 +59,7 @@ library::ProtocolGroup realSystemsShelf(const std::vector<session::LibraryEntry>
                                     "The real thing, beside its simulation"),
         QStringLiteral("real systems")};
     for (const auto& entry : entries) {
-        if (std::ranges::count(scenario::realSystems, entry.folder) > 0) {
+        if (std::ranges::count(scenario::parser::realSystems, entry.folder) > 0) {
             shelf.items.push_back(itemOf(entry, language));
         }
     }

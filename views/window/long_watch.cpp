@@ -12,8 +12,8 @@ namespace lightcone::window {
 
 using session::Attention;
 
-LongWatch::LongWatch(run::RunView& run, const theme::Cursor& cursor, QObject* parent,
-                     std::chrono::milliseconds untilAway)
+LongWatch::LongWatch(common::run::RunView& run, const common::theme::Cursor& cursor,
+                     QObject* parent, std::chrono::milliseconds untilAway)
     : QObject(parent)
     , m_run(run)
     , m_cursor(cursor)
@@ -23,9 +23,10 @@ LongWatch::LongWatch(run::RunView& run, const theme::Cursor& cursor, QObject* pa
     m_reports.setInterval(std::chrono::seconds(1));
     connect(&m_present, &QTimer::timeout, this, &LongWatch::attend);
     connect(&m_reports, &QTimer::timeout, this, &LongWatch::report);
-    connect(&cursor, &theme::Cursor::changed, this, &LongWatch::attend);
-    connect(&run, &run::RunView::opened, this, &LongWatch::begin);
-    connect(&run, &run::RunView::linearizabilityChanged, this, &LongWatch::keepIfImpossible);
+    connect(&cursor, &common::theme::Cursor::changed, this, &LongWatch::attend);
+    connect(&run, &common::run::RunView::opened, this, &LongWatch::begin);
+    connect(&run, &common::run::RunView::linearizabilityChanged, this,
+            &LongWatch::keepIfImpossible);
     begin();
 }
 
@@ -34,7 +35,7 @@ void LongWatch::begin()
     m_attention = Attention::Present;
     m_keptImpossible = false;
     m_run.setSeldom(false);
-    if (auto* watch = connecting::watchOf(m_run)) {
+    if (auto* watch = dialogs::connect::watchOf(m_run)) {
         m_reported = watch->recorder();
         m_reported.problem.clear();
         watch->setAttention(m_attention);
@@ -67,7 +68,7 @@ bool LongWatch::eventFilter(QObject* /*watched*/, QEvent* event)
 
 void LongWatch::attend()
 {
-    auto* watch = connecting::watchOf(m_run);
+    auto* watch = dialogs::connect::watchOf(m_run);
     const auto attention = !m_cursor.followsEnd() || !m_run.showsRealNodes() ? Attention::InThePast
         : m_present.isActive()                                               ? Attention::Present
                                                                              : Attention::Away;
@@ -79,7 +80,7 @@ void LongWatch::attend()
 
 void LongWatch::report()
 {
-    const auto* watch = connecting::watchOf(m_run);
+    const auto* watch = dialogs::connect::watchOf(m_run);
     if (watch == nullptr) {
         return;
     }
@@ -100,7 +101,7 @@ void LongWatch::report()
 /// The session knows its invariants, but linearizability is judged for the window.
 void LongWatch::keepIfImpossible()
 {
-    auto* watch = connecting::watchOf(m_run);
+    auto* watch = dialogs::connect::watchOf(m_run);
     const auto& linearizability = m_run.linearizability();
     if (watch != nullptr && m_run.showsRealNodes() && linearizability
         && linearizability->verdict.isBroken() && !std::exchange(m_keptImpossible, true)) {

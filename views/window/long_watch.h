@@ -16,7 +16,7 @@ class LongWatch final : public QObject
 
 public:
     /// untilAway: the time without keys and mouse after which the window is drawn seldom.
-    LongWatch(run::RunView& run, const theme::Cursor& cursor, QObject* parent,
+    LongWatch(common::run::RunView& run, const common::theme::Cursor& cursor, QObject* parent,
               std::chrono::milliseconds untilAway = std::chrono::seconds(60));
 
     [[nodiscard]] session::Attention attention() const { return m_attention; }
@@ -34,8 +34,8 @@ private:
     void report();
     void keepIfImpossible();
 
-    run::RunView& m_run;
-    const theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
+    const common::theme::Cursor& m_cursor;
     QTimer m_present; ///< runs while the user counts as present
     QTimer m_reports;
     session::Attention m_attention = session::Attention::Present;

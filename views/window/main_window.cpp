@@ -36,7 +36,7 @@
 
 namespace lightcone::window {
 
-using run::Wording;
+using common::run::Wording;
 
 MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     : QMainWindow(parent)
@@ -61,7 +61,7 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     connectTopology();
     new SpaceKey(this);
     new FocusScroller(this);
-    new ScreenFit(this);
+    new dialogs::general::ScreenFit(this);
 
     takeFirstSize(*this, m_shared.settings.geometry());
     m_stage->restore(m_shared.settings.layout());
@@ -122,8 +122,10 @@ void MainWindow::addCommands()
     connect(programs, &ProgramCommands::judged, this,
             [this] { m_stage->bringForward(PanelId::Checks); });
     m_programs = new ProgramPanels(m_shared, m_actions, *programs, *this, *m_stage);
-    connect(m_programs, &ProgramPanels::litChanged, m_timeline, &timeline::Timeline::setLit);
-    connect(m_checks, &inspector::Checks::findingChosen, m_programs, &ProgramPanels::followFinding);
+    connect(m_programs, &ProgramPanels::litChanged, m_timeline,
+            &panels::timeline::Timeline::setLit);
+    connect(m_checks, &panels::inspector::Checks::findingChosen, m_programs,
+            &ProgramPanels::followFinding);
     m_start = new StartCommands(m_shared, m_actions, *m_files, *this);
     connect(m_start, &StartCommands::challengeWanted, programs, &ProgramCommands::askChallenge);
     addRunActions();
@@ -184,7 +186,7 @@ void MainWindow::addCommands()
 void MainWindow::tellUntilChanged(const QString& sentence)
 {
     tell(sentence);
-    for (const auto signal : {&run::RunView::acted, &run::RunView::branchChanged}) {
+    for (const auto signal : {&common::run::RunView::acted, &common::run::RunView::branchChanged}) {
         connect(
             &m_shared.run, signal, this, [this, sentence] { m_notice->withdraw(sentence); },
             Qt::SingleShotConnection);
@@ -225,7 +227,7 @@ void MainWindow::connectRun()
 {
     auto& run = m_shared.run;
     auto& cursor = m_shared.cursor;
-    connect(&run, &run::RunView::changed, this, [this] {
+    connect(&run, &common::run::RunView::changed, this, [this] {
         const auto& trace = m_shared.run.trace();
         const auto& engines = m_shared.run.snapshot().problem;
         const auto problem = trace ? Wording::said(trace->about(), engines) : q(engines);
@@ -241,15 +243,16 @@ void MainWindow::connectRun()
         showTitle();
         refreshActions();
     });
-    connect(&run, &run::RunView::failed, this, &MainWindow::warn);
-    connect(&run, &run::RunView::stateChanged, this, &MainWindow::refreshActions);
-    connect(&cursor, &theme::Cursor::changed, this, &MainWindow::refreshActions);
+    connect(&run, &common::run::RunView::failed, this, &MainWindow::warn);
+    connect(&run, &common::run::RunView::stateChanged, this, &MainWindow::refreshActions);
+    connect(&cursor, &common::theme::Cursor::changed, this, &MainWindow::refreshActions);
 
     connect(m_lesson, &LessonStage::narratingChanged, this, &MainWindow::arrangeForLesson);
-    connect(m_lesson, &LessonStage::litChanged, this, [this](const picture::Lit& lit) {
+    connect(m_lesson, &LessonStage::litChanged, this, [this](const render::Lit& lit) {
         m_timeline->setLit(lit.empty() && m_programs != nullptr ? m_programs->lit() : lit);
     });
-    connect(m_lesson, &LessonStage::coveredChanged, m_inspector, &inspector::Inspector::setCovered);
+    connect(m_lesson, &LessonStage::coveredChanged, m_inspector,
+            &panels::inspector::Inspector::setCovered);
     connect(m_lesson, &LessonStage::lessonWanted, m_files, &FileCommands::open);
     connect(m_lesson, &LessonStage::twinWanted, this, [this] { m_compare->compareWithTwin(); });
     connect(m_lesson, &LessonStage::eventWanted, this, [this](EventId event) {
@@ -270,7 +273,7 @@ void MainWindow::showPath(const QString& path)
 
 void MainWindow::showTitle()
 {
-    const auto name = run::nameOfFileSet(m_files->shownPath());
+    const auto name = common::run::nameOfFileSet(m_files->shownPath());
     if (!m_cluster.isEmpty()) {
         setWindowTitle(m_shared.run.showsRealNodes()
                            ? tr("%1, live — Lightcone").arg(m_cluster)
@@ -326,10 +329,11 @@ void MainWindow::showComparison(QWidget* page)
     m_pages->setCurrentIndex(m_pages->addWidget(page));
     page->setFocus();
     connect(page, &QObject::destroyed, this, &MainWindow::leaveComparison);
-    if (const auto* compared = qobject_cast<ComparePage*>(page)) {
-        connect(compared, &ComparePage::exportWanted, this, &MainWindow::askExportOfChart);
+    if (const auto* compared = qobject_cast<pages::compare::ComparePage*>(page)) {
+        connect(compared, &pages::compare::ComparePage::exportWanted, this,
+                &MainWindow::askExportOfChart);
         connect(
-            compared, &ComparePage::seedsWanted, this,
+            compared, &pages::compare::ComparePage::seedsWanted, this,
             [this, whatIf = compared->compared().whatIf] { m_experiments->repeat(*whatIf); },
             Qt::QueuedConnection);
     }
@@ -366,12 +370,12 @@ bool MainWindow::settled() const
 {
     return !m_files->isOpening() && m_shared.run.judged() && m_timeline->canvas().settled()
         && m_happened->settled() && m_charts->settled() && m_logPanels->digester().settled()
-        && findChild<strip::FaultStrip*>()->settled();
+        && findChild<panels::strip::FaultStrip*>()->settled();
 }
 
-exporting::ExportDialog& MainWindow::askExport()
+dialogs::exports::ExportDialog& MainWindow::askExport()
 {
-    const exporting::Offers make(m_shared.theme, m_shared.run);
+    const dialogs::exports::Offers make(m_shared.theme, m_shared.run);
     std::vector offers{make.allEpisodes(), make.events()};
     if (auto selected = make.selection()) {
         offers.insert(offers.begin(), std::move(*selected));
@@ -384,12 +388,12 @@ exporting::ExportDialog& MainWindow::askExport()
     offers.push_back(make.recording([this](const QString& path) -> Result<void> {
         const auto done = m_files->record(session::Branch(m_shared.run.snapshot().branch()), path);
         if (done && !*done) {
-            return fail(
-                exporting::ExportDialog::tr("Cancelled; nothing was written.").toStdString());
+            return fail(dialogs::exports::ExportDialog::tr("Cancelled; nothing was written.")
+                            .toStdString());
         }
         return done ? Result<void>() : done.error();
     }));
-    offers.push_back(exporting::Offers::chart(
+    offers.push_back(dialogs::exports::Offers::chart(
         tr("All charts"),
         [this] {
             reveal(PanelId::Charts);
@@ -398,12 +402,12 @@ exporting::ExportDialog& MainWindow::askExport()
                 : QImage();
         },
         [this](const QString& path) { return m_charts->write(path); }));
-    auto* dialog = new exporting::ExportDialog(m_shared.theme, m_shared.run, std::move(offers),
-                                               visibleTime(), this);
-    connect(dialog, &exporting::ExportDialog::copied, this,
+    auto* dialog = new dialogs::exports::ExportDialog(m_shared.theme, m_shared.run,
+                                                      std::move(offers), visibleTime(), this);
+    connect(dialog, &dialogs::exports::ExportDialog::copied, this,
             [this] { tell(FigureCommands::tr("The figure is on the clipboard.")); });
     dialog->suggest(suggestedFile(m_files->path()));
-    connect(dialog, &exporting::ExportDialog::written, this,
+    connect(dialog, &dialogs::exports::ExportDialog::written, this,
             [this](const QString& path) { tell(tr("Written to %1.").arg(path)); });
     dialog->suggestFilter(m_filter->query());
     dialog->show();
@@ -411,16 +415,16 @@ exporting::ExportDialog& MainWindow::askExport()
 }
 
 /// chart: nullptr for all of them.
-void MainWindow::askExportOfChart(charts::Panel* chart)
+void MainWindow::askExportOfChart(panels::charts::Panel* chart)
 {
     if (!m_shared.run.trace()) {
         return;
     }
     auto& dialog = askExport();
     const auto title =
-        chart != nullptr ? charts::TopicWords::title(chart->topic()) : tr("All charts");
+        chart != nullptr ? panels::charts::TopicWords::title(chart->topic()) : tr("All charts");
     if (const QPointer kept(chart); kept) {
-        dialog.offer({exporting::Offers::chart(
+        dialog.offer({dialogs::exports::Offers::chart(
             title,
             [this, kept] {
                 if (m_charts->isAncestorOf(kept)) {
@@ -435,13 +439,13 @@ void MainWindow::askExportOfChart(charts::Panel* chart)
     dialog.choose(title);
 }
 
-std::vector<exporting::View> MainWindow::pictures() const
+std::vector<dialogs::exports::View> MainWindow::pictures() const
 {
-    std::vector<exporting::View> views;
+    std::vector<dialogs::exports::View> views;
     const auto& selection = m_shared.run.selection();
     const auto& canvas = m_timeline->canvas();
     if (selection.isAlone()) {
-        const auto* strand = m_timeline->findChild<timeline::StrandView*>();
+        const auto* strand = m_timeline->findChild<panels::timeline::StrandView*>();
         views.push_back({tr("Timeline"), [drawing = strand->drawing()] { return drawing; }});
     } else if (const auto& prepared = canvas.prepared()) {
         views.push_back({tr("Timeline"), [prepared] { return prepared->drawing; }});

@@ -92,10 +92,13 @@ public:
     void tell(const QString& sentence) { m_notice->tell(sentence); }
 
     /// Opens a comparison of this run with another.
-    void compareWith(const CompareChoice::Choice& choice) { m_compare->compareWith(choice); }
+    void compareWith(const pages::compare::CompareChoice::Choice& choice)
+    {
+        m_compare->compareWith(choice);
+    }
 
     /// A lesson that is being told: its text stops the run until the person goes on.
-    [[nodiscard]] const lessons::Player& lesson() const { return m_lesson->player(); }
+    [[nodiscard]] const pages::lesson::Player& lesson() const { return m_lesson->player(); }
     void tellLesson() { m_lesson->tell(); }
 
     [[nodiscard]] LogCommands& logs() { return *m_logs; }
@@ -127,9 +130,9 @@ private:
     void showLibrary();
     void arrangeForLesson(bool telling);
     void leaveComparison();
-    exporting::ExportDialog& askExport();
-    void askExportOfChart(charts::Panel* chart);
-    [[nodiscard]] std::vector<exporting::View> pictures() const;
+    dialogs::exports::ExportDialog& askExport();
+    void askExportOfChart(panels::charts::Panel* chart);
+    [[nodiscard]] std::vector<dialogs::exports::View> pictures() const;
     [[nodiscard]] std::optional<std::pair<Instant, Instant>> visibleTime() const;
 
     // panels.cpp
@@ -184,19 +187,19 @@ private:
     ExperimentCommands* m_experiments = nullptr;
     StartCommands* m_start = nullptr;
     class ProgramPanels* m_programs = nullptr;
-    library::Library* m_library = nullptr;
-    topology::Topology* m_topology = nullptr;
-    timeline::Timeline* m_timeline = nullptr;
-    inspector::Inspector* m_inspector = nullptr;
-    inspector::Flights* m_flights = nullptr;
-    inspector::Checks* m_checks = nullptr;
-    events::Events* m_events = nullptr;
-    operations::Operations* m_operations = nullptr;
-    charts::Charts* m_charts = nullptr;
-    connecting::Nodes* m_nodes = nullptr;
+    panels::library::Library* m_library = nullptr;
+    panels::topology::Topology* m_topology = nullptr;
+    panels::timeline::Timeline* m_timeline = nullptr;
+    panels::inspector::Inspector* m_inspector = nullptr;
+    panels::inspector::Flights* m_flights = nullptr;
+    panels::inspector::Checks* m_checks = nullptr;
+    panels::events::Events* m_events = nullptr;
+    panels::operations::Operations* m_operations = nullptr;
+    panels::charts::Charts* m_charts = nullptr;
+    dialogs::connect::Nodes* m_nodes = nullptr;
     LessonStage* m_lesson = nullptr;
     Notice* m_notice = nullptr;
-    episodes::EpisodeList* m_happened = nullptr;
+    panels::episodes::EpisodeList* m_happened = nullptr;
     FilterBar* m_filter = nullptr;
     Controls* m_controls = nullptr;
     QStackedWidget* m_pages = nullptr; ///< the stage, and a comparison

@@ -36,34 +36,34 @@ void MainWindow::buildPanels()
     m_stage = new Stage(theme, m_pages);
     m_pages->addWidget(m_stage);
     setCentralWidget(m_pages);
-    connect(&run, &run::RunView::opened, m_stage, &Stage::startOver);
+    connect(&run, &common::run::RunView::opened, m_stage, &Stage::startOver);
 
     const auto canUndo = [this](EventId act) {
         return m_compare != nullptr && m_compare->whyNoWhatIf(act).isEmpty();
     };
-    m_happened = new episodes::EpisodeList(theme, run, canUndo, this);
+    m_happened = new panels::episodes::EpisodeList(theme, run, canUndo, this);
 
-    m_library = new library::Library(theme, this);
-    m_topology = new topology::Topology(theme, cursor, run, this);
-    m_timeline = new timeline::Timeline(theme, cursor, run, this);
+    m_library = new panels::library::Library(theme, this);
+    m_topology = new panels::topology::Topology(theme, cursor, run, this);
+    m_timeline = new panels::timeline::Timeline(theme, cursor, run, this);
     m_timeline->hideFilter();
     m_filter = new FilterBar(theme, run, this);
-    m_inspector = new inspector::Inspector(theme, cursor, run, this);
+    m_inspector = new panels::inspector::Inspector(theme, cursor, run, this);
     m_inspector->showAllFields(m_shared.settings.allFields());
-    m_flights = new inspector::Flights(theme, cursor, run, this);
-    m_checks = new inspector::Checks(theme, cursor, run, this);
-    m_events = new events::Events(theme, cursor, run, this);
-    m_operations = new operations::Operations(theme, run, this);
-    m_charts = new charts::Charts(theme, cursor, run, this);
+    m_flights = new panels::inspector::Flights(theme, cursor, run, this);
+    m_checks = new panels::inspector::Checks(theme, cursor, run, this);
+    m_events = new panels::events::Events(theme, cursor, run, this);
+    m_operations = new panels::operations::Operations(theme, run, this);
+    m_charts = new panels::charts::Charts(theme, cursor, run, this);
     m_charts->choose(m_shared.settings.charts());
-    m_nodes = new connecting::Nodes(theme, run, this);
+    m_nodes = new dialogs::connect::Nodes(theme, run, this);
     m_notice = new Notice(theme, this);
     m_lesson = new LessonStage(m_shared, *m_topology, *m_notice, *m_stage);
     new PictureCorners(theme, *m_stage, *m_topology);
-    auto* range = new strip::RangeDetails(theme, run, *m_inspector, this);
+    auto* range = new panels::strip::RangeDetails(theme, run, *m_inspector, this);
     auto& editor = (new StripPane(theme, run, *m_stage, m_timeline->canvas()))->editor();
-    connect(&editor, &strip::FaultEditor::failed, this, &MainWindow::warn);
-    connect(&editor, &strip::FaultEditor::previewChanged, m_topology, [this, &editor] {
+    connect(&editor, &panels::strip::FaultEditor::failed, this, &MainWindow::warn);
+    connect(&editor, &panels::strip::FaultEditor::previewChanged, m_topology, [this, &editor] {
         const auto preview = editor.preview();
         m_topology->showPreview(preview ? preview->edited.run.recording.trace : nullptr,
                                 preview ? preview->state : nullptr);
@@ -71,7 +71,7 @@ void MainWindow::buildPanels()
 
     m_stage->add(PanelId::Happened, tr("What happened"), m_happened);
     m_stage->add(PanelId::Details, tr("Details"),
-                 new operations::RequestDetails(theme, run, *range, canUndo, this));
+                 new panels::operations::RequestDetails(theme, run, *range, canUndo, this));
     m_stage->add(PanelId::Checks, tr("Checks"), m_checks);
     m_stage->add(PanelId::Library, tr("Library"), m_library);
     m_stage->add(PanelId::Cluster, tr("Topology"), m_lesson);
@@ -108,11 +108,11 @@ void MainWindow::showToolsOfLesson()
     bool sends = false;
     bool picks = false;
     if (const auto parsed =
-            scenario::parseScenario(isLesson ? m_lesson->player().scenario() : "")) {
+            scenario::parser::parseScenario(isLesson ? m_lesson->player().scenario() : "")) {
         for (const auto& line : parsed->lines) {
-            const auto* act = std::get_if<acts::Act>(&line.statement);
-            sends = sends || std::get_if<acts::Request>(act) != nullptr;
-            picks = picks || std::get_if<acts::MessageAction>(act) != nullptr;
+            const auto* act = std::get_if<faults::actions::Act>(&line.statement);
+            sends = sends || std::get_if<faults::actions::Request>(act) != nullptr;
+            picks = picks || std::get_if<faults::actions::MessageAction>(act) != nullptr;
         }
     }
     m_controls->showRequestRow(sends);
@@ -130,18 +130,20 @@ void MainWindow::connectPanels()
 {
     auto* selection = new SelectionWatch(*m_stage, m_shared.run);
     selection->watch(*m_topology);
-    selection->watch(*m_topology->findChild<topology::BoardView*>());
+    selection->watch(*m_topology->findChild<panels::topology::BoardView*>());
     selection->watch(m_timeline->canvas());
     connectRequest();
 
     // The banner of a remark goes when an edit has removed its cause.
-    connect(&m_shared.run, &run::RunView::changed, this, [this, told = std::string()]() mutable {
-        const auto& remarks = m_shared.run.snapshot().remarks;
-        const auto before = std::exchange(told, remarks.empty() ? "" : remarks.back().text);
-        if (before != told && !before.empty() && m_shared.run.trace()) {
-            m_notice->withdraw(run::Wording::said(m_shared.run.trace()->about(), before));
-        }
-    });
+    connect(&m_shared.run, &common::run::RunView::changed, this,
+            [this, told = std::string()]() mutable {
+                const auto& remarks = m_shared.run.snapshot().remarks;
+                const auto before = std::exchange(told, remarks.empty() ? "" : remarks.back().text);
+                if (before != told && !before.empty() && m_shared.run.trace()) {
+                    m_notice->withdraw(
+                        common::run::Wording::said(m_shared.run.trace()->about(), before));
+                }
+            });
     connect(m_stage, &Stage::columnWanted, this, [this] { m_lesson->tell(false); });
     connect(m_stage, &Stage::arranged, this, [this] {
         m_actions["flights"]->setChecked(m_stage->panel(PanelId::Flights).offered);
@@ -154,7 +156,7 @@ void MainWindow::connectPanels()
         [this] { m_stage->setOffered(PanelId::Library, m_stage->isInFront(PanelId::Library)); },
         Qt::QueuedConnection);
 
-    connect(m_happened, &episodes::EpisodeList::messagesWanted, this,
+    connect(m_happened, &panels::episodes::EpisodeList::messagesWanted, this,
             [this](Instant from, Instant to) {
                 reveal(PanelId::Timeline);
                 m_timeline->showMessages(from, to);
@@ -163,46 +165,48 @@ void MainWindow::connectPanels()
                 }
             });
     connect(
-        m_happened, &episodes::EpisodeList::whatIfWanted, this,
+        m_happened, &panels::episodes::EpisodeList::whatIfWanted, this,
         [this](EventId act) { m_compare->whatIfNot(act); }, Qt::QueuedConnection);
-    connect(m_happened, &episodes::EpisodeList::remediesWanted, this,
-            [this](const incidents::Incident& incident) { m_experiments->findRemedies(incident); });
-    connect(m_happened, &episodes::EpisodeList::copyWanted, m_actions["copyFigure"],
+    connect(m_happened, &panels::episodes::EpisodeList::remediesWanted, this,
+            [this](const explain::incidents::Incident& incident) {
+                m_experiments->findRemedies(incident);
+            });
+    connect(m_happened, &panels::episodes::EpisodeList::copyWanted, m_actions["copyFigure"],
             &QAction::trigger);
-    connect(m_happened, &episodes::EpisodeList::checksWanted, this,
+    connect(m_happened, &panels::episodes::EpisodeList::checksWanted, this,
             [this] { reveal(PanelId::Checks); });
-    connect(m_library, &library::Library::groupChosen, this,
+    connect(m_library, &panels::library::Library::groupChosen, this,
             [this](const QString& id) { m_shared.settings.followedPath = id; });
-    connect(m_library, &library::Library::chosen, m_files, &FileCommands::open);
+    connect(m_library, &panels::library::Library::chosen, m_files, &FileCommands::open);
     connectAlgorithm();
-    connect(m_inspector, &inspector::Inspector::untilAsked, this, &MainWindow::askUntil);
-    connect(m_inspector, &inspector::Inspector::allFieldsChanged, this,
+    connect(m_inspector, &panels::inspector::Inspector::untilAsked, this, &MainWindow::askUntil);
+    connect(m_inspector, &panels::inspector::Inspector::allFieldsChanged, this,
             [this](bool all) { m_shared.settings.setAllFields(all); });
-    connect(m_charts, &charts::Charts::told, this, &MainWindow::tell);
-    connect(m_charts, &charts::Charts::exportWanted, this, &MainWindow::askExportOfChart);
-    connect(m_charts, &charts::Charts::chosenChanged, this,
+    connect(m_charts, &panels::charts::Charts::told, this, &MainWindow::tell);
+    connect(m_charts, &panels::charts::Charts::exportWanted, this, &MainWindow::askExportOfChart);
+    connect(m_charts, &panels::charts::Charts::chosenChanged, this,
             [this] { m_shared.settings.setCharts(m_charts->chosen()); });
-    connect(&m_timeline->canvas(), &timeline::Canvas::shownChanged, m_charts, [this] {
+    connect(&m_timeline->canvas(), &panels::timeline::Canvas::shownChanged, m_charts, [this] {
         const auto& scale = m_timeline->canvas().scale();
         m_charts->setTimeline(scale.first, scale.last());
     });
 
-    connect(m_flights, &inspector::Flights::counted, this, &MainWindow::showCounts);
-    connect(m_checks, &inspector::Checks::counted, this, &MainWindow::showCounts);
-    connect(&m_shared.transport, &Transport::changed, this, &MainWindow::showCounts);
-    connect(&m_shared.run, &run::RunView::changed, this, &MainWindow::showCounts);
+    connect(m_flights, &panels::inspector::Flights::counted, this, &MainWindow::showCounts);
+    connect(m_checks, &panels::inspector::Checks::counted, this, &MainWindow::showCounts);
+    connect(&m_shared.transport, &common::run::Transport::changed, this, &MainWindow::showCounts);
+    connect(&m_shared.run, &common::run::RunView::changed, this, &MainWindow::showCounts);
 }
 
 void MainWindow::connectAlgorithm()
 {
-    using topology::BoardView;
+    using panels::topology::BoardView;
     auto* board = m_topology->findChild<BoardView*>();
-    connect(m_inspector->findChild<inspector::AccountView*>(), &inspector::AccountView::ruleWanted,
-            this, &MainWindow::showAlgorithm);
+    connect(m_inspector->findChild<panels::inspector::AccountView*>(),
+            &panels::inspector::AccountView::ruleWanted, this, &MainWindow::showAlgorithm);
     connect(
         board, &BoardView::stepChosen, this, [this] { m_stage->bringForward(PanelId::Details); },
         Qt::QueuedConnection);
-    connect(&m_shared.transport, &Transport::changed, this, [this, board] {
+    connect(&m_shared.transport, &common::run::Transport::changed, this, [this, board] {
         board->setPlaying(m_shared.transport.isPlaying());
         m_inspector->setPlaying(m_shared.transport.isPlaying());
     });
@@ -218,15 +222,15 @@ void MainWindow::connectAlgorithm()
             tell(tr("The code of this rule is not on this machine."));
             return;
         }
-        (new inspector::CodeDialog(m_shared.theme, run::Wording::said(about, rule.text),
-                                   std::move(places), this))
+        (new panels::inspector::CodeDialog(
+             m_shared.theme, common::run::Wording::said(about, rule.text), std::move(places), this))
             ->show();
     });
 }
 
 void MainWindow::showAlgorithm(const QString& rule)
 {
-    auto* board = m_topology->findChild<topology::BoardView*>();
+    auto* board = m_topology->findChild<panels::topology::BoardView*>();
     reveal(PanelId::Cluster);
     if (board->showAlgorithm(rule) && board->isHidden()) {
         m_stage->fill(PanelId::Cluster); // a small window has no other room for a board
@@ -240,10 +244,10 @@ void MainWindow::showAlgorithm(const QString& rule)
 
 void MainWindow::connectRequest()
 {
-    using operations::RequestDetails;
+    using panels::operations::RequestDetails;
     auto& run = m_shared.run;
     const auto* details = findChild<RequestDetails*>();
-    connect(&run, &run::RunView::requestPicked, this, [this] {
+    connect(&run, &common::run::RunView::requestPicked, this, [this] {
         if (!lesson().isNarrating()) { // that would end the lesson
             reveal(PanelId::Details);
         }
@@ -253,14 +257,15 @@ void MainWindow::connectRequest()
         }
     });
     connect(m_stage, &Stage::backWanted, this, &MainWindow::leaveSelection);
-    connect(&run, &run::RunView::selectionChanged, this, [this, &run, had = false]() mutable {
-        const auto& selection = run.selection();
-        const bool has =
-            selection.request() || (selection.range() && selection.incident() == nullptr);
-        if (std::exchange(had, has) && !has) {
-            m_stage->sendBack(PanelId::Details);
-        }
-    });
+    connect(&run, &common::run::RunView::selectionChanged, this,
+            [this, &run, had = false]() mutable {
+                const auto& selection = run.selection();
+                const bool has =
+                    selection.request() || (selection.range() && selection.incident() == nullptr);
+                if (std::exchange(had, has) && !has) {
+                    m_stage->sendBack(PanelId::Details);
+                }
+            });
     connect(details, &RequestDetails::faultWanted, this, [this, &run](EventId event) {
         using namespace std::chrono_literals;
         const auto at = run.timeOf(event);
@@ -292,15 +297,15 @@ void MainWindow::connectFilter()
             m_filter->setQuery(query);
         }
     };
-    connect(m_timeline, &timeline::Timeline::filtered, this, adopt);
-    connect(m_events, &events::Events::filterWanted, this, adopt);
+    connect(m_timeline, &panels::timeline::Timeline::filtered, this, adopt);
+    connect(m_events, &panels::events::Events::filterWanted, this, adopt);
     // An operation's name means nothing in another run.
     connect(m_files, &FileCommands::replacing, this, [this] {
         if (m_filter->query().startsWith(QStringLiteral("operation =="))) {
             m_filter->setQuery({});
         }
     });
-    connect(m_charts, &charts::Charts::percentileChosen, this, [this](double percentile) {
+    connect(m_charts, &panels::charts::Charts::percentileChosen, this, [this](double percentile) {
         m_filter->setQuery({});
         showOperations();
         m_operations->showSlowest(percentile);
@@ -318,12 +323,12 @@ void MainWindow::showCounts()
 {
     const int messages = m_shared.transport.isPlaying() ? 0 : m_flights->model().messages();
     m_stage->setTitle(PanelId::Flights,
-                      messages > 0 ? tr("In flight %1").arg(run::Wording::count(messages))
+                      messages > 0 ? tr("In flight %1").arg(common::run::Wording::count(messages))
                                    : tr("In flight"));
 
     const auto& checks = m_checks->model();
     m_happened->showChecks(checks.held(), checks.settled() - checks.held(),
-                           checks.count(inspector::CheckModel::State::Suspect));
+                           checks.count(panels::inspector::CheckModel::State::Suspect));
     const auto counted = tr("Checks %1/%2").arg(checks.held()).arg(checks.settled());
     m_stage->setTitle(PanelId::Checks,
                       checks.held() == checks.settled() ? tr("Checks")

@@ -25,7 +25,7 @@ struct Services
         open;
 
     /// The library's scenarios, with texts in that language ("en", "zh_CN").
-    std::function<std::vector<library::ProtocolGroup>(const QString& language)> shelves;
+    std::function<std::vector<panels::library::ProtocolGroup>(const QString& language)> shelves;
 
     /// Opened for a picture if no file was given; may be empty.
     QString first;
@@ -39,7 +39,7 @@ struct Services
     std::function<Result<std::unique_ptr<session::Session>>(const std::string& path)> openToEnd{};
 
     /// Connects to real nodes. Called on another thread.
-    std::function<Result<std::unique_ptr<session::Session>>(const session::ConnectPlan&,
+    std::function<Result<std::unique_ptr<session::Session>>(const real::cluster::ConnectPlan&,
                                                             const Progress&)>
         connect{};
 
@@ -47,10 +47,10 @@ struct Services
     std::function<Result<std::unique_ptr<session::Session>>(const std::string& text)> openText{};
 
     /// The protocols that can be simulated.
-    std::vector<start::Protocol> protocols{};
+    std::vector<pages::start::Protocol> protocols{};
 
     /// The protocols that can run as a real cluster.
-    std::vector<connecting::Offer> offers{};
+    std::vector<dialogs::connect::Offer> offers{};
 
     /// Fills `protocols` and `offers`, also again when more protocols have been loaded.
     std::function<void(Services&)> listProtocols{};

@@ -55,29 +55,29 @@ void Settings::forgetLayout()
     m_settings.remove(QStringLiteral("window/stage"));
 }
 
-theme::Mode Settings::mode() const
+common::theme::Mode Settings::mode() const
 {
     const auto name = m_settings.value(QStringLiteral("look/theme")).toString();
-    return name == QStringLiteral("light") ? theme::Mode::Light
-        : name == QStringLiteral("dark")   ? theme::Mode::Dark
-                                           : theme::Mode::System;
+    return name == QStringLiteral("light") ? common::theme::Mode::Light
+        : name == QStringLiteral("dark")   ? common::theme::Mode::Dark
+                                           : common::theme::Mode::System;
 }
 
-void Settings::setMode(theme::Mode mode)
+void Settings::setMode(common::theme::Mode mode)
 {
     m_settings.setValue(QStringLiteral("look/theme"),
-                        mode == theme::Mode::Light      ? QStringLiteral("light")
-                            : mode == theme::Mode::Dark ? QStringLiteral("dark")
-                                                        : QStringLiteral("system"));
+                        mode == common::theme::Mode::Light      ? QStringLiteral("light")
+                            : mode == common::theme::Mode::Dark ? QStringLiteral("dark")
+                                                                : QStringLiteral("system"));
 }
 
-start::Remembered Settings::newRun() const
+pages::start::Remembered Settings::newRun() const
 {
     return {m_settings.value(QStringLiteral("newRun/clusters")).toStringList(),
             m_settings.value(QStringLiteral("newRun/rate")).toInt()};
 }
 
-void Settings::setNewRun(const start::Remembered& remembered)
+void Settings::setNewRun(const pages::start::Remembered& remembered)
 {
     m_settings.setValue(QStringLiteral("newRun/clusters"), remembered.clusters);
     m_settings.setValue(QStringLiteral("newRun/rate"), remembered.rate);
@@ -135,7 +135,7 @@ QStringList Settings::recent() const
 {
     QStringList there;
     for (const auto& path : m_settings.value(QStringLiteral("files/recent")).toStringList()) {
-        if (std::ranges::all_of(run::pathsIn(path),
+        if (std::ranges::all_of(common::run::pathsIn(path),
                                 qOverload<const QString&>(&QFileInfo::exists))) {
             there << path;
         }
@@ -200,12 +200,12 @@ void Settings::asked(const QString& question)
     push(QStringLiteral("run/until"), question, mostQuestions);
 }
 
-connecting::Remembered Settings::connection() const
+dialogs::connect::Remembered Settings::connection() const
 {
     const auto text = [this](const char* key) {
         return m_settings.value(QStringLiteral("connect/") + QLatin1String(key)).toString();
     };
-    connecting::Remembered last{
+    dialogs::connect::Remembered last{
         text("file"),      text("addresses"),
         text("authority"), text("certificate"),
         text("key"),       m_settings.value(QStringLiteral("connect/fromOldest"), true).toBool(),
@@ -224,7 +224,7 @@ connecting::Remembered Settings::connection() const
     return last;
 }
 
-void Settings::connected(const connecting::Remembered& connection)
+void Settings::connected(const dialogs::connect::Remembered& connection)
 {
     const auto put = [this](const char* key, const QVariant& value) {
         m_settings.setValue(QStringLiteral("connect/") + QLatin1String(key), value);
@@ -253,7 +253,7 @@ void Settings::connected(const connecting::Remembered& connection)
     put("fromOldest", connection.fromOldest);
 }
 
-connecting::StartPlan Settings::cluster() const
+dialogs::connect::StartPlan Settings::cluster() const
 {
     const auto home = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation);
     return {
@@ -265,7 +265,7 @@ connecting::StartPlan Settings::cluster() const
         m_settings.value(QStringLiteral("cluster/system")).toString()};
 }
 
-void Settings::started(const connecting::StartPlan& plan)
+void Settings::started(const dialogs::connect::StartPlan& plan)
 {
     m_settings.setValue(QStringLiteral("cluster/system"), plan.system);
     if (!plan.system.isEmpty()) {

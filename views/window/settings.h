@@ -29,8 +29,8 @@ public:
     void setLayout(const QByteArray& geometry, const QByteArray& layout);
     void forgetLayout();
 
-    [[nodiscard]] theme::Mode mode() const;
-    void setMode(theme::Mode mode);
+    [[nodiscard]] common::theme::Mode mode() const;
+    void setMode(common::theme::Mode mode);
     [[nodiscard]] bool reducedMotion() const;
     void setReducedMotion(bool reduced);
 
@@ -68,16 +68,16 @@ public:
     void asked(const QString& question);
 
     /// The last connection to nodes, without secrets.
-    [[nodiscard]] connecting::Remembered connection() const;
-    void connected(const connecting::Remembered& connection);
+    [[nodiscard]] dialogs::connect::Remembered connection() const;
+    void connected(const dialogs::connect::Remembered& connection);
 
     /// The choices for the last new runs.
-    [[nodiscard]] start::Remembered newRun() const;
-    void setNewRun(const start::Remembered& remembered);
+    [[nodiscard]] pages::start::Remembered newRun() const;
+    void setNewRun(const pages::start::Remembered& remembered);
 
     /// The last real cluster that was started.
-    [[nodiscard]] connecting::StartPlan cluster() const;
-    void started(const connecting::StartPlan& plan);
+    [[nodiscard]] dialogs::connect::StartPlan cluster() const;
+    void started(const dialogs::connect::StartPlan& plan);
 
     /// The cluster line of the last run of one's own nodes.
     [[nodiscard]] QString program() const;
@@ -104,23 +104,23 @@ public:
     void finished(const QString& lesson);
 
     /// The cluster that was connected last. Never stored, because it has secrets.
-    std::optional<session::ConnectPlan> lastCluster;
+    std::optional<real::cluster::ConnectPlan> lastCluster;
 
     /// The id of the path that the person goes through; several may list a lesson. Never stored.
     QString followedPath;
 
     /// What the person has started last in this window. Never stored.
-    std::optional<session::ProgramPlan> lastPrograms;
-    std::optional<session::SystemPlan> lastSystem;
+    std::optional<real::programs::ProgramPlan> lastPrograms;
+    std::optional<real::systems::SystemPlan> lastSystem;
 
     /// While the open run is a challenge that runs again when its program changes. Never stored.
-    std::optional<programs::ProgramWatch> programWatch;
+    std::optional<real::programs::ProgramWatch> programWatch;
 
     /// While the open run is the result of shrinking a run of programs. Never stored.
-    std::optional<programs::Shrunk> shrunk;
+    std::optional<real::programs::Shrunk> shrunk;
 
     /// While the open run is the worst of several runs of the same programs. Never stored.
-    std::optional<programs::Repeated> repeated;
+    std::optional<real::programs::Repeated> repeated;
 
 private:
     void push(const QString& key, const QString& entry, int most);

@@ -10,13 +10,13 @@ namespace lightcone::window {
 namespace {
 
 /// Empty if no scenario can repeat the run.
-std::string workOf(const run::RunView& run)
+std::string workOf(const common::run::RunView& run)
 {
     const auto text = run.session().asSession({});
     return text ? session::workIn(*text) : std::string();
 }
 
-bool hasNotes(const run::RunView& run)
+bool hasNotes(const common::run::RunView& run)
 {
     return std::ranges::any_of(run.snapshot().branches, [](const auto& each) {
         return !UnsavedWork::notesOf(each).empty();
@@ -30,7 +30,7 @@ std::vector<trace::Annotation> UnsavedWork::notesOf(const session::Branch& branc
     return branch.trace->annotations().upTo(EventId(trace::Trace::mostEvents));
 }
 
-void UnsavedWork::begin(const run::RunView& run)
+void UnsavedWork::begin(const common::run::RunView& run)
 {
     *this = {};
     m_work = workOf(run);
@@ -39,14 +39,14 @@ void UnsavedWork::begin(const run::RunView& run)
     }
 }
 
-bool UnsavedWork::fitsInAScenario(const run::RunView& run)
+bool UnsavedWork::fitsInAScenario(const common::run::RunView& run)
 {
     const auto& branches = run.snapshot().branches;
     return std::ranges::all_of(branches, [](const auto& each) { return each.can.repeat; })
         && std::ranges::any_of(branches, [](const auto& each) { return each.can.grow; });
 }
 
-bool UnsavedWork::any(const run::RunView& run, bool isLesson) const
+bool UnsavedWork::any(const common::run::RunView& run, bool isLesson) const
 {
     if (!run.trace()) {
         return false;
@@ -57,13 +57,13 @@ bool UnsavedWork::any(const run::RunView& run, bool isLesson) const
     return (m_keeps || !isLesson ? mayHaveAny(run) : hasNotes(run)) && workOf(run) != m_work;
 }
 
-bool UnsavedWork::mayHaveAny(const run::RunView& run)
+bool UnsavedWork::mayHaveAny(const common::run::RunView& run)
 {
     return run.session().canUndo() || run.showsRealNodes() // these have no undo
         || run.snapshot().branches.size() > 1 || hasNotes(run);
 }
 
-std::vector<session::Branch> UnsavedWork::branches(const run::RunView& run) const
+std::vector<session::Branch> UnsavedWork::branches(const common::run::RunView& run) const
 {
     const auto& snapshot = run.snapshot();
     // Programs that only ran their scenario can run it again.
@@ -93,7 +93,7 @@ void UnsavedWork::savedScenario(const std::string& text)
     keep();
 }
 
-void UnsavedWork::savedRecording(const run::RunView& run, const session::Branch& branch,
+void UnsavedWork::savedRecording(const common::run::RunView& run, const session::Branch& branch,
                                  std::vector<trace::Annotation> notes)
 {
     m_recorded[branch.id] = {branch.events, std::move(notes)};

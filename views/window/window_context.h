@@ -12,10 +12,10 @@ namespace lightcone::window {
 /// Objects that outlive a window, which is recreated when the language changes.
 struct WindowContext
 {
-    theme::Theme& theme;
-    theme::Cursor& cursor;
-    run::RunView& run;
-    Transport& transport;
+    common::theme::Theme& theme;
+    common::theme::Cursor& cursor;
+    common::run::RunView& run;
+    common::run::Transport& transport;
     Settings& settings;
     const Services& services;
 };

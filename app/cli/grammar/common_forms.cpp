@@ -106,7 +106,7 @@ std::string resolvedWord(const std::string& word, WordRole role)
         return word == "-" ? claimStandardOutput(role == WordRole::BinaryOutput) : word;
     }
     if (role == WordRole::Protocol) {
-        return scenario::fullProtocolName(withoutPassword(word));
+        return scenario::parser::fullProtocolName(withoutPassword(word));
     }
     if (word == "-") {
         return role == WordRole::Input || role == WordRole::Run ? claimStandardInput() : word;

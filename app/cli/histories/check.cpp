@@ -25,8 +25,8 @@ namespace lightcone::cli {
 
 namespace {
 
-using judge::Judgement;
-using judge::Standing;
+using analysis::checkers::Judgement;
+using analysis::checkers::Standing;
 using Clock = std::chrono::steady_clock;
 
 constexpr double defaultTimeout = 60;
@@ -38,8 +38,8 @@ enum class CountedOrder : std::uint8_t { Both, Lines, Time };
 struct CheckOptions
 {
     CountedOrder order = CountedOrder::Both;
-    std::optional<judge::Model> model{};
-    judge::HistoryOptions history{};
+    std::optional<analysis::checkers::Model> model{};
+    analysis::checkers::HistoryOptions history{};
     std::vector<std::string> initials{};
     double seconds = defaultTimeout;
     std::string memory{}; ///< empty: the default
@@ -82,10 +82,10 @@ int worseOf(int one, int other)
 }
 
 /// The --initial options that make an impossible history linearizable; empty if there are none.
-std::string initialsFor(CheckInput& input, judge::Model model, const judge::SearchLimits& limits,
-                        const Judgement& judgement)
+std::string initialsFor(CheckInput& input, analysis::checkers::Model model,
+                        const analysis::checkers::SearchLimits& limits, const Judgement& judgement)
 {
-    std::set<history::Datum> values;
+    std::set<analysis::history::Datum> values;
     std::vector<std::string> single;
     for (const auto& key : judgement.keys) {
         if (key.standing != Standing::Holds && key.couldStart.empty()) {
@@ -100,7 +100,7 @@ std::string initialsFor(CheckInput& input, judge::Model model, const judge::Sear
         auto& history = input.history;
         const auto before = history.initial();
         history.setInitial(*values.begin());
-        const auto again = judge::checkLinearizability(history, model, limits);
+        const auto again = analysis::checkers::checkLinearizability(history, model, limits);
         history.setInitial(before);
         if (again && again->standing == Standing::Holds) {
             return initialOption({}, *values.begin());
@@ -111,7 +111,7 @@ std::string initialsFor(CheckInput& input, judge::Model model, const judge::Sear
 
 /// Sets the memory of a search, and returns it in words. The default leaves room in a small
 /// container, so that the search gives up before the system ends it.
-std::string allowMemory(const CheckOptions& wanted, judge::SearchLimits& limits)
+std::string allowMemory(const CheckOptions& wanted, analysis::checkers::SearchLimits& limits)
 {
     limits.memory = wanted.memoryBytes;
     if (!wanted.memory.empty()) {
@@ -130,13 +130,13 @@ std::string allowMemory(const CheckOptions& wanted, judge::SearchLimits& limits)
 /// Where times and lines disagree, judges by the times too. The error says that the verdict depends
 /// on the order. A violation stands if only the delays of a recorder speak against it.
 void compareOrders(CheckReport& report, const CheckOptions& wanted,
-                   const judge::SearchLimits& limits)
+                   const analysis::checkers::SearchLimits& limits)
 {
     const auto& input = report.input;
-    const auto disagreement = history::disagreementOf(input.history, input.times);
+    const auto disagreement = analysis::history::disagreementOf(input.history, input.times);
     const auto byLines = report.judgement.standing;
     const bool holds = byLines == Standing::Holds;
-    using enum history::Disagreement::Kind;
+    using enum analysis::history::Disagreement::Kind;
     if (!disagreement || (holds && disagreement->kind == OnlyByLines)) {
         return; // the times allow every order that the lines allow
     }
@@ -144,10 +144,10 @@ void compareOrders(CheckReport& report, const CheckOptions& wanted,
     if (byLines == Standing::NotJudged) {
         return;
     }
-    auto timed = history::inTimeOrder(input.history, input.times);
+    auto timed = analysis::history::inTimeOrder(input.history, input.times);
     required(setInitials(timed, wanted.initials), input.name);
     const auto byTime =
-        required(judge::checkLinearizability(timed, report.model, limits), input.name);
+        required(analysis::checkers::checkLinearizability(timed, report.model, limits), input.name);
     if (byTime.standing == byLines) {
         report.disagreement += "; both orders give this verdict";
     } else if (byTime.standing == Standing::NotJudged) {
@@ -185,27 +185,28 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         return reportJudged(input, wanted, json);
     }
     const bool hasGaps = input.history.incomplete();
-    if (const auto why = judge::whyNothingToJudge(input.history); why && !hasGaps) {
+    if (const auto why = analysis::checkers::whyNothingToJudge(input.history); why && !hasGaps) {
         refuse(*why, input.name);
     }
     if (wanted.order == CountedOrder::Time && !input.trace) {
         if (std::ranges::all_of(input.times, [](auto each) { return std::isnan(each.ended); })) {
             refuse("expected operations with a :time for --order time, found none", input.name);
         }
-        input.history = history::inTimeOrder(input.history, std::move(input.times));
+        input.history = analysis::history::inTimeOrder(input.history, std::move(input.times));
     }
     required(setInitials(input.history, wanted.initials), input.name);
-    const auto model = wanted.model.value_or(judge::modelFor(input.history));
+    const auto model = wanted.model.value_or(analysis::checkers::modelFor(input.history));
     const auto deadline = Clock::now()
         + std::chrono::duration_cast<Clock::duration>(
                               std::chrono::duration<double>(wanted.seconds));
-    judge::SearchLimits limits;
+    analysis::checkers::SearchLimits limits;
     limits.stop = [&] { return Clock::now() >= deadline; };
     const auto memory = allowMemory(wanted, limits);
-    auto judgement =
-        required(judge::checkLinearizability(input.history, model, limits), input.name);
+    auto judgement = required(
+        analysis::checkers::checkLinearizability(input.history, model, limits), input.name);
     if (const auto& trace = input.trace; trace && (hasGaps || wanted.initials.empty())) {
-        judge::weighOutsideWrites(judgement, input.history, *trace, EventId(trace->size()));
+        analysis::checkers::weighOutsideWrites(judgement, input.history, *trace,
+                                               EventId(trace->size()));
     }
     if (hasGaps && judgement.standing == Standing::NotJudged) {
         given.warn("gave up: events of the run were lost, so operations may be missing");
@@ -216,11 +217,12 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
         compareOrders(report, wanted, limits);
     }
     if (report.judgement.standing == Standing::Broken) {
-        judge::findStarts(input.history, model, limits, report.judgement);
+        analysis::checkers::findStarts(input.history, model, limits, report.judgement);
         report.initials = initialsFor(input, model, limits, report.judgement);
     }
     if (!input.transactions.empty() && wanted.order != CountedOrder::Time) {
-        report.models = judge::modelsAfterSearch(input.transactions, report.standing());
+        report.models =
+            analysis::checkers::modelsAfterSearch(input.transactions, report.standing());
     }
     if (wanted.json) {
         writeJson(report, json);
@@ -235,12 +237,13 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
 }
 
 /// The options of the search for an order imply its workload.
-judge::HistoryOptions historyOptionsOf(const Options& given)
+analysis::checkers::HistoryOptions historyOptionsOf(const Options& given)
 {
-    judge::HistoryOptions options;
+    analysis::checkers::HistoryOptions options;
     const bool searches = given.has("model") || given.has("initial");
     if (given.has("consistency-models")) {
-        const auto isolation = judge::isolationOf(given.get<std::string>("consistency-models"));
+        const auto isolation =
+            analysis::checkers::isolationOf(given.get<std::string>("consistency-models"));
         if (!isolation) {
             refuse("--consistency-models: " + isolation.error().message);
         }
@@ -251,9 +254,9 @@ judge::HistoryOptions historyOptionsOf(const Options& given)
     }
     if (given.has("workload")) {
         options.workload = given.get<std::string>("workload");
-        required(judge::checkWorkloadName(options.workload));
+        required(analysis::checkers::checkWorkloadName(options.workload));
     } else if (searches) {
-        options.workload = judge::linearizableWorkload;
+        options.workload = analysis::checkers::linearizableWorkload;
     }
     return options;
 }
@@ -283,9 +286,10 @@ CheckOptions checkOptionsOf(const Options& given)
         wanted.order = name == "time" ? CountedOrder::Time : CountedOrder::Lines;
     }
     if (const auto name = given.find("model")) {
-        wanted.model = judge::modelOf(*name);
+        wanted.model = analysis::checkers::modelOf(*name);
         if (!wanted.model) {
-            refuse("expected --model " + judge::modelNames() + ", found '" + *name + "'");
+            refuse("expected --model " + analysis::checkers::modelNames() + ", found '" + *name
+                   + "'");
         }
     }
     wanted.history = historyOptionsOf(given);
@@ -299,7 +303,8 @@ int checkHistory(const Words& arguments)
     Options given("check");
     given.add()(
         "model", options::value<std::string>(),
-        (judge::modelNames() + "; without it the least that knows every operation").c_str())(
+        (analysis::checkers::modelNames() + "; without it the least that knows every operation")
+            .c_str())(
         "workload", options::value<std::string>(),
         "one of Maelstrom's, such as broadcast or txn-rw-register; without it the operations tell")(
         "consistency-models", options::value<std::string>(),

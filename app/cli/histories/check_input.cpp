@@ -26,8 +26,8 @@ namespace lightcone::cli {
 
 namespace {
 
-using history::Datum;
-using history::Operation;
+using analysis::history::Datum;
+using analysis::history::Operation;
 
 constexpr const char* nameOfStandardInput = "the standard input";
 
@@ -44,7 +44,7 @@ bool beginsWithTrace(std::istream& in)
     return in.peek() == std::istream::traits_type::to_int_type(trace::formats::fileMark.front());
 }
 
-Result<CheckInput> ofJudged(Result<judge::JudgedHistory> judged, bool damaged,
+Result<CheckInput> ofJudged(Result<analysis::checkers::JudgedHistory> judged, bool damaged,
                             const std::string& name)
 {
     if (!judged) {
@@ -55,15 +55,15 @@ Result<CheckInput> ofJudged(Result<judge::JudgedHistory> judged, bool damaged,
 }
 
 Result<CheckInput> ofTrace(trace::TracePtr trace, bool damaged, const std::string& name,
-                           const judge::HistoryOptions& options)
+                           const analysis::checkers::HistoryOptions& options)
 {
-    if (judge::hasWorkload(trace->about())) {
-        return ofJudged(judge::judgeRun(*trace, options), damaged, name);
+    if (analysis::checkers::hasWorkload(trace->about())) {
+        return ofJudged(analysis::checkers::judgeRun(*trace, options), damaged, name);
     }
-    history::TraceHistory gathered(trace);
+    analysis::history::TraceHistory gathered(trace);
     gathered.grow(EventId(trace->size()));
     auto history = gathered.history();
-    if (history.operations().empty() && !history::hasHistory(trace->about())) {
+    if (history.operations().empty() && !analysis::history::hasHistory(trace->about())) {
         return fail("expected a run whose clients put and get keys, found one of "
                     + trace->about().card.title);
     }
@@ -71,7 +71,8 @@ Result<CheckInput> ofTrace(trace::TracePtr trace, bool damaged, const std::strin
 }
 
 /// The stream may be a pipe: what is read to find the workload is kept, and read again.
-Result<CheckInput> ofText(std::istream& in, const std::string& name, judge::HistoryOptions options)
+Result<CheckInput> ofText(std::istream& in, const std::string& name,
+                          analysis::checkers::HistoryOptions options)
 {
     const auto take = [&in](char* buffer, std::size_t size) {
         in.read(buffer, static_cast<std::streamsize>(size));
@@ -88,16 +89,17 @@ Result<CheckInput> ofText(std::istream& in, const std::string& name, judge::Hist
             seen.append(block, 0, take(block.data(), block.size()));
         }
     };
-    const auto workload = judge::workloadOf(keeping, options);
+    const auto workload = analysis::checkers::workloadOf(keeping, options);
     if (!workload) {
         return aboutFile(workload.error(), name);
     }
-    if (*workload != judge::linearizableWorkload) {
+    if (*workload != analysis::checkers::linearizableWorkload) {
         options.workload = std::string(*workload);
         keepRest();
-        return ofJudged(judge::judgeHistory(seen, options), false, name);
+        return ofJudged(analysis::checkers::judgeHistory(seen, options), false, name);
     }
-    const bool transactions = options.workload.empty() && judge::hasRegisterTransactions(seen);
+    const bool transactions =
+        options.workload.empty() && analysis::checkers::hasRegisterTransactions(seen);
     if (transactions) {
         keepRest();
     }
@@ -108,7 +110,7 @@ Result<CheckInput> ofText(std::istream& in, const std::string& name, judge::Hist
         return count + take(buffer + count, size - count);
     });
     CheckInput input;
-    auto history = history::readJepsen(again, &input.times);
+    auto history = analysis::history::readJepsen(again, &input.times);
     if (!history) {
         return aboutFile(history.error(), name);
     }
@@ -119,13 +121,13 @@ Result<CheckInput> ofText(std::istream& in, const std::string& name, judge::Hist
 }
 
 CheckInput ofRecording(const session::Recording& recording, const std::string& name,
-                       const judge::HistoryOptions& options)
+                       const analysis::checkers::HistoryOptions& options)
 {
     warnOfFile(name, recording.damage);
     return required(ofTrace(recording.trace, recording.damage.has_value(), name, options));
 }
 
-CheckInput fromStdin(const judge::HistoryOptions& options)
+CheckInput fromStdin(const analysis::checkers::HistoryOptions& options)
 {
     const std::string name = nameOfStandardInput;
     if (!beginsWithTrace(std::cin)) {
@@ -137,15 +139,16 @@ CheckInput fromStdin(const judge::HistoryOptions& options)
 
 /// Of a folder of Jepsen's, its history is read as if it had been named, with the model that
 /// Maelstrom was asked for.
-CheckInput ofLogs(const std::string& path, const Options& given, judge::HistoryOptions options)
+CheckInput ofLogs(const std::string& path, const Options& given,
+                  analysis::checkers::HistoryOptions options)
 {
-    auto inputs = required(importing::readInputs({path}, ShownWork(path).work()));
-    const bool isHistory = !asksForLogs(given) && importing::recognise(inputs).format == "jepsen";
+    auto inputs = required(real::logs::readInputs({path}, ShownWork(path).work()));
+    const bool isHistory = !asksForLogs(given) && real::logs::recognise(inputs).format == "jepsen";
     const auto folder = std::filesystem::path(path);
     for (const auto& input : inputs) {
         if (isHistory && folder / "jepsen.log" == input.name && !options.isolation
             && options.workload.empty()) {
-            options.isolation = importing::askedOfMaelstrom(input.head()).isolation;
+            options.isolation = real::logs::askedOfMaelstrom(input.head()).isolation;
         }
     }
     for (const auto* name : {"history.edn", "history.txt", "jepsen.log", ""}) {
@@ -177,31 +180,32 @@ bool isForeignToCheck(const std::string& path)
     std::ifstream in(std::filesystem::is_regular_file(path) ? path : "", std::ios::binary);
     std::string head(1 << 16, '\0');
     head.resize(static_cast<std::size_t>(in.read(head.data(), 1 << 16).gcount()));
-    const auto input = importing::inputOf(path, head);
+    const auto input = real::logs::inputOf(path, head);
     if (!input || input->text.empty()) {
         return false;
     }
-    using Is = importing::Recognition::Is;
-    const auto found = importing::recognise({&*input, 1});
+    using Is = real::logs::Recognition::Is;
+    const auto found = real::logs::recognise({&*input, 1});
     if (found.format == "jepsen") {
         return head.starts_with("\x1f\x8b") || head.find('\0') != std::string::npos;
     }
     return found.is == Is::Known
-        || (found.is == Is::Unreadable && !importing::mayBeHistory(*input));
+        || (found.is == Is::Unreadable && !real::logs::mayBeHistory(*input));
 }
 
 /// Parses a value from the command line as EDN. Any other input is taken as a string.
 Datum valueOfWord(const std::string& word)
 {
-    history::edn::Reader reader(word);
+    analysis::history::edn::Reader reader(word);
     const auto value = reader.next();
     const auto more = reader.next();
     const bool one = value && *value && more && !*more;
-    if (!one || (*value)->kind == history::edn::Kind::Symbol) {
-        return history::datum(word);
+    if (!one || (*value)->kind == analysis::history::edn::Kind::Symbol) {
+        return analysis::history::datum(word);
     }
-    return (*value)->kind == history::edn::Kind::Nil ? Datum()
-                                                     : Datum(history::edn::toText(**value));
+    return (*value)->kind == analysis::history::edn::Kind::Nil
+        ? Datum()
+        : Datum(analysis::history::edn::toText(**value));
 }
 
 /// The position of the '=' in KEY=VALUE. A quoted string alone is a value without a key.
@@ -216,7 +220,7 @@ std::size_t signIn(const std::string& word)
 std::string CheckInput::process(const Operation& operation) const
 {
     if (trace == nullptr) {
-        return "process " + history::plain(history.nameOf(operation.process));
+        return "process " + analysis::history::plain(history.nameOf(operation.process));
     }
     return operation.request
         ? trace->about().nameOf(clientId(static_cast<std::uint32_t>(operation.process)))
@@ -236,7 +240,7 @@ std::string CheckInput::place(const Operation& operation) const
 }
 
 CheckInput openCheckInput(const std::string& path, const Options& given,
-                          const judge::HistoryOptions& options)
+                          const analysis::checkers::HistoryOptions& options)
 {
     noteInput(path);
     const auto overrides = overridesOf(given);
@@ -264,7 +268,8 @@ CheckInput openCheckInput(const std::string& path, const Options& given,
                                             : ofLogs(path, given, options);
 }
 
-Result<void> setInitials(history::History& history, const std::vector<std::string>& values)
+Result<void> setInitials(analysis::history::History& history,
+                         const std::vector<std::string>& values)
 {
     std::set<std::string> keys;
     for (const auto& word : values) {
@@ -273,11 +278,11 @@ Result<void> setInitials(history::History& history, const std::vector<std::strin
             history.setInitial(valueOfWord(word));
             continue;
         }
-        keys = keys.empty() ? judge::keysOf(history) : std::move(keys);
+        keys = keys.empty() ? analysis::checkers::keysOf(history) : std::move(keys);
         const auto name = word.substr(0, sign);
         bool found = false;
         for (const auto& key : keys) {
-            if (key == name || history::plain(key) == name || key == ":" + name) {
+            if (key == name || analysis::history::plain(key) == name || key == ":" + name) {
                 history.setInitial(key, valueOfWord(word.substr(sign + 1)));
                 found = true;
             }
@@ -292,11 +297,11 @@ Result<void> setInitials(history::History& history, const std::vector<std::strin
 
 std::string initialOption(const std::string& key, const Datum& value)
 {
-    auto word = value ? history::plain(*value) : "nil";
+    auto word = value ? analysis::history::plain(*value) : "nil";
     if (valueOfWord(word) != value && value) {
         word = value->str(); // a text that looks like a number
     }
-    word = (key.empty() ? "" : history::plain(key) + "=") + word;
+    word = (key.empty() ? "" : analysis::history::plain(key) + "=") + word;
     const bool isSimple = word.find_first_of(" \"'\\$`;&|<>()[]{}*?!#~\n\t") == std::string::npos;
     if (isSimple) {
         return "--initial " + word;

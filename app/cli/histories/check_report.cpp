@@ -12,11 +12,11 @@ namespace lightcone::cli {
 
 namespace {
 
-using history::Ending;
-using history::History;
-using history::Operation;
-using judge::KeyJudgement;
-using judge::Standing;
+using analysis::checkers::KeyJudgement;
+using analysis::checkers::Standing;
+using analysis::history::Ending;
+using analysis::history::History;
+using analysis::history::Operation;
 
 constexpr std::size_t mostShown = 40; ///< the most operations of an order that are printed
 constexpr std::size_t mostNamed = 5; ///< keys in a list
@@ -49,9 +49,9 @@ std::string many(std::size_t number, std::string_view one, std::string_view seve
 std::string nameOf(const CheckReport& report, const KeyJudgement& key)
 {
     if (!key.key.empty()) {
-        return history::shown(key.key);
+        return analysis::history::shown(key.key);
     }
-    return report.model == judge::Model::Mutex ? "the mutex" : "the register";
+    return report.model == analysis::checkers::Model::Mutex ? "the mutex" : "the register";
 }
 
 void printOrder(const CheckReport& report, const KeyJudgement& key)
@@ -67,7 +67,8 @@ void printOrder(const CheckReport& report, const KeyJudgement& key)
     for (auto i = skipped; i < key.order.size(); ++i) {
         const auto& operation = operations[key.order[i]];
         std::cout << fmt::format("    {:>12}  {:<12}  {:<24}  {}\n", toText(key.points[i]),
-                                 report.input.process(operation), history::describe(operation),
+                                 report.input.process(operation),
+                                 analysis::history::describe(operation),
                                  operation.ending == Ending::Unknown ? "nobody heard" : "");
     }
 }
@@ -79,10 +80,10 @@ void printAssumption(const CheckReport& report)
     for (const auto& key : report.judgement.keys) {
         for (const auto& [name, value] : key.couldStart) {
             const auto& held = report.input.history.initialOf(name);
-            const auto thing = name.empty() ? nameOf(report, key) : history::plain(name);
-            assumed.push_back(report.model == judge::Model::Mutex
+            const auto thing = name.empty() ? nameOf(report, key) : analysis::history::plain(name);
+            assumed.push_back(report.model == analysis::checkers::Model::Mutex
                                   ? thing + (held ? " was held" : " was free")
-                                  : thing + " held " + history::shown(held));
+                                  : thing + " held " + analysis::history::shown(held));
         }
     }
     if (assumed.empty()) {
@@ -103,18 +104,18 @@ void printImpossible(const CheckReport& report, const KeyJudgement& worst)
     const auto& history = input.history;
     const auto& culprit = history.operations()[*worst.culprit];
     std::cout << (worst.standing == Standing::Broken ? "not linearizable: " : "suspect: ")
-              << judge::sentence(history, worst) << '\n';
+              << analysis::checkers::sentence(history, worst) << '\n';
     printAssumption(report);
     std::cout << fmt::format("  cannot be placed: {} of {}, {} ({} to {})\n",
-                             history::describe(culprit), input.process(culprit),
+                             analysis::history::describe(culprit), input.process(culprit),
                              input.place(culprit), toText(culprit.at), toText(culprit.until));
-    if (worst.outside != judge::OutsideWrite::OfTheValue) {
+    if (worst.outside != analysis::checkers::OutsideWrite::OfTheValue) {
         printOrder(report, worst);
     }
     for (const auto& key : report.judgement.keys) {
         if (&key != &worst && key.standing == Standing::Broken) {
             std::cout << fmt::format("  nor is {}: {}, {}\n", nameOf(report, key),
-                                     judge::sentence(history, key),
+                                     analysis::checkers::sentence(history, key),
                                      input.place(history.operations()[*key.culprit]));
         }
     }
@@ -123,8 +124,8 @@ void printImpossible(const CheckReport& report, const KeyJudgement& worst)
 /// Warns of weak evidence: a history without reads, or keys without an answered operation.
 void printEvidence(const CheckReport& report)
 {
-    if (!judge::saysWhatItHeld(report.input.history)) {
-        std::cout << "  " << judge::nothingWasRead << '\n';
+    if (!analysis::checkers::saysWhatItHeld(report.input.history)) {
+        std::cout << "  " << analysis::checkers::nothingWasRead << '\n';
     }
     std::vector<std::string> unanswered;
     for (const auto& key : report.judgement.keys) {
@@ -155,9 +156,9 @@ std::string_view word(Standing finding)
     return "";
 }
 
-boost::json::value toJson(const history::Datum& datum)
+boost::json::value toJson(const analysis::history::Datum& datum)
 {
-    return datum ? boost::json::value(history::plain(*datum)) : boost::json::value();
+    return datum ? boost::json::value(analysis::history::plain(*datum)) : boost::json::value();
 }
 
 boost::json::object toJson(const CheckInput& input, const Operation& operation)
@@ -165,11 +166,11 @@ boost::json::object toJson(const CheckInput& input, const Operation& operation)
     const auto named = input.history.nameOf(operation.process);
     boost::json::object object{{"process", operation.process},
                                {"who", input.process(operation)},
-                               {"operation", history::describe(operation)},
+                               {"operation", analysis::history::describe(operation)},
                                {"at", operation.at.time_since_epoch().count()},
                                {"until", operation.until.time_since_epoch().count()}};
     if (named != std::to_string(operation.process)) {
-        object["process"] = history::plain(named);
+        object["process"] = analysis::history::plain(named);
     }
     if (input.trace) {
         object["request"] = operation.request.value;
@@ -193,7 +194,7 @@ void writeKey(const CheckInput& input, const KeyJudgement& key, JsonStream& out)
 {
     const auto& history = input.history;
     out.begin('{');
-    writeMembers({{"key", history::plain(key.key)},
+    writeMembers({{"key", analysis::history::plain(key.key)},
                   {"verdict", word(key.standing)},
                   {"operations", key.operations},
                   {"answered", key.answered}},
@@ -208,11 +209,11 @@ void writeKey(const CheckInput& input, const KeyJudgement& key, JsonStream& out)
         }
         boost::json::array couldStart;
         for (const auto& [name, value] : key.couldStart) {
-            couldStart.push_back(
-                boost::json::object{{"key", history::plain(name)}, {"value", toJson(value)}});
+            couldStart.push_back(boost::json::object{{"key", analysis::history::plain(name)},
+                                                     {"value", toJson(value)}});
         }
         writeMembers({{"cannotBePlaced", toJson(input, history.operations()[*key.culprit])},
-                      {"why", judge::sentence(history, key)},
+                      {"why", analysis::checkers::sentence(history, key)},
                       {"couldHold", std::move(couldHold)},
                       {"couldStart", std::move(couldStart)}},
                      out);
@@ -233,7 +234,7 @@ void writeKey(const CheckInput& input, const KeyJudgement& key, JsonStream& out)
 Standing CheckReport::standing() const
 {
     const bool vacuous =
-        judgement.standing == Standing::Holds && !judge::saysWhatItHeld(input.history);
+        judgement.standing == Standing::Holds && !analysis::checkers::saysWhatItHeld(input.history);
     return vacuous ? Standing::NotJudged : judgement.standing;
 }
 
@@ -280,7 +281,7 @@ void writeJson(const CheckReport& report, JsonStream& out)
     writeMembers({{"verdict", word(report.judgement.standing)},
                   {"standing", nameOf(report.standing())},
                   {"file", report.input.name},
-                  {"model", judge::nameOf(report.model)},
+                  {"model", analysis::checkers::nameOf(report.model)},
                   {"operations", counts.operations},
                   {"processes", counts.processes.size()},
                   {"unknown", counts.unknown},

@@ -12,8 +12,8 @@ namespace lightcone::cli {
 struct CheckReport
 {
     const CheckInput& input;
-    judge::Model model;
-    judge::Judgement judgement;
+    analysis::checkers::Model model;
+    analysis::checkers::Judgement judgement;
     std::string memory; ///< the bound that was set: "1GB"
 
     /// Options that would make an impossible history linearizable: "--initial 0"; empty where none
@@ -24,10 +24,10 @@ struct CheckReport
     std::string disagreement{};
 
     /// Of transactions for which no model was named: the models that hold.
-    judge::JudgedHistory models{};
+    analysis::checkers::JudgedHistory models{};
 
     /// Without a read there is always an order, so nothing was judged.
-    [[nodiscard]] judge::Standing standing() const;
+    [[nodiscard]] analysis::checkers::Standing standing() const;
 };
 
 void print(const CheckReport&);

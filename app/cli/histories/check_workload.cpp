@@ -33,12 +33,13 @@ std::string whereInHistory(std::uint64_t first, std::uint64_t last, const EventL
                        from, to);
 }
 
-void printWorkload(const judge::JudgedHistory& judged, int status)
+void printWorkload(const analysis::checkers::JudgedHistory& judged, int status)
 {
     const auto& verdict = judged.verdict;
     std::cout << fmt::format(
         "{}: {}{}\n",
-        status == fine ? (judged.standing() == judge::Standing::Holds ? "good" : "not judged")
+        status == fine
+            ? (judged.standing() == analysis::checkers::Standing::Holds ? "good" : "not judged")
             : status == failed ? "NOT GOOD"
                                : "undecided",
         judged.workload, judged.isolation ? fmt::format(", {}", nameOf(*judged.isolation)) : "");
@@ -65,7 +66,7 @@ void printWorkload(const judge::JudgedHistory& judged, int status)
         std::cout << "  " << sentence << '\n';
     }
     for (const auto& each : judged.verdicts()) {
-        if (status == fine && each.standing() == judge::Standing::NotJudged) {
+        if (status == fine && each.standing() == analysis::checkers::Standing::NotJudged) {
             std::cout << fmt::format("  not judged: {}: {}\n", each.rule, each.text);
         }
     }
@@ -90,7 +91,7 @@ std::string explanationText(const trace::Explanation& explanation, const EventLi
     return text;
 }
 
-boost::json::object breachJson(const judge::Verdict& breach, const EventLines& lines)
+boost::json::object breachJson(const analysis::checkers::Verdict& breach, const EventLines& lines)
 {
     const bool run = lines.empty();
     boost::json::object object{{"rule", breach.rule},
@@ -120,7 +121,7 @@ boost::json::object breachJson(const judge::Verdict& breach, const EventLines& l
     return object;
 }
 
-int reportWorkload(const judge::JudgedHistory& judged, JsonStream* json)
+int reportWorkload(const analysis::checkers::JudgedHistory& judged, JsonStream* json)
 {
     const auto& verdict = judged.verdict;
     const int status = !verdict.breaches.empty() ? failed

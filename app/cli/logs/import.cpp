@@ -23,7 +23,7 @@
 namespace lightcone::cli {
 namespace {
 
-using judge::Standing;
+using analysis::checkers::Standing;
 
 constexpr std::size_t mostSummariesPrinted = 10;
 constexpr std::size_t mostRunsSummarised = 3;
@@ -76,7 +76,7 @@ JudgedLog judgedLog(NumberedRun numbered)
             judged.summaries.push_back(trace::textOf(event));
         }
     });
-    for (const auto& check : judge::checksOf(trace)) {
+    for (const auto& check : analysis::checkers::checksOf(trace)) {
         judged.rules.push_back(
             {check.card.name, check.verdict.standing(), check.verdict.text,
              check.card.text + (check.card.source.empty() ? "" : " (" + check.card.source + ")"),
@@ -88,17 +88,18 @@ JudgedLog judgedLog(NumberedRun numbered)
 /// One run may lack a word that the others have. If all refuse the query, it is wrong.
 void addExpectation(const LogExpectation& expectation, std::vector<JudgedLog>& logs)
 {
-    using When = scenario::Expect::When;
+    using When = scenario::parser::Expect::When;
     std::optional<Error> refusal;
     bool judged = false;
     for (auto& log : logs) {
         const auto& run = log.numbered.run;
-        const auto report = script::judgeFinishedRun(
+        const auto report = scenario::interpreter::judgeFinishedRun(
             expectation.expect, {run.trace, run.states.get(), EventId(run.trace->size())});
-        const auto verdict =
-            report ? report->verdict : judge::Verdict::notJudged(report.error().message);
+        const auto verdict = report
+            ? report->verdict
+            : analysis::checkers::Verdict::notJudged(report.error().message);
         const bool isRefused =
-            verdict.standing() == judge::Standing::NotJudged && !verdict.isVacuous();
+            verdict.standing() == analysis::checkers::Standing::NotJudged && !verdict.isVacuous();
         judged = judged || !isRefused;
         refusal = refusal || !isRefused ? refusal : fail(verdict.text);
         // Only these end at an event that decides them.
@@ -164,7 +165,7 @@ void printFinding(const LogFinding& finding)
 
 std::string shiftText(Duration shift)
 {
-    return shift % importing::Quarters(1) == Duration::zero()
+    return shift % real::logs::Quarters(1) == Duration::zero()
         ? trace::durationText(shift, trace::Precision::Hours)
         : toText(shift);
 }
@@ -298,7 +299,7 @@ void writeWorstLog(const std::vector<JudgedLog>& logs, const std::string& path,
     }
 }
 
-int judgeLogs(std::span<const importing::Input> inputs, const Options& given)
+int judgeLogs(std::span<const real::logs::Input> inputs, const Options& given)
 {
     const auto expectations = expectationsOf(given);
     std::vector<JudgedLog> logs;
@@ -372,12 +373,12 @@ int importLogs(const Words& arguments)
     given.read(arguments);
     checkImportOptions(given);
     const auto inputs =
-        required(importing::readInputs(given.list("file"), ShownWork("reading").work()));
+        required(real::logs::readInputs(given.list("file"), ShownWork("reading").work()));
     if (given.has("propose")) {
-        std::cout << importing::mappingText(importing::proposeMapping(inputs));
+        std::cout << real::logs::mappingText(real::logs::proposeMapping(inputs));
         return fine;
     }
-    return required(importing::withinMemory(
+    return required(real::logs::withinMemory(
         inputs.front().name, [&]() -> Result<int> { return judgeLogs(inputs, given); }));
 }
 

@@ -9,7 +9,7 @@
 namespace lightcone::cli {
 namespace {
 
-using When = scenario::Expect::When;
+using When = scenario::parser::Expect::When;
 
 bool takeLeadingWord(std::string_view& text, std::string_view word)
 {
@@ -46,11 +46,11 @@ Result<LogExpectation> parseLogExpectation(std::string_view line)
 
 std::vector<LogExpectation> readLogExpectations(const std::string& path)
 {
-    const auto inputs = required(importing::readInputs({path}));
+    const auto inputs = required(real::logs::readInputs({path}));
     const auto& input = inputs.front();
     std::vector<LogExpectation> all;
-    importing::Lines lines(input.binary || input.inFolder ? "" : std::string_view(input.text));
-    for (importing::TextLine line; lines.next(line);) {
+    real::logs::Lines lines(input.binary || input.inFolder ? "" : std::string_view(input.text));
+    for (real::logs::TextLine line; lines.next(line);) {
         if (line.whole[line.whole.find_first_not_of(" \t")] == '#') {
             continue;
         }

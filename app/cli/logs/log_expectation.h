@@ -15,7 +15,7 @@ struct LogExpectation
 {
 
     std::string line; ///< without "expect"
-    scenario::Expect expect{};
+    scenario::parser::Expect expect{};
     std::string file{}; ///< and `number`: where it is written, if in a file
     std::size_t number = 0;
 };

@@ -13,7 +13,7 @@
 namespace lightcone::cli {
 namespace {
 
-void remarkOnLogs(std::span<const importing::Input> inputs, const std::string& text)
+void remarkOnLogs(std::span<const real::logs::Input> inputs, const std::string& text)
 {
     warnOfFile(describe::printableLine(inputs.front().name) + (inputs.size() > 1 ? " …" : ""),
                describe::printableLine(text));
@@ -24,7 +24,7 @@ void remarkOnLogs(std::span<const importing::Input> inputs, const std::string& t
 void addLogOptions(Options& given)
 {
     const auto formats = fmt::format("for logs: their format, if their content misleads: {}",
-                                     fmt::join(importing::formatNames(), ", "));
+                                     fmt::join(real::logs::formatNames(), ", "));
     given.add()("mapping", options::value<std::string>(),
                 "for logs: a file that says how to read them")(
         "format", options::value<std::string>(),
@@ -32,14 +32,14 @@ void addLogOptions(Options& given)
                          "for logs with several runs: its number, or a part of its name");
 }
 
-importing::Options importOptionsOf(const Options& given)
+real::logs::Options importOptionsOf(const Options& given)
 {
-    importing::Options options;
+    real::logs::Options options;
     if (given.has("mapping") && given.has("format")) {
         refuse("expected either --mapping or --format");
     }
     if (const auto mapping = given.find("mapping")) {
-        options.mapping = required(importing::readMapping(*mapping));
+        options.mapping = required(real::logs::readMapping(*mapping));
     }
     options.format = given.find("format").value_or("");
     return options;
@@ -50,13 +50,13 @@ bool asksForLogs(const Options& given)
     return given.has("mapping") || given.has("format") || given.has("run");
 }
 
-std::vector<NumberedRun> runsOfLogs(std::span<const importing::Input> inputs, const Options& given)
+std::vector<NumberedRun> runsOfLogs(std::span<const real::logs::Input> inputs, const Options& given)
 {
     const auto options = importOptionsOf(given);
     auto runs =
-        required(importing::importRuns(inputs, options, ShownWork(inputs.front().name).work()));
+        required(real::logs::importRuns(inputs, options, ShownWork(inputs.front().name).work()));
     if (!options.mapping && options.format.empty()
-        && importing::recognise(inputs).is == importing::Recognition::Is::Unknown) {
+        && real::logs::recognise(inputs).is == real::logs::Recognition::Is::Unknown) {
         remarkOnLogs(inputs,
                      "its form is guessed; 'import --propose' prints the guess as a mapping");
     }
@@ -79,7 +79,7 @@ std::vector<NumberedRun> runsOfLogs(std::span<const importing::Input> inputs, co
     return chosen;
 }
 
-importing::Run chosenRun(std::span<const importing::Input> inputs, const Options& given)
+real::logs::Run chosenRun(std::span<const real::logs::Input> inputs, const Options& given)
 {
     auto runs = runsOfLogs(inputs, given);
     auto& first = runs.front();

@@ -15,9 +15,9 @@
 namespace lightcone::cli {
 namespace {
 
-importing::FollowPlan allowedFollowPlan(const std::string& file, const Options& given)
+real::logs::FollowPlan allowedFollowPlan(const std::string& file, const Options& given)
 {
-    auto plan = required(importing::readFollowPlan(file));
+    auto plan = required(real::logs::readFollowPlan(file));
     Words shown;
     for (const auto& command : plan.commands) {
         auto& line = shown.emplace_back(describe::quoted(command.program.file.string()));
@@ -64,7 +64,7 @@ std::unique_ptr<session::Session> watchLogs(const Options& given)
             refuse(fmt::format("expected --{} only with addresses, found logs", option));
         }
     }
-    importing::FollowPlan plan;
+    real::logs::FollowPlan plan;
     std::error_code ignored;
     const auto words = given.list("words");
     for (const auto& word : words) {
@@ -80,7 +80,7 @@ std::unique_ptr<session::Session> watchLogs(const Options& given)
         }
     }
     for (const auto& command : given.list("command")) {
-        required(importing::addLogCommand(plan, command, std::filesystem::current_path(ignored)));
+        required(real::logs::addLogCommand(plan, command, std::filesystem::current_path(ignored)));
     }
     if (plan.paths.empty() && plan.commands.empty()) {
         refuse("expected files, folders, - or --command NODE=COMMAND");
@@ -90,14 +90,14 @@ std::unique_ptr<session::Session> watchLogs(const Options& given)
     }
     auto inputs = plan.paths;
     for (const auto& path : plan.paths) {
-        std::ranges::copy(importing::filesBelow(path), std::back_inserter(inputs));
+        std::ranges::copy(real::logs::filesBelow(path), std::back_inserter(inputs));
     }
     checkNoInput(std::string(standardOutputPath), "the output", inputs);
     if (const auto record = given.find("record")) {
         inputs.insert(inputs.end(), {plan.mapping, given.find("mapping").value_or("")});
         checkNoInput(*record, "--record", inputs);
     }
-    return required(importing::followLogs(plan, {.import = importOptionsOf(given)}));
+    return required(real::logs::followLogs(plan, {.import = importOptionsOf(given)}));
 }
 
 void printLogStates(const session::Snapshot& snapshot, const Options& given,

@@ -18,9 +18,9 @@ int certifyCluster(const Words& arguments)
     }
     const auto folder =
         given.only("dir", "expected the directory that 'lightcone-node init' wrote");
-    cluster::Validity validity;
+    real::cluster::Validity validity;
     validity.until = std::chrono::days(days);
-    for (const auto& file : required(cluster::renewCertificates(folder, validity))) {
+    for (const auto& file : required(real::cluster::renewCertificates(folder, validity))) {
         std::cout << "  " << file << '\n';
     }
     std::cout << "These files are valid for " << days

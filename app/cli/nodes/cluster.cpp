@@ -32,7 +32,7 @@ void addClusterOptions(Options& given)
 namespace {
 
 /// Options override the cluster file.
-cluster::TlsPtr tlsOf(const Options& given, cluster::TlsFiles files)
+real::cluster::TlsPtr tlsOf(const Options& given, real::cluster::TlsFiles files)
 {
     const std::string authority = given.has("authority") ? "authority" : "ca";
     const auto count = given.has(authority) + given.has("certificate") + given.has("key");
@@ -43,15 +43,15 @@ cluster::TlsPtr tlsOf(const Options& given, cluster::TlsFiles files)
         files = {given.get<std::string>(authority), given.get<std::string>("certificate"),
                  given.get<std::string>("key")};
     }
-    return files.given() ? required(cluster::openTls(files)) : nullptr;
+    return files.given() ? required(real::cluster::openTls(files)) : nullptr;
 }
 
-std::vector<cluster::Address> addressesOf(std::string_view list)
+std::vector<real::cluster::Address> addressesOf(std::string_view list)
 {
-    std::vector<cluster::Address> addresses;
+    std::vector<real::cluster::Address> addresses;
     while (!list.empty()) {
         const auto comma = list.find(',');
-        addresses.push_back(required(cluster::parseAddress(list.substr(0, comma))));
+        addresses.push_back(required(real::cluster::parseAddress(list.substr(0, comma))));
         list.remove_prefix(comma == std::string_view::npos ? list.size() : comma + 1);
     }
     if (addresses.empty()) {
@@ -71,18 +71,18 @@ bool isClusterFile(const std::string& where)
 std::optional<std::string> tokenOf(const Options& given)
 {
     const auto file = given.find("token-file");
-    return file ? std::optional(required(cluster::readTokenFile(*file))) : std::nullopt;
+    return file ? std::optional(required(real::cluster::readTokenFile(*file))) : std::nullopt;
 }
 
-cluster::ClientPlan clusterOf(const Options& given, const std::string& where)
+real::cluster::ClientPlan clusterOf(const Options& given, const std::string& where)
 {
-    cluster::ClientPlan plan;
+    real::cluster::ClientPlan plan;
     plan.software = "lightcone-cli " LIGHTCONE_VERSION;
     plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
-    cluster::TlsFiles tlsFiles;
+    real::cluster::TlsFiles tlsFiles;
     std::string addresses = where;
     if (isClusterFile(where)) {
-        const auto file = required(cluster::readClusterFile(where));
+        const auto file = required(real::cluster::readClusterFile(where));
         plan.cluster = file.cluster;
         plan.clusterId = file.clusterId;
         plan.protocol = file.protocol;
@@ -103,17 +103,17 @@ cluster::ClientPlan clusterOf(const Options& given, const std::string& where)
     return plan;
 }
 
-cluster::AdminPlan adminOf(const Options& given, const std::string& where,
-                           const cluster::ClientPlan& client)
+real::cluster::AdminPlan adminOf(const Options& given, const std::string& where,
+                                 const real::cluster::ClientPlan& client)
 {
-    cluster::AdminPlan plan;
+    real::cluster::AdminPlan plan;
     plan.tls = client.tls;
     plan.patience = 4 * client.settings.timeout; // connection, TLS, greeting and question
-    plan.hello = cluster::explorersHello(client.software, client.cluster, {});
+    plan.hello = real::cluster::explorersHello(client.software, client.cluster, {});
     plan.hello.protocol = client.protocol;
     plan.hello.belongs.clusterId = client.clusterId;
     if (isClusterFile(where)) {
-        const auto file = required(cluster::readClusterFile(where));
+        const auto file = required(real::cluster::readClusterFile(where));
         plan.hello.token = file.token;
         plan.peers = client.addresses;
         for (const auto& member : file.members) {
@@ -138,7 +138,7 @@ Words filesOfCluster(const Options& given, const std::string& where)
     }
     std::error_code ignored; // a pipe can be read only once
     const auto file = std::filesystem::is_regular_file(where, ignored)
-        ? cluster::TomlFile::read(where)
+        ? real::cluster::TomlFile::read(where)
         : fail({});
     if (!file) {
         return files;
@@ -147,21 +147,23 @@ Words filesOfCluster(const Options& given, const std::string& where)
     if (const auto token = root.text("token_file"); token && *token) {
         files.push_back(file->pathOf((*token)->value));
     }
-    if (const auto tls = cluster::readTlsFiles(root, *file)) {
+    if (const auto tls = real::cluster::readTlsFiles(root, *file)) {
         files.insert(files.end(), {tls->authority, tls->certificate, tls->key});
     }
     return files;
 }
 
-Result<node::PayloadPtr> requestFor(const cluster::ClusterClient& cluster, const std::string& words)
+Result<node::PayloadPtr> requestFor(const real::cluster::ClusterClient& cluster,
+                                    const std::string& words)
 {
     const auto request =
-        scenario::requestOf({words}, cluster.protocol(), namesOf(cluster.welcome()));
+        scenario::parser::requestOf({words}, cluster.protocol(), namesOf(cluster.welcome()));
     return request ? request : fail(request.error().message);
 }
 
-Result<cluster::Answered> execute(boost::asio::io_context& context, cluster::ClusterClient& cluster,
-                                  const std::string& words)
+Result<real::cluster::Answered> execute(boost::asio::io_context& context,
+                                        real::cluster::ClusterClient& cluster,
+                                        const std::string& words)
 {
     const auto request = requestFor(cluster, words);
     if (!request) {
@@ -179,9 +181,9 @@ Result<cluster::Answered> execute(boost::asio::io_context& context, cluster::Clu
 Result<node::PayloadPtr> putRequest(const node::Protocol& protocol, const std::string& key,
                                     const std::string& value)
 {
-    scenario::SourceText source;
+    scenario::parser::SourceText source;
     source.text = "put key=" + describe::quoted(key) + " value=" + describe::quoted(value);
-    return scenario::requestOf(source, protocol, describe::plainNames());
+    return scenario::parser::requestOf(source, protocol, describe::plainNames());
 }
 
 } // namespace lightcone::cli

@@ -24,20 +24,21 @@ bool isClusterFile(const std::string& where);
 std::optional<std::string> tokenOf(const Options&);
 
 /// The cluster's addresses: HOST:PORT[,HOST:PORT…], or a cluster file from `lightcone-node init`.
-cluster::ClientPlan clusterOf(const Options&, const std::string& where);
+real::cluster::ClientPlan clusterOf(const Options&, const std::string& where);
 
 /// The same cluster's control ports. Here, addresses in `where` are control ports.
-cluster::AdminPlan adminOf(const Options&, const std::string& where, const cluster::ClientPlan&);
+real::cluster::AdminPlan adminOf(const Options&, const std::string& where,
+                                 const real::cluster::ClientPlan&);
 
 /// The files that are read to reach the cluster: its own, the certificates, the key and the token.
 Words filesOfCluster(const Options&, const std::string& where);
 
 /// The request of the cluster's protocol with these words.
-Result<node::PayloadPtr> requestFor(const cluster::ClusterClient&, const std::string& words);
+Result<node::PayloadPtr> requestFor(const real::cluster::ClusterClient&, const std::string& words);
 
 /// Sends a request such as "get x" and waits. Fails unless it is executed.
-Result<cluster::Answered> execute(boost::asio::io_context&, cluster::ClusterClient&,
-                                  const std::string& words);
+Result<real::cluster::Answered> execute(boost::asio::io_context&, real::cluster::ClusterClient&,
+                                        const std::string& words);
 
 Result<node::PayloadPtr> putRequest(const node::Protocol&, const std::string& key,
                                     const std::string& value);

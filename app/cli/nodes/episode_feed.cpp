@@ -34,24 +34,25 @@ bool EpisodeFeed::isSettled(Duration since) const
     return m_isLast || m_clock - since >= std::chrono::milliseconds(1500);
 }
 
-void EpisodeFeed::tell(const episodes::Story& story, const trace::Trace& trace, Duration clock,
-                       bool isLast)
+void EpisodeFeed::tell(const explain::episodes::Story& story, const trace::Trace& trace,
+                       Duration clock, bool isLast)
 {
     m_clock = clock;
     m_isLast = isLast;
     // Events get new numbers when a live run drops old ones, but their time of day stays.
     std::map<std::string, Told> kept;
     for (const auto& episode : story.episodes) {
-        auto key =
-            fmt::format("{} {} {}", feedTime(trace, episode.from), episodes::toText(episode.kind),
-                        episode.kind == episodes::Kind::Election ? "" : episode.name());
+        auto key = fmt::format(
+            "{} {} {}", feedTime(trace, episode.from), explain::episodes::toText(episode.kind),
+            episode.kind == explain::episodes::Kind::Election ? "" : episode.name());
         while (kept.contains(key)) { // several began at one instant
             key += '+';
         }
         // The beginning of a sampled state moves once, from the newest event to its sample.
         // Polls, steps and each later part of a run have a start, but the watch has only one.
-        const auto alias = episode.kind == episodes::Kind::Start ? "start"
-            : episode.open && episode.kind == episodes::Kind::OfProtocol && !episode.nodes.empty()
+        const auto alias = episode.kind == explain::episodes::Kind::Start ? "start"
+            : episode.open && episode.kind == explain::episodes::Kind::OfProtocol
+                && !episode.nodes.empty()
             ? fmt::format("{} {}", episode.name(), episode.nodes.front().value)
             : key;
         auto& told =
@@ -64,10 +65,10 @@ void EpisodeFeed::tell(const episodes::Story& story, const trace::Trace& trace, 
     m_out.flush();
 }
 
-void EpisodeFeed::tellEpisode(const episodes::Episode& episode, const trace::Trace& trace,
+void EpisodeFeed::tellEpisode(const explain::episodes::Episode& episode, const trace::Trace& trace,
                               const std::string& key, Told& told)
 {
-    const auto wording = episodes::wordingOf(episode, trace.about(), {});
+    const auto wording = explain::episodes::wordingOf(episode, trace.about(), {});
     const bool isNew = told.printed.empty();
     const auto before = std::exchange(told.waiting, {});
     const auto isDue = [&](const std::string& text) {
@@ -78,7 +79,7 @@ void EpisodeFeed::tellEpisode(const episodes::Episode& episode, const trace::Tra
             && told.printed.insert(text).second;
     };
     // In a log, the title names the winner, which is news at once.
-    const bool isUrgent = episode.kind == episodes::Kind::Election
+    const bool isUrgent = episode.kind == explain::episodes::Kind::Election
         && trace::capabilitiesOf(trace.about()).readsLines && !told.printed.contains(wording.title);
     const bool hasNewTitle = isDue(wording.title) || isNew || isUrgent;
     std::vector<std::string> lines;
@@ -103,7 +104,7 @@ void EpisodeFeed::tellEpisode(const episodes::Episode& episode, const trace::Tra
     }
 }
 
-void EpisodeFeed::tellPresent(const episodes::Story& story, const trace::Trace& trace)
+void EpisodeFeed::tellPresent(const explain::episodes::Story& story, const trace::Trace& trace)
 {
     // Figures grow all the time. An outage is news again after 5 s, and whenever that doubles.
     auto steady = story;
@@ -115,11 +116,11 @@ void EpisodeFeed::tellPresent(const episodes::Story& story, const trace::Trace& 
         each.text =
             conditions.emplace_back(fmt::format("{} {} {}", each.name, each.node, each.peer));
     }
-    const auto present = episodes::presentOf(steady, trace.about(), {});
+    const auto present = explain::episodes::presentOf(steady, trace.about(), {});
     if (std::exchange(m_present, present) != present) {
         m_presentSince = m_clock;
     }
-    const auto sentences = episodes::presentOf(story, trace.about(), {});
+    const auto sentences = explain::episodes::presentOf(story, trace.about(), {});
     // Conditions have settled already, and the rest may never do so.
     const bool hasNews = std::exchange(m_conditions, conditions) != conditions
         && (m_asJson || m_printedPresent != present);

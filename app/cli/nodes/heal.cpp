@@ -10,7 +10,7 @@ namespace lightcone::cli {
 namespace {
 
 /// The lines that say whose faults are not known.
-std::string uncheckedIn(const cluster::ClusterHealth& health)
+std::string uncheckedIn(const real::cluster::ClusterHealth& health)
 {
     std::string lines;
     for (const auto& member : health.members) {
@@ -38,7 +38,7 @@ int healCluster(const Words& arguments)
     }
     OperatorLink link(given, words.front());
     Words all;
-    for (const auto& fault : cluster::faultsIn(link.health())) {
+    for (const auto& fault : real::cluster::faultsIn(link.health())) {
         all.push_back(fault.line);
     }
     const auto one = fmt::format("{}", fmt::join(words.begin() + 1, words.end(), " "));
@@ -48,14 +48,15 @@ int healCluster(const Words& arguments)
                                          fmt::join(all, "' or '"), one));
     }
     const auto work = [&] {
-        required(
-            cluster::endFaults(link.admin(), link.health(), words.size() > 1 ? Words{one} : all));
+        required(real::cluster::endFaults(link.admin(), link.health(),
+                                          words.size() > 1 ? Words{one} : all));
         required(link.refresh());
-        const auto left = cluster::faultsIn(link.health());
+        const auto left = real::cluster::faultsIn(link.health());
         const auto unchecked = uncheckedIn(link.health());
         const auto* ended = unchecked.empty() ? "ended: " : "ended where checked: ";
         for (const auto& line : all) {
-            const bool lasts = std::ranges::count(left, line, &cluster::FaultInForce::line) > 0;
+            const bool lasts =
+                std::ranges::count(left, line, &real::cluster::FaultInForce::line) > 0;
             std::cout << (lasts ? "still in force: " : ended) << line << '\n';
         }
         if (all.empty()) {

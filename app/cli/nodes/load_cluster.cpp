@@ -29,8 +29,8 @@ namespace lightcone::cli {
 
 namespace {
 
-using cluster::LoadPlan;
-using cluster::LoadResult;
+using real::cluster::LoadPlan;
+using real::cluster::LoadResult;
 
 /// Options with the same meaning as in a scenario's load line.
 constexpr std::array words{"clients",  "loop", "rate",         "arrivals", "think",
@@ -40,7 +40,7 @@ constexpr std::array words{"clients",  "loop", "rate",         "arrivals", "thin
 void checkHasHistory(const node::Workload& workload, const std::string& protocol)
 {
     for (const auto& share : workload.mix()) {
-        if (!history::operationOf(share.sample)) {
+        if (!analysis::history::operationOf(share.sample)) {
             refuse(fmt::format("--history: only put, get, delete and cas of a key-value store "
                                "can be recorded, and this load asks {} for {}",
                                protocol, describe::enumeratorName(share.sample.name())));
@@ -51,14 +51,14 @@ void checkHasHistory(const node::Workload& workload, const std::string& protocol
 /// 0: as fast as answers come.
 double rateOf(const Options& given)
 {
-    const auto rate = scenario::parseRate(given.find("rate").value_or("max"));
+    const auto rate = scenario::parser::parseRate(given.find("rate").value_or("max"));
     return rate ? *rate : 0;
 }
 
-LoadPlan planOf(const Options& given, const cluster::ClusterClient& cluster,
+LoadPlan planOf(const Options& given, const real::cluster::ClusterClient& cluster,
                 const std::string& seed)
 {
-    std::vector<scenario::Setting> settings;
+    std::vector<scenario::parser::Setting> settings;
     for (const auto* word : words) {
         if (given.has(word)) {
             settings.push_back({word, given.get<std::string>(word)});
@@ -83,7 +83,7 @@ LoadPlan planOf(const Options& given, const cluster::ClusterClient& cluster,
         prefix = fmt::format("load{:08x}-", std::random_device{}());
     }
     const auto names = namesOf(cluster.welcome());
-    auto plan = required(scenario::liveLoadOf(settings, cluster.protocol(), names, prefix));
+    auto plan = required(scenario::parser::liveLoadOf(settings, cluster.protocol(), names, prefix));
     plan.operations = operations;
     plan.warmUp = durationOf(given, "warm-up");
     if (given.has("history")) {
@@ -102,7 +102,7 @@ struct LoadSettings
 };
 
 boost::json::object toJson(const LoadSettings& settings, const LoadResult& result,
-                           const cluster::Welcome& cluster)
+                           const real::cluster::Welcome& cluster)
 {
     boost::json::object kinds;
     for (const auto& kind : result.kinds) {
@@ -133,7 +133,8 @@ boost::json::object toJson(const LoadSettings& settings, const LoadResult& resul
             {"buckets", bucketsOf(result.latency)}};
 }
 
-void print(const LoadSettings& settings, const LoadResult& result, const cluster::Welcome& cluster)
+void print(const LoadSettings& settings, const LoadResult& result,
+           const real::cluster::Welcome& cluster)
 {
     const auto loop = settings.loop == node::Loop::Closed ? "a closed loop" : "an open loop";
     const auto rate =
@@ -166,24 +167,24 @@ void print(const LoadSettings& settings, const LoadResult& result, const cluster
 }
 
 /// Keys that the user has named may have values already. The history begins with a write of each.
-void recordInitialValues(boost::asio::io_context& context, const cluster::ClientPlan& where,
-                         const node::Workload& workload, session::LoadHistory& history)
+void recordInitialValues(boost::asio::io_context& context, const real::cluster::ClientPlan& where,
+                         const node::Workload& workload, real::cluster::LoadHistory& history)
 {
     const auto cluster = required(openCluster(context, where));
     for (const auto& key : workload.keys()) {
         const auto read = required(execute(context, *cluster, "get key=" + describe::quoted(key)));
-        history.initial(key, read.body->describe(), cluster::steadyNow());
+        history.initial(key, read.body->describe(), real::cluster::steadyNow());
     }
 }
 
 /// Runs the load. An interrupt ends it early, and the results so far are reported.
-LoadResult perform(boost::asio::io_context& context, cluster::ClusterClient& cluster,
-                   const LoadPlan& plan, session::LoadHistory* history)
+LoadResult perform(boost::asio::io_context& context, real::cluster::ClusterClient& cluster,
+                   const LoadPlan& plan, real::cluster::LoadHistory* history)
 {
-    const auto load = required(cluster::Load::prepare(context.get_executor(), cluster, plan));
+    const auto load = required(real::cluster::Load::prepare(context.get_executor(), cluster, plan));
     if (history != nullptr) {
-        load->onBegun = [&](const cluster::LoadOperation& each) { history->begun(each); };
-        load->onEnded = [&](const cluster::LoadOperation& each) { history->ended(each); };
+        load->onBegun = [&](const real::cluster::LoadOperation& each) { history->begun(each); };
+        load->onEnded = [&](const real::cluster::LoadOperation& each) { history->ended(each); };
     }
     boost::asio::signal_set interrupts(context, SIGINT, SIGTERM);
     interrupts.async_wait([&](const boost::system::error_code& error, int) {
@@ -250,13 +251,13 @@ int loadCluster(const Words& arguments)
     const auto plan = planOf(given, *cluster, seed);
     auto file = path ? std::optional(required(OutputFile::open(*path))) : std::nullopt;
 
-    session::LoadHistory history;
+    real::cluster::LoadHistory history;
     if (file && given.has("key-prefix")) {
         recordInitialValues(context, where, *plan.workload, history);
     }
     const auto result = perform(context, *cluster, plan, file ? &history : nullptr);
     if (file) {
-        history::writeJepsen(file->stream(), history.history());
+        analysis::history::writeJepsen(file->stream(), history.history());
         required(file->finish());
     }
 

@@ -22,19 +22,19 @@ namespace lightcone::cli {
 namespace {
 
 /// "HOST:PORT", or "HOST:PORT,HOST:PORT" with the control port.
-cluster::MemberAddress newAddresses(const std::string& text, bool hasTls)
+real::cluster::MemberAddress newAddresses(const std::string& text, bool hasTls)
 {
     const auto comma = text.find(',');
-    const auto peer = cluster::parseAddress(text.substr(0, comma));
+    const auto peer = real::cluster::parseAddress(text.substr(0, comma));
     if (!peer) {
         refuse("expected the name of a spare or the new member's address: " + peer.error().message);
     }
     const auto first = peer->text();
-    const auto usual =
-        first.substr(0, first.rfind(':') + 1) + std::to_string(peer->port + cluster::controlOffset);
+    const auto usual = first.substr(0, first.rfind(':') + 1)
+        + std::to_string(peer->port + real::cluster::controlOffset);
     const auto control = required(
-        cluster::parseAddress(comma == std::string::npos ? usual : text.substr(comma + 1)));
-    if (!hasTls && !(cluster::isLoopback(*peer) && cluster::isLoopback(control))) {
+        real::cluster::parseAddress(comma == std::string::npos ? usual : text.substr(comma + 1)));
+    if (!hasTls && !(real::cluster::isLoopback(*peer) && real::cluster::isLoopback(control))) {
         refuse("without TLS a cluster must stay on this machine: expected a loopback address");
     }
     return {{}, {}, first, control.text()};
@@ -66,7 +66,7 @@ public:
             remove(leaving);
         }
         announce({{member}, {}});
-        required(cluster::tellUsers(m_root, member));
+        required(real::cluster::tellUsers(m_root, member));
         join(member.name);
     }
 
@@ -81,7 +81,7 @@ public:
 
 private:
     /// Health and greeting list the same members in the same order.
-    [[nodiscard]] cluster::MemberAddress addressOf(const std::string& name) const
+    [[nodiscard]] real::cluster::MemberAddress addressOf(const std::string& name) const
     {
         const auto place = m_link.health().member(name) - m_link.health().members.data();
         return m_link.admin().known().welcome.members.at(static_cast<std::size_t>(place));
@@ -104,7 +104,7 @@ private:
     }
 
     /// Finds the member that is meant, or writes the folder of a new one.
-    cluster::MemberAddress prepare(const std::string& target, const std::string& leaving)
+    real::cluster::MemberAddress prepare(const std::string& target, const std::string& leaving)
     {
         if (const auto* named = m_link.health().member(target)) {
             if (named->removed || target == leaving) {
@@ -121,7 +121,7 @@ private:
         auto folders = foldersWith(member);
         const auto& named = folders.members.back();
         const auto file = m_root / named.name / "node.toml";
-        if (const auto old = cluster::posixFilesystem().read(file)) {
+        if (const auto old = real::cluster::posixFilesystem().read(file)) {
             if (old->find('"' + named.peer + '"') == std::string::npos) {
                 refuse("is for another address: move its folder away", file);
             }
@@ -132,15 +132,16 @@ private:
     }
 
     /// The cluster's configuration with one more spare.
-    [[nodiscard]] cluster::ClusterFolders foldersWith(cluster::MemberAddress member) const
+    [[nodiscard]] real::cluster::ClusterFolders
+    foldersWith(real::cluster::MemberAddress member) const
     {
         const auto& known = m_link.admin().known();
         const auto& card = m_protocol.card();
-        const auto given = required(
-            cluster::decodeParameters(m_protocol, known.welcome.shapes, known.terms.parameters));
-        const auto setup = required(cluster::withOneMoreSpare(m_protocol, given));
-        cluster::ClusterFolders folders{m_root, m_link.health().cluster,
-                                        known.welcome.belongs.clusterId, card.id};
+        const auto given = required(real::cluster::decodeParameters(
+            m_protocol, known.welcome.shapes, known.terms.parameters));
+        const auto setup = required(real::cluster::withOneMoreSpare(m_protocol, given));
+        real::cluster::ClusterFolders folders{m_root, m_link.health().cluster,
+                                              known.welcome.belongs.clusterId, card.id};
         folders.parameters = node::changedParameters(card, setup->parameters);
         boost::system::error_code ignored;
         const auto json = boost::json::parse(known.body, ignored);
@@ -152,21 +153,21 @@ private:
         folders.members.push_back(std::move(member));
         folders.token = m_link.admin().plan().hello.token;
         if (m_link.admin().plan().tls) {
-            folders.authority = required(cluster::readAuthority(m_root));
+            folders.authority = required(real::cluster::readAuthority(m_root));
         }
         return folders;
     }
 
     /// Tells the first running member, which passes the roster on. So one node sees two competing
     /// changes, and refuses the second.
-    void announce(const cluster::Roster& roster, const std::string& except = {})
+    void announce(const real::cluster::Roster& roster, const std::string& except = {})
     {
         auto& admin = m_link.admin();
         for (const auto& member : m_link.health().members) {
             if (member.whyDown.empty() && member.votes && member.name != except) {
                 const auto answers =
-                    admin.ask({admin.controlOf(member.name)}, cluster::ChangeRoster{1, roster},
-                              std::chrono::seconds(30));
+                    admin.ask({admin.controlOf(member.name)},
+                              real::cluster::ChangeRoster{1, roster}, std::chrono::seconds(30));
                 if (const auto& why = answers.front().whyNot; !why.empty()) {
                     refuse(member.name + " has not changed its members: " + why);
                 }
@@ -182,7 +183,7 @@ private:
             "Waiting for {}. Start it on its machine: lightcone-node --config {}\n", name,
             (m_root / name / "node.toml").string())
                   << std::flush;
-        const auto end = cluster::steadyNow() + m_wait;
+        const auto end = real::cluster::steadyNow() + m_wait;
         std::string why = "it does not run";
         do {
             const auto* member = m_link.refresh() ? m_link.health().member(name) : nullptr;
@@ -195,7 +196,7 @@ private:
                 why = done.error().message;
             }
             std::this_thread::sleep_for(std::chrono::milliseconds(200));
-        } while (cluster::steadyNow() < end);
+        } while (real::cluster::steadyNow() < end);
         refuse(fmt::format("{} does not vote yet ({}): repeat this command to go on", name, why));
     }
 
@@ -209,7 +210,7 @@ const node::Protocol& changeableProtocol(OperatorLink& link)
 {
     const auto& health = link.health();
     const auto* protocol = node::findProtocol(health.protocol);
-    if (protocol == nullptr || !cluster::changesMembers(protocol->card())) {
+    if (protocol == nullptr || !real::cluster::changesMembers(protocol->card())) {
         refuse("a cluster of " + health.protocol
                + " cannot add or remove members; "
                  "'lightcone-node replace' gives a member a new disk");

@@ -9,10 +9,10 @@ namespace lightcone::cli {
 
 namespace {
 
-cluster::ClientPlan operatorsPlan(const Options& given, const std::string& where)
+real::cluster::ClientPlan operatorsPlan(const Options& given, const std::string& where)
 {
     auto client = clusterOf(given, where);
-    if (client.tls && client.tls->role == cluster::Role::Client) {
+    if (client.tls && client.tls->role == real::cluster::Role::Client) {
         refuse("expected the certificate of an operator or an observer, found a client's");
     }
     return client;
@@ -32,9 +32,9 @@ OperatorLink::OperatorLink(const Options& given, const std::string& where)
     : m_client(operatorsPlan(given, where))
     , m_admin(adminOf(given, where, m_client))
 {
-    const auto end = cluster::steadyNow() + m_client.settings.patience;
+    const auto end = real::cluster::steadyNow() + m_client.settings.patience;
     for (auto reached = refresh(); !reached; reached = refresh()) {
-        if (cluster::steadyNow() >= end) {
+        if (real::cluster::steadyNow() >= end) {
             refuse(reached.error());
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(200));
@@ -51,13 +51,13 @@ Result<void> OperatorLink::refresh()
     return {};
 }
 
-Result<std::unique_ptr<cluster::ClusterClient>> OperatorLink::client()
+Result<std::unique_ptr<real::cluster::ClusterClient>> OperatorLink::client()
 {
     m_client.addresses = m_admin.peerAddresses();
     return openCluster(m_context, m_client);
 }
 
-Result<cluster::Answered> OperatorLink::request(const std::string& words)
+Result<real::cluster::Answered> OperatorLink::request(const std::string& words)
 {
     const auto cluster = client();
     return cluster ? execute(m_context, **cluster, words) : cluster.error();

@@ -16,23 +16,23 @@ public:
     /// Tries until --timeout for one member to answer.
     OperatorLink(const Options&, const std::string& where);
 
-    [[nodiscard]] cluster::Admin& admin() { return m_admin; }
+    [[nodiscard]] real::cluster::Admin& admin() { return m_admin; }
     [[nodiscard]] boost::asio::io_context& context() { return m_context; }
 
     /// As of the last successful refresh().
-    [[nodiscard]] const cluster::ClusterHealth& health() const { return m_health; }
+    [[nodiscard]] const real::cluster::ClusterHealth& health() const { return m_health; }
     Result<void> refresh();
 
     /// A new client, which knows the current members.
-    Result<std::unique_ptr<cluster::ClusterClient>> client();
+    Result<std::unique_ptr<real::cluster::ClusterClient>> client();
 
     /// Sends a request with a new client. Fails unless it is executed.
-    Result<cluster::Answered> request(const std::string& words);
+    Result<real::cluster::Answered> request(const std::string& words);
 
 private:
-    cluster::ClientPlan m_client;
-    cluster::Admin m_admin;
-    cluster::ClusterHealth m_health;
+    real::cluster::ClientPlan m_client;
+    real::cluster::Admin m_admin;
+    real::cluster::ClusterHealth m_health;
     boost::asio::io_context m_context{1};
 };
 

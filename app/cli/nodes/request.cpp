@@ -36,7 +36,7 @@ std::string joined(const std::vector<std::string>& words)
     return text;
 }
 
-int print(const cluster::Answered& answered, Duration took, const describe::NodeNames& names,
+int print(const real::cluster::Answered& answered, Duration took, const describe::NodeNames& names,
           bool asJson)
 {
     const auto by = answered.by ? names.name(answered.by) : std::string();
@@ -85,9 +85,9 @@ int request(const Words& arguments)
         refuse("there is no member named '" + name.value_or("") + "'");
     }
 
-    const auto begin = cluster::steadyNow();
+    const auto begin = real::cluster::steadyNow();
     const auto answered = askAndWait(context, *cluster, body, *only);
-    return print(answered, cluster::steadyNow() - begin, names, given.has("json"));
+    return print(answered, real::cluster::steadyNow() - begin, names, given.has("json"));
 }
 
 } // namespace lightcone::cli

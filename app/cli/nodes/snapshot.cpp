@@ -22,21 +22,21 @@ namespace lightcone::cli {
 namespace {
 
 Result<describe::Value> stateOfMember(OperatorLink& link, const node::Card& card,
-                                      const cluster::MemberAddress& member)
+                                      const real::cluster::MemberAddress& member)
 {
-    const auto answers =
-        link.admin().ask({link.admin().controlOf(member.name)},
-                         cluster::Inspect{1, cluster::Topic::State}, std::chrono::minutes(5));
+    const auto answers = link.admin().ask({link.admin().controlOf(member.name)},
+                                          real::cluster::Inspect{1, real::cluster::Topic::State},
+                                          std::chrono::minutes(5));
     const auto& answer = answers.front();
     if (!answer.whyNot.empty()) {
         return fail(member.name + " does not send its state: " + answer.whyNot);
     }
-    if (!cluster::hasOurTypes(card, answer.welcome.shapes)) {
+    if (!real::cluster::hasOurTypes(card, answer.welcome.shapes)) {
         return fail(member.name + " runs another build of " + card.id
                     + ", whose state this one cannot read");
     }
-    const auto checkpoint = describe::fromBytes<cluster::Checkpoint>(answer.body);
-    return checkpoint ? cluster::decodeState(card, checkpoint->state) : checkpoint.error();
+    const auto checkpoint = describe::fromBytes<real::cluster::Checkpoint>(answer.body);
+    return checkpoint ? real::cluster::decodeState(card, checkpoint->state) : checkpoint.error();
 }
 
 /// Refreshes the health. Returns the member's applied index if it still leads in the same term.
@@ -54,7 +54,7 @@ std::optional<std::int64_t> appliedByLeader(OperatorLink& link, const std::strin
 /// The name of a follower that has applied this index. Empty if none has within 2 s.
 std::string followerAt(OperatorLink& link, std::int64_t index)
 {
-    const auto deadline = cluster::steadyNow() + std::chrono::seconds(2);
+    const auto deadline = real::cluster::steadyNow() + std::chrono::seconds(2);
     while (true) {
         bool mayCome = false;
         for (const auto& member : link.health().members) {
@@ -65,7 +65,7 @@ std::string followerAt(OperatorLink& link, std::int64_t index)
                 mayCome = true;
             }
         }
-        if (!mayCome || cluster::steadyNow() >= deadline) {
+        if (!mayCome || real::cluster::steadyNow() >= deadline) {
             return {};
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
@@ -80,13 +80,14 @@ Result<describe::Value> stateAfterRead(OperatorLink& link, const node::Card& car
                                        std::string& source)
 {
     const auto members = link.admin().known().welcome.members;
-    const auto leader = std::ranges::find(members, answerer, &cluster::MemberAddress::id);
+    const auto leader = std::ranges::find(members, answerer, &real::cluster::MemberAddress::id);
     if (leader == members.end()) {
         return fail("the cluster's members have just changed: try again");
     }
     const auto index = appliedByLeader(link, leader->name);
     source = index ? followerAt(link, *index) : "";
-    if (const auto follower = std::ranges::find(members, source, &cluster::MemberAddress::name);
+    if (const auto follower =
+            std::ranges::find(members, source, &real::cluster::MemberAddress::name);
         follower != members.end()) {
         auto state = stateOfMember(link, card, *follower);
         // The follower may have restarted meanwhile, with a lower index.
@@ -101,19 +102,20 @@ Result<describe::Value> stateAfterRead(OperatorLink& link, const node::Card& car
 
 struct ReadStore
 {
-    cluster::StoreSnapshot snapshot;
+    real::cluster::StoreSnapshot snapshot;
     std::string source; ///< the member that it comes from
 };
 
 /// unsuited: the error if the state has no keys.
-ReadStore storeIn(const describe::Value& state, const cluster::ClusterHealth& health,
+ReadStore storeIn(const describe::Value& state, const real::cluster::ClusterHealth& health,
                   std::string source, const std::string& unsuited)
 {
     const auto* entries = state.findPath("store.entries");
     if (entries == nullptr) {
         refuse(unsuited);
     }
-    cluster::StoreSnapshot snapshot{health.cluster, health.protocol, cluster::wallNow(), {}};
+    real::cluster::StoreSnapshot snapshot{
+        health.cluster, health.protocol, real::cluster::wallNow(), {}};
     const auto& pairs = entries->children();
     for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
         snapshot.entries.emplace_hint(snapshot.entries.end(), pairs[i].asText(),
@@ -127,7 +129,7 @@ ReadStore readStoreOf(OperatorLink& link, const std::string& name)
 {
     const auto& health = link.health();
     const auto members = link.admin().known().welcome.members;
-    const auto member = std::ranges::find(members, name, &cluster::MemberAddress::name);
+    const auto member = std::ranges::find(members, name, &real::cluster::MemberAddress::name);
     const auto* protocol = node::findProtocol(health.protocol);
     const auto* known = health.member(name);
     if (member == members.end() || known == nullptr) {
@@ -135,8 +137,8 @@ ReadStore readStoreOf(OperatorLink& link, const std::string& name)
     }
     const auto unsuited = "--from: expected a member that applies a log to all keys, found " + name;
     const auto& comparison = known->status.comparison;
-    if (protocol == nullptr || comparison == cluster::cannotCompare
-        || comparison == cluster::nothingToCompare) {
+    if (protocol == nullptr || comparison == real::cluster::cannotCompare
+        || comparison == real::cluster::nothingToCompare) {
         refuse(unsuited);
     }
     const auto state = required(stateOfMember(link, protocol->card(), *member));
@@ -162,24 +164,25 @@ ReadStore readStore(OperatorLink& link, std::string_view key = "snapshot")
 
 /// Closes the cluster to all but new clients of this connection. They are many, so that their
 /// writes share commits.
-void closeForRestore(OperatorLink& link, cluster::ClusterClient& client)
+void closeForRestore(OperatorLink& link, real::cluster::ClusterClient& client)
 {
     constexpr std::size_t count = 64;
     // A client's id shows with its first request.
-    const auto read = required(requestFor(client, fmt::format("get {}", cluster::restoreKey)));
+    const auto read =
+        required(requestFor(client, fmt::format("get {}", real::cluster::restoreKey)));
     std::vector<NodeId> ids;
     while (ids.size() < count) {
         ids.push_back(client.submit(client.addClient(), read, [](const auto&) {}).client);
     }
-    const auto put = required(putRequest(client.protocol(), std::string(cluster::restoreKey),
-                                         cluster::restoreValue(ids)));
+    const auto put = required(putRequest(client.protocol(), std::string(real::cluster::restoreKey),
+                                         real::cluster::restoreValue(ids)));
     const auto answered = askAndWait(link.context(), client, put);
     if (answered.answer != node::Answer::Done) {
         refuse("the restore cannot begin (" + whyNotDone(answered) + "): repeat this command");
     }
 }
 
-Result<void> putAll(OperatorLink& link, cluster::ClusterClient& client,
+Result<void> putAll(OperatorLink& link, real::cluster::ClusterClient& client,
                     const std::map<std::string, std::string>& entries)
 {
     Result<void> result;
@@ -196,7 +199,7 @@ Result<void> putAll(OperatorLink& link, cluster::ClusterClient& client,
         }
         ++next;
         ++open;
-        client.submit(index, *request, [&, index](const cluster::Answered& answered) {
+        client.submit(index, *request, [&, index](const real::cluster::Answered& answered) {
             --open;
             if (answered.answer != node::Answer::Done) {
                 result = fail("some keys are missing (" + whyNotDone(answered)
@@ -240,7 +243,7 @@ int snapshotCluster(const Words& arguments)
     OperatorLink link(given, where);
     const auto from = given.find("from");
     const auto read = from ? readStoreOf(link, *from) : readStore(link);
-    required(writeFile(file, cluster::encodeSnapshot(read.snapshot)));
+    required(writeFile(file, real::cluster::encodeSnapshot(read.snapshot)));
     std::cout << fmt::format(
         "saved {} key{} of cluster {} from {} in {}\n", read.snapshot.entries.size(),
         read.snapshot.entries.size() == 1 ? "" : "s", read.snapshot.cluster, read.source, file);
@@ -251,12 +254,13 @@ int restoreCluster(const Words& arguments)
 {
     Options given("restore");
     const auto [where, file] = clusterAndFile(given, arguments);
-    auto snapshot = cluster::decodeSnapshot(required(cluster::posixFilesystem().read(file)));
+    auto snapshot =
+        real::cluster::decodeSnapshot(required(real::cluster::posixFilesystem().read(file)));
     if (!snapshot) {
         refuse("expected a snapshot, but " + snapshot.error().message, file);
     }
     OperatorLink link(given, where);
-    const std::string key(cluster::restoreKey);
+    const std::string key(real::cluster::restoreKey);
     const bool isPartial = snapshot->entries.erase(key) != 0;
     // An interrupted restore leaves a part of the snapshot, and nothing else.
     const auto hasOwnData = [&](std::map<std::string, std::string> entries) {

@@ -34,12 +34,12 @@ void printColumns(const std::vector<Words>& rows)
     }
 }
 
-const char* membershipOf(const cluster::MemberHealth& member)
+const char* membershipOf(const real::cluster::MemberHealth& member)
 {
     return member.removed ? "removed" : member.votes ? "member" : "spare";
 }
 
-std::string roleOf(const cluster::MemberHealth& member)
+std::string roleOf(const real::cluster::MemberHealth& member)
 {
     if (member.whyDown.empty() && !member.removed) {
         return member.status.role;
@@ -47,7 +47,7 @@ std::string roleOf(const cluster::MemberHealth& member)
     return member.votes ? "not reached" : membershipOf(member);
 }
 
-boost::json::object memberJson(const cluster::MemberHealth& member)
+boost::json::object memberJson(const real::cluster::MemberHealth& member)
 {
     return {{"name", member.name},
             {"peer", member.peer},
@@ -56,14 +56,14 @@ boost::json::object memberJson(const cluster::MemberHealth& member)
             {"reached", member.whyDown.empty()}};
 }
 
-boost::json::object healthJson(const cluster::ClusterHealth& health)
+boost::json::object healthJson(const real::cluster::ClusterHealth& health)
 {
     boost::json::array members;
     for (const auto& member : health.members) {
         auto row = memberJson(member);
         row["software"] = member.software;
         row["lag"] = member.lag < 0 ? boost::json::value() : boost::json::value(member.lag);
-        row["status"] = cluster::statusJson(member.status);
+        row["status"] = real::cluster::statusJson(member.status);
         members.push_back(std::move(row));
     }
     return {{"cluster", health.cluster},
@@ -72,13 +72,13 @@ boost::json::object healthJson(const cluster::ClusterHealth& health)
             {"leader", health.leader},
             {"problems", boost::json::value_from(health.problems)},
             {"warnings", boost::json::value_from(health.warnings)},
-            {"conditions", cluster::conditionsJson(health.symptoms)},
+            {"conditions", real::cluster::conditionsJson(health.symptoms)},
             {"checked", boost::json::value_from(health.checked)},
             {"unchecked", boost::json::value_from(health.unchecked)},
             {"members", std::move(members)}};
 }
 
-void printHealth(const cluster::ClusterHealth& health)
+void printHealth(const real::cluster::ClusterHealth& health)
 {
     std::cout << fmt::format("cluster {} ({}) {}", health.cluster, health.protocol,
                              !health.problems.empty() ? "needs attention"
@@ -87,7 +87,7 @@ void printHealth(const cluster::ClusterHealth& health)
                                  : "is healthy as far as it was checked");
     if (const auto* leader = health.member(health.leader)) {
         std::cout << fmt::format("; {} has led for {}", leader->name,
-                                 cluster::ageText(leader->status.roleSeconds));
+                                 real::cluster::ageText(leader->status.roleSeconds));
     }
     std::cout << '\n';
     const auto count = [](std::int64_t n) { return n < 0 ? "" : std::to_string(n); };
@@ -98,7 +98,7 @@ void printHealth(const cluster::ClusterHealth& health)
         const auto& status = member.status;
         rows.push_back({member.name, roleOf(member), status.term, count(status.committed),
                         count(member.lag), size(status.dataBytes), size(status.freeBytes),
-                        cluster::ageText(status.upSeconds), member.software});
+                        real::cluster::ageText(status.upSeconds), member.software});
     }
     printColumns(rows);
     for (const auto& problem : health.problems) {
@@ -123,9 +123,9 @@ void printHealth(const cluster::ClusterHealth& health)
 /// Nodes that have just connected need about a second to compare their data.
 void awaitComparison(OperatorLink& link)
 {
-    const auto end = cluster::steadyNow() + std::chrono::seconds(3);
+    const auto end = real::cluster::steadyNow() + std::chrono::seconds(3);
     while (link.health().problems.empty() && link.health().isComparing
-           && cluster::steadyNow() < end) {
+           && real::cluster::steadyNow() < end) {
         std::this_thread::sleep_for(std::chrono::milliseconds(100));
         static_cast<void>(link.refresh()); // the last answers stay
     }
@@ -135,7 +135,7 @@ void awaitComparison(OperatorLink& link)
 void watchHealth(OperatorLink& link, bool asJson)
 {
     while (std::cout.flush()) {
-        cluster::ClusterHealth health{link.health().cluster, link.health().protocol};
+        real::cluster::ClusterHealth health{link.health().cluster, link.health().protocol};
         if (const auto reached = link.refresh()) {
             health = link.health();
         } else {

@@ -38,9 +38,9 @@ void takeTlsFiles(const Options& given, Plan& plan)
 
 WatchedSession watchNodes(const Options& given, const std::string& where)
 {
-    session::ConnectPlan plan;
+    real::cluster::ConnectPlan plan;
     if (isClusterFile(where)) {
-        plan = required(session::readConnectPlan(where));
+        plan = required(real::cluster::readConnectPlan(where));
     } else {
         const auto addresses = withoutPassword(where);
         boost::split(plan.addresses, addresses, boost::is_any_of(", "));
@@ -48,7 +48,7 @@ WatchedSession watchNodes(const Options& given, const std::string& where)
     plan.token = tokenOf(given).value_or(plan.token);
     takeTlsFiles(given, plan);
     plan.software = "lightcone-cli " LIGHTCONE_VERSION;
-    return session::connect(plan, {});
+    return real::cluster::connect(plan, {});
 }
 
 /// The addresses belong to a real system if --system or their scheme says so.
@@ -61,15 +61,15 @@ WatchedSession openWatch(const Options& given, const std::string& where)
     const bool isUrl = where.find("://") != std::string::npos;
     std::vector<std::string> known;
     // Two systems may have one scheme. Then the rest decides, such as the path of a page.
-    auto all = systems::watchableSystems(environment);
+    auto all = real::systems::watchableSystems(environment);
     std::stable_partition(all.begin(), all.end(), [&](const auto& system) {
-        return isUrl && systems::readEndpoints(system.id, where).has_value();
+        return isUrl && real::systems::readEndpoints(system.id, where).has_value();
     });
     for (const auto& system : all) {
         known.push_back(system.id);
         // The scheme alone selects the system, which then says what is wrong with the rest.
         const auto endpoints =
-            systems::readEndpoints(system.id, where.substr(0, where.find("://")) + "://host");
+            real::systems::readEndpoints(system.id, where.substr(0, where.find("://")) + "://host");
         if (given.has("system") ? given.get<std::string>("system") == system.id
                                 : isUrl && endpoints && !endpoints->front().scheme.empty()) {
             auto plan = system.fromEnvironment;
@@ -79,7 +79,7 @@ WatchedSession openWatch(const Options& given, const std::string& where)
             plan.credentials.user = given.find("user").value_or(plan.credentials.user);
             plan.group = given.find("group").value_or(plan.group);
             plan.findsMembers = !given.has("only");
-            return systems::watchSystem(plan, {});
+            return real::systems::watchSystem(plan, {});
         }
     }
     std::ranges::sort(known);
@@ -126,7 +126,7 @@ std::string limitsOfWatch(const session::Following& following)
 Result<void> printEpisodes(session::Session& watched, Duration lasts, const Options& given)
 {
     using Clock = std::chrono::steady_clock;
-    session::StoryReader reader;
+    explain::episodes::StoryReader reader;
     EpisodeFeed feed(std::cout, given.has("json"));
     const bool followsLogs = asksToFollow(given);
     std::map<std::string, std::string> logStates;

@@ -16,7 +16,7 @@ namespace lightcone::cli {
 
 namespace {
 
-void listChallenges(std::span<const programs::Challenge> challenges, bool json)
+void listChallenges(std::span<const real::programs::Challenge> challenges, bool json)
 {
     boost::json::array rows;
     for (const auto& each : challenges) {
@@ -24,7 +24,7 @@ void listChallenges(std::span<const programs::Challenge> challenges, bool json)
         std::string text;
         for (const auto& target : each.targets) {
             targets.emplace_back(target.text);
-            text += (text.empty() ? "" : "; ") + programs::shownTarget(target.text);
+            text += (text.empty() ? "" : "; ") + real::programs::shownTarget(target.text);
         }
         rows.push_back(boost::json::object{{"name", each.id},
                                            {"title", each.title},
@@ -39,22 +39,22 @@ void listChallenges(std::span<const programs::Challenge> challenges, bool json)
     std::cout << (json ? readable(rows) : "");
 }
 
-programs::Settings challengeSettings(const Options& given)
+real::programs::Settings challengeSettings(const Options& given)
 {
     auto overrides = overridesOf(given);
     if (given.has("duration")) {
         overrides.push_back({"time", toScenarioText(durationOf(given, "duration"))});
     }
-    const auto program =
-        required(process::findProgram(given.list("program"), std::filesystem::current_path()));
-    scenario::Scenario scenario;
+    const auto program = required(real::support::process::findProgram(
+        given.list("program"), std::filesystem::current_path()));
+    scenario::parser::Scenario scenario;
     scenario.cluster.protocol = "program";
-    scenario.cluster.settings = {{"command", programs::commandOf(program), {0, 0}, {0, 0}},
+    scenario.cluster.settings = {{"command", real::programs::commandOf(program), {0, 0}, {0, 0}},
                                  {"challenge", given.list("name").front(), {0, 0}, {0, 0}}};
-    return required(programs::settingsOf(std::move(scenario), overrides));
+    return required(real::programs::settingsOf(std::move(scenario), overrides));
 }
 
-const char* wordOfTarget(programs::TargetOutcome::Is is)
+const char* wordOfTarget(real::programs::TargetOutcome::Is is)
 {
     constexpr std::array words{"open", "met", "missed", "measured", "not judged"};
     return words[static_cast<std::size_t>(is)];
@@ -62,25 +62,26 @@ const char* wordOfTarget(programs::TargetOutcome::Is is)
 
 } // namespace
 
-std::string targetsText(const programs::Settings& settings, const programs::Finished& run)
+std::string targetsText(const real::programs::Settings& settings,
+                        const real::programs::Finished& run)
 {
     const auto* challenge = settings.challenge;
     if (challenge == nullptr) {
         return {};
     }
-    const auto result = programs::resultIn(*run.trace, EventId(run.trace->size()));
+    const auto result = real::programs::resultIn(*run.trace, EventId(run.trace->size()));
     auto text = fmt::format("challenge {}: {}{}\n", challenge->id, challenge->title,
                             result.otherSettings ? " (with other settings)" : "");
     for (const auto& each :
-         programs::targetsIn(*challenge, *run.trace, EventId(run.trace->size()))) {
+         real::programs::targetsIn(*challenge, *run.trace, EventId(run.trace->size()))) {
         text += fmt::format("  {}: {}: {}\n", wordOfTarget(each.is),
-                            programs::shownTarget(each.target), each.measured);
+                            real::programs::shownTarget(each.target), each.measured);
     }
     return text;
 }
 
-void addTargets(boost::json::object& report, const programs::Settings& settings,
-                const programs::Finished& run)
+void addTargets(boost::json::object& report, const real::programs::Settings& settings,
+                const real::programs::Finished& run)
 {
     const auto* challenge = settings.challenge;
     if (challenge == nullptr) {
@@ -88,7 +89,7 @@ void addTargets(boost::json::object& report, const programs::Settings& settings,
     }
     boost::json::array targets;
     for (const auto& each :
-         programs::targetsIn(*challenge, *run.trace, EventId(run.trace->size()))) {
+         real::programs::targetsIn(*challenge, *run.trace, EventId(run.trace->size()))) {
         targets.push_back(boost::json::object{{"target", each.target},
                                               {"outcome", wordOfTarget(each.is)},
                                               {"measured", each.measured}});
@@ -113,19 +114,19 @@ int runChallenge(const Words& arguments)
     given.words("program");
     given.read(arguments);
     if (!given.has("name")) {
-        listChallenges(programs::challenges(), given.has("json"));
+        listChallenges(real::programs::challenges(), given.has("json"));
         return fine;
     }
-    const auto* challenge = required(programs::findChallenge(given.list("name").front()));
+    const auto* challenge = required(real::programs::findChallenge(given.list("name").front()));
     if (!given.has("program")) {
         listChallenges({challenge, 1}, given.has("json"));
         return fine;
     }
     const auto settings = challengeSettings(given);
     const auto& program = settings.program;
-    const session::ProgramPlan plan{program.file.string(), program.arguments,
-                                    program.folder.string(), settings.nodes, nullptr};
-    programs::ProgramWatch watch(programs::stampOf(plan));
+    const real::programs::ProgramPlan plan{program.file.string(), program.arguments,
+                                           program.folder.string(), settings.nodes, nullptr};
+    real::programs::ProgramWatch watch(real::programs::stampOf(plan));
     for (;;) {
         const auto status = runAndReport(settings, given);
         if (!given.has("watch") || wasInterrupted()) {
@@ -133,7 +134,7 @@ int runChallenge(const Words& arguments)
         }
         std::cout.flush();
         std::cerr << "waiting for the program to change; Ctrl+C ends\n";
-        while (!watch.changed(programs::stampOf(plan))) {
+        while (!watch.changed(real::programs::stampOf(plan))) {
             std::this_thread::sleep_for(std::chrono::milliseconds(300));
         }
     }

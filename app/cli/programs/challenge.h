@@ -9,9 +9,10 @@
 namespace lightcone::cli {
 
 /// The lines of a report about the targets of the run's challenge; none if it has no challenge.
-std::string targetsText(const programs::Settings&, const programs::Finished&);
+std::string targetsText(const real::programs::Settings&, const real::programs::Finished&);
 
 /// The same as the keys "challenge" and "targets".
-void addTargets(boost::json::object& report, const programs::Settings&, const programs::Finished&);
+void addTargets(boost::json::object& report, const real::programs::Settings&,
+                const real::programs::Finished&);
 
 } // namespace lightcone::cli

@@ -13,7 +13,7 @@ namespace lightcone::cli {
 
 namespace {
 
-using programs::StoryStep;
+using real::programs::StoryStep;
 
 /// The lines of the tree that lead to a step.
 std::string branchesTo(const std::vector<StoryStep>& steps, std::size_t place)
@@ -28,7 +28,7 @@ std::string branchesTo(const std::vector<StoryStep>& steps, std::size_t place)
     return lines;
 }
 
-void printStory(const programs::Story& story)
+void printStory(const real::programs::Story& story)
 {
     constexpr std::size_t mostListed = 10;
     std::cout << story.headline << '\n';
@@ -56,7 +56,7 @@ void printStory(const programs::Story& story)
     }
 }
 
-boost::json::object jsonOfStory(const programs::Story& story)
+boost::json::object jsonOfStory(const real::programs::Story& story)
 {
     constexpr std::array states{"plain", "good", "late", "bad"};
     constexpr std::array ways{"came", "lost", "never"};
@@ -91,9 +91,9 @@ int followValue(const Words& arguments)
     given.read(arguments);
     const auto recording = loadOne(given);
     const auto& trace = *recording.trace;
-    const auto story =
-        required(programs::follow(trace, EventId(trace.size()), given.find<std::int64_t>("value")),
-                 given.list("file").front());
+    const auto story = required(
+        real::programs::follow(trace, EventId(trace.size()), given.find<std::int64_t>("value")),
+        given.list("file").front());
     if (given.has("json")) {
         std::cout << readable(jsonOfStory(story));
     } else {

@@ -80,7 +80,7 @@ void addHostOptions(Options& given)
     given.words("program");
 }
 
-void readTimes(const Options& given, programs::Settings& settings)
+void readTimes(const Options& given, real::programs::Settings& settings)
 {
     const std::array<std::pair<const char*, Duration*>, 5> times{
         {{"time", &settings.time},
@@ -103,9 +103,9 @@ void readTimes(const Options& given, programs::Settings& settings)
     }
 }
 
-void readPeriodicFaults(const Options& given, programs::Settings& settings)
+void readPeriodicFaults(const Options& given, real::programs::Settings& settings)
 {
-    using Kind = programs::PeriodicFault::Kind;
+    using Kind = real::programs::PeriodicFault::Kind;
     constexpr std::array<std::pair<const char*, Kind>, 3> kinds{
         {{"partition", Kind::Partition}, {"crash", Kind::Crash}, {"pause", Kind::Pause}}};
     for (const auto& [name, kind] : kinds) {
@@ -114,8 +114,8 @@ void readPeriodicFaults(const Options& given, programs::Settings& settings)
         }
         const auto text = given.get<std::string>(name);
         auto fault = kind == Kind::Partition
-            ? programs::readPartition(text, settings.nodes, settings.terms.names)
-            : programs::readNodeFault(kind, text, settings.nodes, settings.terms.names);
+            ? real::programs::readPartition(text, settings.nodes, settings.terms.names)
+            : real::programs::readNodeFault(kind, text, settings.nodes, settings.terms.names);
         if (!fault) {
             refuse(std::string("--") + name + ": " + fault.error().message);
         }
@@ -123,11 +123,11 @@ void readPeriodicFaults(const Options& given, programs::Settings& settings)
     }
 }
 
-programs::Settings hostSettings(const Options& given)
+real::programs::Settings hostSettings(const Options& given)
 {
-    programs::Settings settings;
+    real::programs::Settings settings;
     const auto name = given.find("workload").value_or("");
-    settings.workload = programs::findWorkload(name);
+    settings.workload = real::programs::findWorkload(name);
     if (settings.workload == nullptr) {
         refuse("expected --workload " + workloadNames()
                + (name.empty() ? "" : ", found '" + name + "'"));
@@ -148,7 +148,7 @@ programs::Settings hostSettings(const Options& given)
     settings.load.rate = *rate;
     settings.seed = given.get<std::uint64_t>("seed");
     settings.topology = given.get<std::string>("topology");
-    if (programs::neighboursOf(settings.topology, settings.nodes).empty()) {
+    if (real::programs::neighboursOf(settings.topology, settings.nodes).empty()) {
         refuse("expected --topology grid, line, total, tree2, tree3 or tree4, found '"
                + settings.topology + "'");
     }
@@ -162,17 +162,17 @@ programs::Settings hostSettings(const Options& given)
     readLatencyDistribution(given, settings);
     readPeriodicFaults(given, settings);
     readMaelstromOptions(given, settings);
-    settings.program =
-        required(process::findProgram(given.list("program"), std::filesystem::current_path()));
+    settings.program = required(real::support::process::findProgram(
+        given.list("program"), std::filesystem::current_path()));
     return settings;
 }
 
-bool isUnknown(const programs::Finished& run, const Reporting& reporting)
+bool isUnknown(const real::programs::Finished& run, const Reporting& reporting)
 {
     return reporting.needsProof && run.good() && !run.verdict.undecided.empty();
 }
 
-void printFigures(const programs::Finished& run)
+void printFigures(const real::programs::Finished& run)
 {
     const auto& figures = run.figures;
     std::cout << fmt::format("  {} requests: {} answered, {} refused, {} unknown\n"
@@ -183,7 +183,7 @@ void printFigures(const programs::Finished& run)
     std::cout << fmt::format("  {:.2f} messages per operation ({:.2f} with those of clients)\n"
                              "  availability {}: {} of {} operations\n",
                              figures.messagesPerOperation(), figures.allMessagesPerOperation(),
-                             programs::shareText(figures.availability()), figures.succeeded,
+                             real::programs::shareText(figures.availability()), figures.succeeded,
                              figures.operations);
     if (const auto& stable = figures.stable) {
         std::cout << fmt::format(
@@ -192,7 +192,7 @@ void printFigures(const programs::Finished& run)
     }
 }
 
-boost::json::object jsonOfFigures(const programs::Figures& figures)
+boost::json::object jsonOfFigures(const real::programs::Figures& figures)
 {
     boost::json::object all{{"operations", figures.operations},
                             {"succeeded", figures.succeeded},
@@ -212,7 +212,7 @@ boost::json::object jsonOfFigures(const programs::Figures& figures)
     return all;
 }
 
-void print(const programs::Settings& settings, const Reported& reported,
+void print(const real::programs::Settings& settings, const Reported& reported,
            const Reporting& reporting = {})
 {
     const auto& run = *reported.run;
@@ -260,7 +260,7 @@ void print(const programs::Settings& settings, const Reported& reported,
     }
 }
 
-boost::json::object toJson(const programs::Settings& settings, const Reported& reported,
+boost::json::object toJson(const real::programs::Settings& settings, const Reported& reported,
                            const Reporting& reporting = {})
 {
     const auto& run = *reported.run;
@@ -303,19 +303,21 @@ boost::json::object toJson(const programs::Settings& settings, const Reported& r
 }
 
 /// Runs the programs, and writes the recording if one is wanted.
-Reported runPrograms(const programs::Settings& settings, const std::optional<std::string>& record,
-                     const programs::Listener& listener = {})
+Reported runPrograms(const real::programs::Settings& settings,
+                     const std::optional<std::string>& record,
+                     const real::programs::Listener& listener = {})
 {
     const CaughtInterrupts caught;
     Progress progress;
     progress.cancelled = &wasInterrupted;
-    const auto repeated = settings.repeats > 1 ? std::optional(programs::repeatRun(
-                              std::make_shared<const programs::Settings>(settings), progress))
+    const auto repeated = settings.repeats > 1 ? std::optional(real::programs::repeatRun(
+                              std::make_shared<const real::programs::Settings>(settings), progress))
                                                : std::nullopt;
-    auto run =
-        repeated ? repeated->worst->result : programs::run(settings, progress.cancelled, listener);
-    const auto saved =
-        record ? hosting::save(*run.states, EventId(run.trace->size()), *record) : Result<void>();
+    auto run = repeated ? repeated->worst->result
+                        : real::programs::run(settings, progress.cancelled, listener);
+    const auto saved = record
+        ? real::support::hosting::save(*run.states, EventId(run.trace->size()), *record)
+        : Result<void>();
     if (!saved) {
         return {saved.error()};
     }
@@ -335,14 +337,14 @@ int hostNodes(const Words& arguments)
     return runAndReport(hostSettings(given), given);
 }
 
-void checkOutputs(const programs::Settings& settings, const Options& given,
+void checkOutputs(const real::programs::Settings& settings, const Options& given,
                   const std::optional<std::string>& record)
 {
     checkOutput(given.find("shrink"), settings.program, "--shrink");
     checkOutput(record, settings.program, "--record");
 }
 
-Reported reportRun(const programs::Settings& settings, const Options& given,
+Reported reportRun(const real::programs::Settings& settings, const Options& given,
                    const Reporting& reporting)
 {
     auto reported = runPrograms(settings, reporting.record, listenerOf(given));
@@ -356,7 +358,7 @@ Reported reportRun(const programs::Settings& settings, const Options& given,
     }
     const auto small = given.find("shrink");
     const auto shrunk = small && !wasInterrupted() ? shrinkInto(*small, settings, *run)
-                                                   : std::optional<programs::Shrunk>();
+                                                   : std::optional<real::programs::Shrunk>();
     if (!shrunk) {
         return {shrunk.error(), reported.recorded};
     }
@@ -373,17 +375,18 @@ Reported reportRun(const programs::Settings& settings, const Options& given,
     return reported;
 }
 
-int runAndReport(const programs::Settings& settings, const Options& given)
+int runAndReport(const real::programs::Settings& settings, const Options& given)
 {
     const auto record = given.find("record");
     checkOutputs(settings, given, record);
     return required(reportRun(settings, given, {record}).run).good() ? fine : failed;
 }
 
-int hostScenario(scenario::Scenario scenario, const std::vector<scenario::Setting>& overrides,
+int hostScenario(scenario::parser::Scenario scenario,
+                 const std::vector<scenario::parser::Setting>& overrides,
                  const std::optional<std::string>& record, boost::json::array* rows)
 {
-    const auto settings = required(programs::settingsOf(std::move(scenario), overrides));
+    const auto settings = required(real::programs::settingsOf(std::move(scenario), overrides));
     checkOutput(record, settings.program, "--record");
     const auto reported = runPrograms(settings, record);
     const auto run = required(reported.run);

@@ -21,25 +21,27 @@ struct Reporting
 
 struct Reported
 {
-    Result<programs::Finished> run; ///< an error also if the nodes did not get to a first request
+    Result<real::programs::Finished>
+        run; ///< an error also if the nodes did not get to a first request
     bool recorded = false;
-    std::optional<programs::Repeated>
+    std::optional<real::programs::Repeated>
         repeated{}; ///< if the settings ask for several runs; `run` is the worst
 };
 
 /// Refuses a recording, and a file of --shrink, that cannot be written.
-void checkOutputs(const programs::Settings&, const Options& given,
+void checkOutputs(const real::programs::Settings&, const Options& given,
                   const std::optional<std::string>& record);
 
 /// Runs the programs and prints the report, as --shrink, --json and the log flags ask.
-Reported reportRun(const programs::Settings&, const Options& given, const Reporting&);
+Reported reportRun(const real::programs::Settings&, const Options& given, const Reporting&);
 
 /// Both, with the file of --record. Returns the exit status.
-int runAndReport(const programs::Settings&, const Options& given);
+int runAndReport(const real::programs::Settings&, const Options& given);
 
 /// Runs a scenario that begins with `cluster program`, and returns the exit status. The report is
 /// added to `rows`, or printed if that is nullptr.
-int hostScenario(scenario::Scenario, const std::vector<scenario::Setting>& overrides,
+int hostScenario(scenario::parser::Scenario,
+                 const std::vector<scenario::parser::Setting>& overrides,
                  const std::optional<std::string>& record, boost::json::array* rows);
 
 } // namespace lightcone::cli

@@ -56,7 +56,7 @@ options::value_semantic* repeatableSwitch()
 std::string workloadNames()
 {
     std::string names;
-    for (const auto& workload : programs::workloads()) {
+    for (const auto& workload : real::programs::workloads()) {
         names += (names.empty() ? "" : ", ") + std::string(workload.name);
     }
     return names;
@@ -76,7 +76,7 @@ void addMaelstromOptions(Options& given)
         "logging-json", repeatableSwitch(), "print these lines as JSON");
 }
 
-void readMaelstromOptions(const Options& given, programs::Settings& settings)
+void readMaelstromOptions(const Options& given, real::programs::Settings& settings)
 {
     for (const auto& option : settingOptions) {
         if (const auto value = given.find(option.name)) {
@@ -89,7 +89,7 @@ void readMaelstromOptions(const Options& given, programs::Settings& settings)
     }
 }
 
-void readLatencyDistribution(const Options& given, programs::Settings& settings)
+void readLatencyDistribution(const Options& given, real::programs::Settings& settings)
 {
     const auto spread = given.get<std::string>("latency-dist");
     if (spread != "constant" && spread != "uniform" && spread != "exponential") {
@@ -102,10 +102,10 @@ void readLatencyDistribution(const Options& given, programs::Settings& settings)
     }
 }
 
-void applyOption(programs::Settings& settings, const std::string& option,
+void applyOption(real::programs::Settings& settings, const std::string& option,
                  const std::string& setting, const std::string& value)
 {
-    if (const auto done = programs::applySetting(settings, setting, value); !done) {
+    if (const auto done = real::programs::applySetting(settings, setting, value); !done) {
         refuse("--" + option + ": " + done.error().message);
     }
 }
@@ -117,10 +117,10 @@ std::string withUnit(const std::string& value, std::string_view unit)
     return plain ? value + std::string(unit) : value;
 }
 
-programs::Listener listenerOf(const Options& given)
+real::programs::Listener listenerOf(const Options& given)
 {
     const bool json = given.has("logging-json");
-    programs::Listener listener;
+    real::programs::Listener listener;
     if (given.has("log-net-send")) {
         listener.sent = [json](std::string_view line) { logLine(json, "send", line); };
     }

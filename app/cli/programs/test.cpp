@@ -95,7 +95,7 @@ std::vector<std::string> namedNodes(const Options& given)
     return names;
 }
 
-void readTestNodes(const Options& given, programs::Settings& settings)
+void readTestNodes(const Options& given, real::programs::Settings& settings)
 {
     if (given.has("node-count")) {
         settings.terms.names.first = 0;
@@ -119,7 +119,7 @@ void readTestNodes(const Options& given, programs::Settings& settings)
     applyOption(settings, "nodes", "nodes", std::to_string(count));
 }
 
-void readTestFlags(const Options& given, programs::Settings& settings)
+void readTestFlags(const Options& given, real::programs::Settings& settings)
 {
     for (const auto& flag : maelstromFlags) {
         const auto value = withUnit(given.get<std::string>(flag.name), flag.unit);
@@ -127,14 +127,14 @@ void readTestFlags(const Options& given, programs::Settings& settings)
     }
     settings.load.mayRest = settings.load.rate == 0;
     settings.load.timeout =
-        programs::maelstromTimeoutOf(*settings.workload, settings.network.latency.typical);
+        real::programs::maelstromTimeoutOf(*settings.workload, settings.network.latency.typical);
     settings.seed = std::random_device()() % 1'000'000;
     if (const auto seed = given.find("seed")) {
         applyOption(settings, "seed", "seed", *seed);
     }
 }
 
-process::Program testProgram(const Options& given)
+real::support::process::Program testProgram(const Options& given)
 {
     auto words = given.list("arguments");
     const auto name = given.find("bin").value_or("");
@@ -146,12 +146,12 @@ process::Program testProgram(const Options& given)
     const bool here =
         name.find('/') == std::string::npos && std::filesystem::is_regular_file(name, ignored);
     words.insert(words.begin(), here ? "./" + name : name);
-    return required(process::findProgram(words, std::filesystem::current_path()));
+    return required(real::support::process::findProgram(words, std::filesystem::current_path()));
 }
 
-programs::Settings testSettings(const Options& given)
+real::programs::Settings testSettings(const Options& given)
 {
-    programs::Settings settings;
+    real::programs::Settings settings;
     settings.load.asMaelstrom = true;
     if (given.get<std::int64_t>("test-count") < 1) {
         refuse("--test-count: expected at least 1");
@@ -179,7 +179,7 @@ void warnOfDashes(const Words& arguments)
 }
 
 /// The file of --record, or a new one in the folder where Maelstrom keeps its runs.
-std::string recordOfTest(const Options& given, const programs::Settings& settings)
+std::string recordOfTest(const Options& given, const real::programs::Settings& settings)
 {
     if (given.has("record")) {
         return given.get<std::string>("record");
@@ -201,7 +201,7 @@ std::string recordOfTest(const Options& given, const programs::Settings& setting
     return path;
 }
 
-int testOnce(const Options& given, const programs::Settings& settings)
+int testOnce(const Options& given, const real::programs::Settings& settings)
 {
     const auto record = recordOfTest(given, settings);
     checkOutputs(settings, given, record);
@@ -211,7 +211,7 @@ int testOnce(const Options& given, const programs::Settings& settings)
     }
     if (reported.recorded && record != standardOutputPath) {
         (given.has("json") ? std::cerr : std::cout)
-            << "To look at this run: lightcone " << programs::quotedWord(record) << std::endl;
+            << "To look at this run: lightcone " << real::programs::quotedWord(record) << std::endl;
     }
     const auto& run = reported.run;
     return !run || !run->problem.empty()  ? testBroke

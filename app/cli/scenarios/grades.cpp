@@ -17,12 +17,12 @@
 namespace lightcone::cli {
 namespace {
 
-using course::TaskGrade;
+using lessons::TaskGrade;
 
 struct GradedFile
 {
     std::string file;
-    Result<course::Grades> grades;
+    Result<lessons::Grades> grades;
 };
 
 /// A folder stands for the .scenario files below it, except the lesson.
@@ -74,14 +74,14 @@ std::string resultOf(const TaskGrade& grade)
 class GradeReport
 {
 public:
-    GradeReport(const scenario::Plan& lesson, const scenario::Narration& narration)
+    GradeReport(const scenario::parser::Plan& lesson, const scenario::parser::Narration& narration)
         : m_lesson(lesson)
         , m_tasks(lesson.scenario.offers.tasks)
         , m_told(narration)
     {
     }
 
-    void print(const course::Grades& grades, std::string_view indent) const
+    void print(const lessons::Grades& grades, std::string_view indent) const
     {
         for (std::size_t i = 0; i < m_tasks.size(); ++i) {
             const auto& grade = grades.tasks[i];
@@ -104,7 +104,7 @@ public:
         }
     }
 
-    [[nodiscard]] boost::json::object json(const course::Grades& grades) const
+    [[nodiscard]] boost::json::object json(const lessons::Grades& grades) const
     {
         boost::json::array tasks;
         for (std::size_t i = 0; i < m_tasks.size(); ++i) {
@@ -155,7 +155,7 @@ public:
             head.push_back(fmt::format("task {}: {}", i, m_told(task.text)));
             head.push_back(fmt::format("task {} reason", i++));
         }
-        for (std::size_t i = 1; const auto& each : course::questionsOf(m_lesson)) {
+        for (std::size_t i = 1; const auto& each : lessons::questionsOf(m_lesson)) {
             head.push_back(fmt::format("question {}: {}", i, m_told(each.question)));
             head.push_back(fmt::format("question {} right", i++));
         }
@@ -188,14 +188,14 @@ private:
             return !status.reason.empty()
                 ? m_told(status.reason)
                 : fmt::format("'{}' is {}", describe::printableLine(status.part),
-                              status.state == course::TaskStatus::State::Failed ? "not allowed"
-                                                                                : "missing");
+                              status.state == lessons::TaskStatus::State::Failed ? "not allowed"
+                                                                                 : "missing");
         default:
             return {};
         }
     }
 
-    [[nodiscard]] Words cellsOf(const course::Grades& grades) const
+    [[nodiscard]] Words cellsOf(const lessons::Grades& grades) const
     {
         Words cells{
             std::to_string(std::ranges::count(grades.tasks, TaskGrade::Is::Solved, &TaskGrade::is)),
@@ -220,12 +220,12 @@ private:
         std::cout << "\r\n";
     }
 
-    const scenario::Plan& m_lesson;
-    const std::vector<scenario::Task>& m_tasks;
-    const scenario::Narration& m_told;
+    const scenario::parser::Plan& m_lesson;
+    const std::vector<scenario::parser::Task>& m_tasks;
+    const scenario::parser::Narration& m_told;
 };
 
-int statusOfGrades(const Result<course::Grades>& grades)
+int statusOfGrades(const Result<lessons::Grades>& grades)
 {
     if (!grades) {
         return complain("lesson", grades.error());
@@ -236,18 +236,18 @@ int statusOfGrades(const Result<course::Grades>& grades)
 
 } // namespace
 
-void warnOfTypos(const scenario::Plan& plan)
+void warnOfTypos(const scenario::parser::Plan& plan)
 {
-    for (const auto& typo : course::typosInOffers(plan)) {
+    for (const auto& typo : lessons::typosInOffers(plan)) {
         std::cerr << fmt::format("lightcone-cli: {}:{}: warning: {}\n", plan.scenario.file,
                                  typo.line, typo.text);
     }
 }
 
-int gradeSessions(const scenario::PlanPtr& lesson, const Words& paths, const Options& given,
-                  const scenario::Narration& narration)
+int gradeSessions(const scenario::parser::PlanPtr& lesson, const Words& paths, const Options& given,
+                  const scenario::parser::Narration& narration)
 {
-    if (lesson->scenario.offers.tasks.empty() && course::questionsOf(*lesson).empty()) {
+    if (lesson->scenario.offers.tasks.empty() && lessons::questionsOf(*lesson).empty()) {
         refuse("expected a comment '# task: …' or a question for --session", lesson->scenario.file);
     }
     const auto files = sessionFilesIn(paths, lesson->scenario.file);
@@ -258,8 +258,8 @@ int gradeSessions(const scenario::PlanPtr& lesson, const Words& paths, const Opt
     for (const auto& file : files) {
         const auto text = session::scenarioTextOf(file);
         graded.push_back({file,
-                          text ? course::grade(lesson, *text, file,
-                                               ShownWork(describe::printableLine(file)).work())
+                          text ? lessons::grade(lesson, *text, file,
+                                                ShownWork(describe::printableLine(file)).work())
                                : text.error()});
         const auto& grades = graded.back().grades;
         status = std::max(status, statusOfGrades(grades));

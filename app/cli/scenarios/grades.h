@@ -7,10 +7,10 @@
 namespace lightcone::cli {
 
 /// Grades saved sessions and folders of them, prints the result, and returns the exit status.
-int gradeSessions(const scenario::PlanPtr& lesson, const Words& paths, const Options&,
-                  const scenario::Narration&);
+int gradeSessions(const scenario::parser::PlanPtr& lesson, const Words& paths, const Options&,
+                  const scenario::parser::Narration&);
 
 /// Prints a warning to stderr for each typo in the lesson's tries, tasks and controls.
-void warnOfTypos(const scenario::Plan&);
+void warnOfTypos(const scenario::parser::Plan&);
 
 } // namespace lightcone::cli

@@ -20,7 +20,7 @@ namespace lightcone::cli {
 
 namespace {
 
-using course::ToldText;
+using lessons::ToldText;
 
 double secondsOf(Duration time)
 {
@@ -43,7 +43,7 @@ std::string_view word(ToldText::Kind kind)
 
 /// The scenario's texts in another language. A file without a translation is an error here: nobody
 /// would see why the texts are English.
-scenario::Narration narrationOf(const std::string& file, const std::string& language)
+scenario::parser::Narration narrationOf(const std::string& file, const std::string& language)
 {
     if (language.empty() || language == "en") {
         return {};
@@ -53,10 +53,10 @@ scenario::Narration narrationOf(const std::string& file, const std::string& lang
     if (std::error_code ignored; !std::filesystem::exists(path, ignored)) {
         refuse("--language: there is no translation " + path.string());
     }
-    return required(scenario::Narration::beside(file, language));
+    return required(scenario::parser::Narration::beside(file, language));
 }
 
-boost::json::object toJson(const course::LessonSchedule& schedule)
+boost::json::object toJson(const lessons::LessonSchedule& schedule)
 {
     boost::json::array texts;
     for (const auto& text : schedule.texts) {
@@ -68,7 +68,7 @@ boost::json::object toJson(const course::LessonSchedule& schedule)
             {"seconds", secondsOf(schedule.length)}};
 }
 
-void print(const course::LessonSchedule& schedule, const std::string& title)
+void print(const lessons::LessonSchedule& schedule, const std::string& title)
 {
     std::cout << title << "\n\n";
     for (const auto& text : schedule.texts) {
@@ -84,9 +84,9 @@ void print(const course::LessonSchedule& schedule, const std::string& title)
 }
 
 void tell(const session::Recording& recording, const std::string& title, const Options& given,
-          const scenario::Narration& narration)
+          const scenario::parser::Narration& narration)
 {
-    const auto schedule = course::scheduleOf(recording, narration);
+    const auto schedule = lessons::scheduleOf(recording, narration);
     if (given.has("json")) {
         std::cout << readable(toJson(schedule));
     } else {
@@ -96,7 +96,7 @@ void tell(const session::Recording& recording, const std::string& title, const O
 
 /// Tells the recording that comes with the lesson, and starts no program.
 int tellRealLesson(const session::RealLesson& lesson, const Options& given,
-                   const scenario::Narration& narration)
+                   const scenario::parser::Narration& narration)
 {
     const auto file = lesson.recording.string();
     const auto recording = required(session::openRecording(file));
@@ -146,12 +146,12 @@ int tellLesson(const Words& arguments)
     }
     const auto recording = required(session::recordScenario(plan, ShownWork(file).work()));
     tell(recording, plan->scenario.title, given, narration);
-    std::vector<scenario::OfferFlaw> flaws;
+    std::vector<scenario::parser::OfferFlaw> flaws;
     for (const auto& failure : recording.run->failures()) {
         flaws.push_back({failure.line, failure.sentence()});
     }
     if (given.has("offers")) {
-        const auto more = course::flawsOfOffers(plan, ShownWork(file).work());
+        const auto more = lessons::flawsOfOffers(plan, ShownWork(file).work());
         flaws.insert(flaws.end(), more.begin(), more.end());
     }
     for (const auto& flaw : flaws) {

@@ -22,7 +22,8 @@ std::string placeText(const trace::Trace& trace, EventId event)
     return event ? fmt::format(" (#{} at {})", event.value, toText(trace[event].at)) : "";
 }
 
-void printLines(const trace::Trace& trace, const std::vector<script::LineReport>& lines)
+void printLines(const trace::Trace& trace,
+                const std::vector<scenario::interpreter::LineReport>& lines)
 {
     for (const auto& line : lines) {
         std::cout << fmt::format(
@@ -32,7 +33,7 @@ void printLines(const trace::Trace& trace, const std::vector<script::LineReport>
 }
 
 void printRemarks(const std::string& file, const trace::Trace& trace,
-                  const std::vector<script::Remark>& remarks)
+                  const std::vector<scenario::interpreter::Remark>& remarks)
 {
     for (const auto& remark : remarks) {
         std::cout << fmt::format("  remark: {}: {}{}\n", fileAndLine(file, remark.line),
@@ -40,7 +41,8 @@ void printRemarks(const std::string& file, const trace::Trace& trace,
     }
 }
 
-void printFailures(const std::string& file, const std::vector<judge::Verdict>& failures)
+void printFailures(const std::string& file,
+                   const std::vector<analysis::checkers::Verdict>& failures)
 {
     for (const auto& failure : failures) {
         std::cout << fmt::format("  failed: {}: {}\n", fileAndLine(file, failure.line),
@@ -48,18 +50,19 @@ void printFailures(const std::string& file, const std::vector<judge::Verdict>& f
     }
 }
 
-std::vector<judge::Verdict> failuresOf(const std::vector<script::LineReport>& lines)
+std::vector<analysis::checkers::Verdict>
+failuresOf(const std::vector<scenario::interpreter::LineReport>& lines)
 {
-    std::vector<judge::Verdict> failures;
+    std::vector<analysis::checkers::Verdict> failures;
     for (const auto& line : lines) {
-        if (line.is == script::LineReport::Is::Failed && line.line != 0) {
+        if (line.is == scenario::interpreter::LineReport::Is::Failed && line.line != 0) {
             failures.push_back(line.verdict);
         }
     }
     return failures;
 }
 
-boost::json::array jsonOfLines(const std::vector<script::LineReport>& lines)
+boost::json::array jsonOfLines(const std::vector<scenario::interpreter::LineReport>& lines)
 {
     boost::json::array all;
     for (const auto& line : lines) {
@@ -72,7 +75,7 @@ boost::json::array jsonOfLines(const std::vector<script::LineReport>& lines)
     return all;
 }
 
-boost::json::array jsonOfRemarks(const std::vector<script::Remark>& remarks)
+boost::json::array jsonOfRemarks(const std::vector<scenario::interpreter::Remark>& remarks)
 {
     boost::json::array all;
     for (const auto& remark : remarks) {
@@ -82,7 +85,7 @@ boost::json::array jsonOfRemarks(const std::vector<script::Remark>& remarks)
     return all;
 }
 
-boost::json::array jsonOfFailures(const std::vector<judge::Verdict>& failures)
+boost::json::array jsonOfFailures(const std::vector<analysis::checkers::Verdict>& failures)
 {
     boost::json::array all;
     for (const auto& failure : failures) {

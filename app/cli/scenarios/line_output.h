@@ -15,15 +15,17 @@ namespace lightcone::cli {
 /// " (#12 at 3 ms)"; empty for no event.
 std::string placeText(const trace::Trace&, EventId);
 
-void printLines(const trace::Trace&, const std::vector<script::LineReport>&);
-void printRemarks(const std::string& file, const trace::Trace&, const std::vector<script::Remark>&);
-void printFailures(const std::string& file, const std::vector<judge::Verdict>&);
+void printLines(const trace::Trace&, const std::vector<scenario::interpreter::LineReport>&);
+void printRemarks(const std::string& file, const trace::Trace&,
+                  const std::vector<scenario::interpreter::Remark>&);
+void printFailures(const std::string& file, const std::vector<analysis::checkers::Verdict>&);
 
 /// Of the lines that stand in the scenario.
-std::vector<judge::Verdict> failuresOf(const std::vector<script::LineReport>&);
+std::vector<analysis::checkers::Verdict>
+failuresOf(const std::vector<scenario::interpreter::LineReport>&);
 
-boost::json::array jsonOfLines(const std::vector<script::LineReport>&);
-boost::json::array jsonOfRemarks(const std::vector<script::Remark>&);
-boost::json::array jsonOfFailures(const std::vector<judge::Verdict>&);
+boost::json::array jsonOfLines(const std::vector<scenario::interpreter::LineReport>&);
+boost::json::array jsonOfRemarks(const std::vector<scenario::interpreter::Remark>&);
+boost::json::array jsonOfFailures(const std::vector<analysis::checkers::Verdict>&);
 
 } // namespace lightcone::cli

@@ -26,7 +26,7 @@ using session::Unserved;
 
 struct RunOptions
 {
-    std::vector<scenario::Setting> overrides;
+    std::vector<scenario::parser::Setting> overrides;
     std::optional<std::string> record;
     bool json = false;
     bool allowsProgram = false;
@@ -90,7 +90,7 @@ boost::json::object toJson(const session::Recording& recording)
     const auto& runner = *recording.run;
     const auto& plan = runner.plan();
     boost::json::array invariants;
-    judge::Evidence evidence;
+    analysis::checkers::Evidence evidence;
     evidence.grow(*recording.trace, EventId(recording.trace->size()));
     for (const auto& [card, verdict, recorded, pending] :
          evidence.weigh(runner.monitor().checks())) {

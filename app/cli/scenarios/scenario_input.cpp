@@ -18,11 +18,12 @@ constexpr Duration lengthOfNewRun = std::chrono::seconds(10);
 
 std::string newRunOf(const node::Card& card, const Overrides& overrides, Duration length)
 {
-    const auto proposal = scenario::proposalFor({.protocol = card.id, .settings = overrides});
-    scenario::Cluster cluster{.protocol = card.id, .settings = proposal.parameters};
+    const auto proposal =
+        scenario::parser::proposalFor({.protocol = card.id, .settings = overrides});
+    scenario::parser::Cluster cluster{.protocol = card.id, .settings = proposal.parameters};
     auto& settings = cluster.settings;
     settings.insert(settings.end(), proposal.world.begin(), proposal.world.end());
-    if (std::ranges::count(settings, "clients", &scenario::Setting::key) == 0) {
+    if (std::ranges::count(settings, "clients", &scenario::parser::Setting::key) == 0) {
         settings.push_back({"clients", std::to_string(proposal.clientsFor(proposal.rate))});
     }
     return fmt::format("# {}\n{}\n{}\nrun {}\n", card.title, toText(cluster),
@@ -31,9 +32,9 @@ std::string newRunOf(const node::Card& card, const Overrides& overrides, Duratio
 
 void checkHasNoEnd(const std::string& text, const std::string& file)
 {
-    const auto parsed = scenario::parseScenario(text);
-    for (const auto& line : parsed ? parsed->lines : std::vector<scenario::Line>()) {
-        if (std::holds_alternative<scenario::Stop>(line.statement)) {
+    const auto parsed = scenario::parser::parseScenario(text);
+    for (const auto& line : parsed ? parsed->lines : std::vector<scenario::parser::Line>()) {
+        if (std::holds_alternative<scenario::parser::Stop>(line.statement)) {
             refuse(Error{"this line ends the run: expected it or --duration, not both", file,
                          line.place.line, line.place.column});
         }
@@ -53,7 +54,7 @@ void addScenarioOptions(Options& given)
 bool namesProtocol(const std::string& word)
 {
     std::error_code ignored;
-    return node::findProtocol(scenario::fullProtocolName(word)) != nullptr
+    return node::findProtocol(scenario::parser::fullProtocolName(word)) != nullptr
         && !exists(std::filesystem::symlink_status(word, ignored));
 }
 
@@ -61,24 +62,24 @@ std::string scenarioTextFor(const std::string& word, const Overrides& overrides,
                             std::optional<Duration> length)
 {
     if (namesProtocol(word)) {
-        return newRunOf(node::findProtocol(scenario::fullProtocolName(word))->card(), overrides,
-                        length.value_or(lengthOfNewRun));
+        return newRunOf(node::findProtocol(scenario::parser::fullProtocolName(word))->card(),
+                        overrides, length.value_or(lengthOfNewRun));
     }
     auto text = required(session::scenarioTextOf(word));
     if (!length) {
         return text;
     }
     checkHasNoEnd(text, word);
-    const auto parsed = scenario::parseScenario(text); // it also reads UTF-16
+    const auto parsed = scenario::parser::parseScenario(text); // it also reads UTF-16
     return parsed ? fmt::format("{}{}at {} stop\n", parsed->text,
                                 parsed->text.ends_with('\n') ? "" : "\n", toScenarioText(*length))
                   : text;
 }
 
-scenario::PlanPtr planFor(const Options& given, const std::string& word, const Overrides& overrides,
-                          std::optional<Duration> length)
+scenario::parser::PlanPtr planFor(const Options& given, const std::string& word,
+                                  const Overrides& overrides, std::optional<Duration> length)
 {
-    auto parsed = scenario::parseScenario(scenarioTextFor(word, overrides, length), word);
+    auto parsed = scenario::parser::parseScenario(scenarioTextFor(word, overrides, length), word);
     const auto plan =
         parsed ? session::realigned(prepare(std::move(*parsed), overrides)) : parsed.error();
     if (!plan) {
@@ -94,7 +95,8 @@ void refuseScenario(const Options& given, const std::string& file, const Error& 
     if (error.line == 0 || error.file != file || !std::filesystem::is_regular_file(file, ignored)) {
         refuse(error);
     }
-    auto all = scenario::allErrorsIn(required(session::scenarioTextOf(file)), file, overrides);
+    auto all =
+        scenario::parser::allErrorsIn(required(session::scenarioTextOf(file)), file, overrides);
     if (std::ranges::count(all, error.text(), &Error::text) == 0) {
         all.insert(std::ranges::upper_bound(all, error.line, {}, &Error::line), error);
     }

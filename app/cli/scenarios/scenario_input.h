@@ -10,7 +10,7 @@
 /// The scenario that a word of the command line stands for: a file, or a protocol.
 namespace lightcone::cli {
 
-using Overrides = std::vector<scenario::Setting>;
+using Overrides = std::vector<scenario::parser::Setting>;
 
 /// --set and --seed, for a verb that looks into runs of any kind.
 void addScenarioOptions(Options&);
@@ -23,8 +23,8 @@ bool namesProtocol(const std::string& word);
 std::string scenarioTextFor(const std::string& word, const Overrides&,
                             std::optional<Duration> length = {});
 
-scenario::PlanPtr planFor(const Options&, const std::string& word, const Overrides&,
-                          std::optional<Duration> length = {});
+scenario::parser::PlanPtr planFor(const Options&, const std::string& word, const Overrides&,
+                                  std::optional<Duration> length = {});
 
 /// Refuses a scenario's file for that error, and for those in its other lines.
 [[noreturn]] void refuseScenario(const Options&, const std::string& file, const Error&,

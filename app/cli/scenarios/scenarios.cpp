@@ -37,7 +37,7 @@ int scenarios(const Words& arguments)
     const auto paths = session::allLearningPaths(resources() / "scenarios");
     const bool ofProtocol = !wanted.empty()
         && (node::findProtocol(wanted.front()) != nullptr
-            || std::ranges::count(scenario::realSystems, wanted.front()) > 0);
+            || std::ranges::count(scenario::parser::realSystems, wanted.front()) > 0);
     const auto path = wanted.empty() || ofProtocol
         ? paths.end()
         : std::ranges::find(paths, wanted.front(), &session::LearningPath::id);

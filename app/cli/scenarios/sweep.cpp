@@ -19,7 +19,7 @@ namespace {
 using session::SweepRequest;
 using session::SweepRow;
 
-SweepRequest wantedOf(const Options& given, const scenario::Plan& plan)
+SweepRequest wantedOf(const Options& given, const scenario::parser::Plan& plan)
 {
     if (!given.has("crash")) {
         refuse("expected --crash with a node's name or a role");
@@ -52,7 +52,7 @@ std::string verdictOf(const SweepRow& row)
     return what + (more == 0 ? "" : fmt::format(" and {} more", more));
 }
 
-void print(const scenario::Plan& plan, const SweepRequest& wanted,
+void print(const scenario::parser::Plan& plan, const SweepRequest& wanted,
            const std::vector<SweepRow>& rows)
 {
     std::cout << plan.scenario.title << "\n\n";
@@ -94,7 +94,7 @@ void print(const scenario::Plan& plan, const SweepRequest& wanted,
     }
 }
 
-boost::json::object toJson(const scenario::Plan& plan, const SweepRequest& wanted,
+boost::json::object toJson(const scenario::parser::Plan& plan, const SweepRequest& wanted,
                            const std::vector<SweepRow>& rows)
 {
     boost::json::array list;

@@ -18,14 +18,15 @@
 namespace lightcone::cli {
 namespace {
 
-using experiment::Study;
+using search::experiment::Study;
 
 void addExperimentOptions(Options& given)
 {
     Words measures;
-    for (const auto& card : experiment::measureCards()) {
-        measures.push_back(std::string(card.name)
-                           + (card.needs == experiment::MeasureCard::Needs::Query ? " QUERY" : ""));
+    for (const auto& card : search::experiment::measureCards()) {
+        measures.push_back(
+            std::string(card.name)
+            + (card.needs == search::experiment::MeasureCard::Needs::Query ? " QUERY" : ""));
     }
     const auto text = [&](const char* name, const std::string& help) {
         given.add()(name, options::value<std::string>(), help.c_str());
@@ -68,7 +69,8 @@ std::string wholeFile(const std::string& path)
     return std::move(text).str();
 }
 
-experiment::Experiment experimentOf(const Options& given, const std::optional<std::string>& measure)
+search::experiment::Experiment experimentOf(const Options& given,
+                                            const std::optional<std::string>& measure)
 {
     auto file = given.only("experiment", "expected one scenario file");
     std::error_code ignored;
@@ -78,7 +80,7 @@ experiment::Experiment experimentOf(const Options& given, const std::optional<st
     }
     noteInput(file);
     const auto overrides = overridesOf(given);
-    auto read = experiment::readDesign(scenarioTextFor(file, overrides), file, {});
+    auto read = search::experiment::readDesign(scenarioTextFor(file, overrides), file, {});
     if (!read) {
         refuseScenario(given, file, read.error(), overrides);
     }
@@ -89,7 +91,7 @@ experiment::Experiment experimentOf(const Options& given, const std::optional<st
         }
     };
     for (const auto& each : overrides) {
-        experiment::assign(design.cluster.settings, each.key, each.value);
+        search::experiment::assign(design.cluster.settings, each.key, each.value);
     }
     if (given.has("vary") || given.has("measure") || given.has("set")) {
         design.published.clear();
@@ -112,7 +114,7 @@ experiment::Experiment experimentOf(const Options& given, const std::optional<st
     if (const auto words = given.find("seeds")) {
         add("seeds", *words);
     }
-    return required(experiment::prepare(std::move(design)));
+    return required(search::experiment::prepare(std::move(design)));
 }
 
 void listExperiments(const Options& given)
@@ -126,7 +128,7 @@ void listExperiments(const Options& given)
     boost::json::array rows;
     for (std::string name; names >> name;) {
         const auto file = (folder / (name + ".scenario")).string();
-        const auto design = required(experiment::parseDesign(wholeFile(file), file));
+        const auto design = required(search::experiment::parseDesign(wholeFile(file), file));
         table.push_back({name, design.cluster.protocol, design.title});
         rows.push_back(boost::json::object{{"name", name},
                                            {"protocol", design.cluster.protocol},
@@ -146,8 +148,8 @@ void runStudy(Study& study, const Options& given)
     const auto part = given.find("shard").value_or("1/1");
     const auto slash = part.find('/');
     const auto shard = countIn(part.substr(0, slash)).value_or(0);
-    const experiment::Work work{given.get<unsigned>("threads"), shard - 1,
-                                countIn(part.substr(slash + 1)).value_or(0)};
+    const search::experiment::Work work{given.get<unsigned>("threads"), shard - 1,
+                                        countIn(part.substr(slash + 1)).value_or(0)};
     if (slash == std::string::npos || shard == 0 || shard > work.shards) {
         refuse("--shard: expected K/N with K from 1 to N, such as 2/8");
     }
@@ -159,9 +161,10 @@ void runStudy(Study& study, const Options& given)
     const ShownWork shown(study.experiment.design.file);
     required(
         runMissing(study.experiment, study.samples, work, {shown.work().report, wasInterrupted}));
-    study.outcome = outcomeOf(study.experiment, study.samples,
-                              work.shards > 1 || wasInterrupted() ? experiment::Judging::NotYet
-                                                                  : experiment::Judging::Now);
+    study.outcome =
+        outcomeOf(study.experiment, study.samples,
+                  work.shards > 1 || wasInterrupted() ? search::experiment::Judging::NotYet
+                                                      : search::experiment::Judging::Now);
 }
 
 Study mergedStudy(const Options& given)
@@ -179,7 +182,7 @@ Study mergedStudy(const Options& given)
         refuse("--merge: expected files that experiment --json has written");
     }
     const auto& outcome = study->outcome =
-        outcomeOf(study->experiment, study->samples, experiment::Judging::Now);
+        outcomeOf(study->experiment, study->samples, search::experiment::Judging::Now);
     if (outcome.done < outcome.wanted) {
         refuse(fmt::format("--merge: the files have {} of {} runs: expected all shards",
                            outcome.done, outcome.wanted));
@@ -202,9 +205,10 @@ std::string studyFormatOf(const Options& given)
         refuse("--chart: expected curve or distribution");
     }
     auto format = given.find("to").value_or(output ? output->substr(output->rfind('.') + 1) : "");
-    if ((output || given.has("to")) && std::ranges::count(experiment::fileFormats, format) == 0) {
+    if ((output || given.has("to"))
+        && std::ranges::count(search::experiment::fileFormats, format) == 0) {
         refuse(fmt::format("expected one of the formats {}, as the extension or after --to",
-                           fmt::join(experiment::fileFormats, ", ")));
+                           fmt::join(search::experiment::fileFormats, ", ")));
     }
     return format;
 }
@@ -315,9 +319,9 @@ int runExperiment(const Words& arguments)
         const auto tokens = (resources() / "theme" / "tokens.json").string();
         (output ? output->stream() : std::cout) << fileOf(
             study, format,
-            {required(picture::Palette::read(wholeFile(tokens), picture::Shade::Light), tokens),
-             given.find("chart") == "distribution" ? experiment::ChartKind::Distribution
-                                                   : experiment::ChartKind::Curve});
+            {required(render::Palette::read(wholeFile(tokens), render::Shade::Light), tokens),
+             given.find("chart") == "distribution" ? search::experiment::ChartKind::Distribution
+                                                   : search::experiment::ChartKind::Curve});
     }
     if (output) {
         required(output->finish());

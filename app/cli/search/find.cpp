@@ -20,8 +20,8 @@ namespace lightcone::cli {
 
 namespace {
 
-using find::Findings;
-using find::Search;
+using search::find::Findings;
+using search::find::Search;
 
 /// The duration of a search if the user sets no limit.
 constexpr Duration usualTime = std::chrono::seconds(60);
@@ -42,12 +42,12 @@ void readStrategy(const Options& given, Search& search)
     if (name == names.end()) {
         refuse("--strategy: expected auto, random, orders or all");
     }
-    search.strategy = static_cast<find::Strategy>(name - names.begin());
-    if (search.strategy == find::Strategy::All) {
-        search.budget = find::noBudget;
+    search.strategy = static_cast<search::find::Strategy>(name - names.begin());
+    if (search.strategy == search::find::Strategy::All) {
+        search.budget = search::find::noBudget;
         search.budget.restarts = given.find<std::uint32_t>("crashes").value_or(0);
     }
-    for (const auto& card : find::budgetCards()) {
+    for (const auto& card : search::find::budgetCards()) {
         if (const std::string option(card.name); given.has(option)) {
             search.budget.*card.amount = given.get<std::uint32_t>(option);
             search.chosen.push_back(option);
@@ -57,13 +57,13 @@ void readStrategy(const Options& given, Search& search)
     search.anyNetwork = given.has("any-network");
     search.reduced = given.has("reduced");
     search.deviations = given.find<std::uint32_t>("deviations");
-    if (search.deviations && search.strategy != find::Strategy::Orders) {
+    if (search.deviations && search.strategy != search::find::Strategy::Orders) {
         refuse("--deviations: expected --strategy orders");
     }
 }
 
 /// What is the same in all runs of a systematic search.
-std::vector<std::string> notVaried(const find::Coverage& coverage)
+std::vector<std::string> notVaried(const search::find::Coverage& coverage)
 {
     return {
         fmt::format("the protocol's own random choices, such as time-outs, back-offs, picked nodes "
@@ -95,7 +95,7 @@ std::string coverageText(const Findings& findings, const Search& goal)
         : fmt::format("all orders with up to {} deviations were tried, within these bounds\n",
                       *coverage.deviations);
     std::string budget;
-    for (const auto& card : find::budgetCards()) {
+    for (const auto& card : search::find::budgetCards()) {
         if (const auto amount = findings.budget.*card.amount; amount > 0) {
             budget += fmt::format(" --{} {}", card.name, amount);
         }
@@ -115,7 +115,7 @@ std::vector<std::string> remarksOn(const Findings& findings)
     const auto& needs = findings.needs;
     std::vector<std::string> remarks;
     auto added = needs.settings.empty() ? "" : " " + needs.settings;
-    for (const auto& card : find::budgetCards()) {
+    for (const auto& card : search::find::budgetCards()) {
         if (std::ranges::count(needs.faults, card.name) > 0) {
             added += fmt::format(" --{} {}", card.name, findings.budget.*card.amount);
         }
@@ -169,10 +169,10 @@ Search searchOf(const Options& given)
     } else if (given.has("leave-faults")) {
         refuse("--leave-faults: expected --eventually");
     }
-    search.anomaly = given.has("loses-write") ? find::Anomaly::LostWrite
-        : given.has("not-linearizable")       ? find::Anomaly::NotLinearizable
-        : given.has("erases-write")           ? find::Anomaly::ErasedWrite
-                                              : find::Anomaly::None;
+    search.anomaly = given.has("loses-write") ? search::find::Anomaly::LostWrite
+        : given.has("not-linearizable")       ? search::find::Anomaly::NotLinearizable
+        : given.has("erases-write")           ? search::find::Anomaly::ErasedWrite
+                                              : search::find::Anomaly::None;
     readStrategy(given, search);
     search.requests = given.list("ask");
     search.from = durationOf(given, "from");
@@ -208,14 +208,14 @@ std::string fileFor(const std::string& first, std::size_t number)
         .string();
 }
 
-std::string headlineOf(const find::Counterexample& finding)
+std::string headlineOf(const search::find::Counterexample& finding)
 {
     const auto& breach = finding.breach;
     if (breach.isInvariant) {
         return fmt::format("broken: {}: {}", breach.what, breach.how);
     }
     return fmt::format("found: '{}' fails at {}{}", breach.what, toText(breach.at),
-                       breach.anomaly() == find::Anomaly::None ? "" : ": " + breach.how);
+                       breach.anomaly() == search::find::Anomaly::None ? "" : ": " + breach.how);
 }
 
 void print(const Findings& findings, const std::vector<std::string>& files)
@@ -258,7 +258,7 @@ void warnOfGaps(const Findings& findings)
     if (findings.unfinished > 0) {
         std::cerr << fmt::format("lightcone-cli find: {} of {} runs were stopped after {} steps; "
                                  "their ends were not judged\n",
-                                 findings.unfinished, findings.runs, find::mostStepsOfRun);
+                                 findings.unfinished, findings.runs, search::find::mostStepsOfRun);
     }
 }
 
@@ -306,7 +306,7 @@ boost::json::object toJson(const std::string& file, const std::string& protocol,
 /// A scenario, or the trace of a recorded run.
 struct SearchedRun
 {
-    scenario::PlanPtr plan;
+    scenario::parser::PlanPtr plan;
     trace::TracePtr trace;
 
     [[nodiscard]] const std::string& protocol() const
@@ -327,20 +327,20 @@ SearchedRun subjectOf(const std::string& file, const Options& given)
     }
     const auto recording = required(session::openRecording(file));
     // A simulated run is repeated exactly, unless this build behaves otherwise.
-    const auto parsed = scenario::parseScenario(recording.trace->about().scenario, file);
+    const auto parsed = scenario::parser::parseScenario(recording.trace->about().scenario, file);
     const auto plan = parsed ? prepare(*parsed) : parsed.error();
     return SearchedRun{plan ? *plan : nullptr, recording.trace};
 }
 
 Findings shrunk(const SearchedRun& subject, const Progress& work,
-                const std::function<void(const find::Counterexample&)>& save)
+                const std::function<void(const search::find::Counterexample&)>& save)
 {
-    auto lesson = subject.plan ? find::shrink(subject.plan, work) : fail({});
+    auto lesson = subject.plan ? search::find::shrink(subject.plan, work) : fail({});
     if (!lesson && subject.trace) {
-        lesson = find::reenact(subject.trace, EventId(subject.trace->size()), work);
+        lesson = search::find::reenact(subject.trace, EventId(subject.trace->size()), work);
     }
     const auto small = required(std::move(lesson));
-    const find::Counterexample finding{small.breach, small.scenario};
+    const search::find::Counterexample finding{small.breach, small.scenario};
     save(finding);
     return Findings{{finding}};
 }
@@ -394,8 +394,8 @@ void addFindOptions(Options& given)
         "seeds", options::value<std::uint32_t>(), "for programs: try at most so many (24)")(
         "repeats", options::value<std::uint32_t>(),
         "for programs: run the result so often, to see how often it fails (8)");
-    const find::Budget usual;
-    for (const auto& card : find::budgetCards()) {
+    const search::find::Budget usual;
+    for (const auto& card : search::find::budgetCards()) {
         given.add()(card.name.data(), options::value<std::uint32_t>(),
                     fmt::format("{}: at most so many in one run; by default {}", card.text,
                                 usual.*card.amount)
@@ -414,7 +414,7 @@ int findInSimulation(const std::string& scenario, const Options& given)
     std::vector<std::string> written;
     std::size_t number = 0;
     Result<void> saved;
-    const auto save = [&](const find::Counterexample& finding) {
+    const auto save = [&](const search::find::Counterexample& finding) {
         if (!output.empty() && saved) {
             auto file = fileFor(output, ++number);
             while (isSameFile(file, scenario)) {
@@ -429,8 +429,9 @@ int findInSimulation(const std::string& scenario, const Options& given)
         const ShownWork shown(scenario);
         auto work = shown.work();
         work.cancelled = [&] { return wasInterrupted() || !saved; };
-        findings = given.has("shrink") ? shrunk(subject, work, save)
-                                       : required(find::search(subject.plan, goal, work, save));
+        findings = given.has("shrink")
+            ? shrunk(subject, work, save)
+            : required(search::find::search(subject.plan, goal, work, save));
     }
     required(saved);
     warnOfGaps(findings);

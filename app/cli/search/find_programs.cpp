@@ -22,7 +22,7 @@ struct InterruptibleWork
     Progress work{.cancelled = &wasInterrupted, .describe = shown.work().describe};
 };
 
-programs::SearchOptions wishesOf(const Options& given)
+real::programs::SearchOptions wishesOf(const Options& given)
 {
     constexpr std::array known{"scenario", "broken", "shrink",  "allow-program", "seeds", "repeats",
                                "time",     "output", "threads", "seed",          "set",   "json"};
@@ -33,7 +33,7 @@ programs::SearchOptions wishesOf(const Options& given)
                      "--shrink, and settings with --set");
         }
     }
-    programs::SearchOptions options;
+    real::programs::SearchOptions options;
     options.seeds = given.find<std::uint32_t>("seeds").value_or(options.seeds);
     options.repeats = given.find<std::uint32_t>("repeats").value_or(options.repeats);
     options.threads = given.get<unsigned>("threads");
@@ -48,7 +48,7 @@ programs::SearchOptions wishesOf(const Options& given)
     }
     if (given.has("time")) {
         const auto time = durationOf(given, "time");
-        if (time <= Duration::zero() || time > hosting::longestTime) {
+        if (time <= Duration::zero() || time > real::support::hosting::longestTime) {
             refuse("--time: expected a duration above 0, of at most a day");
         }
         options.seedTime = options.shrinkTime = time;
@@ -58,18 +58,18 @@ programs::SearchOptions wishesOf(const Options& given)
     return options;
 }
 
-boost::json::object jsonOfSize(const programs::RunSize& size)
+boost::json::object jsonOfSize(const real::programs::RunSize& size)
 {
     return {{"nodes", size.nodes}, {"requests", size.requests}, {"faults", size.faults}};
 }
 
 /// Where the failed run is recorded: beside the scenario's file. Empty if there is no such run.
-std::string recordingOf(const programs::Shrunk& shrunk, const std::string& file)
+std::string recordingOf(const real::programs::Shrunk& shrunk, const std::string& file)
 {
     return shrunk.failing && !file.empty() && !isWrittenDirectly(file) ? file + ".lightcone" : "";
 }
 
-Result<void> writeShrunk(const programs::Shrunk& shrunk, const std::string& file)
+Result<void> writeShrunk(const real::programs::Shrunk& shrunk, const std::string& file)
 {
     const auto written = writeFile(file, shrunk.scenario);
     const auto recording = recordingOf(shrunk, file);
@@ -77,10 +77,10 @@ Result<void> writeShrunk(const programs::Shrunk& shrunk, const std::string& file
         return written;
     }
     const auto& run = shrunk.failing->result;
-    return hosting::save(*run.states, EventId(run.trace->size()), recording);
+    return real::support::hosting::save(*run.states, EventId(run.trace->size()), recording);
 }
 
-void printSeeds(const programs::SeedsTried& seeds, bool keepsSeed, const std::string& output)
+void printSeeds(const real::programs::SeedsTried& seeds, bool keepsSeed, const std::string& output)
 {
     if (!seeds.found) {
         std::cout << fmt::format("nothing found: {} seeds were tried\nsuch a run may still exist\n",
@@ -96,8 +96,8 @@ void printSeeds(const programs::SeedsTried& seeds, bool keepsSeed, const std::st
 
 } // namespace
 
-void checkOutput(const std::optional<std::string>& path, const process::Program& program,
-                 std::string_view option)
+void checkOutput(const std::optional<std::string>& path,
+                 const real::support::process::Program& program, std::string_view option)
 {
     if (!path) {
         return;
@@ -116,7 +116,7 @@ void checkOutput(const std::optional<std::string>& path, const process::Program&
     }
 }
 
-void printShrunk(const programs::Shrunk& shrunk, const std::string& file)
+void printShrunk(const real::programs::Shrunk& shrunk, const std::string& file)
 {
     std::cout << fmt::format("broken: {}: {}\n  shrunk from {} to {}, in {} runs\n  {}\n",
                              shrunk.rule, shrunk.text, shrunk.before.text(), shrunk.after.text(),
@@ -127,11 +127,11 @@ void printShrunk(const programs::Shrunk& shrunk, const std::string& file)
     std::cout << (file.empty() ? "\n" + shrunk.scenario : "  " + file + "\n");
     if (const auto recording = recordingOf(shrunk, file); !recording.empty()) {
         std::cout << "  To look at a run of it that failed: lightcone "
-                  << programs::quotedWord(recording) << '\n';
+                  << real::programs::quotedWord(recording) << '\n';
     }
 }
 
-boost::json::object jsonOfShrunk(const programs::Shrunk& shrunk, const std::string& file)
+boost::json::object jsonOfShrunk(const real::programs::Shrunk& shrunk, const std::string& file)
 {
     const auto recording = recordingOf(shrunk, file);
     return {{"broken", shrunk.rule},
@@ -147,15 +147,15 @@ boost::json::object jsonOfShrunk(const programs::Shrunk& shrunk, const std::stri
             {"scenario", shrunk.scenario}};
 }
 
-Result<std::optional<programs::Shrunk>> shrinkInto(const std::string& file,
-                                                   const programs::Settings& settings,
-                                                   const programs::Finished& run)
+Result<std::optional<real::programs::Shrunk>> shrinkInto(const std::string& file,
+                                                         const real::programs::Settings& settings,
+                                                         const real::programs::Finished& run)
 {
-    if (!programs::hasBrokenRule(*run.trace)) {
-        return std::optional<programs::Shrunk>();
+    if (!real::programs::hasBrokenRule(*run.trace)) {
+        return std::optional<real::programs::Shrunk>();
     }
-    auto shrunk =
-        programs::shrinkFailure(settings, *run.trace, {}, InterruptibleWork{ShownWork(file)}.work);
+    auto shrunk = real::programs::shrinkFailure(settings, *run.trace, {},
+                                                InterruptibleWork{ShownWork(file)}.work);
     const auto written = shrunk ? writeShrunk(*shrunk, file) : shrunk.error();
     if (!written) {
         return written.error();
@@ -163,18 +163,19 @@ Result<std::optional<programs::Shrunk>> shrinkInto(const std::string& file,
     return std::optional(std::move(*shrunk));
 }
 
-int findInPrograms(scenario::Scenario scenario, const Options& given)
+int findInPrograms(scenario::parser::Scenario scenario, const Options& given)
 {
     const auto file = scenario.file;
     const auto options = wishesOf(given);
-    const auto settings = required(programs::settingsOf(std::move(scenario), overridesOf(given)));
+    const auto settings =
+        required(real::programs::settingsOf(std::move(scenario), overridesOf(given)));
     const auto output = given.find("output").value_or("");
     if (!output.empty()) {
         checkNoScenario(output, "-o", file);
         checkOutput(output, settings.program, "-o");
     }
-    const auto seeds =
-        required(programs::searchSeeds(settings, options, InterruptibleWork{ShownWork(file)}.work));
+    const auto seeds = required(
+        real::programs::searchSeeds(settings, options, InterruptibleWork{ShownWork(file)}.work));
     const auto& found = seeds.found;
     if (!found && options.keepsSeed) {
         refuse(fmt::format("broke no check in {} runs: expected a scenario that "

@@ -12,19 +12,20 @@
 namespace lightcone::cli {
 
 /// `find` for a scenario that begins with `cluster program`. Returns the exit status.
-int findInPrograms(scenario::Scenario, const Options& given);
+int findInPrograms(scenario::parser::Scenario, const Options& given);
 
 /// Shrinks a run that has broken a rule, and writes its scenario to the file, and a failed run of
 /// that beside it. Nothing if the run has broken none.
-Result<std::optional<programs::Shrunk>>
-shrinkInto(const std::string& file, const programs::Settings&, const programs::Finished&);
+Result<std::optional<real::programs::Shrunk>> shrinkInto(const std::string& file,
+                                                         const real::programs::Settings&,
+                                                         const real::programs::Finished&);
 
 /// Refuses a file that cannot be written, or is part of the program. The error names the option.
-void checkOutput(const std::optional<std::string>& path, const process::Program&,
+void checkOutput(const std::optional<std::string>& path, const real::support::process::Program&,
                  std::string_view option);
 
 /// file: where its scenario was written; if it is empty, the scenario is printed.
-void printShrunk(const programs::Shrunk&, const std::string& file);
-boost::json::object jsonOfShrunk(const programs::Shrunk&, const std::string& file);
+void printShrunk(const real::programs::Shrunk&, const std::string& file);
+boost::json::object jsonOfShrunk(const real::programs::Shrunk&, const std::string& file);
 
 } // namespace lightcone::cli

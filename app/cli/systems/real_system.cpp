@@ -15,16 +15,16 @@ namespace lightcone::cli {
 
 namespace {
 
-std::string_view standingOfHistory(const systems::Report& report)
+std::string_view standingOfHistory(const real::systems::Report& report)
 {
-    const auto standing =
-        report.history ? report.history->verdict.standing() : judge::Standing::NotJudged;
-    return standing == judge::Standing::Holds ? "linearizable"
-        : standing == judge::Standing::Broken ? "not linearizable"
-                                              : nameOf(standing);
+    const auto standing = report.history ? report.history->verdict.standing()
+                                         : analysis::checkers::Standing::NotJudged;
+    return standing == analysis::checkers::Standing::Holds ? "linearizable"
+        : standing == analysis::checkers::Standing::Broken ? "not linearizable"
+                                                           : nameOf(standing);
 }
 
-void printRealRun(const scenario::Plan& plan, const systems::Report& report)
+void printRealRun(const scenario::parser::Plan& plan, const real::systems::Report& report)
 {
     const auto& trace = *report.states->trace();
     std::cout << (plan.scenario.title.empty() ? plan.scenario.file : plan.scenario.title) << '\n';
@@ -32,14 +32,15 @@ void printRealRun(const scenario::Plan& plan, const systems::Report& report)
     printRemarks(plan.scenario.file, trace, report.remarks);
     for (std::size_t i = 0; i < report.verdicts.size(); ++i) {
         const auto& verdict = report.verdicts[i];
-        std::cout << fmt::format("  {}: {}{}{}{}\n", judge::nameOf(verdict.standing()),
+        std::cout << fmt::format("  {}: {}{}{}{}\n", analysis::checkers::nameOf(verdict.standing()),
                                  plan.about.card.invariants[i].name,
                                  verdict.text.empty() ? "" : ": ", verdict.text,
                                  placeText(trace, verdict.event));
     }
     const auto& counts = report.requests;
     if (counts.asked > 0) {
-        const auto history = report.history ? report.history->verdict : judge::Verdict();
+        const auto history =
+            report.history ? report.history->verdict : analysis::checkers::Verdict();
         std::cout << fmt::format("  {} requests: {} answered, {} refused, {} unknown\n"
                                  "  the history is {}{}{}{}\n",
                                  counts.asked, counts.answered, counts.refused, counts.unknown,
@@ -59,21 +60,22 @@ void printRealRun(const scenario::Plan& plan, const systems::Report& report)
                              toText(trace[EventId(trace.size())].at), plan.about.card.title);
 }
 
-boost::json::object jsonOfRealRun(const scenario::Plan& plan, const systems::Report& report)
+boost::json::object jsonOfRealRun(const scenario::parser::Plan& plan,
+                                  const real::systems::Report& report)
 {
     boost::json::array invariants;
     for (std::size_t i = 0; i < report.verdicts.size(); ++i) {
         const auto& verdict = report.verdicts[i];
-        invariants.push_back(
-            boost::json::object{{"name", plan.about.card.invariants[i].name},
-                                {"holds", verdict.standing() == judge::Standing::Holds},
-                                {"standing", judge::nameOf(verdict.standing())},
-                                {"examined", verdict.examined()},
-                                {"event", verdict.event.value},
-                                {"how", describe::asUtf8(verdict.text)}});
+        invariants.push_back(boost::json::object{
+            {"name", plan.about.card.invariants[i].name},
+            {"holds", verdict.standing() == analysis::checkers::Standing::Holds},
+            {"standing", analysis::checkers::nameOf(verdict.standing())},
+            {"examined", verdict.examined()},
+            {"event", verdict.event.value},
+            {"how", describe::asUtf8(verdict.text)}});
     }
     const auto& counts = report.requests;
-    const auto history = report.history ? report.history->verdict : judge::Verdict();
+    const auto history = report.history ? report.history->verdict : analysis::checkers::Verdict();
     return {{"scenario", plan.scenario.file},
             {"title", plan.scenario.title},
             {"protocol", plan.scenario.cluster.protocol},
@@ -103,17 +105,19 @@ boost::json::object jsonOfRealRun(const scenario::Plan& plan, const systems::Rep
 
 } // namespace
 
-int runRealSystem(scenario::Scenario scenario, const std::vector<scenario::Setting>& overrides,
+int runRealSystem(scenario::parser::Scenario scenario,
+                  const std::vector<scenario::parser::Setting>& overrides,
                   const std::optional<std::string>& record, boost::json::array* rows)
 {
-    const auto plan = required(systems::planOf(std::move(scenario), overrides));
+    const auto plan = required(real::systems::planOf(std::move(scenario), overrides));
     for (const auto& [name, file] : plan->files) {
         checkOutput(record, {file, {}, {}}, "--record");
     }
     const CaughtInterrupts caught;
-    const auto report = systems::runToEnd(plan, wasInterrupted);
+    const auto report = real::systems::runToEnd(plan, wasInterrupted);
     const EventId last(report.states->trace()->size());
-    const auto saved = record ? hosting::save(*report.states, last, *record) : Result<void>();
+    const auto saved =
+        record ? real::support::hosting::save(*report.states, last, *record) : Result<void>();
     if (!report.began) {
         refuse(report.problem);
     }

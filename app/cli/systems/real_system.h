@@ -12,7 +12,8 @@ namespace lightcone::cli {
 
 /// Runs a scenario that starts a real system, and returns the exit status. With `rows`, the result
 /// is added there instead of being printed.
-int runRealSystem(scenario::Scenario, const std::vector<scenario::Setting>& overrides,
+int runRealSystem(scenario::parser::Scenario,
+                  const std::vector<scenario::parser::Setting>& overrides,
                   const std::optional<std::string>& record, boost::json::array* rows);
 
 } // namespace lightcone::cli

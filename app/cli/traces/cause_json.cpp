@@ -32,12 +32,12 @@ boost::json::array eventNumbersJson(const std::vector<EventId>& events)
     return numbers;
 }
 
-boost::json::value causeJson(const analysis::CausePtr& cause, const trace::About& about)
+boost::json::value causeJson(const analysis::requests::CausePtr& cause, const trace::About& about)
 {
     return cause ? causeJson(*cause, about) : nullptr;
 }
 
-boost::json::value causeJson(const analysis::Cause& cause, const trace::About& about)
+boost::json::value causeJson(const analysis::requests::Cause& cause, const trace::About& about)
 {
     const auto& rows = about.card.pictures.waits;
     auto all = cause.waits;
@@ -62,7 +62,7 @@ boost::json::value causeJson(const analysis::Cause& cause, const trace::About& a
                                                 {"fault", eventNumberJson(obstacle.fault)},
                                                 {"evidence", eventNumberJson(obstacle.evidence)}});
     }
-    return boost::json::object{{"text", episodes::causeText(cause, about, {})},
+    return boost::json::object{{"text", explain::episodes::causeText(cause, about, {})},
                                {"waits", std::move(waits)},
                                {"obstacles", std::move(obstacles)},
                                {"faults", eventNumbersJson(cause.faults)}};

@@ -22,10 +22,10 @@ namespace lightcone::cli {
 
 namespace {
 
-using measure::ComparedRow;
-using measure::Unit;
-using session::AlignedRuns;
-using session::RunComparison;
+using analysis::metrics::ComparedRow;
+using analysis::metrics::Unit;
+using explain::compare::AlignedRuns;
+using explain::compare::RunComparison;
 
 constexpr std::array sideNames{"left", "right"};
 
@@ -90,13 +90,14 @@ struct Side
     std::vector<std::string> settings;
 };
 
-std::string kindOf(const measure::Divergence& found)
+std::string kindOf(const analysis::metrics::Divergence& found)
 {
     constexpr std::array names{"leader", "answer", "outcome", "promise"};
     return names.at(static_cast<std::size_t>(found.kind));
 }
 
-std::string sideText(const measure::Divergence& found, const AlignedRuns& aligned, std::size_t side)
+std::string sideText(const analysis::metrics::Divergence& found, const AlignedRuns& aligned,
+                     std::size_t side)
 {
     const auto& trace = aligned.runs.at(side).trace();
     const auto event = found.events.at(side);
@@ -108,7 +109,8 @@ std::string sideText(const measure::Divergence& found, const AlignedRuns& aligne
                                             trace.about().nameOf(trace[event].node), found.role);
 }
 
-void printDivergences(const std::vector<measure::Divergence>& all, const AlignedRuns& aligned)
+void printDivergences(const std::vector<analysis::metrics::Divergence>& all,
+                      const AlignedRuns& aligned)
 {
     if (all.empty()) {
         std::cout << "\n  no leader, answer or outcome was found to differ\n";
@@ -118,13 +120,13 @@ void printDivergences(const std::vector<measure::Divergence>& all, const Aligned
             const auto event = found.events.at(side);
             return (event ? fmt::format("#{} ", event.value) : "") + sideText(found, aligned, side);
         };
-        const bool isCheck = found.kind == measure::Divergence::Kind::Promise;
+        const bool isCheck = found.kind == analysis::metrics::Divergence::Kind::Promise;
         std::cout << fmt::format("\n  the first {} that differs:\n    left   {}\n    right  {}\n",
                                  isCheck ? "check" : kindOf(found), line(0), line(1));
     }
 }
 
-boost::json::array divergencesJson(const std::vector<measure::Divergence>& found,
+boost::json::array divergencesJson(const std::vector<analysis::metrics::Divergence>& found,
                                    const AlignedRuns& aligned)
 {
     boost::json::array all;
@@ -185,9 +187,9 @@ std::vector<ComparedRow> comparedRows(const RunComparison& comparison)
 {
     std::array totals{comparison.sides[0].totals, comparison.sides[1].totals};
     for (std::size_t side = 0; side < 2; ++side) {
-        totals.at(side).ofStates = session::measureStates(comparison.aligned, side);
+        totals.at(side).ofStates = explain::compare::measureStates(comparison.aligned, side);
     }
-    return measure::compareTotals(totals[0], totals[1]);
+    return analysis::metrics::compareTotals(totals[0], totals[1]);
 }
 
 /// Right-aligned; counts characters, not bytes.
@@ -214,7 +216,7 @@ void print(const Side& left, const Side& right, const RunComparison& comparison)
     printSpan(aligned);
     const auto& about = aligned.runs[0].trace().about();
     if (aligned.sameProtocol() && !about.scenario.empty()
-        && !session::settingsThatDiffer(about, aligned.runs[1].trace().about()).empty()) {
+        && !explain::compare::settingsThatDiffer(about, aligned.runs[1].trace().about()).empty()) {
         std::cout << "  this is one seed, so chance may decide it: 'experiment' tries many\n";
     }
     printOwnEpisodes(comparison);
@@ -223,8 +225,8 @@ void print(const Side& left, const Side& right, const RunComparison& comparison)
               << padded("difference", wide) << '\n';
     for (const auto& row : comparedRows(comparison)) {
         const auto difference = differenceText(row);
-        const std::string label(measure::definitionOf(row.left.measure).label);
-        std::cout << fmt::format("  {:<32}", measure::labelOf(label, row.left.of))
+        const std::string label(analysis::metrics::definitionOf(row.left.measure).label);
+        std::cout << fmt::format("  {:<32}", analysis::metrics::labelOf(label, row.left.of))
                   << padded(valueText(row.left.unit, row.left.value), wide)
                   << padded(valueText(row.left.unit, row.right), wide)
                   << (difference.empty() ? "" : padded(difference, wide)) << '\n';
@@ -269,7 +271,7 @@ boost::json::object spanJson(const AlignedRuns& aligned)
 
 boost::json::object episodePairsJson(const RunComparison& comparison)
 {
-    const auto of = [&](const episodes::Episode& episode, std::size_t side) {
+    const auto of = [&](const explain::episodes::Episode& episode, std::size_t side) {
         return episodeJson(episode, comparison.aligned.runs.at(side).trace().about());
     };
     boost::json::object lists;
@@ -338,11 +340,12 @@ void printComparison(const Side& left, const Side& right, const Options& given,
                      std::optional<Duration> patience)
 {
     // Only a cancellation is an error.
-    auto aligned = session::alignRuns(session::RunSoFar::of(left.recording),
-                                      session::RunSoFar::of(right.recording))
+    auto aligned = explain::compare::alignRuns(session::RunSoFar::of(left.recording),
+                                               session::RunSoFar::of(right.recording))
                        .value();
     if (given.has("first")) {
-        const auto found = measure::divergencesOf(aligned.runs[0].trace(), aligned.runs[1].trace());
+        const auto found =
+            analysis::metrics::divergencesOf(aligned.runs[0].trace(), aligned.runs[1].trace());
         if (given.has("json")) {
             std::cout << readable(
                 boost::json::object{{"differences", divergencesJson(found, aligned)}});
@@ -351,7 +354,7 @@ void printComparison(const Side& left, const Side& right, const Options& given,
         }
         return;
     }
-    const auto comparison = session::compareRuns(std::move(aligned), {patience}).value();
+    const auto comparison = explain::compare::compareRuns(std::move(aligned), {patience}).value();
     if (given.has("json")) {
         std::cout << readable(toJson(left, right, comparison));
     } else {

@@ -12,12 +12,12 @@
 namespace lightcone::cli {
 namespace {
 
-boost::json::value triggerJson(const episodes::Trigger& cause, const trace::About& about)
+boost::json::value triggerJson(const explain::episodes::Trigger& cause, const trace::About& about)
 {
-    if (cause.kind == episodes::Trigger::Kind::Unknown) {
+    if (cause.kind == explain::episodes::Trigger::Kind::Unknown) {
         return nullptr;
     }
-    boost::json::object json{{"kind", episodes::toText(cause.kind)},
+    boost::json::object json{{"kind", explain::episodes::toText(cause.kind)},
                              {"from", cause.from.time_since_epoch().count()},
                              {"to", cause.to.time_since_epoch().count()}};
     for (const auto& [name, node] :
@@ -33,7 +33,8 @@ boost::json::value triggerJson(const episodes::Trigger& cause, const trace::Abou
     return json;
 }
 
-boost::json::value loggedJson(const episodes::LoggedEpisode& logged, const trace::About& about)
+boost::json::value loggedJson(const explain::episodes::LoggedEpisode& logged,
+                              const trace::About& about)
 {
     boost::json::array quotes;
     for (const auto& quote : logged.quotes) {
@@ -48,10 +49,10 @@ boost::json::value loggedJson(const episodes::LoggedEpisode& logged, const trace
 
 } // namespace
 
-std::string episodeText(const episodes::Episode& episode, const trace::About& about)
+std::string episodeText(const explain::episodes::Episode& episode, const trace::About& about)
 {
-    const auto wording = episodes::wordingOf(episode, about, {});
-    auto when = episodes::instantText(episode.from, about);
+    const auto wording = explain::episodes::wordingOf(episode, about, {});
+    auto when = explain::episodes::instantText(episode.from, about);
     when = when.empty() ? fmt::format("#{}", episode.event.value) : when;
     auto text = fmt::format("{:>9}  {}\n", when, describe::printableLine(wording.title));
     for (const auto& line : wording.lines) {
@@ -60,9 +61,10 @@ std::string episodeText(const episodes::Episode& episode, const trace::About& ab
     return text;
 }
 
-boost::json::object episodeJson(const episodes::Episode& episode, const trace::About& about)
+boost::json::object episodeJson(const explain::episodes::Episode& episode,
+                                const trace::About& about)
 {
-    const auto wording = episodes::wordingOf(episode, about, {});
+    const auto wording = explain::episodes::wordingOf(episode, about, {});
     boost::json::array reasons;
     for (const auto& reason : episode.reasons) {
         reasons.emplace_back(causeJson(reason.cause, about));
@@ -76,7 +78,7 @@ boost::json::object episodeJson(const episodes::Episode& episode, const trace::A
         shared.emplace_back(episodeJson(each, about));
     }
     const auto& cost = episode.cost;
-    return {{"kind", episodes::toText(episode.kind)},
+    return {{"kind", explain::episodes::toText(episode.kind)},
             {"name", episode.name()},
             {"title", wording.title},
             {"lines", boost::json::value_from(wording.lines)},
@@ -95,7 +97,7 @@ boost::json::object episodeJson(const episodes::Episode& episode, const trace::A
             {"clients", nodeNamesJson(episode.clients, about)},
             {"keys", boost::json::value_from(episode.keys)},
             {"moreKeys", episode.isBound && !episode.keys.empty()},
-            {"conditions", cluster::conditionsJson(episode.symptoms)},
+            {"conditions", real::cluster::conditionsJson(episode.symptoms)},
             {"logged", episode.logged ? loggedJson(*episode.logged, about) : nullptr},
             {"cost",
              {{"unserved", cost.unserved.count()},
@@ -110,13 +112,13 @@ boost::json::object episodeJson(const episodes::Episode& episode, const trace::A
             {"consequences", std::move(consequences)}};
 }
 
-boost::json::object presentJson(const episodes::Story& story, const trace::About& about)
+boost::json::object presentJson(const explain::episodes::Story& story, const trace::About& about)
 {
     const auto& present = story.present;
-    return {{"lines", boost::json::value_from(episodes::presentOf(story, about, {}))},
+    return {{"lines", boost::json::value_from(explain::episodes::presentOf(story, about, {}))},
             {"leaders", nodeNamesJson(present.leaders, about)},
-            {"service", episodes::toText(present.service)},
-            {"conditions", cluster::conditionsJson(present.symptoms)},
+            {"service", explain::episodes::toText(present.service)},
+            {"conditions", real::cluster::conditionsJson(present.symptoms)},
             {"down", nodeNamesJson(present.down, about)},
             {"paused", nodeNamesJson(present.paused, about)},
             {"silent", nodeNamesJson(present.silent, about)},

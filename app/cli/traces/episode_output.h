@@ -11,9 +11,9 @@
 namespace lightcone::cli {
 
 /// Its time and title, and its lines below them. It ends with a newline.
-std::string episodeText(const episodes::Episode&, const trace::About&);
+std::string episodeText(const explain::episodes::Episode&, const trace::About&);
 
-boost::json::object episodeJson(const episodes::Episode&, const trace::About&);
-boost::json::object presentJson(const episodes::Story&, const trace::About&);
+boost::json::object episodeJson(const explain::episodes::Episode&, const trace::About&);
+boost::json::object presentJson(const explain::episodes::Story&, const trace::About&);
 
 } // namespace lightcone::cli

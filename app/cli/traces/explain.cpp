@@ -24,38 +24,39 @@ namespace lightcone::cli {
 namespace {
 
 /// Nothing for an incident that is not to be measured.
-using TableOf = std::function<std::optional<incidents::CostTable>(const incidents::Incident&)>;
+using TableOf = std::function<std::optional<explain::incidents::CostTable>(
+    const explain::incidents::Incident&)>;
 
-void printStory(const episodes::Story& story, const incidents::Outline& outline,
+void printStory(const explain::episodes::Story& story, const explain::incidents::Outline& outline,
                 const TableOf& tableOf, const trace::About& about, bool isUnfolded)
 {
     bool needsGap = false;
     for (const auto& entry : outline.entries) {
-        const auto* incident = std::get_if<incidents::Incident>(&entry);
+        const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
         if (std::exchange(needsGap, incident != nullptr)
             || (incident != nullptr && &entry != outline.entries.data())) {
             std::cout << '\n';
         }
         std::cout << (incident != nullptr
                           ? incidentText(*incident, tableOf(*incident), about, isUnfolded)
-                          : episodeText(std::get<episodes::Episode>(entry), about))
+                          : episodeText(std::get<explain::episodes::Episode>(entry), about))
                   << std::flush;
     }
-    const auto present = episodes::presentOf(story, about, {});
+    const auto present = explain::episodes::presentOf(story, about, {});
     if (!present.empty()) {
-        const auto when = episodes::instantText(story.now, about);
+        const auto when = explain::episodes::instantText(story.now, about);
         std::cout << fmt::format("\nAt the end{}{}: {}\n", when.empty() ? "" : ", at ", when,
                                  fmt::join(present, " "));
     }
 }
 
-boost::json::object storyJson(const std::string& file, const episodes::Story& story,
-                              const incidents::Outline& outline, const TableOf& tableOf,
+boost::json::object storyJson(const std::string& file, const explain::episodes::Story& story,
+                              const explain::incidents::Outline& outline, const TableOf& tableOf,
                               const trace::About& about)
 {
     boost::json::array told;
     for (const auto& entry : outline.entries) {
-        if (const auto* incident = std::get_if<incidents::Incident>(&entry)) {
+        if (const auto* incident = std::get_if<explain::incidents::Incident>(&entry)) {
             told.emplace_back(incidentJson(*incident, tableOf(*incident), about));
         }
     }
@@ -78,16 +79,16 @@ boost::json::object storyJson(const std::string& file, const episodes::Story& st
             {"present", presentJson(story, about)}};
 }
 
-boost::json::object requestStoryJson(const episodes::RequestStory& story,
-                                     const episodes::RequestWording& wording,
+boost::json::object requestStoryJson(const explain::episodes::RequestStory& story,
+                                     const explain::episodes::RequestWording& wording,
                                      const trace::About& about)
 {
     boost::json::array passages;
     for (std::size_t i = 0; i < story.passages.size(); ++i) {
         const auto& each = story.passages[i];
-        const bool isRoutine = each.kind == episodes::Passage::Kind::Routine;
+        const bool isRoutine = each.kind == explain::episodes::Passage::Kind::Routine;
         passages.emplace_back(
-            boost::json::object{{"kind", episodes::toText(each.kind)},
+            boost::json::object{{"kind", explain::episodes::toText(each.kind)},
                                 {"from", each.from.time_since_epoch().count()},
                                 {"to", each.to.time_since_epoch().count()},
                                 {"text", wording.passages[i].text},
@@ -95,10 +96,10 @@ boost::json::object requestStoryJson(const episodes::RequestStory& story,
                                 {"faults", eventNumbersJson(each.faults)}});
     }
     const auto lines = wording.lines();
-    return {{"operation", analysis::nameOf(story.request.id, about)},
+    return {{"operation", analysis::requests::nameOf(story.request.id, about)},
             {"title", wording.title},
             {"lines", boost::json::array(lines.begin(), lines.end())},
-            {"result", analysis::toText(story.request.outcome)},
+            {"result", analysis::requests::toText(story.request.outcome)},
             {"latency", story.latency.count()},
             {"slow", story.isSlow},
             {"stale", story.isStale},
@@ -108,11 +109,12 @@ boost::json::object requestStoryJson(const episodes::RequestStory& story,
             {"events", eventNumbersJson(story.shown.events)}};
 }
 
-void printRequestStory(const episodes::RequestStory& story, const trace::Trace& trace, bool asJson)
+void printRequestStory(const explain::episodes::RequestStory& story, const trace::Trace& trace,
+                       bool asJson)
 {
-    using Row = picture::Strand::Row;
+    using Row = render::Strand::Row;
     const auto& about = trace.about();
-    const auto wording = episodes::wordingOf(story, trace, {});
+    const auto wording = explain::episodes::wordingOf(story, trace, {});
     if (asJson) {
         std::cout << readable(requestStoryJson(story, wording, about));
         return;
@@ -120,7 +122,7 @@ void printRequestStory(const episodes::RequestStory& story, const trace::Trace& 
     auto lines = wording.lines();
     lines.insert(lines.begin(), wording.title);
     lines.emplace_back();
-    for (const auto& row : picture::strandOf(trace, story.strand, {}).rows) {
+    for (const auto& row : render::strandOf(trace, story.strand, {}).rows) {
         const auto who = row.peer ? about.nameOf(row.node) + " → " + about.nameOf(row.peer) + ": "
             : row.node            ? about.nameOf(row.node) + ": "
                                   : "";
@@ -164,31 +166,35 @@ ToldRange toldRangeOf(const Options& given)
 }
 
 /// What reaches into the range is told whole. Story::episodes stay, because incidents number them.
-void keepWhatTouches(ToldRange range, episodes::Story& story, incidents::Outline& outline)
+void keepWhatTouches(ToldRange range, explain::episodes::Story& story,
+                     explain::incidents::Outline& outline)
 {
     const auto isOutside = [&](const auto& each) {
         return range.misses(each.from, each.to, each.open);
     };
     std::erase_if(story.outages, isOutside);
-    std::erase_if(outline.entries, [&](const incidents::Outline::Entry& entry) {
-        const auto* incident = std::get_if<incidents::Incident>(&entry);
+    std::erase_if(outline.entries, [&](const explain::incidents::Outline::Entry& entry) {
+        const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
         return incident != nullptr
             ? range.misses(incident->range.from, incident->range.to, incident->open)
-            : isOutside(std::get<episodes::Episode>(entry));
+            : isOutside(std::get<explain::episodes::Episode>(entry));
     });
 }
 
 /// What `run` says about the lines of a scenario. Lost writes have no line, and are episodes.
-std::vector<script::Remark> remarksOnLines(const session::Recording& recording)
+std::vector<scenario::interpreter::Remark> remarksOnLines(const session::Recording& recording)
 {
-    auto remarks = recording.run ? recording.run->remarks() : std::vector<script::Remark>();
-    std::erase_if(remarks, [](const script::Remark& each) { return each.line == 0; });
+    auto remarks =
+        recording.run ? recording.run->remarks() : std::vector<scenario::interpreter::Remark>();
+    std::erase_if(remarks,
+                  [](const scenario::interpreter::Remark& each) { return each.line == 0; });
     return remarks;
 }
 
-std::vector<judge::Verdict> failuresOfLines(const session::Recording& recording)
+std::vector<analysis::checkers::Verdict> failuresOfLines(const session::Recording& recording)
 {
-    return recording.run ? failuresOf(recording.run->report()) : std::vector<judge::Verdict>();
+    return recording.run ? failuresOf(recording.run->report())
+                         : std::vector<analysis::checkers::Verdict>();
 }
 
 /// A story is misread by somebody who believes that the scenario ran as it is written.
@@ -230,16 +236,16 @@ int explain(const Words& arguments)
     const auto now = recording.run ? recording.run->now() : Instant{};
     if (given.has("request")) {
         const auto name = requestNameOf(given, recording);
-        printRequestStory(required(episodes::requestStoryOf(trace, name, last, now)), *trace,
-                          given.has("json"));
+        printRequestStory(required(explain::episodes::requestStoryOf(trace, name, last, now)),
+                          *trace, given.has("json"));
         return report.finish(statusOf(recording));
     }
-    episodes::Finder finder(trace, recording.states);
+    explain::episodes::Finder finder(trace, recording.states);
     finder.grow(last);
     auto story = finder.story(now);
-    auto outline = incidents::outlineOf(finder, story);
+    auto outline = explain::incidents::outlineOf(finder, story);
     keepWhatTouches(range, story, outline);
-    const auto tableOf = [&](const incidents::Incident& incident) {
+    const auto tableOf = [&](const explain::incidents::Incident& incident) {
         return hasTable(incident) && !given.has("no-reruns")
             ? std::optional(costTableOf(session::RunSoFar::of(recording), incident))
             : std::nullopt;

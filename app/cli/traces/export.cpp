@@ -167,7 +167,7 @@ void writePage(std::ostream& out, const web::Source& source, bool asReport)
     out << page;
 }
 
-picture::Palette paletteOf(const Options& given)
+render::Palette paletteOf(const Options& given)
 {
     const bool light = given.has("light");
     const auto tokens = (resources() / "theme" / "tokens.json").string();
@@ -175,7 +175,7 @@ picture::Palette paletteOf(const Options& given)
     std::ostringstream text;
     text << in.rdbuf();
     return required(
-        picture::Palette::read(text.str(), light ? picture::Shade::Light : picture::Shade::Dark),
+        render::Palette::read(text.str(), light ? render::Shade::Light : render::Shade::Dark),
         tokens);
 }
 
@@ -184,18 +184,20 @@ void writeFigure(std::ostream& out, const session::Recording& recording, const O
     const auto& about = recording.trace->about();
     const auto words =
         required(web::Wording::of(sourceOf(recording, {}, given), about.card.id)).pictures;
-    const episodes::Figures run(recording.trace, recording.states, EventId(recording.trace->size()),
-                                recording.run ? recording.run->now() : Instant{}, words);
+    const explain::episodes::Figures run(recording.trace, recording.states,
+                                         EventId(recording.trace->size()),
+                                         recording.run ? recording.run->now() : Instant{}, words);
     const auto figures =
         required(run.named(requestNameOf(given, recording), given.find("episode").value_or("")));
-    const auto imprint = session::imprintOf(about, about.scenario, versionWithCommit(), words);
+    const auto imprint =
+        explain::episodes::imprintOf(about, about.scenario, versionWithCommit(), words);
     if (given.find("to") == "svg") {
-        out << picture::toSvg(episodes::drawFigures(figures, imprint, picture::SvgMeasure()),
-                              paletteOf(given),
-                              figures.size() == 1 ? figures.front().title : imprint.line);
+        out << render::toSvg(explain::episodes::drawFigures(figures, imprint, render::SvgMeasure()),
+                             paletteOf(given),
+                             figures.size() == 1 ? figures.front().title : imprint.line);
         return;
     }
-    const auto text = episodes::mermaidOf(figures, imprint);
+    const auto text = explain::episodes::mermaidOf(figures, imprint);
     if (text.size() > trace::formats::mostMermaidCharacters) {
         warnOf({"Mermaid may refuse a diagram of this length: write one episode at a time"});
     }
@@ -210,14 +212,13 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
     const auto& card = recording.trace->about().card;
     const auto name = given.find("picture").value_or("timeline");
     if (name == "nodes" || name == "slide") {
-        const auto drawing =
-            required(web::still(source, name == "nodes" ? web::Still::Stage : web::Still::Slide,
-                                picture::SvgMeasure()));
-        out << picture::toSvg(drawing, palette, card.title);
+        const auto drawing = required(web::still(
+            source, name == "nodes" ? web::Still::Stage : web::Still::Slide, render::SvgMeasure()));
+        out << render::toSvg(drawing, palette, card.title);
         return;
     }
     const auto wording = required(web::Wording::of(source, card.id));
-    picture::SvgOptions options;
+    render::SvgOptions options;
     options.look.words = wording.pictures;
     options.palette = palette;
     options.first = excerpt.first.value > 1 ? excerpt.first : EventId{};
@@ -225,12 +226,12 @@ void writeSvg(std::ostream& out, const session::Recording& recording,
     options.where = excerpt.where;
     if (name == "overview" && recording.trace->size() > 0) {
         const EventId last(recording.trace->size());
-        const auto story =
-            episodes::storyOf(recording.trace, recording.states, last, (*recording.trace)[last].at);
+        const auto story = explain::episodes::storyOf(recording.trace, recording.states, last,
+                                                      (*recording.trace)[last].at);
         options.overview = {.words = wording.pictures};
         showInOverview(story, recording.trace->about(), *options.overview);
     }
-    out << required(picture::timelineSvg(recording.trace, options));
+    out << required(render::timelineSvg(recording.trace, options));
 }
 
 void limitToTimes(trace::formats::Excerpt& excerpt, const Options& given)
@@ -260,8 +261,9 @@ void writeScenario(std::ostream& out, const std::string& text, const Options& gi
         refuse("--to scenario: expected a run that was made from a scenario");
     }
     // The other branches of a saved session repeat its opening comments.
-    out << (given.has("no-solutions") ? scenario::withoutSolutions(session::withMarks(text, {}))
-                                      : text);
+    out << (given.has("no-solutions")
+                ? scenario::parser::withoutSolutions(session::withMarks(text, {}))
+                : text);
 }
 
 /// A page of a run that went wrong is still written, because it can show why.

@@ -10,18 +10,18 @@ namespace lightcone::cli {
 
 namespace {
 
-boost::json::object impactJson(const incidents::Impact& impact)
+boost::json::object impactJson(const explain::incidents::Impact& impact)
 {
     boost::json::object json{{"failed", impact.tally.failed},
                              {"refused", impact.tally.refused},
                              {"unanswered", impact.tally.unanswered}};
-    for (const auto column : incidents::allColumns) {
+    for (const auto column : explain::incidents::allColumns) {
         json[toText(column)] = impact.of(column);
     }
     return json;
 }
 
-boost::json::array eventsOfSuspects(const incidents::Incident& incident,
+boost::json::array eventsOfSuspects(const explain::incidents::Incident& incident,
                                     const std::vector<std::size_t>& suspects)
 {
     std::vector<EventId> acts;
@@ -31,8 +31,8 @@ boost::json::array eventsOfSuspects(const incidents::Incident& incident,
     return eventNumbersJson(acts);
 }
 
-boost::json::object tableJson(const incidents::Incident& incident,
-                              const incidents::CostTable& table, const trace::About& about)
+boost::json::object tableJson(const explain::incidents::Incident& incident,
+                              const explain::incidents::CostTable& table, const trace::About& about)
 {
     const auto text = textOf(incident, table, about, {});
     boost::json::array rows;
@@ -63,13 +63,14 @@ boost::json::object tableJson(const incidents::Incident& incident,
 
 } // namespace
 
-std::string incidentText(const incidents::Incident& incident,
-                         const std::optional<incidents::CostTable>& table,
+std::string incidentText(const explain::incidents::Incident& incident,
+                         const std::optional<explain::incidents::CostTable>& table,
                          const trace::About& about, bool isUnfolded)
 {
     const auto words = textOf(incident, about, {});
-    const auto tableWords = table ? textOf(incident, *table, about, {}) : incidents::TableText{};
-    auto text = fmt::format("{:>9}  {}\n", episodes::instantText(incident.begins, about),
+    const auto tableWords =
+        table ? textOf(incident, *table, about, {}) : explain::incidents::TableText{};
+    auto text = fmt::format("{:>9}  {}\n", explain::episodes::instantText(incident.begins, about),
                             describe::printableLine(words.headline));
     for (const auto& line : plainLinesOf(words, table ? &tableWords : nullptr, isUnfolded)) {
         text += line.empty() ? "\n" : fmt::format("{:11}{}\n", "", describe::printableLine(line));
@@ -77,8 +78,8 @@ std::string incidentText(const incidents::Incident& incident,
     return text;
 }
 
-boost::json::object incidentJson(const incidents::Incident& incident,
-                                 const std::optional<incidents::CostTable>& table,
+boost::json::object incidentJson(const explain::incidents::Incident& incident,
+                                 const std::optional<explain::incidents::CostTable>& table,
                                  const trace::About& about)
 {
     const auto text = textOf(incident, about, {});
@@ -109,10 +110,10 @@ boost::json::object incidentJson(const incidents::Incident& incident,
             {"medianLatency", incident.median.count()},
             {"lines", std::move(lines)},
             {"typical",
-             typical
-                 ? boost::json::value{{"operation", analysis::nameOf(typical->request.id, about)},
-                                      {"text", text.typical}}
-                 : nullptr},
+             typical ? boost::json::value{{"operation",
+                                           analysis::requests::nameOf(typical->request.id, about)},
+                                          {"text", text.typical}}
+                     : nullptr},
             {"episodes", std::move(episodes)},
             {"table", table ? boost::json::value(tableJson(incident, *table, about)) : nullptr}};
 }

@@ -8,10 +8,12 @@
 namespace lightcone::cli {
 
 /// Its time and headline, and its lines below them. It ends with a newline.
-std::string incidentText(const incidents::Incident&, const std::optional<incidents::CostTable>&,
-                         const trace::About&, bool isUnfolded);
+std::string incidentText(const explain::incidents::Incident&,
+                         const std::optional<explain::incidents::CostTable>&, const trace::About&,
+                         bool isUnfolded);
 
-boost::json::object incidentJson(const incidents::Incident&,
-                                 const std::optional<incidents::CostTable>&, const trace::About&);
+boost::json::object incidentJson(const explain::incidents::Incident&,
+                                 const std::optional<explain::incidents::CostTable>&,
+                                 const trace::About&);
 
 } // namespace lightcone::cli

@@ -24,7 +24,7 @@ namespace lightcone::cli {
 
 namespace {
 
-using measure::RequestRow;
+using analysis::metrics::RequestRow;
 
 constexpr double wholeShare = 100;
 
@@ -37,15 +37,15 @@ std::string outcomeOf(const RequestRow& row)
 /// With the card's word for a failure.
 std::string resultOf(const RequestRow& row, const trace::About& about)
 {
-    return row.request.outcome == analysis::Outcome::Failed
+    return row.request.outcome == analysis::requests::Outcome::Failed
         ? describe::printableLine(about.card.pictures.failures[row.request.failure].words)
         : outcomeOf(row);
 }
 
 void printCauses(const RequestRow& row, const trace::About& about)
 {
-    const auto textOf = [&](const analysis::CausePtr& cause) {
-        const auto text = cause ? episodes::causeText(*cause, about, {}) : std::string();
+    const auto textOf = [&](const analysis::requests::CausePtr& cause) {
+        const auto text = cause ? explain::episodes::causeText(*cause, about, {}) : std::string();
         return text.empty() ? "the cause is not known" : describe::printableLine(text);
     };
     const auto failure = row.wentWrong() ? textOf(row.harm.failure) : std::string();
@@ -65,7 +65,7 @@ void printServices(const RequestRow& row, const trace::Trace& trace)
         return;
     }
     std::string text;
-    for (const auto& [node, time] : analysis::timeAtServices(trace, row.request)) {
+    for (const auto& [node, time] : analysis::requests::timeAtServices(trace, row.request)) {
         text += fmt::format("{}{} {}", text.empty() ? "" : ", ",
                             node ? trace.about().nameOf(node) : "travel", shortText(time));
     }
@@ -91,7 +91,7 @@ std::vector<RequestRow> sorted(std::vector<RequestRow> rows, const std::string& 
         return sort([](const RequestRow& row) { return row.request.tries; });
     }
     std::string names = "begin, latency, tries";
-    for (const auto& part : measure::spentParts) {
+    for (const auto& part : analysis::metrics::spentParts) {
         if (part.name == by) {
             return sort([&](const RequestRow& row) { return row.spent.*part.value; });
         }
@@ -105,17 +105,17 @@ void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
     const trace::formats::Wording wording(trace.about());
     std::cout << fmt::format("  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}", "operation", "wanted at",
                              "node", "latency", "tries", "outcome");
-    for (const auto& part : measure::spentParts) {
+    for (const auto& part : analysis::metrics::spentParts) {
         std::cout << fmt::format("{:>10}", part.name);
     }
     std::cout << "  request\n";
     for (const auto& row : rows) {
         std::cout << fmt::format(
             "  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}",
-            analysis::nameOf(row.request.id, trace.about()), toText(row.request.wanted),
+            analysis::requests::nameOf(row.request.id, trace.about()), toText(row.request.wanted),
             row.node() ? trace.about().nameOf(row.node()) : "-", shortText(row.latency),
             row.request.tries, resultOf(row, trace.about()));
-        for (const auto& part : measure::spentParts) {
+        for (const auto& part : analysis::metrics::spentParts) {
             std::cout << fmt::format("{:>10}", shortText(row.spent.*part.value));
         }
         std::cout << "  " << wording.brief(trace[row.request.begin]) << '\n';
@@ -131,24 +131,24 @@ void printCsv(const std::vector<RequestRow>& rows, const trace::Trace& trace)
     const auto& about = trace.about();
     const trace::formats::Wording wording(about);
     std::cout << "operation,wanted,node,latency,tries,outcome,";
-    for (const auto& part : measure::spentParts) {
+    for (const auto& part : analysis::metrics::spentParts) {
         std::cout << part.name << ',';
     }
     std::cout << "request\n";
     for (const auto& row : rows) {
         std::cout << fmt::format(
-            "{},{},{},{},{},{},", csvField(analysis::nameOf(row.request.id, about)),
+            "{},{},{},{},{},{},", csvField(analysis::requests::nameOf(row.request.id, about)),
             row.request.wanted.time_since_epoch().count(),
             row.node() ? csvField(about.nameOf(row.node())) : "", row.latency.count(),
             row.request.tries, csvField(resultOf(row, about)));
-        for (const auto& part : measure::spentParts) {
+        for (const auto& part : analysis::metrics::spentParts) {
             std::cout << fmt::format("{},", (row.spent.*part.value).count());
         }
         std::cout << csvField(wording.brief(trace[row.request.begin])) << '\n';
     }
 }
 
-boost::json::array legsJson(const analysis::Path& path, const trace::About& about)
+boost::json::array legsJson(const analysis::requests::Path& path, const trace::About& about)
 {
     boost::json::array legs;
     for (const auto& leg : path.legs) {
@@ -164,16 +164,16 @@ boost::json::array legsJson(const analysis::Path& path, const trace::About& abou
     return legs;
 }
 
-boost::json::object toJson(const RequestRow& row, const analysis::Path& path,
+boost::json::object toJson(const RequestRow& row, const analysis::requests::Path& path,
                            const trace::Trace& trace, const trace::formats::Wording& wording)
 {
     const auto& about = trace.about();
     boost::json::object spent;
-    for (const auto& part : measure::spentParts) {
+    for (const auto& part : analysis::metrics::spentParts) {
         spent[part.name] = (row.spent.*part.value).count();
     }
-    const bool hasFailed = row.request.outcome == analysis::Outcome::Failed;
-    return {{"operation", analysis::nameOf(row.request.id, about)},
+    const bool hasFailed = row.request.outcome == analysis::requests::Outcome::Failed;
+    return {{"operation", analysis::requests::nameOf(row.request.id, about)},
             {"client", about.nameOf(row.request.id.client)},
             {"request", wording.brief(trace[row.request.begin])},
             {"event", row.request.begin.value},
@@ -196,7 +196,7 @@ boost::json::object toJson(const RequestRow& row, const analysis::Path& path,
 }
 
 std::vector<RequestRow> rowsOf(const Options& given, const session::Recording& recording,
-                               measure::RequestTable& table)
+                               analysis::metrics::RequestTable& table)
 {
     const auto percentile = given.find<double>("percentile").value_or(0);
     if (!(percentile >= 0 && percentile <= wholeShare)) {
@@ -249,7 +249,7 @@ int operations(const Words& arguments)
     ReportFile report(given, arguments, ReportFile::Table::Csv);
     const auto recording = withRightClocks(loadOne(given), given);
     const auto& trace = *recording.trace;
-    measure::RequestTable table(trace);
+    analysis::metrics::RequestTable table(trace);
     const auto rows = rowsOf(given, recording, table);
     if (!given.has("json")) {
         report.isCsv() ? printCsv(rows, trace) : print(rows, trace);

@@ -19,7 +19,7 @@ namespace lightcone::cli {
 
 namespace {
 
-using measure::Totals;
+using analysis::metrics::Totals;
 
 std::string nameOf(trace::Channel channel)
 {
@@ -123,7 +123,7 @@ void printLevels(const Totals& totals, const trace::About& about)
 }
 
 void print(const std::string& file, const session::Recording& recording, const Totals& totals,
-           const std::optional<measure::Window>& range)
+           const std::optional<analysis::metrics::Window>& range)
 {
     const auto& about = recording.trace->about();
     std::cout << fmt::format("{}: {}, {} nodes, {} clients, {} events in {}\n", file, about.card.id,
@@ -240,8 +240,8 @@ boost::json::object toJson(const std::string& file, const session::Recording& re
 }
 
 /// The range that --from and --to ask for, within the run. Nothing without them.
-std::optional<measure::Window> rangeOf(const Options& given, const session::Recording& recording,
-                                       Instant end)
+std::optional<analysis::metrics::Window> rangeOf(const Options& given,
+                                                 const session::Recording& recording, Instant end)
 {
     if (!given.has("from") && !given.has("to")) {
         return std::nullopt;
@@ -255,7 +255,7 @@ std::optional<measure::Window> rangeOf(const Options& given, const session::Reco
                         "between {} and {}",
                         toText(from), toText(to), toText(begin), toText(end)));
     }
-    return measure::Window{std::max(from, begin), std::min(to, end)};
+    return analysis::metrics::Window{std::max(from, begin), std::min(to, end)};
 }
 
 } // namespace
@@ -290,15 +290,16 @@ int stats(const Words& arguments)
     if (range) {
         after = trace::eventAt(*trace, range->from - Duration(1));
         last = trace::eventAt(*trace, range->to);
-        totals = measure::totalsBetween(trace, after, range->from, range->to, patience, end);
+        totals =
+            analysis::metrics::totalsBetween(trace, after, range->from, range->to, patience, end);
     } else {
-        measure::Meter meter(trace, patience);
+        analysis::metrics::Meter meter(trace, patience);
         meter.grow(last);
-        totals = measure::totalsOf(meter, end);
+        totals = analysis::metrics::totalsOf(meter, end);
     }
-    totals.staleReads = measure::countStaleReads(*trace, after, last);
+    totals.staleReads = analysis::metrics::countStaleReads(*trace, after, last);
     if (recording.states) {
-        totals.ofStates = measure::ofStates(*trace, *recording.states, last, after);
+        totals.ofStates = analysis::metrics::ofStates(*trace, *recording.states, last, after);
     }
     const auto file = given.list("file").front();
     if (given.has("json")) {

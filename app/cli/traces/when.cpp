@@ -17,9 +17,11 @@ namespace {
 Result<std::optional<EventId>> momentOf(const Options& given, const session::Recording& recording)
 {
     const auto& trace = *recording.trace;
-    const auto question = required(query::Query::parse(
-        given.list("query").front(), query::Context::of(trace.about(), query::Scope::Both)));
-    const query::Past past{recording.trace, recording.states.get(), EventId(trace.size())};
+    const auto question = required(analysis::query::Query::parse(
+        given.list("query").front(),
+        analysis::query::Context::of(trace.about(), analysis::query::Scope::Both)));
+    const analysis::query::Past past{recording.trace, recording.states.get(),
+                                     EventId(trace.size())};
     if (given.has("before")) {
         return momentBefore(question, past, eventOf(given, "before", trace, AtTime::FirstFrom));
     }

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 /// Files keep a suspect rule as one that is not judged, with this before the reason.
@@ -107,4 +107,4 @@ std::vector<Check> checksOf(const trace::Trace& trace)
     return recorded.checks();
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// A rule on a run's card, and the verdict on it.
 struct Check
@@ -59,4 +59,4 @@ private:
 /// The checks after the last event of a trace.
 std::vector<Check> checksOf(const trace::Trace&);
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

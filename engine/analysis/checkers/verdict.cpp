@@ -3,7 +3,7 @@
 #include <array>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 std::string_view nameOf(Standing standing)
 {
@@ -55,4 +55,4 @@ Verdict Verdict::on(std::string_view name) &&
     return std::move(*this);
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

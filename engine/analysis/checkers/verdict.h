@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// From the best to the worst.
 enum class Standing : std::uint8_t {
@@ -84,4 +84,4 @@ private:
     bool m_vacuous = true;
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

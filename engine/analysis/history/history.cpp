@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 namespace {
 
@@ -169,4 +169,4 @@ std::string describe(const Operation& operation)
     return text;
 }
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

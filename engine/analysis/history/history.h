@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 /// The effect of an operation on its object.
 enum class Action : std::uint8_t {
@@ -159,4 +159,4 @@ std::string shown(const Datum&);
 /// "put x 1", "read x gave 2", "cas x 1 2 found 3".
 std::string describe(const Operation&);
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 /// An immutable text that takes 16 bytes. Up to 15 characters are stored inside, longer texts on
 /// the heap. A history has millions of short ones.
@@ -109,4 +109,4 @@ private:
     alignas(char*) std::array<char, mostInside + 1> m_bytes{};
 };
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

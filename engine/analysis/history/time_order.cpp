@@ -7,7 +7,7 @@
 #include <map>
 #include <string_view>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 namespace {
 
@@ -176,4 +176,4 @@ History inTimeOrder(const History& history, std::vector<WrittenTimes> times)
     return ordered;
 }
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

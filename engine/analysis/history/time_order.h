@@ -8,7 +8,7 @@
 #include <vector>
 
 /// A history file orders its operations twice: by its lines and by its times.
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 /// The times of an operation as its file has them, in any unit. NaN where it has none.
 struct WrittenTimes
@@ -37,4 +37,4 @@ std::optional<Disagreement> disagreementOf(const History&, const std::vector<Wri
 /// early, or as late, as its process allows.
 History inTimeOrder(const History&, std::vector<WrittenTimes> times);
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 namespace {
 
@@ -224,4 +224,4 @@ History TraceHistory::history() const
     return history;
 }
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

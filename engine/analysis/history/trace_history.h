@@ -11,7 +11,7 @@
 #include <set>
 #include <vector>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 /// Whether the protocol's requests are those of the key-value state machine (engine/kv), so that
 /// its runs have a history. Decided by shapes, so it also works for protocols that this build does
@@ -59,4 +59,4 @@ private:
     std::map<RequestId, Known> m_open;
 };
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

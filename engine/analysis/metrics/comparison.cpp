@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 namespace {
 
@@ -63,4 +63,4 @@ std::vector<ComparedRow> compareTotals(const Totals& left, const Totals& right)
     return rows;
 }
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/metrics/measures.h"
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 struct ComparedRow
 {
@@ -14,4 +14,4 @@ struct ComparedRow
 /// The parts of Done are left out if neither run has failures or stale reads.
 std::vector<ComparedRow> compareTotals(const Totals& left, const Totals& right);
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -7,7 +7,7 @@
 #include <optional>
 #include <set>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 namespace {
 
@@ -19,7 +19,7 @@ struct Outcomes
         , expectations(judged)
         , last(whole.size())
     {
-        for (const auto& request : analysis::Model(trace, last).requests()) {
+        for (const auto& request : requests::Model(trace, last).requests()) {
             calls[trace[request.begin].node].push_back(request);
         }
         forEach(trace, EventId(1), last,
@@ -60,7 +60,7 @@ struct Outcomes
     }
 
     /// How long the call took, or has taken at the end of the run.
-    [[nodiscard]] Duration waited(const analysis::Request& call) const
+    [[nodiscard]] Duration waited(const requests::Request& call) const
     {
         return trace[call.end ? call.end : last].at - trace[call.begin].at;
     }
@@ -68,7 +68,7 @@ struct Outcomes
     const trace::Trace& trace;
     Expectations expectations;
     EventId last;
-    std::map<NodeId, std::vector<analysis::Request>> calls; ///< by client
+    std::map<NodeId, std::vector<requests::Request>> calls; ///< by client
     std::map<std::uint16_t, std::vector<trace::LaneChange>> leaders; ///< by role
     std::map<std::string, EventId> failures;
 };
@@ -114,7 +114,7 @@ private:
         }
     }
 
-    void compareCalls(const analysis::Request& left, const analysis::Request& right)
+    void compareCalls(const requests::Request& left, const requests::Request& right)
     {
         if (m_sameKind && m_left.content(left.begin) != m_right.content(right.begin)) {
             return;
@@ -186,4 +186,4 @@ std::vector<Divergence> divergencesOf(const trace::Trace& left, const trace::Tra
     return DivergenceSearch(left, right, expectations).result();
 }
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

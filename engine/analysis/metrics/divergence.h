@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 /// A difference between two runs that their users would notice.
 struct Divergence
@@ -32,4 +32,4 @@ enum class Expectations : std::uint8_t { Compared, Ignored };
 std::vector<Divergence> divergencesOf(const trace::Trace& left, const trace::Trace& right,
                                       Expectations = Expectations::Compared);
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

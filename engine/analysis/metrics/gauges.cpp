@@ -7,7 +7,7 @@
 #include <limits>
 #include <utility>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 using describe::Facet;
 using describe::Shape;
@@ -211,4 +211,4 @@ std::vector<Line> Readings::linesOf(std::size_t gauge, const Cut& cut, EventId l
     return lines;
 }
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

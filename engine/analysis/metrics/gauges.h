@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 /// A number in a protocol's state, found by its facet: a level, an epoch, the progress of a log.
 struct Gauge
@@ -76,4 +76,4 @@ private:
     std::map<EventId, Row> m_rows;
 };
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <limits>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 namespace {
 
 using Figure = std::optional<double>;
@@ -182,4 +182,4 @@ std::vector<Reading> readingsOf(const Totals& totals)
     return rows;
 }
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/metrics/meter.h"
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 enum class Unit : std::uint8_t {
     Count,
@@ -59,4 +59,4 @@ struct Reading
 /// The rows of a comparison.
 std::vector<Reading> readingsOf(const Totals&);
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <map>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 using trace::Event;
 using trace::Kind;
@@ -128,10 +128,10 @@ void Meter::mark(EventId id, const Event& event)
     m_marks.push_back({id, event.at, std::move(text), weightOf(event.kind)});
 }
 
-void Totals::add(const analysis::Request& request)
+void Totals::add(const requests::Request& request)
 {
     ++(request.isDone() ? done : request.isAnswered() ? refused : unknown);
-    failed += request.outcome == analysis::Outcome::Failed ? 1 : 0;
+    failed += request.outcome == requests::Outcome::Failed ? 1 : 0;
     retries += request.tries > 1 ? request.tries - 1U : 0;
     if (request.isDone()) {
         latency.record(request.latency());
@@ -157,7 +157,7 @@ std::uint64_t Totals::answeredBy(NodeId node) const
 
 namespace {
 
-void countEnded(std::span<const analysis::EndedRequest> ended, const trace::About& about,
+void countEnded(std::span<const requests::EndedRequest> ended, const trace::About& about,
                 Totals& totals)
 {
     std::map<std::uint16_t, KindTotals> kinds;
@@ -171,7 +171,7 @@ void countEnded(std::span<const analysis::EndedRequest> ended, const trace::Abou
             kind.latency.record(request.latency());
             ++answers[request.by];
         }
-        if (request.outcome == analysis::Outcome::Failed) {
+        if (request.outcome == requests::Outcome::Failed) {
             ++kind.failed;
             ++totals.failures[about.card.pictures.failures[request.failure].words];
         }
@@ -206,7 +206,7 @@ void countTraffic(const Meter& meter, Totals& totals)
 
 } // namespace
 
-Totals requestTotalsOf(const analysis::Model& model, EventId after, Instant from, Instant to,
+Totals requestTotalsOf(const requests::Model& model, EventId after, Instant from, Instant to,
                        Instant end)
 {
     Totals totals{.time = to - from, .events = model.size().value - after.value};
@@ -251,8 +251,8 @@ Totals totalsBetween(const trace::TracePtr& trace, EventId after, Instant from, 
 
 std::uint64_t countStaleReads(const trace::Trace& trace, EventId after, EventId last)
 {
-    const auto stale = analysis::Model(trace, last).staleReads();
+    const auto stale = requests::Model(trace, last).staleReads();
     return static_cast<std::uint64_t>(stale.end() - std::ranges::upper_bound(stale, after));
 }
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

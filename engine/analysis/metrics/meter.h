@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 struct Window
 {
@@ -36,7 +36,7 @@ struct Mark
 class Meter
 {
 public:
-    /// `patience`: see analysis::Availability. It leaves out the events up to `after`.
+    /// `patience`: see requests::Availability. It leaves out the events up to `after`.
     explicit Meter(trace::TracePtr, std::optional<Duration> patience = {}, EventId after = {});
 
     /// Adds the events up to that one.
@@ -48,7 +48,7 @@ public:
     /// The time of the newest added event.
     [[nodiscard]] Instant now() const { return m_now.value_or(Instant{}); }
 
-    [[nodiscard]] const analysis::Model& model() const { return m_model; }
+    [[nodiscard]] const requests::Model& model() const { return m_model; }
     [[nodiscard]] const Traffic& traffic() const { return m_traffic; }
     [[nodiscard]] const std::vector<Mark>& marks() const { return m_marks; }
 
@@ -60,7 +60,7 @@ private:
 
     trace::TracePtr m_trace;
     std::optional<Instant> m_now;
-    analysis::Model m_model;
+    requests::Model m_model;
     std::uint64_t m_hops = 0;
     std::uint64_t m_answers = 0; ///< that have hops
     Traffic m_traffic;
@@ -114,7 +114,7 @@ struct Totals
     OfStates ofStates{};
 
     /// Counts a request that has ended, by its outcome.
-    void add(const analysis::Request&);
+    void add(const requests::Request&);
 
     [[nodiscard]] std::uint64_t succeeded() const { return done - failed; }
     [[nodiscard]] std::uint64_t unsuccessful() const { return failed + refused + unknown; }
@@ -142,10 +142,10 @@ Totals totalsBetween(const trace::TracePtr&, EventId after, Instant from, Instan
                      std::optional<Duration> patience = {}, Instant end = {});
 
 /// The same for a model that ends at `to`, without traffic and round trips. It reads no events.
-Totals requestTotalsOf(const analysis::Model&, EventId after, Instant from, Instant to,
+Totals requestTotalsOf(const requests::Model&, EventId after, Instant from, Instant to,
                        Instant end = {});
 
 /// Those that ended after `after`, up to `last`. It reads the values of all requests.
 std::uint64_t countStaleReads(const trace::Trace&, EventId after, EventId last);
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

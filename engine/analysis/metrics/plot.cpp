@@ -7,7 +7,7 @@
 #include <map>
 #include <optional>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 namespace {
 
@@ -175,7 +175,7 @@ std::vector<Line> throughput(const Meter& meter, const Cut& cut)
         }
         ++lines[request.isDone() ? done : request.isAnswered() ? refused : unknown].values[*bucket];
         if (request.isDone() && !rows.empty()) {
-            const bool hasFailed = request.outcome == analysis::Outcome::Failed;
+            const bool hasFailed = request.outcome == requests::Outcome::Failed;
             ++lines[hasFailed ? failed[request.failure] : succeeded].values[*bucket];
         }
     }
@@ -367,4 +367,4 @@ std::vector<Share> sharesIn(const Meter& meter, const Window& window)
     return shares;
 }
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 /// A window divided into buckets: bucket i covers the times from (first + i) · 2^k nanoseconds to
 /// the start of the next one.
@@ -84,4 +84,4 @@ struct Share
 /// For the window, in the order of the cluster's members.
 std::vector<Share> sharesIn(const Meter&, const Window&);
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <set>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 RequestTable::RequestTable(const trace::Trace& trace)
     : m_analysis(trace)
@@ -29,12 +29,12 @@ void RequestTable::grow(EventId last, Instant now)
     m_now = std::max(now, m_analysis.trace()[last].at);
 }
 
-analysis::Path RequestTable::pathOf(const analysis::Request& request) const
+requests::Path RequestTable::pathOf(const requests::Request& request) const
 {
     return m_analysis.pathOf(request, m_now);
 }
 
-LatencyBreakdown RequestTable::sumUp(const analysis::Request& request)
+LatencyBreakdown RequestTable::sumUp(const requests::Request& request)
 {
     return spentOf(m_analysis.trace(), request, pathOf(request), m_lost[request.id.client]);
 }
@@ -91,4 +91,4 @@ void keepSlowest(std::vector<RequestRow>& rows, double percentile)
     std::erase_if(rows, [&](const RequestRow& row) { return row.latency < *place; });
 }
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -8,14 +8,14 @@
 #include <map>
 #include <vector>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 struct RequestRow
 {
-    analysis::Request request;
+    requests::Request request;
     Duration latency{}; ///< until now, if it is under way
     LatencyBreakdown spent{};
-    analysis::Harm harm{};
+    requests::Harm harm{};
 
     /// Who answered; none if nobody did.
     [[nodiscard]] NodeId node() const { return request.isAnswered() ? request.by : NodeId{}; }
@@ -24,7 +24,7 @@ struct RequestRow
     [[nodiscard]] bool wentWrong() const
     {
         return harm.isStale
-            || (!request.isOpen() && request.outcome != analysis::Outcome::Succeeded);
+            || (!request.isOpen() && request.outcome != requests::Outcome::Succeeded);
     }
 };
 
@@ -41,16 +41,16 @@ public:
 
     /// In the order in which they began.
     [[nodiscard]] std::vector<RequestRow> rows();
-    [[nodiscard]] analysis::Path pathOf(const analysis::Request&) const;
+    [[nodiscard]] requests::Path pathOf(const requests::Request&) const;
 
     /// Keeps the requests for which a matching event was made. `fits` sees all events in order.
     void keepFitting(std::vector<RequestRow>&,
                      const std::function<bool(EventId, const trace::Event&)>& fits);
 
 private:
-    LatencyBreakdown sumUp(const analysis::Request&);
+    LatencyBreakdown sumUp(const requests::Request&);
 
-    analysis::Analysis m_analysis;
+    requests::Analysis m_analysis;
     trace::RequestIndex m_index; ///< read only for a filter
     Instant m_now{};
     std::vector<LatencyBreakdown> m_spent; ///< of those that have ended, by number
@@ -60,4 +60,4 @@ private:
 /// Keeps the requests at or above that percentile (0 to 100) of the answered ones' latencies.
 void keepSlowest(std::vector<RequestRow>&, double percentile);
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -5,15 +5,15 @@
 
 #include <algorithm>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 namespace {
 
-using analysis::Leg;
+using requests::Leg;
 using LatencyPart = Duration LatencyBreakdown::*;
 
 bool isAfterLoss(const Leg& leg)
 {
-    using Is = analysis::Obstacle::Kind;
+    using Is = requests::Obstacle::Kind;
     return leg.cause && std::ranges::any_of(leg.cause->obstacles, [](const auto& each) {
                return each.kind == Is::Down || each.kind == Is::Cut || each.kind == Is::Lost;
            });
@@ -24,7 +24,7 @@ struct LegSorter
 {
     const trace::Trace& trace;
     RequestId request;
-    const analysis::Path& path;
+    const requests::Path& path;
 
     [[nodiscard]] std::vector<LatencyPart> parts() const
     {
@@ -131,8 +131,8 @@ Duration LostTime::upTo(Instant at) const
     return last.before + (std::min(at, last.to) - last.from);
 }
 
-LatencyBreakdown spentOf(const trace::Trace& trace, const analysis::Request& request,
-                         const analysis::Path& path, LostTime& ofClient)
+LatencyBreakdown spentOf(const trace::Trace& trace, const requests::Request& request,
+                         const requests::Path& path, LostTime& ofClient)
 {
     const auto lostInLine = ofClient.upTo(request.begun) - ofClient.upTo(request.wanted);
     LatencyBreakdown spent{.queue = -lostInLine, .lost = lostInLine};
@@ -146,4 +146,4 @@ LatencyBreakdown spentOf(const trace::Trace& trace, const analysis::Request& req
     return spent;
 }
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

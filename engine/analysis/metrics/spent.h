@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 /// The legs of a request's path, summed in five parts. Their sum is its latency.
 struct LatencyBreakdown
@@ -56,7 +56,7 @@ private:
 };
 
 /// Pass the requests of a client in order. One that has ended adds to `ofClient`.
-LatencyBreakdown spentOf(const trace::Trace&, const analysis::Request&, const analysis::Path&,
+LatencyBreakdown spentOf(const trace::Trace&, const requests::Request&, const requests::Path&,
                          LostTime& ofClient);
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -8,7 +8,7 @@
 #include <map>
 #include <utility>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 namespace {
 
@@ -117,7 +117,7 @@ private:
         if (field == m_fields.end()) {
             field = m_fields.emplace(found.field, members.field(member, found.field)).first;
         }
-        return measure::valueOf(found.gauge, field->second);
+        return metrics::valueOf(found.gauge, field->second);
     }
 
     std::vector<List> m_lists;
@@ -152,4 +152,4 @@ OfStates ofStates(const trace::Trace& trace, const trace::StateSource& states, E
     return all;
 }
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 /// How long the elements of a list in the nodes' states stayed there in total: held locks,
 /// transactions in doubt, nodes that others waited for.
@@ -42,4 +42,4 @@ struct OfStates
 OfStates ofStates(const trace::Trace&, const trace::StateSource&, EventId last, EventId first = {},
                   const Progress& = {});
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

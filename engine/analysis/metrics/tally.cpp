@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
-std::span<const std::uint32_t> endedBetween(const analysis::Requests& requests, Instant from,
+std::span<const std::uint32_t> endedBetween(const requests::Requests& requests, Instant from,
                                             Instant to)
 {
     const auto endOf = [&](std::uint32_t index) { return requests.all()[index].ended; };
@@ -12,9 +12,9 @@ std::span<const std::uint32_t> endedBetween(const analysis::Requests& requests, 
     return {first, std::ranges::upper_bound(first, requests.ended().end(), to, {}, endOf)};
 }
 
-Tally tallyOf(const analysis::Requests& requests, Instant from, Instant to, Instant now)
+Tally tallyOf(const requests::Requests& requests, Instant from, Instant to, Instant now)
 {
-    using analysis::Outcome;
+    using requests::Outcome;
     Tally tally;
     for (const auto index : endedBetween(requests, from, to)) {
         const auto outcome = requests.all()[index].outcome;
@@ -31,4 +31,4 @@ Tally tallyOf(const analysis::Requests& requests, Instant from, Instant to, Inst
     return tally;
 }
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

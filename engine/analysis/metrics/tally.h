@@ -4,7 +4,7 @@
 
 #include <span>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 /// What became of the requests that ended in a range of time.
 struct Tally
@@ -20,9 +20,9 @@ struct Tally
 };
 
 /// The requests that ended in that range, with both its bounds, as indices of Requests::all().
-std::span<const std::uint32_t> endedBetween(const analysis::Requests&, Instant from, Instant to);
+std::span<const std::uint32_t> endedBetween(const requests::Requests&, Instant from, Instant to);
 
 /// `now` is the end of the run. An open outage lasts until then.
-Tally tallyOf(const analysis::Requests&, Instant from, Instant to, Instant now);
+Tally tallyOf(const requests::Requests&, Instant from, Instant to, Instant now);
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

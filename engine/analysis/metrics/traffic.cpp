@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 using trace::Channel;
 using trace::Event;
@@ -173,4 +173,4 @@ std::uint64_t Traffic::sizeOf(const node::PayloadPtr& payload)
     return known.bytes;
 }
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 /// How often something happened: in total, and in each interval of 2^k nanoseconds.
 struct Counts
@@ -99,4 +99,4 @@ private:
     Bytes m_bytes;
 };
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

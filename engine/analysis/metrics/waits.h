@@ -4,10 +4,10 @@
 
 #include <optional>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 /// A percentile of all requests' latencies, in nanoseconds. One that is refused or given up takes
 /// forever, and one that hangs has waited until the end.
 std::optional<double> waitAtPercentile(const Totals&, int percent);
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

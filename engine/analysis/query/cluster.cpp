@@ -1,6 +1,6 @@
 #include "engine/analysis/query/cluster.h"
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -61,4 +61,4 @@ const describe::Value& RunningCluster::field(std::size_t index, std::string_view
     return row.fields.emplace(std::string(name), row.sight.node->field(name)).first->second;
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 /// The nodes of a cluster at one moment, for queries. Clients are not included.
 class Cluster
@@ -85,4 +85,4 @@ private:
     Instant m_now{};
 };
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <array>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -289,4 +289,4 @@ Datum sizeOf(const Datum& datum)
     return count(value.children().size() / (value.kind() == ShapeKind::Map ? 2 : 1));
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

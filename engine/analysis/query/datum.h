@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 /// The result of an expression. Words point into their source: the expression or `kept`.
 struct Datum
@@ -60,4 +60,4 @@ bool contains(const Datum& whole, const Datum& part, const describe::NodeNames&)
 /// The number of elements, entries or characters. Missing if the value cannot be counted.
 Datum sizeOf(const Datum&);
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 #include <optional>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -571,4 +571,4 @@ void EventFilter::pass(EventId last, const Cluster* cluster)
     }
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

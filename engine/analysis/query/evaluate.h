@@ -10,7 +10,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 /// The values of aggregates that stand inside another one.
 using InnerAggregates = boost::container::flat_map<const Expression*, Datum>;
@@ -34,4 +34,4 @@ bool isTrue(const Expression&, const EvaluationTarget&);
 
 const describe::NodeNames& namesOf(const std::shared_ptr<const Names>&);
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

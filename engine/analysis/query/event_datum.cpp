@@ -8,7 +8,7 @@
 #include "engine/trace/measured.h"
 #include "engine/trace/queues.h"
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -180,4 +180,4 @@ Datum messageField(const trace::Event& event, std::string_view path)
     return field != nullptr ? datumOf(*field) : Datum{};
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

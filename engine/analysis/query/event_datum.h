@@ -9,7 +9,7 @@
 #include <string_view>
 
 /// The values of an event that queries can use.
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 /// "kind", "to", "note", …: engine/analysis/query/vocabulary.h lists them.
 Datum attributeOf(const trace::Trace&, EventId, std::string_view name, const describe::NodeNames&);
@@ -22,4 +22,4 @@ bool hasKey(const trace::Event&, std::string_view key);
 
 Datum timeDatum(Instant);
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

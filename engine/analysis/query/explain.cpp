@@ -6,7 +6,7 @@
 #include <span>
 
 /// Why a query holds or does not: the parts that decide it, and the values that they read.
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 namespace {
 
 constexpr std::size_t mostPartsShown = 4;
@@ -278,4 +278,4 @@ std::string Query::explainAbsence(const trace::TracePtr& trace, EventId after, E
                           : "at the end " + states;
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

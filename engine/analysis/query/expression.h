@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 enum class Operator : std::uint8_t {
     Literal,
@@ -83,4 +83,4 @@ struct Expression
     std::vector<Expression> children{};
 };
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

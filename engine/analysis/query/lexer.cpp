@@ -6,7 +6,7 @@
 #include <charconv>
 #include <optional>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -191,4 +191,4 @@ std::string shown(const Token& token)
     }
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 struct Token
 {
@@ -25,4 +25,4 @@ Result<std::vector<Token>> tokenize(std::string_view text);
 /// How errors name a token: "'leader'", "the end".
 std::string shown(const Token&);
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

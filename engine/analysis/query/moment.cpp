@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -439,4 +439,4 @@ Result<void> addPeriods(const Query& query, const Past& past, EventId after,
     return {};
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

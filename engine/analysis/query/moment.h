@@ -12,7 +12,7 @@
 #include <vector>
 
 /// When was it true? Finds moments in the recorded part of a run without moving the run.
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 /// A recorded run. `states` may be null for a query that only asks about events.
 struct Past
@@ -50,4 +50,4 @@ struct Period
 /// Extends the periods that were found up to the event `after` to the end of the past.
 Result<void> addPeriods(const Query&, const Past&, EventId after, std::vector<Period>& periods);
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

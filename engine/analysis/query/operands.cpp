@@ -3,7 +3,7 @@
 #include "engine/analysis/query/datum.h"
 #include "engine/analysis/query/sort.h"
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -149,4 +149,4 @@ std::optional<std::string> whyNotTaken(Operator function, std::string_view name,
         : notANumber(argument, "to take the " + std::string(name) + " of");
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

@@ -7,7 +7,7 @@
 #include <string_view>
 
 /// Type rules of operators: a query that could never be true is an error.
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 /// The possible types of an expression's value.
 Types typesOf(const Expression&);
@@ -32,4 +32,4 @@ std::string whatIs(const Expression&);
 /// "'n1.log'", as the query writes it.
 std::string quote(const Expression&);
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

@@ -9,7 +9,7 @@
 #include <array>
 #include <utility>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -499,4 +499,4 @@ Result<Amount> Query::amountOf(std::string_view text, const Context& context,
     }
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

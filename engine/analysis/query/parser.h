@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 /// A recursive descent parser with one function for each level of precedence. Errors are thrown,
 /// and Query::parse catches them. parser.cpp has the grammar, parser_words.cpp the meaning of
@@ -92,4 +92,4 @@ private:
     bool m_tookKey = false; ///< such a key was used
 };
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

@@ -7,7 +7,7 @@
 #include <utility>
 
 /// The meaning of a word: a function, an attribute, a field, a node or a value.
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 using describe::ShapeKind;
 
@@ -438,4 +438,4 @@ void Parser::unknownWord(const Token& token) const
              + shown(token));
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

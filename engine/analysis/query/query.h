@@ -18,7 +18,7 @@
 #include <vector>
 
 /// The query language. The manual describes it.
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 struct EvaluationTarget;
 struct Expression;
@@ -176,4 +176,4 @@ private:
 /// functions, message types.
 std::vector<std::string> vocabulary(const Context&);
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

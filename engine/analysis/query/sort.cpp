@@ -7,7 +7,7 @@
 #include <optional>
 #include <utility>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 using describe::Shape;
 using describe::ShapeKind;
@@ -271,4 +271,4 @@ std::string_view nameOf(Types given)
     return found != typeNames.end() ? found->name : "a value";
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

@@ -9,7 +9,7 @@
 #include <vector>
 
 /// What is known about a value before evaluation, from the shapes of states and messages.
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 /// What values of a shape can be compared with; Anything if that is not certain.
 Sort sortOf(const describe::ShapePtr& shape);
@@ -45,4 +45,4 @@ struct WrongStep
 };
 WrongStep wrongStepOf(const describe::ShapePtr& shape, std::string_view path);
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

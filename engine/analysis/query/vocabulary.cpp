@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <array>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -265,4 +265,4 @@ std::vector<std::string> vocabulary(const Context& context)
     return words;
 }
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

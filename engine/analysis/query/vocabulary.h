@@ -10,7 +10,7 @@
 #include <vector>
 
 /// The words of the query language, their types and their possible values.
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 struct Attribute
 {
@@ -51,4 +51,4 @@ Types messageTypes(const node::Card&, std::string_view path);
 /// "role is one of follower, candidate or leader": the most similar ones if there are many.
 std::string oneOf(const std::vector<std::string>& words, std::string_view found);
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/requests/stated_path.h"
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 namespace {
 
 Duration sumOf(const std::vector<Share>& shares)
@@ -291,4 +291,4 @@ CausePtr Analysis::whyUnreplicated(const Request& write, NodeId node, Instant un
     return withoutWaits(whySilent(node, {write.by}, write.triedAt, to));
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -3,7 +3,7 @@
 #include "engine/analysis/requests/stale_reads.h"
 #include "engine/analysis/requests/walk.h"
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// What a request has cost its client, and why.
 struct Harm
@@ -118,4 +118,4 @@ private:
     std::map<std::uint32_t, Harm> m_harms; ///< of those that have ended with any
 };
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -1,6 +1,6 @@
 #include "engine/analysis/requests/availability.h"
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 Availability::Availability(const trace::Capabilities& source, std::optional<Duration> patience)
     : m_source(source)
@@ -166,4 +166,4 @@ std::optional<Outage> Availability::current(Instant now, Instant oldest) const
     return isOutage(stretch) ? std::optional(outage) : std::nullopt;
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// A time in which clients asked and no request succeeded. README.md has the definition.
 struct Outage
@@ -126,4 +126,4 @@ inline bool refusesRoutinely(const trace::Capabilities& source)
     return source.hasWorkload || source.readsLines;
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 namespace {
 
 std::vector<std::string> splitText(std::string_view text, std::string_view separators)
@@ -82,4 +82,4 @@ node::StepPlans stepPlansIn(const std::string& text, const node::Pictures& pictu
     return plans;
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

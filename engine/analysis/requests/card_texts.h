@@ -3,7 +3,7 @@
 #include "engine/trace/trace.h"
 
 /// Readers of the texts in parameters that a card names for its boards.
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// The names between blanks or commas: "eu eu us".
 std::vector<std::string> namesIn(std::string_view text);
@@ -24,4 +24,4 @@ std::vector<RegionDistance> distancesIn(std::string_view text);
 /// By the protocol's parser. Without one, by the words that the board's card names.
 node::StepPlans stepPlansIn(const std::string& text, const node::Pictures&, const node::BoardCard&);
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

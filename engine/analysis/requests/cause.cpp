@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 namespace {
 
 void addDeeds(Cause& into, const Cause& from)
@@ -167,4 +167,4 @@ void addShare(std::vector<Share>& shares, const Share& part)
     }
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

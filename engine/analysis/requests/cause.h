@@ -7,7 +7,7 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// Faults, in order. A fault is known by its Act event, or by its own event if no act made it.
 using Faults = std::vector<EventId>;
@@ -130,4 +130,4 @@ struct Share
 /// Adds to the share with the same faults, and keeps the largest first. Its cause has obstacles.
 void addShare(std::vector<Share>&, const Share&);
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -12,7 +12,7 @@
 
 #include <algorithm>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 namespace {
 
 using Wrong = Condition::Kind;
@@ -30,17 +30,17 @@ std::optional<T> settingOf(const trace::Event& event)
     return setting ? std::optional(std::move(*setting)) : std::nullopt;
 }
 
-std::optional<faults::LinkModel> linkModelOf(const trace::Event& event)
+std::optional<faults::network::LinkModel> linkModelOf(const trace::Event& event)
 {
     const auto body = event.payload ? event.payload->describe() : describe::Value();
     if (!body.exists() || body.find("bandwidth") == nullptr) {
-        return settingOf<faults::LinkModel>(event);
+        return settingOf<faults::network::LinkModel>(event);
     }
-    const auto narrow = settingOf<faults::NarrowLinkModel>(event);
-    const auto bandwidth = faults::parseBandwidth(narrow ? narrow->bandwidth : "");
+    const auto narrow = settingOf<faults::network::NarrowLinkModel>(event);
+    const auto bandwidth = faults::network::parseBandwidth(narrow ? narrow->bandwidth : "");
     return narrow && bandwidth
-        ? std::optional(faults::LinkModel{narrow->latency, narrow->loss, narrow->duplicate,
-                                          narrow->reorder, narrow->reorderBy, *bandwidth})
+        ? std::optional(faults::network::LinkModel{narrow->latency, narrow->loss, narrow->duplicate,
+                                                   narrow->reorder, narrow->reorderBy, *bandwidth})
         : std::nullopt;
 }
 
@@ -135,7 +135,7 @@ void Conditions::see(EventId id, const trace::Event& event)
     case Kind::Disk:
         return seeDisk(id, event);
     case Kind::Cpu:
-        return settingOf<faults::CpuCondition>(event) == faults::CpuCondition{}
+        return settingOf<faults::network::CpuCondition>(event) == faults::network::CpuCondition{}
             ? end(event.at, Wrong::SlowCpu, event.node)
             : begin(Wrong::SlowCpu, id, event.node);
     case Kind::Clock:
@@ -163,12 +163,12 @@ void Conditions::see(EventId id, const trace::Event& event)
 /// Acts that leave no event of their own.
 void Conditions::seeAct(EventId id, const trace::Event& event)
 {
-    const auto act = acts::actOf(m_trace->about(), event);
-    if (act.verb == acts::Verb::Close) {
+    const auto act = faults::actions::actOf(m_trace->about(), event);
+    if (act.verb == faults::actions::Verb::Close) {
         const auto node = act.nodes.empty() ? NodeId{} : act.nodes.front();
         begin(Wrong::Closed, id, node);
-        end(event.at + faults::Network::reconnect, Wrong::Closed, node);
-    } else if (act.verb == acts::Verb::ReplaceDisk && m_source.seesCauses) {
+        end(event.at + faults::network::Network::reconnect, Wrong::Closed, node);
+    } else if (act.verb == faults::actions::Verb::ReplaceDisk && m_source.seesCauses) {
         // A line can name its node by a query. The next event is always that node's.
         m_replacement = id;
     }
@@ -201,16 +201,18 @@ bool Conditions::restores(const trace::Event& event) const
     const auto model = linkModelOf(event);
     return model
         && model
-        == (event.node && m_network ? m_network : acts::plannedLinkOf(m_trace->about().scenario));
+        == (event.node && m_network ? m_network
+                                    : faults::actions::plannedLinkOf(m_trace->about().scenario));
 }
 
 /// The event has all settings of the link. Only the act says which of them it has changed.
 void Conditions::seeLink(EventId id, const trace::Event& event)
 {
-    const auto act = acts::actOf(m_trace->about(), (*m_trace)[faultOf(id)]);
+    const auto act = faults::actions::actOf(m_trace->about(), (*m_trace)[faultOf(id)]);
     const auto links = directionsOf(event);
-    const bool resets = act.verb == acts::Verb::ResetLink || act.verb == acts::Verb::ResetNetwork
-        || act.verb == acts::Verb::Heal;
+    const bool resets = act.verb == faults::actions::Verb::ResetLink
+        || act.verb == faults::actions::Verb::ResetNetwork
+        || act.verb == faults::actions::Verb::Heal;
     if (!event.node) {
         m_network = linkModelOf(event);
     }
@@ -229,7 +231,7 @@ void Conditions::seeLink(EventId id, const trace::Event& event)
         const auto isSame = [&, link = std::pair(from, to)](Wrong kind) {
             const auto* known = find(kind, link.first, link.second);
             return known != nullptr && !set.empty()
-                && acts::actOf(m_trace->about(), (*m_trace)[known->fault]).link == set;
+                && faults::actions::actOf(m_trace->about(), (*m_trace)[known->fault]).link == set;
         };
         if (isSame(Wrong::LossyLink) || isSame(Wrong::SlowLink)) {
             continue;
@@ -250,7 +252,7 @@ void Conditions::seeLink(EventId id, const trace::Event& event)
 
 void Conditions::seeRule(EventId id, const trace::Event& event)
 {
-    const auto rule = settingOf<faults::Rule>(event);
+    const auto rule = settingOf<faults::network::Rule>(event);
     if (rule && event.detail != 0) {
         begin(Wrong::Rule, id, NodeId(static_cast<std::uint32_t>(m_rules.size())));
         m_rules.push_back(*rule);
@@ -267,9 +269,9 @@ void Conditions::seeDisk(EventId id, const trace::Event& event)
 {
     end(event.at, Wrong::SlowDisk, event.node);
     end(event.at, Wrong::BadDisk, event.node);
-    const auto disk = settingOf<faults::DiskCondition>(event);
-    if (disk && disk->kind != faults::DiskKind::Healthy) {
-        begin(disk->kind == faults::DiskKind::Slow ? Wrong::SlowDisk : Wrong::BadDisk, id,
+    const auto disk = settingOf<faults::network::DiskCondition>(event);
+    if (disk && disk->kind != faults::network::DiskKind::Healthy) {
+        begin(disk->kind == faults::network::DiskKind::Slow ? Wrong::SlowDisk : Wrong::BadDisk, id,
               event.node);
     }
 }
@@ -277,8 +279,8 @@ void Conditions::seeDisk(EventId id, const trace::Event& event)
 void Conditions::seeClock(EventId id, const trace::Event& event)
 {
     end(event.at, Wrong::Clock, event.node);
-    const auto clock = settingOf<faults::ClockCondition>(event);
-    if (clock && *clock != faults::ClockCondition{}) {
+    const auto clock = settingOf<faults::network::ClockCondition>(event);
+    if (clock && *clock != faults::network::ClockCondition{}) {
         begin({Wrong::Clock, event.node, {}, faultOf(id), id, event.at, Instant::max(), *clock});
     }
 }
@@ -360,9 +362,9 @@ const Condition* Conditions::ofLink(Instant at, Wrong kind, NodeId from, NodeId 
     return found.empty() ? nullptr : &found.back();
 }
 
-const Condition*
-Conditions::ruleFor(const trace::Event& send,
-                    const std::function<bool(const faults::Rule&, const Condition&)>& takes) const
+const Condition* Conditions::ruleFor(
+    const trace::Event& send,
+    const std::function<bool(const faults::network::Rule&, const Condition&)>& takes) const
 {
     for (auto i = m_rules.size() - std::min(m_rules.size(), mostRules); i < m_rules.size(); ++i) {
         const auto& rule = m_rules[i];
@@ -379,4 +381,4 @@ Conditions::ruleFor(const trace::Event& send,
     return nullptr;
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -12,7 +12,7 @@
 #include <span>
 #include <tuple>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// Something that is wrong for a time.
 struct Condition
@@ -44,7 +44,7 @@ struct Condition
     EventId event{};
     Instant from{};
     Instant to = Instant::max();
-    faults::ClockCondition clock{};
+    faults::network::ClockCondition clock{};
 
     [[nodiscard]] bool lasts() const { return to == Instant::max(); }
 };
@@ -109,7 +109,7 @@ public:
     /// The first rule that fitted a message when it was sent, and that `takes` accepts.
     [[nodiscard]] const Condition*
     ruleFor(const trace::Event& send,
-            const std::function<bool(const faults::Rule&, const Condition&)>& takes) const;
+            const std::function<bool(const faults::network::Rule&, const Condition&)>& takes) const;
 
     /// Whether a Link event gives the links their settings from before any fault.
     [[nodiscard]] bool restores(const trace::Event&) const;
@@ -143,15 +143,15 @@ private:
     trace::Capabilities m_source;
     std::map<Key, std::vector<Condition>> m_all;
     std::set<Key> m_present;
-    std::vector<faults::Rule> m_rules; ///< `node` of a rule's condition is its place here
+    std::vector<faults::network::Rule> m_rules; ///< `node` of a rule's condition is its place here
     std::vector<Reply> m_replies;
     std::map<EventId, trace::Symptom> m_symptoms;
     std::map<EventId, std::size_t> m_lasting; ///< how many of each fault
     std::map<EventId, Instant> m_ends; ///< by fault
     Instant m_endedAt = Instant::min();
-    std::optional<faults::LinkModel> m_network; ///< the newest settings of all links
+    std::optional<faults::network::LinkModel> m_network; ///< the newest settings of all links
     EventId m_replacement{}; ///< the act that has just replaced a disk
     unsigned m_kinds = 0;
 };
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -3,7 +3,7 @@
 #include "engine/analysis/requests/walk.h"
 #include "engine/faults/actions/stored_act.h"
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 using node::MarkKind;
 
@@ -211,9 +211,9 @@ CausePtr Walk::whyTriggered(const Topic& theirs, EventId step)
 {
     const auto& trace = m_in.trace;
     const auto& event = trace[step];
-    const auto byAct = [&](EventId act, acts::Verb verb) {
+    const auto byAct = [&](EventId act, faults::actions::Verb verb) {
         const bool fits = act && trace[act].kind == trace::Kind::Act
-            && acts::actOf(trace.about(), trace[act]).verb == verb;
+            && faults::actions::actOf(trace.about(), trace[act]).verb == verb;
         return fits ? causeOf({Obstacle::Kind::Operator, event.node, {}, act, step}) : nullptr;
     };
     if (event.kind == trace::Kind::Restart) {
@@ -227,10 +227,10 @@ CausePtr Walk::whyTriggered(const Topic& theirs, EventId step)
                                           crashes.front().event});
     }
     if (event.kind == trace::Kind::Timer) {
-        return byAct(EventId(step.value - 1), acts::Verb::FireTimer);
+        return byAct(EventId(step.value - 1), faults::actions::Verb::FireTimer);
     }
     if (const auto* request = isClient(event.peer) ? m_in.requests.find(event.request) : nullptr) {
-        return byAct(trace[request->begin].cause, acts::Verb::Request);
+        return byAct(trace[request->begin].cause, faults::actions::Verb::Request);
     }
     const auto send = sendOf(trace, step);
     const auto sender = send ? trace[send].cause : EventId{};
@@ -270,4 +270,4 @@ std::optional<CausePtr> Walk::whyFailed(Topic topic, EventId step)
     return newest ? std::optional(groundOf(newest->first, newest->second)) : std::nullopt;
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

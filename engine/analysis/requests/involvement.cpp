@@ -3,7 +3,7 @@
 #include "engine/analysis/requests/stated_path.h"
 #include "engine/trace/request_index.h"
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 namespace {
 
 /// A board numbers its work by a field of the messages. Marks have a subject of the same name.
@@ -199,4 +199,4 @@ Sequel sequelOf(const Analysis& analysis, const Request& request)
     return sequel;
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

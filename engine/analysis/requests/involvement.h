@@ -2,7 +2,7 @@
 
 #include "engine/analysis/requests/analysis.h"
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// What the nodes did for one request.
 struct Involvement
@@ -26,4 +26,4 @@ Involvement involvementOf(const Analysis&, const Request&, const Path&);
 
 Sequel sequelOf(const Analysis&, const Request&);
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 RequestId shownId(RequestId id, const trace::About& about)
 {
@@ -118,4 +118,4 @@ std::optional<Topic> MarkIndex::find(NodeId node, node::Subject subject) const
     return std::nullopt;
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -6,7 +6,7 @@
 #include <boost/container/small_vector.hpp>
 #include <boost/unordered/unordered_flat_map.hpp>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// A subject on one node.
 struct Topic
@@ -92,4 +92,4 @@ private:
     boost::unordered_flat_map<Topic, boost::container::small_vector<Entry, 2>, Hash> m_topics;
 };
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 namespace {
 
 bool isBetweenMembers(const trace::Event& event)
@@ -83,8 +83,8 @@ void Mishaps::see(EventId id, const trace::Event& event)
     } else if (event.kind == Kind::Drop && event.cause) {
         seeDrop(id, event);
     } else if (event.kind == Kind::Act) {
-        const auto act = acts::actOf(m_trace->about(), event);
-        if (act.verb == acts::Verb::DelayMessage && act.message && act.message < id) {
+        const auto act = faults::actions::actOf(m_trace->about(), event);
+        if (act.verb == faults::actions::Verb::DelayMessage && act.message && act.message < id) {
             const auto& send = (*m_trace)[act.message];
             m_delayed[act.message] = id;
             m_links[{send.node, send.peer}][send.tag].underWay.insert(act.message);
@@ -96,8 +96,9 @@ void Mishaps::see(EventId id, const trace::Event& event)
 
 bool Mishaps::mayDelay(const trace::Event& send) const
 {
-    const auto delays = [](const faults::Rule& rule, const Condition&) {
-        return rule.action == faults::RuleAction::Hold || rule.action == faults::RuleAction::Delay;
+    const auto delays = [](const faults::network::Rule& rule, const Condition&) {
+        return rule.action == faults::network::RuleAction::Hold
+            || rule.action == faults::network::RuleAction::Delay;
     };
     return (m_conditions->hasHad(Condition::Kind::SlowLink)
             && m_conditions->ofLink(send.at, Condition::Kind::SlowLink, send.node, send.peer)
@@ -298,10 +299,10 @@ Obstacle Mishaps::whyDropped(EventId id) const
         }
         break;
     case trace::DropReason::Rule: {
-        const auto drops = [&](const faults::Rule& rule, const Condition& condition) {
+        const auto drops = [&](const faults::network::Rule& rule, const Condition& condition) {
             const bool isUsedUp = rule.limit > 0 && hitsOf(condition.fault) >= rule.limit
                 && m_hits.at(condition.fault)[rule.limit - 1] < id;
-            return rule.action == faults::RuleAction::Drop && !isUsedUp;
+            return rule.action == faults::network::RuleAction::Drop && !isUsedUp;
         };
         const auto* rule = m_conditions->ruleFor(send, drops);
         found.fault = rule != nullptr ? rule->fault : EventId{};
@@ -339,9 +340,9 @@ std::optional<Obstacle> Mishaps::whyLate(EventId id, Instant until) const
     if (const auto act = m_delayed.find(id); act != m_delayed.end()) {
         return by(act->second);
     }
-    const auto holdsUp = [&](const faults::Rule& rule, const Condition&) {
-        return rule.action == faults::RuleAction::Hold
-            || (rule.action == faults::RuleAction::Delay && rule.delay > travel / 2);
+    const auto holdsUp = [&](const faults::network::Rule& rule, const Condition&) {
+        return rule.action == faults::network::RuleAction::Hold
+            || (rule.action == faults::network::RuleAction::Delay && rule.delay > travel / 2);
     };
     if (const auto* rule = m_conditions->ruleFor(send, holdsUp)) {
         return by(rule->fault);
@@ -418,4 +419,4 @@ std::uint64_t Mishaps::hitsOf(EventId fault) const
     return found != m_hits.end() ? found->second.size() : 0;
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -5,7 +5,7 @@
 #include <optional>
 #include <set>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// Messages of one type on one link that the same obstacle has hit in a row, or slow syncs.
 struct Mishap
@@ -94,4 +94,4 @@ private:
 /// The Send of a message that has arrived or was dropped; none if the trace does not have it.
 EventId sendOf(const trace::Trace&, EventId arrival);
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

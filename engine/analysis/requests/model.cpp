@@ -5,7 +5,7 @@
 
 #include <mutex>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// The one reading of a trace. Each use holds the mutex.
 struct Model::Shared
@@ -58,7 +58,7 @@ struct Model::Shared
                 ended.append({*request, requests.answerOf(*request)});
             }
         } else if (event.kind == trace::Kind::Act) {
-            acts.append({acts::actOf(trace.about(), event), id});
+            acts.append({faults::actions::actOf(trace.about(), event), id});
         }
         if (!firstGap) {
             coverage.see(id, event);
@@ -105,7 +105,7 @@ void Model::grow(EventId last)
     m_ended = m_shared->ended.upTo(last, &Request::end);
 }
 
-const acts::StoredAct& Model::actAt(EventId id) const
+const faults::actions::StoredAct& Model::actAt(EventId id) const
 {
     static const ParsedAct none{};
     const auto all = acts();
@@ -197,4 +197,4 @@ Duration Model::patience() const
     return m_shared->requests.availability().patience();
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

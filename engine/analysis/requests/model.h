@@ -6,14 +6,14 @@
 
 #include <span>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 struct EndedRequest : Request
 {
     EventId delivery{}; ///< see Requests::answerOf()
 };
 
-struct ParsedAct : acts::StoredAct
+struct ParsedAct : faults::actions::StoredAct
 {
     EventId event{};
 };
@@ -44,7 +44,7 @@ public:
     [[nodiscard]] std::span<const EndedRequest> ended() const { return m_ended.items; }
 
     /// Verb::Other for an event that is no Act.
-    [[nodiscard]] const acts::StoredAct& actAt(EventId) const;
+    [[nodiscard]] const faults::actions::StoredAct& actAt(EventId) const;
 
     [[nodiscard]] std::span<const EventId> begunSince(Instant) const;
     [[nodiscard]] std::span<const EndedRequest> endedAfter(EventId) const;
@@ -86,4 +86,4 @@ private:
     Prefix<EndedRequest> m_ended;
 };
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

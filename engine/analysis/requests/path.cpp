@@ -4,7 +4,7 @@
 #include <array>
 #include <set>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 std::string_view toText(Leg::Kind kind)
 {
@@ -55,4 +55,4 @@ CausePtr mainCauseOf(std::span<const Leg> legs)
     return longest != nullptr && longest->length() > whole / 3 ? longest->cause : nullptr;
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

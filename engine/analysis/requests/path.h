@@ -6,7 +6,7 @@
 #include <optional>
 #include <span>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// One part of a critical path.
 struct Leg
@@ -68,4 +68,4 @@ std::vector<Share> sharesOf(std::span<const Leg>);
 /// What has taken most of that time. Without an obstacle that matters, the longest wait.
 CausePtr mainCauseOf(std::span<const Leg>);
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

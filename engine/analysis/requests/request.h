@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <optional>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 enum class Outcome : std::uint8_t {
     Succeeded,
@@ -61,4 +61,4 @@ struct Request
     }
 };
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// The row of the card's failures that a reply fits; nothing if it reports no failure.
 std::optional<std::uint16_t> failureOf(const trace::About&, const node::Payload& reply);
@@ -86,4 +86,4 @@ private:
     Duration m_maxAge{};
 };
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -3,7 +3,7 @@
 #include "engine/analysis/history/trace_history.h"
 #include "engine/trace/card_scope.h"
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 namespace {
 
 /// FNV-1a, from that beginning. A value that is absent is the beginning itself.
@@ -93,4 +93,4 @@ std::optional<StaleReads::Miss> StaleReads::end(const Request& request)
     return isReplaced ? std::optional(miss) : std::nullopt;
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

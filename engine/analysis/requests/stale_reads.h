@@ -9,7 +9,7 @@
 #include <map>
 #include <optional>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// Finds in one pass the reads that return a value which an acknowledged write had replaced before
 /// the read began. Each certain one makes a history not linearizable.
@@ -62,4 +62,4 @@ private:
     boost::unordered_flat_map<std::uint64_t, Writes> m_values;
 };
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/requests/walk.h"
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// How directly something shows that a peer could not answer. Weaker evidence counts only where the
 /// stronger does not suffice.
@@ -295,4 +295,4 @@ void Walk::explain(Way& way, const Stall& stall)
     way.add(std::move(slices));
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

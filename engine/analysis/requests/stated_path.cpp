@@ -1,6 +1,6 @@
 #include "engine/analysis/requests/stated_path.h"
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 namespace {
 
 // Files store these names of subjects. A subject's number is an event, and the first peer is the
@@ -101,4 +101,4 @@ std::map<NodeId, Duration> timeAtServices(const trace::Trace& trace, const Reque
     return spent;
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

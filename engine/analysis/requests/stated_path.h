@@ -9,7 +9,7 @@
 
 /// An importer may know a path that its events do not show, as from a tree of spans. It states the
 /// path in marks of the Request event, so that a recording keeps it.
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 struct StatedPath
 {
@@ -26,4 +26,4 @@ std::optional<Path> statedPathOf(const trace::Trace&, const Request&);
 /// The time on that path by service; travel has no node.
 std::map<NodeId, Duration> timeAtServices(const trace::Trace&, const Request&);
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -3,7 +3,7 @@
 #include "engine/analysis/requests/walk.h"
 #include "engine/trace/request_index.h"
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 namespace {
 
@@ -348,4 +348,4 @@ CausePtr Walk::whyAnswered(const Try& each, bool needsGround)
                        : why(each.topicOn(node), step, at);
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

@@ -2,7 +2,7 @@
 
 #include "engine/analysis/requests/walk.h"
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 using node::MarkKind;
 
@@ -409,4 +409,4 @@ void Walk::addCrash(Way& way, NodeId node, Instant since, EventId after) const
     }
 }
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

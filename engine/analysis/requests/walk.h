@@ -4,7 +4,7 @@
 #include "engine/analysis/requests/path.h"
 #include "engine/analysis/requests/requests.h"
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 
 /// The legs of a stretch of time, collected from its end backwards.
 struct Way
@@ -170,4 +170,4 @@ private:
     Walk& m_walk;
 };
 
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

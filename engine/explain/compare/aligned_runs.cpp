@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::explain::compare {
 namespace {
 
 /// Real nodes never start at the same instant. A later start means that old events were dropped.
@@ -17,16 +17,17 @@ constexpr Duration startTolerance = std::chrono::seconds(1);
 constexpr std::uint64_t mostAddedEvents = 10'000'000;
 
 /// As far towards the end of the other run as it can come, which may be no further.
-RunSoFar simulatedOn(const RunSoFar& run, const RunSoFar& other, const Progress& progress)
+session::RunSoFar simulatedOn(const session::RunSoFar& run, const session::RunSoFar& other,
+                              const Progress& progress)
 {
-    const auto source = Resumable::of(run, progress);
+    const auto source = session::Resumable::of(run, progress);
     if (!source) {
         return run;
     }
     const auto simulation = source->forkAt(std::min(run.last(), EventId(source->view.events)));
     simulation->setInterventions(*source->view.interventions);
     const auto most = run.last().value + std::max(mostAddedEvents, other.last().value);
-    if (runThrough(*simulation, other.end, progress, most)) {
+    if (session::runThrough(*simulation, other.end, progress, most)) {
         simulation->waitUntil(std::max(other.end, simulation->run().now()));
     }
     auto longer = source->resultOf(*simulation);
@@ -66,7 +67,8 @@ EventId AlignedRuns::before(std::size_t side) const
     return fork ? fork : trace::eventAt(runs.at(side).trace(), from - Duration(1));
 }
 
-Result<AlignedRuns> alignRuns(RunSoFar left, RunSoFar right, const Progress& progress)
+Result<AlignedRuns> alignRuns(session::RunSoFar left, session::RunSoFar right,
+                              const Progress& progress)
 {
     AlignedRuns aligned{.endedAt = {left.end, right.end}};
     auto [shorter, longer] = left.end < right.end ? std::tie(left, right) : std::tie(right, left);
@@ -115,8 +117,8 @@ std::vector<std::string> settingsThatDiffer(const trace::About& one, const trace
         }
     }
     // Only the cluster lines have the settings of the simulated world.
-    const auto left = scenario::parseScenario(one.scenario);
-    const auto right = scenario::parseScenario(other.scenario);
+    const auto left = scenario::parser::parseScenario(one.scenario);
+    const auto right = scenario::parser::parseScenario(other.scenario);
     if (!left || !right) {
         return names;
     }
@@ -130,13 +132,13 @@ std::vector<std::string> settingsThatDiffer(const trace::About& one, const trace
     return names;
 }
 
-measure::OfStates measureStates(const AlignedRuns& aligned, std::size_t side,
-                                const Progress& progress)
+analysis::metrics::OfStates measureStates(const AlignedRuns& aligned, std::size_t side,
+                                          const Progress& progress)
 {
     const auto& run = aligned.runs.at(side);
-    return run.recording.states ? measure::ofStates(run.trace(), *run.recording.states, run.last(),
-                                                    aligned.before(side), progress)
-                                : measure::OfStates{};
+    return run.recording.states ? analysis::metrics::ofStates(
+               run.trace(), *run.recording.states, run.last(), aligned.before(side), progress)
+                                : analysis::metrics::OfStates{};
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::explain::compare

@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::session {
+namespace lightcone::explain::compare {
 
 /// Two runs over the same span of time.
 struct AlignedRuns
 {
-    std::array<RunSoFar, 2> runs{};
+    std::array<session::RunSoFar, 2> runs{};
 
     /// Where each had ended before. Before `to`: it was simulated further. After `to`: it was cut,
     /// because the other one cannot go on.
@@ -36,12 +36,14 @@ struct AlignedRuns
 
 /// Simulates the shorter run up to the end of the longer one. If it cannot go on, the longer one
 /// is cut. The error says that this was cancelled.
-Result<AlignedRuns> alignRuns(RunSoFar left, RunSoFar right, const Progress& = {});
+Result<AlignedRuns> alignRuns(session::RunSoFar left, session::RunSoFar right,
+                              const Progress& = {});
 
 /// The settings in which two runs of one protocol differ: "seed", "preVote", "latency".
 std::vector<std::string> settingsThatDiffer(const trace::About&, const trace::About&);
 
 /// The figures that need the nodes' states. Slow, because a simulation is repeated for them.
-measure::OfStates measureStates(const AlignedRuns&, std::size_t side, const Progress& = {});
+analysis::metrics::OfStates measureStates(const AlignedRuns&, std::size_t side,
+                                          const Progress& = {});
 
-} // namespace lightcone::session
+} // namespace lightcone::explain::compare

@@ -5,7 +5,7 @@
 #include <string>
 #include <tuple>
 
-namespace lightcone::session {
+namespace lightcone::explain::compare {
 namespace {
 
 using episodes::Episode;
@@ -96,4 +96,4 @@ EpisodePairs pairEpisodes(const episodes::Story& left, const trace::About& leftA
     return pairs;
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::explain::compare

@@ -6,7 +6,7 @@
 #include <array>
 #include <vector>
 
-namespace lightcone::session {
+namespace lightcone::explain::compare {
 
 /// Which episodes two runs have in common. Two episodes are the same if their kinds, names and
 /// nodes are; times, costs and counts do not matter. All lists are in order of time.
@@ -23,4 +23,4 @@ struct EpisodePairs
 EpisodePairs pairEpisodes(const episodes::Story& left, const trace::About& leftAbout,
                           const episodes::Story& right, const trace::About& rightAbout);
 
-} // namespace lightcone::session
+} // namespace lightcone::explain::compare

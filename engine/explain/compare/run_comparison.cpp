@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::explain::compare {
 namespace {
 
 std::uint64_t electionsFrom(const std::vector<episodes::Episode>& all, Instant from)
@@ -21,7 +21,7 @@ std::uint64_t electionsFrom(const std::vector<episodes::Episode>& all, Instant f
     return count;
 }
 
-episodes::Story storyOfSide(const RunSoFar& run, const Progress& progress)
+episodes::Story storyOfSide(const session::RunSoFar& run, const Progress& progress)
 {
     constexpr std::uint64_t eventsAtOnce = 100'000;
     episodes::Finder finder(run.recording.trace, run.recording.states);
@@ -37,12 +37,12 @@ RunComparison::Side sideOf(const AlignedRuns& aligned, std::size_t which,
 {
     const auto& run = aligned.runs.at(which);
     const auto from = aligned.overlap ? aligned.from : run.begin();
-    RunComparison::Side side{storyOfSide(run, progress), judge::checksOf(run.trace())};
-    side.totals =
-        measure::totalsBetween(run.recording.trace, aligned.before(which), from, run.end, patience);
+    RunComparison::Side side{storyOfSide(run, progress), analysis::checkers::checksOf(run.trace())};
+    side.totals = analysis::metrics::totalsBetween(run.recording.trace, aligned.before(which), from,
+                                                   run.end, patience);
     if (!progress.cancelled()) {
         side.totals.staleReads =
-            measure::countStaleReads(run.trace(), aligned.before(which), run.last());
+            analysis::metrics::countStaleReads(run.trace(), aligned.before(which), run.last());
     }
     side.elections = electionsFrom(side.story.episodes, from);
     return side;
@@ -64,7 +64,7 @@ Result<RunComparison> compareRuns(AlignedRuns aligned, const ComparisonOptions& 
     comparison.episodes = pairEpisodes(comparison.sides[0].story, left.trace().about(),
                                        comparison.sides[1].story, right.trace().about());
     comparison.divergences =
-        measure::divergencesOf(left.trace(), right.trace(), options.expectations);
+        analysis::metrics::divergencesOf(left.trace(), right.trace(), options.expectations);
     if (comparison.aligned.sameProtocol()) {
         comparison.firstDifference =
             trace::firstDifference(left.trace(), left.last(), right.trace(), right.last());
@@ -72,4 +72,4 @@ Result<RunComparison> compareRuns(AlignedRuns aligned, const ComparisonOptions& 
     return comparison;
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::explain::compare

@@ -11,7 +11,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::session {
+namespace lightcone::explain::compare {
 
 /// What two runs have in common, and where they differ.
 struct RunComparison
@@ -19,27 +19,27 @@ struct RunComparison
     struct Side
     {
         episodes::Story story{}; ///< of the whole run
-        std::vector<judge::Check> checks{}; ///< at its end
+        std::vector<analysis::checkers::Check> checks{}; ///< at its end
 
         // From AlignedRuns::from on:
-        measure::Totals totals{}; ///< without `ofStates`, see measureStates()
+        analysis::metrics::Totals totals{}; ///< without `ofStates`, see measureStates()
         std::uint64_t elections = 0; ///< that were won, and failovers
     };
 
     AlignedRuns aligned{};
     std::array<Side, 2> sides{};
     EpisodePairs episodes{};
-    std::vector<measure::Divergence> divergences{};
+    std::vector<analysis::metrics::Divergence> divergences{};
     std::optional<EventId> firstDifference{}; ///< only for one protocol
 };
 
 struct ComparisonOptions
 {
-    std::optional<Duration> patience{}; ///< see analysis::Availability
-    measure::Expectations expectations = measure::Expectations::Compared;
+    std::optional<Duration> patience{}; ///< see analysis::requests::Availability
+    analysis::metrics::Expectations expectations = analysis::metrics::Expectations::Compared;
 };
 
 /// The error says that this was cancelled.
 Result<RunComparison> compareRuns(AlignedRuns, const ComparisonOptions& = {}, const Progress& = {});
 
-} // namespace lightcone::session
+} // namespace lightcone::explain::compare

@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <set>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using describe::Value;
-using picture::Scope;
+using render::Scope;
 
 constexpr std::size_t mostRows = 64;
 
@@ -70,7 +70,7 @@ using WaitsFor = std::map<std::uint64_t, std::set<std::uint64_t>>;
 
 void addWaits(WaitsFor& graph, const trace::About& about, const Value::List& locks)
 {
-    const auto ownerOf = [](const Value& lock) { return picture::entryEpoch(lock); };
+    const auto ownerOf = [](const Value& lock) { return render::entryEpoch(lock); };
     for (const auto& waiter : locks) {
         const auto* key = waiter.findFacet(describe::Facet::Key);
         if (key == nullptr || !Scope(about, &waiter).holds("waits")) {
@@ -92,11 +92,11 @@ std::vector<std::string> keysLockedBy(const std::set<std::uint64_t>& owners, con
                                       const trace::About& about)
 {
     std::set<std::string> keys;
-    for (const auto& lock : picture::elementsOf(locks.exists() ? &locks : nullptr)) {
+    for (const auto& lock : render::elementsOf(locks.exists() ? &locks : nullptr)) {
         const auto* key = lock.findFacet(describe::Facet::Key);
-        if (key != nullptr && owners.contains(picture::entryEpoch(lock))
+        if (key != nullptr && owners.contains(render::entryEpoch(lock))
             && !Scope(about, &lock).holds("waits")) {
-            keys.insert(picture::shownText(*key, about, {}));
+            keys.insert(render::shownText(*key, about, {}));
         }
     }
     return {keys.begin(), keys.end()};
@@ -130,7 +130,7 @@ void dateByMark(Episode& episode, NodeId node, node::Subject subject, const trac
         if (trace[step].at < episode.from - betweenSamples) {
             return;
         }
-        if (analysis::isGround(mark.kind) && trace[step].node == node
+        if (analysis::requests::isGround(mark.kind) && trace[step].node == node
             && mark.subject == subject.number && marks.word(mark.subjectName) == subject.name) {
             episode.event = step;
             episode.evidence = {step};
@@ -253,7 +253,7 @@ node::Subject RowTracker::subjectOf(const Row& row, const Value* value, std::uin
     const auto* found = path.empty() ? nullptr : Scope(m_cluster->about(), value).find(path);
     const bool isNode =
         found != nullptr && found->exists() && found->kind() == describe::ShapeKind::Node;
-    return {name, isNode ? found->asNode().value : picture::numberIn(found).value_or(number)};
+    return {name, isNode ? found->asNode().value : render::numberIn(found).value_or(number)};
 }
 
 void RowTracker::explain(Running& running, NodeId node, Instant now) const
@@ -316,7 +316,8 @@ std::optional<Episode> RowTracker::match(const Row& row, EventId id, const trace
         return std::nullopt;
     }
     auto episode = episodeOf(row, id, event.at, node, &value);
-    const auto made = event.kind == trace::Kind::Deliver ? analysis::sendOf(trace, id) : id;
+    const auto made =
+        event.kind == trace::Kind::Deliver ? analysis::requests::sendOf(trace, id) : id;
     const auto step = made && event.kind != trace::Kind::Reply ? trace[made].cause : EventId{};
     if (const auto subject = subjectOf(row, &value, 0); step && !subject.name.empty()) {
         blame(episode, m_cluster->facts().why(trace[step].node, subject, step, trace[step].at));
@@ -348,7 +349,7 @@ void RowTracker::seeMarks(EventId id, const trace::Event& event)
 
 void RowTracker::seeMark(std::size_t row, const trace::Marks::Entry& mark)
 {
-    if (!analysis::beginsWait(mark.kind) && mark.kind != node::MarkKind::Ends
+    if (!analysis::requests::beginsWait(mark.kind) && mark.kind != node::MarkKind::Ends
         && mark.kind != node::MarkKind::GivesUp) {
         return;
     }
@@ -398,10 +399,10 @@ bool RowTracker::isDeadlocked(const Row& row, EventId id, const trace::Event& ev
         if (node.life == trace::Life::Up && !isClient(node.id)) {
             const Scope scope(m_cluster->about(), node);
             addWaits(graph, m_cluster->about(),
-                     picture::elementsOf(scope.find(meaningOf(*row.card, "locks"))));
+                     render::elementsOf(scope.find(meaningOf(*row.card, "locks"))));
         }
     }
-    return waitsForItself(std::move(graph), picture::entryEpoch(event.payload->describe()));
+    return waitsForItself(std::move(graph), render::entryEpoch(event.payload->describe()));
 }
 
 void RowTracker::end(const Key& key, EventId id, Instant at)
@@ -478,10 +479,10 @@ void RowTracker::sampleLocks(const Key& key, Running& running, EventId id,
         }
         listsOwners = true;
         const auto map = fields.field(node, meaningOf(row, "each"));
-        const auto& pairs = picture::elementsOf(map.exists() ? &map : nullptr);
+        const auto& pairs = render::elementsOf(map.exists() ? &map : nullptr);
         for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
             if (Scope(about, &pairs[i + 1], node).holds(meaningOf(row, "state"))) {
-                owners.insert(picture::numberIn(&pairs[i]).value_or(0));
+                owners.insert(render::numberIn(&pairs[i]).value_or(0));
             }
         }
     }
@@ -503,7 +504,7 @@ void RowTracker::sample(EventId id, Instant at, const trace::MemberFields& field
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         if (!meaningOf(*m_rows[i].card, "state").empty()) {
             for (const auto& member : m_cluster->members()) {
-                if (!m_cluster->has(analysis::Condition::Kind::Down,
+                if (!m_cluster->has(analysis::requests::Condition::Kind::Down,
                                     member.id)) { // its disk may bring the state back
                     sampleRow(i, member.id, id, at, fields);
                 }
@@ -529,7 +530,7 @@ void RowTracker::sampleRow(std::size_t number, NodeId node, EventId id, Instant 
         judge(partOfState(fields, node, terms), node);
     } else {
         const auto map = fields.field(node, each);
-        const auto& pairs = picture::elementsOf(map.exists() ? &map : nullptr);
+        const auto& pairs = render::elementsOf(map.exists() ? &map : nullptr);
         for (std::size_t i = 0; i + 1 < pairs.size(); i += 2) {
             if (pairs[i].exists() && pairs[i].kind() == describe::ShapeKind::Node) {
                 judge(pairs[i + 1], pairs[i].asNode());
@@ -575,4 +576,4 @@ void RowTracker::report(Instant now, std::vector<Episode>& episodes) const
     }
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -8,7 +8,7 @@
 #include <bitset>
 #include <functional>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 using trace::meaningOf;
 
@@ -96,4 +96,4 @@ private:
     std::uint64_t m_statesRead = 0;
 };
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 /// Pairs of members are kept only for clusters up to this size.
@@ -55,7 +55,7 @@ void Explained::explain(Episode& episode) const
     std::ranges::sort(episode.evidence);
 }
 
-Cluster::Cluster(const analysis::Analysis& facts)
+Cluster::Cluster(const analysis::requests::Analysis& facts)
     : m_facts(&facts)
     , m_trace(&facts.trace())
     , m_source(trace::capabilitiesOf(about()))
@@ -150,7 +150,7 @@ void Cluster::see(EventId id, const trace::Event& event)
     }
     member->inGap = member->inGap || event.kind == Kind::Gap;
     if (event.kind <= Kind::Resume) {
-        using Wrong = analysis::Condition::Kind;
+        using Wrong = analysis::requests::Condition::Kind;
         member->isStopped = has(Wrong::Down, member->id) || has(Wrong::Paused, member->id);
     } else if (const auto link =
                    event.kind == Kind::Deliver ? linkOf(event.peer, event.node) : std::nullopt) {
@@ -160,20 +160,24 @@ void Cluster::see(EventId id, const trace::Event& event)
 
 bool Cluster::isCut(NodeId from, NodeId to) const
 {
-    return m_facts->conditions().find(analysis::Condition::Kind::Cut, from, to) != nullptr;
+    return m_facts->conditions().find(analysis::requests::Condition::Kind::Cut, from, to)
+        != nullptr;
 }
 
 bool Cluster::isHealedAt(NodeId from, NodeId to, Instant at) const
 {
     return !isCut(from, to)
-        && !m_facts->conditions().during(at, at, analysis::Condition::Kind::Cut, from, to).empty();
+        && !m_facts->conditions()
+                .during(at, at, analysis::requests::Condition::Kind::Cut, from, to)
+                .empty();
 }
 
-std::vector<analysis::Condition> Cluster::cuts() const
+std::vector<analysis::requests::Condition> Cluster::cuts() const
 {
     auto all = m_facts->conditions().present();
-    std::erase_if(all,
-                  [](const auto& each) { return each.kind != analysis::Condition::Kind::Cut; });
+    std::erase_if(all, [](const auto& each) {
+        return each.kind != analysis::requests::Condition::Kind::Cut;
+    });
     return all;
 }
 
@@ -194,7 +198,7 @@ std::vector<std::vector<NodeId>> Cluster::components(bool onlyUp) const
             left.push_back(member.id);
         }
     }
-    if (!m_facts->conditions().hasHad(analysis::Condition::Kind::Cut)
+    if (!m_facts->conditions().hasHad(analysis::requests::Condition::Kind::Cut)
         || left.size() > mostPairedMembers) {
         return {left};
     }
@@ -241,7 +245,7 @@ Explained Cluster::silence(NodeId sender, NodeId receiver, Instant now) const
     if (!link) {
         return {};
     }
-    using By = analysis::Obstacle::Kind;
+    using By = analysis::requests::Obstacle::Kind;
     using Why = Trigger::Kind;
     constexpr Duration usualGap = std::chrono::milliseconds(100); // between two messages
     const auto heard = m_heard[*link];
@@ -280,7 +284,7 @@ Explained Cluster::silence(NodeId sender, NodeId receiver, Instant now) const
         heard};
 }
 
-analysis::CausePtr Cluster::whyAlone(NodeId node, Instant now) const
+analysis::requests::CausePtr Cluster::whyAlone(NodeId node, Instant now) const
 {
     std::vector<NodeId> peers;
     for (const auto& member : m_members) {
@@ -289,22 +293,22 @@ analysis::CausePtr Cluster::whyAlone(NodeId node, Instant now) const
             peers.push_back(member.id);
         }
     }
-    return analysis::withoutWaits(
+    return analysis::requests::withoutWaits(
         m_facts->whySilent(node, std::move(peers), now - std::chrono::milliseconds(10), now));
 }
 
-analysis::CausePtr Cluster::whyLeaderless(NodeId node, EventId event, Instant now) const
+analysis::requests::CausePtr Cluster::whyLeaderless(NodeId node, EventId event, Instant now) const
 {
     const auto cause = m_facts->hasMarks() && (leader || !m_facts->conditions().empty())
         ? m_facts->why(node, {"leader", 0}, event, now)
         : nullptr;
-    return analysis::hasObstacles(cause) ? cause : nullptr;
+    return analysis::requests::hasObstacles(cause) ? cause : nullptr;
 }
 
 Explained Cluster::presentShortage() const
 {
-    using Wrong = analysis::Condition::Kind;
-    using By = analysis::Obstacle::Kind;
+    using Wrong = analysis::requests::Condition::Kind;
+    using By = analysis::requests::Obstacle::Kind;
     const auto groups = quorum > 0 ? components(true) : std::vector<std::vector<NodeId>>();
     const auto largest = groups.empty() ? std::vector<NodeId>() : groups.back();
     const bool lacksQuorum = largest.size() < quorum;
@@ -312,7 +316,7 @@ Explained Cluster::presentShortage() const
         return {};
     }
     const auto isInLargest = [&](NodeId node) { return std::ranges::count(largest, node) > 0; };
-    analysis::Cause cause;
+    analysis::requests::Cause cause;
     for (const auto& each : m_facts->conditions().present()) {
         const auto* member = find(each.node);
         if (member == nullptr || (lacksQuorum ? isInLargest(each.node) : each.node != leader)) {
@@ -331,7 +335,7 @@ Explained Cluster::presentShortage() const
     }
     return {{.kind = lacksQuorum ? Trigger::Kind::NoQuorum : Trigger::Kind::NoLeader,
              .count = lacksQuorum ? quorum : 0},
-            std::make_shared<const analysis::Cause>(std::move(cause))};
+            std::make_shared<const analysis::requests::Cause>(std::move(cause))};
 }
 
 void Cluster::review(Instant now)
@@ -378,4 +382,4 @@ Explained Cluster::shortage(Instant from, Instant to) const
     return {};
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -7,7 +7,7 @@
 
 #include <map>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// What a role means for elections.
 enum class Rank : std::uint8_t {
@@ -21,7 +21,7 @@ enum class Rank : std::uint8_t {
 struct Explained
 {
     Trigger trigger{};
-    analysis::CausePtr cause{};
+    analysis::requests::CausePtr cause{};
     EventId lastHeard{};
 
     void explain(Episode&) const;
@@ -50,10 +50,10 @@ public:
         }
     };
 
-    explicit Cluster(const analysis::Analysis&);
+    explicit Cluster(const analysis::requests::Analysis&);
 
-    [[nodiscard]] const analysis::Analysis& facts() const { return *m_facts; }
-    [[nodiscard]] bool has(analysis::Condition::Kind kind, NodeId node) const
+    [[nodiscard]] const analysis::requests::Analysis& facts() const { return *m_facts; }
+    [[nodiscard]] bool has(analysis::requests::Condition::Kind kind, NodeId node) const
     {
         return m_facts->conditions().find(kind, node) != nullptr;
     }
@@ -98,10 +98,10 @@ public:
     [[nodiscard]] Explained silence(NodeId sender, NodeId receiver, Instant now) const;
 
     /// What has just kept all members from a node that it has ever heard.
-    [[nodiscard]] analysis::CausePtr whyAlone(NodeId, Instant now) const;
+    [[nodiscard]] analysis::requests::CausePtr whyAlone(NodeId, Instant now) const;
 
     /// Why the node has no leader, or a new one, as its marks say.
-    [[nodiscard]] analysis::CausePtr whyLeaderless(NodeId, EventId, Instant now) const;
+    [[nodiscard]] analysis::requests::CausePtr whyLeaderless(NodeId, EventId, Instant now) const;
 
     /// Call this after each change of a life, a role, a cut or the quorum.
     void review(Instant now);
@@ -112,10 +112,10 @@ public:
 private:
     [[nodiscard]] std::optional<std::size_t> linkOf(NodeId from, NodeId to) const;
     [[nodiscard]] std::vector<std::vector<NodeId>> components(bool onlyUp) const;
-    [[nodiscard]] std::vector<analysis::Condition> cuts() const;
+    [[nodiscard]] std::vector<analysis::requests::Condition> cuts() const;
     [[nodiscard]] Explained presentShortage() const;
 
-    const analysis::Analysis* m_facts;
+    const analysis::requests::Analysis* m_facts;
     const trace::Trace* m_trace;
     trace::Capabilities m_source;
     std::vector<Member> m_members;
@@ -126,4 +126,4 @@ private:
     std::vector<Explained> m_shortages; ///< in order
 };
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

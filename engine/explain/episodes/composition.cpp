@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <charconv>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using namespace std::chrono_literals;
@@ -32,7 +32,8 @@ void addRequests(std::vector<Episode>& findings, const trace::Trace& trace)
         causes.erase(each.act);
     }
     for (const auto id : causes) {
-        if (auto act = acts::actOf(trace.about(), trace[id]); act.verb == acts::Verb::Request) {
+        if (auto act = faults::actions::actOf(trace.about(), trace[id]);
+            act.verb == faults::actions::Verb::Request) {
             auto& request = findings.emplace_back(
                 episodeAt(Kind::Fault, Type::Request, id, trace[id].at, trace[id].at));
             request.act = id;
@@ -63,7 +64,8 @@ void explainLosses(std::vector<Episode>& findings, const trace::Trace& trace)
             ? std::ranges::find_if(rows, isOfStep)
             : rows.end();
         if (row != rows.end()) {
-            blame(loss, std::make_shared<const analysis::Cause>((*row)->reasons.front().cause));
+            blame(loss,
+                  std::make_shared<const analysis::requests::Cause>((*row)->reasons.front().cause));
         }
     }
 }
@@ -254,7 +256,7 @@ private:
             }
             auto& first = result.back();
             fold(first, each);
-            analysis::addFaults(first.parts, each.parts);
+            analysis::requests::addFaults(first.parts, each.parts);
             first.act = first.kind == Kind::Fault ? EventId{} : first.act;
         }
         m_changes = std::move(result);
@@ -271,7 +273,7 @@ private:
                 met.push_back(&m_changes[found->second]);
             }
         }
-        cost.parts = met.size() > 1 ? cost.faults : analysis::Faults{};
+        cost.parts = met.size() > 1 ? cost.faults : analysis::requests::Faults{};
         for (auto* fault : met) {
             addRequestsOf(*fault, cost);
             if (met.size() > 1) {
@@ -447,4 +449,4 @@ void shorten(std::vector<Episode>& list)
     list = std::move(result);
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -2,7 +2,7 @@
 
 #include "engine/explain/episodes/cluster.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// Adds what only all findings together show, and orders them by time.
 void completeFindings(std::vector<Episode>&, const trace::Trace&);
@@ -14,4 +14,4 @@ std::vector<Episode> composed(std::vector<Episode> findings, const Cluster&);
 /// Replaces the oldest episodes of a long list by one digest.
 void shorten(std::vector<Episode>&);
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

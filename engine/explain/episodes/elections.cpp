@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <bit>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 /// A single campaign is told as failed when it has lasted this long.
@@ -56,7 +56,7 @@ void ElectionTracker::noteHindrance(NodeId node, Series& series, EventId id, Ins
     const auto unheard = m_cluster->leads(m_cluster->leader)
         ? m_cluster->silence(m_cluster->leader, node, at).cause
         : nullptr;
-    if (unheard || analysis::hasObstacles(cause)) {
+    if (unheard || analysis::requests::hasObstacles(cause)) {
         series.hindrance = unheard ? unheard : cause;
     }
 }
@@ -204,7 +204,8 @@ Explained ElectionTracker::whyCampaign(NodeId node, EventId id, const trace::Eve
         }
     }
     if (const EventId act(id.value - 1); act && step.kind == trace::Kind::Timer
-        && acts::actOf(trace.about(), trace[act]).verb == acts::Verb::FireTimer) {
+        && faults::actions::actOf(trace.about(), trace[act]).verb
+            == faults::actions::Verb::FireTimer) {
         return because(Trigger::Kind::Timer, node, act);
     }
     // Marks know which messages it has missed. Without them, only a complete silence shows.
@@ -223,9 +224,9 @@ Explained ElectionTracker::whySilent(NodeId receiver, Instant now) const
                   .from = m_stepDown->from,
                   .to = now,
                   .evidence = m_stepDown->event},
-                 m_stepDown->reasons.empty()
-                     ? nullptr
-                     : std::make_shared<const analysis::Cause>(m_stepDown->reasons.front().cause)};
+                 m_stepDown->reasons.empty() ? nullptr
+                                             : std::make_shared<const analysis::requests::Cause>(
+                                                 m_stepDown->reasons.front().cause)};
     }
     return found;
 }
@@ -241,11 +242,11 @@ void ElectionTracker::stepDown(const trace::LaneChange& lane, Instant at)
         blame(*m_stepDown, m_cluster->whyLeaderless(lane.node, lane.event, at));
         return;
     }
-    analysis::CausePtr cause;
+    analysis::requests::CausePtr cause;
     std::size_t silent = 0;
     for (const auto& peer : m_cluster->members()) {
         const auto why = m_cluster->silence(peer.id, lane.node, at).cause;
-        cause = analysis::joined(cause, why);
+        cause = analysis::requests::joined(cause, why);
         silent += why ? 1 : 0;
     }
     blame(*m_stepDown, 2 * silent >= m_cluster->members().size() ? cause : nullptr);
@@ -267,7 +268,7 @@ void ElectionTracker::takeCampaigns(Episode& election)
 {
     const auto winner = election.nodes.front();
     std::optional<Episode> first;
-    analysis::CausePtr beginning;
+    analysis::requests::CausePtr beginning;
     EventId recovery; // that let a candidate through
     bool hasWaited = false; // the winner itself
     for (auto entry = m_series.begin(); entry != m_series.end();) {
@@ -439,4 +440,4 @@ void ElectionTracker::describe(Present& present) const
     }
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

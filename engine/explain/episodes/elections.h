@@ -3,7 +3,7 @@
 #include "engine/explain/episodes/cluster.h"
 #include "engine/explain/episodes/findings.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// Finds the start, elections, failovers and failed campaigns in the changes of roles.
 class ElectionTracker
@@ -32,8 +32,8 @@ private:
         EventId newest{};
         Instant newestAt{};
         std::optional<std::uint16_t> timer{}; ///< that began a campaign
-        analysis::CausePtr beginning{}; ///< why its first campaign began
-        analysis::CausePtr hindrance{}; ///< why its newest failed campaign has failed
+        analysis::requests::CausePtr beginning{}; ///< why its first campaign began
+        analysis::requests::CausePtr hindrance{}; ///< why its newest failed campaign has failed
         std::optional<Instant> recoveredAt{}; ///< when a recovery ended that
         EventId recovery{};
         bool hasFollowed = false;
@@ -61,4 +61,4 @@ private:
     std::optional<Episode> m_stepDown; ///< while nobody leads after it
 };
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -5,7 +5,7 @@
 
 #include <array>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 std::string Episode::name() const
 {
@@ -27,9 +27,9 @@ const node::EpisodeCard* rowNamed(const trace::About& about, std::string_view na
 {
     const auto& rows = about.card.pictures.episodes;
     const auto found = std::ranges::find_if(rows, [&](const auto& row) {
-        return row.name == name && picture::Scope(about, &about.parameters).holds(row.when);
+        return row.name == name && render::Scope(about, &about.parameters).holds(row.when);
     });
     return found != rows.end() ? &*found : nullptr;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -14,12 +14,12 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 enum class Verb : std::uint8_t;
 }
 
 /// What happened in a run, what it cost and why, as values. README.md lists the names of each kind.
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 enum class Kind : std::uint8_t {
     Start,
@@ -133,7 +133,7 @@ struct Trigger
 /// One cause of an episode, and how much of it that explains.
 struct Reason
 {
-    analysis::Cause cause{};
+    analysis::requests::Cause cause{};
     Duration weight{};
 
     friend bool operator==(const Reason&, const Reason&) = default;
@@ -172,12 +172,14 @@ struct Episode
     std::vector<Episode> shared{}; ///< of a fault: the costs that met it and another fault too
     std::vector<Episode> first{}; ///< of a card's row with repeats: the first one alone
     std::string label{}; ///< of Type::Labelled: "inDoubt"
-    acts::Verb verb{}; ///< of `act`
-    analysis::Faults parts{}; ///< of a fault: all ids by which the analysis knows it; of a
-                              ///< catch-up: the faults before it; of a joint effect: its faults
+    faults::actions::Verb verb{}; ///< of `act`
+    analysis::requests::Faults
+        parts{}; ///< of a fault: all ids by which the analysis knows it; of a
+                 ///< catch-up: the faults before it; of a joint effect: its faults
     Trigger trigger{};
     std::vector<Reason> reasons{}; ///< the largest first
-    analysis::Faults faults{}; ///< all that its evidence leads to; of a change, those that it ends
+    analysis::requests::Faults
+        faults{}; ///< all that its evidence leads to; of a change, those that it ends
     Cost cost{}; ///< with that of its consequences; of a fault, that of the requests that met it
     EventId
         follows{}; ///< id() of the fault or recovery under which it is told; none: it stands alone
@@ -222,7 +224,7 @@ struct Episode
     friend bool operator==(const Episode&, const Episode&) = default;
 };
 
-using analysis::Outage;
+using analysis::requests::Outage;
 
 /// The cluster at the end of a story.
 struct Present
@@ -277,4 +279,4 @@ struct Story
     friend bool operator==(const Story&, const Story&) = default;
 };
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

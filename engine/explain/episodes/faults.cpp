@@ -12,13 +12,13 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 /// Rules that are never removed would otherwise pile up.
 constexpr std::size_t mostOpenFaults = 256;
 
-using Wrong = analysis::Condition::Kind;
+using Wrong = analysis::requests::Condition::Kind;
 
 std::vector<std::pair<std::string, std::string>> valuesOfRule(const trace::Event& event,
                                                               const trace::About& about)
@@ -47,8 +47,8 @@ bool isDisturbance(const Episode& episode)
                       Type::Labelled);
 }
 
-FaultTracker::FaultTracker(Cluster& cluster, analysis::Conditions& conditions, Findings& findings,
-                           std::function<void(const Episode&)> changed)
+FaultTracker::FaultTracker(Cluster& cluster, analysis::requests::Conditions& conditions,
+                           Findings& findings, std::function<void(const Episode&)> changed)
     : m_cluster(&cluster)
     , m_conditions(&conditions)
     , m_findings(&findings)
@@ -124,8 +124,8 @@ void FaultTracker::seeAct(EventId id, const trace::Event& event)
     if (m_cluster->source().readsLines) {
         return;
     }
-    using acts::Verb;
-    const auto act = acts::actOf(m_cluster->about(), event);
+    using faults::actions::Verb;
+    const auto act = faults::actions::actOf(m_cluster->about(), event);
     const bool isOfMessage = act.verb == Verb::DropMessage || act.verb == Verb::DelayMessage
         || act.verb == Verb::DuplicateMessage;
     if (!isOfMessage && act.verb != Verb::ReplaceDisk && act.verb != Verb::RestoreDisk
@@ -157,17 +157,17 @@ Episode& FaultTracker::current(Kind kind, Type type, EventId id, const trace::Ev
         finish();
         m_current = episodeAt(kind, type, id, event.at, event.at);
         m_current->act = act;
-        const auto stored = acts::actOf(trace.about(), trace[fault]);
+        const auto stored = faults::actions::actOf(trace.about(), trace[fault]);
         m_current->verb = stored.verb;
-        if (stored.regions.size() == 1 && stored.verb != acts::Verb::Partition) {
+        if (stored.regions.size() == 1 && stored.verb != faults::actions::Verb::Partition) {
             m_current->values = {{"region", stored.regions.front()}};
-        } else if (stored.regions.size() == 2 && stored.verb == acts::Verb::Cut) {
+        } else if (stored.regions.size() == 2 && stored.verb == faults::actions::Verb::Cut) {
             m_current->values = {{"region", stored.regions.front()},
                                  {"other", stored.regions.back()}};
         }
         m_current->isOfNemesis = act && trace[act].detail == trace::actOfNemesis;
     }
-    analysis::addFaults(m_current->parts, {fault});
+    analysis::requests::addFaults(m_current->parts, {fault});
     return *m_current;
 }
 
@@ -259,7 +259,7 @@ void FaultTracker::seeCut(EventId id, const trace::Event& event)
         episode.nodes.clear();
     }
     const bool both = event.detail == static_cast<std::uint8_t>(trace::Direction::Both);
-    if (!cuts && episode.verb == acts::Verb::Partition) {
+    if (!cuts && episode.verb == faults::actions::Verb::Partition) {
         episode.healed.emplace_back(event.node, event.peer);
     }
     if (cuts == (episode.kind == Kind::Fault)) {
@@ -276,20 +276,21 @@ void FaultTracker::seeCut(EventId id, const trace::Event& event)
 void FaultTracker::seeCondition(EventId id, const trace::Event& event)
 {
     const auto& trace = m_cluster->trace();
-    const auto act = acts::actOf(trace.about(), trace[m_conditions->faultOf(id)]);
-    auto text = picture::conditionOf(event);
+    const auto act = faults::actions::actOf(trace.about(), trace[m_conditions->faultOf(id)]);
+    auto text = render::conditionOf(event);
     auto type = Type::Rule;
     bool mends = event.detail == 0;
     if (event.kind == trace::Kind::Link) {
         type = event.node ? Type::Link : Type::Network;
-        mends = act.verb == acts::Verb::ResetLink || act.verb == acts::Verb::ResetNetwork
-            || act.verb == acts::Verb::Heal || m_conditions->restores(event);
+        mends = act.verb == faults::actions::Verb::ResetLink
+            || act.verb == faults::actions::Verb::ResetNetwork
+            || act.verb == faults::actions::Verb::Heal || m_conditions->restores(event);
         text = act.settings.empty() ? text : act.settings;
     } else if (event.kind != trace::Kind::Rule) {
         type = event.kind == trace::Kind::Clock ? Type::Clock
             : event.kind == trace::Kind::Cpu    ? Type::Cpu
                                                 : Type::Disk;
-        mends = picture::restoresCondition(event);
+        mends = render::restoresCondition(event);
         text = event.kind == trace::Kind::Clock && !act.settings.empty() ? act.settings : text;
     }
     auto& episode = current(mends ? Kind::Recovery : Kind::Fault, type, id, event);
@@ -422,7 +423,8 @@ void FaultTracker::addOfProtocol(Episode episode)
 /// Names a partition, which only all its cuts together show.
 Episode FaultTracker::completed(Episode episode) const
 {
-    if (episode.type == Type::Cut && (episode.amount > 1 || episode.verb == acts::Verb::Isolate)) {
+    if (episode.type == Type::Cut
+        && (episode.amount > 1 || episode.verb == faults::actions::Verb::Isolate)) {
         if (auto sides = m_cluster->sides(); !sides.empty()) {
             episode.type = Type::Partition;
             episode.nodes.clear();
@@ -442,7 +444,7 @@ Episode FaultTracker::completed(Episode episode) const
                                })
         && std::ranges::count(episode.values, "hold", [](const auto& each) { return each.second; })
             == 0;
-    analysis::addFaults(episode.parts, {episode.id()});
+    analysis::requests::addFaults(episode.parts, {episode.id()});
     episode.open = episode.kind == Kind::Fault && !isLimited && !episode.is(Type::DiskReplaced)
         && lasts(episode);
     return episode;
@@ -462,7 +464,8 @@ bool FaultTracker::lasts(const Episode& fault) const
 {
     // The crash at a full disk counts as part of the disk's fault, but each is mended by itself.
     if (fault.is(Type::DiskFull, Type::Disk)) {
-        return std::ranges::count(m_conditions->present(), fault.event, &analysis::Condition::event)
+        return std::ranges::count(m_conditions->present(), fault.event,
+                                  &analysis::requests::Condition::event)
             > 0;
     }
     return std::ranges::any_of(fault.parts, [&](EventId id) { return m_conditions->lasts(id); });
@@ -475,14 +478,16 @@ void FaultTracker::mend(Episode& change)
         if (!lasts(fault) || (&fault == m_open.data() && m_open.size() > mostOpenFaults)) {
             fault.open = false;
             fault.to = change.from;
-            analysis::addFaults(change.faults,
-                                fault.follows ? analysis::Faults{fault.follows} : fault.parts);
+            analysis::requests::addFaults(change.faults,
+                                          fault.follows ? analysis::requests::Faults{fault.follows}
+                                                        : fault.parts);
             m_findings->add(std::move(fault));
         } else {
             // Healing one link of a partition can be enough.
             const bool isEased = change.is(Type::Heal) && fault.is(Type::Partition)
                 && std::ranges::find_first_of(fault.nodes, change.nodes) != fault.nodes.end();
-            analysis::addFaults(change.faults, isEased ? fault.parts : analysis::Faults{});
+            analysis::requests::addFaults(change.faults,
+                                          isEased ? fault.parts : analysis::requests::Faults{});
             left.push_back(std::move(fault));
         }
     }
@@ -555,4 +560,4 @@ void FaultTracker::describe(Present& present) const
         faults, [](const Episode& each) { return each.open && isDisturbance(each); }));
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

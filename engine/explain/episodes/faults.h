@@ -5,7 +5,7 @@
 
 #include <functional>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// Faults that are mended one by one, and disturb for as long as they last.
 bool isDisturbance(const Episode&);
@@ -16,7 +16,7 @@ class FaultTracker
 {
 public:
     /// `changed` hears of each fault and recovery when all its events are known.
-    FaultTracker(Cluster&, analysis::Conditions&, Findings&,
+    FaultTracker(Cluster&, analysis::requests::Conditions&, Findings&,
                  std::function<void(const Episode&)> changed);
 
     void see(EventId, const trace::Event&);
@@ -52,7 +52,7 @@ private:
     [[nodiscard]] bool lasts(const Episode& fault) const;
 
     Cluster* m_cluster;
-    analysis::Conditions* m_conditions;
+    analysis::requests::Conditions* m_conditions;
     Findings* m_findings;
     std::function<void(const Episode&)> m_changed;
     std::optional<Episode> m_current; ///< more of its events may follow
@@ -61,4 +61,4 @@ private:
     std::map<NodeId, std::string> m_whyStopping;
 };
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -17,7 +17,7 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using namespace std::chrono_literals;
@@ -173,7 +173,7 @@ public:
         });
     }
 
-    [[nodiscard]] const analysis::Analysis& facts() const { return m_analysis; }
+    [[nodiscard]] const analysis::requests::Analysis& facts() const { return m_analysis; }
 
     std::shared_ptr<const trace::StateSource> states;
     EventId size{};
@@ -185,7 +185,7 @@ private:
         if (!act || act > m_newestText) {
             return false;
         }
-        const auto written = acts::writtenActOf((*m_trace)[act]);
+        const auto written = faults::actions::writtenActOf((*m_trace)[act]);
         return written && std::ranges::count(m_scripted, *written) > 0;
     }
 
@@ -268,7 +268,7 @@ private:
         }
         if (event.kind == trace::Kind::Say || event.kind == trace::Kind::Ask) {
             if (!std::exchange(m_newestText, id)) {
-                m_scripted = acts::scriptedActsOf(m_trace->about().scenario);
+                m_scripted = faults::actions::scriptedActsOf(m_trace->about().scenario);
             }
         }
         m_faults.see(id, event);
@@ -364,7 +364,7 @@ private:
 
     trace::TracePtr m_trace;
     bool m_isSummarised;
-    analysis::Analysis m_analysis;
+    analysis::requests::Analysis m_analysis;
     Cluster m_cluster;
     Findings m_findings;
     Findings m_electionsOfLanes; ///< are not told if the run is summarised
@@ -380,7 +380,7 @@ private:
     Instant m_begin{};
     Instant m_now{};
     EventId m_newestText{};
-    std::vector<acts::Act> m_scripted; ///< once a text has been told
+    std::vector<faults::actions::Act> m_scripted; ///< once a text has been told
     Instant m_nextTick{};
     std::int64_t m_steps = 0;
     std::int64_t m_wholeSeconds = 0;
@@ -415,7 +415,7 @@ EventId Finder::size() const
     return m_trackers->size;
 }
 
-const analysis::Analysis& Finder::facts() const
+const analysis::requests::Analysis& Finder::facts() const
 {
     return m_trackers->facts();
 }
@@ -438,4 +438,4 @@ Story storyOf(const trace::TracePtr& trace, std::shared_ptr<const trace::StateSo
     return finder.story(now);
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

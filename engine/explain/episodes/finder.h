@@ -6,11 +6,11 @@
 
 #include <memory>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 class Analysis;
 }
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 struct RequestPick;
 struct RequestStory;
@@ -39,7 +39,7 @@ public:
     [[nodiscard]] EventId size() const;
 
     /// Of the events that were read.
-    [[nodiscard]] const analysis::Analysis& facts() const;
+    [[nodiscard]] const analysis::requests::Analysis& facts() const;
 
     /// `now` may be later than the newest event.
     [[nodiscard]] Story story(Instant now) const;
@@ -56,4 +56,4 @@ private:
 Story storyOf(const trace::TracePtr&, std::shared_ptr<const trace::StateSource>, EventId last,
               Instant now);
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
-void addReason(Episode& episode, const analysis::Cause& cause, Duration weight)
+void addReason(Episode& episode, const analysis::requests::Cause& cause, Duration weight)
 {
     constexpr std::size_t most = 6;
-    const auto rowOf = [](const analysis::Cause& each) {
+    const auto rowOf = [](const analysis::requests::Cause& each) {
         return each.waits.empty() ? 0 : each.waits.back().row;
     };
     auto& all = episode.reasons;
@@ -37,11 +37,11 @@ Cost ownCostOf(const Episode& episode)
 
 } // namespace
 
-void blame(Episode& episode, const analysis::CausePtr& cause, Duration weight)
+void blame(Episode& episode, const analysis::requests::CausePtr& cause, Duration weight)
 {
     if (cause) {
         addReason(episode, *cause, weight);
-        analysis::addFaults(episode.faults, cause->faults);
+        analysis::requests::addFaults(episode.faults, cause->faults);
         const auto& faults = episode.reasons.front().cause.faults;
         episode.follows = faults.empty() ? EventId{} : faults.back();
     }
@@ -113,7 +113,7 @@ void fold(Episode& into, const Episode& repeat)
         into.kind == Kind::CatchUp || into.type == Type::Overload || into.type == Type::Backlog;
     into.isBound = into.isBound || repeat.isBound
         || (into.kind == Kind::CatchUp && into.amount != repeat.amount);
-    analysis::addFaults(into.faults, repeat.faults);
+    analysis::requests::addFaults(into.faults, repeat.faults);
     for (const auto& reason : repeat.reasons) {
         addReason(into, reason.cause, reason.weight);
     }
@@ -212,7 +212,7 @@ void Findings::add(Episode episode)
 void Findings::addRepeat(Episode episode)
 {
     const std::tuple key(episode.type, episode.label, episode.follows,
-                         isCost(episode) ? episode.faults : analysis::Faults{});
+                         isCost(episode) ? episode.faults : analysis::requests::Faults{});
     if (const auto known = m_repeats.find(key); known != m_repeats.end()) {
         auto& previous = m_all[known->second];
         if (episode.from - previous.to <= repeatGap) {
@@ -228,4 +228,4 @@ void Findings::addRepeat(Episode episode)
     m_repeats[key] = m_all.size() - 1;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -5,14 +5,14 @@
 #include <deque>
 #include <map>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// Adds a repeat to an episode of the same kind and name. The first one's trigger and words stay.
 void fold(Episode& into, const Episode& repeat);
 
 /// Adds a reason, unless `cause` is nullptr. The episode then follows the newest fault of its
 /// largest reason: the one that completed a joint cause.
-void blame(Episode&, const analysis::CausePtr& cause, Duration weight = Duration(1));
+void blame(Episode&, const analysis::requests::CausePtr& cause, Duration weight = Duration(1));
 
 /// An episode that begins at that event, which is its first evidence.
 Episode episodeAt(Kind, Type, EventId, Instant from, Instant to);
@@ -75,7 +75,8 @@ private:
     std::vector<Episode> m_all;
     std::deque<Episode> m_spells;
     /// Indices of m_all, by name, by what they follow, and by the faults that a cost has met.
-    std::map<std::tuple<Type, std::string, EventId, analysis::Faults>, std::size_t> m_repeats;
+    std::map<std::tuple<Type, std::string, EventId, analysis::requests::Faults>, std::size_t>
+        m_repeats;
 };
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 void addTimeOfCosts(const Episode& episode, const trace::About& about,
@@ -37,7 +37,7 @@ std::optional<RequestPick> pickOf(const Episode& episode, const trace::About& ab
     if (pick) {
         pick->prefersFailed = true;
         pick->faults = episode.kind == Kind::Fault ? episode.parts : episode.faults;
-        analysis::addFaults(pick->faults, {episode.id()});
+        analysis::requests::addFaults(pick->faults, {episode.id()});
     }
     return pick;
 }
@@ -65,4 +65,4 @@ Focus focusOf(const Episode& episode, const trace::Trace& trace)
     return {last, std::max(begin - margin, Instant{}), end + margin};
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -3,7 +3,7 @@
 #include "engine/explain/episodes/episode.h"
 #include "engine/trace/trace.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// Where to look for an episode.
 struct Focus
@@ -15,4 +15,4 @@ struct Focus
 
 Focus focusOf(const Episode&, const trace::Trace&);
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// A line of a log.
 struct Quote
@@ -128,4 +128,4 @@ BOOST_DESCRIBE_STRUCT(LoggedEpisode, (),
 
 constexpr std::string_view loggedEpisodeField = "episode";
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

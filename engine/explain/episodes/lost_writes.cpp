@@ -3,28 +3,30 @@
 #include "engine/explain/episodes/findings.h"
 #include "engine/render/drawing/meaning.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 /// Why the node that had acknowledged a write no longer counted.
-analysis::CausePtr whyGone(const Cluster& cluster, const analysis::Request& write, EventId step)
+analysis::requests::CausePtr whyGone(const Cluster& cluster,
+                                     const analysis::requests::Request& write, EventId step)
 {
-    using Wrong = analysis::Condition::Kind;
+    using Wrong = analysis::requests::Condition::Kind;
     const auto& event = cluster.trace()[step];
     const auto& conditions = cluster.facts().conditions();
     for (const auto kind : {Wrong::Rejoining, Wrong::Down}) {
         for (const auto& each : conditions.during(write.triedAt, event.at, kind, write.by)) {
             if (each.from >= write.triedAt && (kind == Wrong::Rejoining || each.to >= event.at)) {
-                return analysis::causeOf({kind == Wrong::Down ? analysis::Obstacle::Kind::Down
-                                                              : analysis::Obstacle::Kind::Rejoining,
-                                          write.by,
-                                          {},
-                                          each.fault,
-                                          each.event});
+                return analysis::requests::causeOf(
+                    {kind == Wrong::Down ? analysis::requests::Obstacle::Kind::Down
+                                         : analysis::requests::Obstacle::Kind::Rejoining,
+                     write.by,
+                     {},
+                     each.fault,
+                     each.event});
             }
         }
     }
-    return analysis::withoutWaits(cluster.whyLeaderless(event.node, step, event.at));
+    return analysis::requests::withoutWaits(cluster.whyLeaderless(event.node, step, event.at));
 }
 
 } // namespace
@@ -38,9 +40,9 @@ Episode episodeOfLoss(const Cluster& cluster, const trace::Loss& loss)
     episode.amount = loss.writes.size();
     episode.values = {{"remark", loss.text}};
     addNode(episode.nodes, event.node);
-    const analysis::Request* first = nullptr;
+    const analysis::requests::Request* first = nullptr;
     for (const auto id : loss.writes) {
-        const auto* write = facts.requests().find(analysis::shownId(id, about));
+        const auto* write = facts.requests().find(analysis::requests::shownId(id, about));
         if (write != nullptr && write->end && (first == nullptr || write->end < first->end)) {
             first = write;
         }
@@ -50,20 +52,20 @@ Episode episodeOfLoss(const Cluster& cluster, const trace::Loss& loss)
     }
     episode.former = first->by;
     episode.text =
-        picture::entryText(cluster.trace()[first->begin].payload->describe(), about.names());
-    analysis::CausePtr cause;
+        render::entryText(cluster.trace()[first->begin].payload->describe(), about.names());
+    analysis::requests::CausePtr cause;
     const auto self = std::ranges::find(about.members, first->by, &node::Member::id);
     const auto isPeer = [&](const node::Member& each) {
         return self != about.members.end() && each.id != self->id && each.role == self->role;
     };
     for (const auto& member : about.members) {
         if (isPeer(member)) {
-            cause = analysis::joined(
+            cause = analysis::requests::joined(
                 cause, facts.whyUnreplicated(*first, member.id, std::max(event.at, first->ended)));
         }
     }
-    blame(episode, analysis::joined(cause, whyGone(cluster, *first, loss.at)));
+    blame(episode, analysis::requests::joined(cause, whyGone(cluster, *first, loss.at)));
     return episode;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

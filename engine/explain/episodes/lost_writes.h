@@ -3,10 +3,10 @@
 #include "engine/explain/episodes/cluster.h"
 #include "engine/trace/losses.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// A loss with its joint cause: what kept the writes from the others, and what took their node
 /// away.
 Episode episodeOfLoss(const Cluster&, const trace::Loss&);
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -3,10 +3,10 @@
 #include "engine/explain/episodes/wording.h"
 #include "engine/render/timeline/overview.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// Adds what the overview takes from the story, in the options' words: gaps, slow and stale
 /// answers, and the faults and states that only a card knows.
-void showInOverview(const Story&, const trace::About&, picture::OverviewOptions&);
+void showInOverview(const Story&, const trace::About&, render::OverviewOptions&);
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using describe::Facet;
@@ -23,7 +23,7 @@ std::string fieldName(const trace::About& about, Facet facet)
 
 std::optional<std::uint64_t> numberOf(const describe::Value& value)
 {
-    return value.exists() ? picture::numberIn(&value) : std::nullopt;
+    return value.exists() ? render::numberIn(&value) : std::nullopt;
 }
 
 /// The index of the last entry from before that epoch; nothing if a snapshot hides it.
@@ -31,7 +31,7 @@ std::optional<std::uint64_t> lastBefore(const describe::Value::List& log, std::u
                                         std::uint64_t epoch)
 {
     const auto first = std::ranges::partition_point(
-        log, [&](const describe::Value& entry) { return picture::entryEpoch(entry) < epoch; });
+        log, [&](const describe::Value& entry) { return render::entryEpoch(entry) < epoch; });
     if (start == 0 || (first == log.begin() && !log.empty() && start > 1)) {
         return std::nullopt;
     }
@@ -48,7 +48,7 @@ void makeLag(Episode& episode)
 
 RequestId requestOfEntry(const describe::Value& entry)
 {
-    for (const auto& field : picture::elementsOf(&entry)) {
+    for (const auto& field : render::elementsOf(&entry)) {
         if (field.exists() && field.kind() == describe::ShapeKind::Request) {
             return field.asRequest();
         }
@@ -158,7 +158,7 @@ std::optional<std::uint64_t> ReplicaTracker::missedBefore(const Episode& change,
 
 void ReplicaTracker::seeChange(const Episode& change)
 {
-    const bool isEmptied = change.verb == acts::Verb::ReplaceDisk;
+    const bool isEmptied = change.verb == faults::actions::Verb::ReplaceDisk;
     for (auto& [node, replica] : m_replicas) {
         const bool isNamed = std::ranges::count(change.nodes, node) > 0;
         if (isNamed && isEmptied) {
@@ -231,7 +231,8 @@ void ReplicaTracker::follow(NodeId node, Replica& replica, std::uint64_t positio
             const auto cause =
                 there ? there : facts.whySilent(m_cluster->leader, {node}, passed->first, at);
             blame(*episode,
-                  cause ? analysis::withoutWaits(cause) : m_cluster->whyLeaderless(node, id, at));
+                  cause ? analysis::requests::withoutWaits(cause)
+                        : m_cluster->whyLeaderless(node, id, at));
         }
     }
     if (episode && !m_log.empty()) {
@@ -312,7 +313,7 @@ void ReplicaTracker::compareLogs(EventId id, Instant at, const trace::MemberFiel
     const auto lastOld = [&](NodeId node, std::uint64_t epoch) -> std::optional<std::uint64_t> {
         const auto log = fields.field(node, m_log);
         const auto start = numberOf(fields.field(node, m_logStart));
-        return log.exists() && start ? lastBefore(picture::elementsOf(&log), *start, epoch)
+        return log.exists() && start ? lastBefore(render::elementsOf(&log), *start, epoch)
                                      : std::nullopt;
     };
     if (!m_inherited && m_cluster->leads(m_cluster->leader)) {
@@ -354,7 +355,8 @@ void ReplicaTracker::seeFailover(EventId id, NodeId former, const trace::StateSo
     const auto& cluster = *m_cluster;
     m_inherited.reset();
     const auto at = cluster.trace()[id].at;
-    m_failover = analysis::withoutWaits(cluster.silence(former, cluster.leader, at).cause);
+    m_failover =
+        analysis::requests::withoutWaits(cluster.silence(former, cluster.leader, at).cause);
     for (auto& [node, replica] : m_replicas) {
         replica.mayDiverge = m_tellsDivergence;
     }
@@ -369,12 +371,12 @@ void ReplicaTracker::seeFailover(EventId id, NodeId former, const trace::StateSo
         const auto* found = state.node(node);
         return found != nullptr && found->state.exists() ? found->state.find(name) : nullptr;
     };
-    const auto& kept = picture::elementsOf(field(cluster.leader, m_log));
-    const auto end = picture::numberIn(field(cluster.leader, m_logStart)).value_or(1) + kept.size();
-    auto index = picture::numberIn(field(former, m_logStart)).value_or(1);
-    const auto applied = picture::numberIn(field(former, m_position)).value_or(0);
+    const auto& kept = render::elementsOf(field(cluster.leader, m_log));
+    const auto end = render::numberIn(field(cluster.leader, m_logStart)).value_or(1) + kept.size();
+    auto index = render::numberIn(field(former, m_logStart)).value_or(1);
+    const auto applied = render::numberIn(field(former, m_position)).value_or(0);
     trace::Loss loss{id};
-    for (const auto& entry : picture::elementsOf(field(former, m_log))) {
+    for (const auto& entry : render::elementsOf(field(former, m_log))) {
         const auto request = requestOfEntry(entry);
         const auto isIt = [&](const auto& each) { return requestOfEntry(each) == request; };
         const auto* asked = cluster.facts().requests().find(request);
@@ -404,4 +406,4 @@ void ReplicaTracker::report(Instant now, std::vector<Episode>& episodes) const
     }
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -6,7 +6,7 @@
 
 #include <deque>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// Finds in samples of the states which nodes lag or catch up, and which entries a failover loses.
 class ReplicaTracker
@@ -60,8 +60,8 @@ private:
     std::map<NodeId, Replica> m_replicas;
     EventId m_sample{};
     std::deque<std::pair<Instant, std::uint64_t>> m_tops; ///< the highest position, by sample
-    analysis::CausePtr m_failover; ///< why the newest leader has replaced another
+    analysis::requests::CausePtr m_failover; ///< why the newest leader has replaced another
     std::optional<std::uint64_t> m_inherited; ///< the leader's last entry of an earlier epoch
 };
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 bool Sampling::takes(const trace::Event& event)
 {
@@ -28,4 +28,4 @@ bool Sampling::takes(const trace::Event& event)
     return true;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

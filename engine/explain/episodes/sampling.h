@@ -2,7 +2,7 @@
 
 #include "engine/trace/event.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// Chooses the events at which states are read. The choice depends only on the events so far, and
 /// the number of samples grows at most in proportion to them.
@@ -21,4 +21,4 @@ private:
     std::optional<Instant> m_recoveredAt;
 };
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

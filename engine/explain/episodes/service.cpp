@@ -7,16 +7,16 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
-using analysis::Outcome;
-using analysis::Request;
+using analysis::requests::Outcome;
+using analysis::requests::Request;
 using namespace std::chrono_literals;
 
 /// A client's try in vain, until its next one. Unknown for another event.
-Trigger triggerOfTry(const analysis::Requests& requests, const trace::Trace& trace, EventId id,
-                     Instant until)
+Trigger triggerOfTry(const analysis::requests::Requests& requests, const trace::Trace& trace,
+                     EventId id, Instant until)
 {
     const auto isTry = [&](EventId each) {
         return each && trace[each].kind == trace::Kind::Send && isClient(trace[each].node);
@@ -76,7 +76,7 @@ void ServiceTracker::see(EventId id, const trace::Event& event, const Request* r
         const auto& outage = outages[m_outages];
         m_failedAt = outage.last && m_failedAt <= outage.to ? std::nullopt : m_failedAt;
         if (m_cluster->seesSilenceLate()
-            && event.at - outage.to < analysis::Availability::settlesAfter) {
+            && event.at - outage.to < analysis::requests::Availability::settlesAfter) {
             break;
         }
         m_findings->add(episodeOf(outage));
@@ -156,8 +156,9 @@ std::optional<Episode> ServiceTracker::episodeOfLine(Instant now) const
     }
     const auto& request = m_requests->all()[longest];
     auto legs = m_cluster->facts().pathOf(request, now).legs;
-    std::erase_if(legs, [](const auto& leg) { return leg.kind != analysis::Leg::Kind::Line; });
-    const auto cause = analysis::mainCauseOf(legs);
+    std::erase_if(legs,
+                  [](const auto& leg) { return leg.kind != analysis::requests::Leg::Kind::Line; });
+    const auto cause = analysis::requests::mainCauseOf(legs);
     blame(episode,
           cause
               ? cause
@@ -187,45 +188,47 @@ Explained ServiceTracker::whyUnmarked(const Request* request, Instant from, Inst
     if (!request->isAnswered() && request->tries <= 1) {
         auto atArrival = cluster.shortage(request->begun, request->begun).cause;
         // The leader may also have gone while the request was on its way there.
-        const auto soon = std::min(to, request->begun + analysis::Availability::leastPatience);
+        const auto soon =
+            std::min(to, request->begun + analysis::requests::Availability::leastPatience);
         atArrival = atArrival ? atArrival : cluster.shortage(soon, soon).cause;
-        if (analysis::hasObstacles(atArrival)) {
-            found.cause = analysis::within(
+        if (analysis::requests::hasObstacles(atArrival)) {
+            found.cause = analysis::requests::within(
                 {.node = request->id.client, .needed = 1, .peers = {asked}, .step = request->begin},
                 atArrival);
             return found;
         }
     }
     for (const auto& cut : cluster.facts().conditions().during(
-             from + (to - from) / 2, from + (to - from) / 2, analysis::Condition::Kind::Cut, asked,
-             cluster.leader)) {
-        found.cause = analysis::within(
+             from + (to - from) / 2, from + (to - from) / 2,
+             analysis::requests::Condition::Kind::Cut, asked, cluster.leader)) {
+        found.cause = analysis::requests::within(
             {.node = request->id.client, .needed = 1, .peers = {asked}, .step = request->begin},
-            analysis::causeOf(
-                {analysis::Obstacle::Kind::Cut, asked, cluster.leader, cut.fault, cut.event}));
+            analysis::requests::causeOf({analysis::requests::Obstacle::Kind::Cut, asked,
+                                         cluster.leader, cut.fault, cut.event}));
     }
     return found;
 }
 
-void ServiceTracker::blameFor(Episode& episode, const Request& request, const analysis::Harm& harm,
-                              analysis::CausePtr cause) const
+void ServiceTracker::blameFor(Episode& episode, const Request& request,
+                              const analysis::requests::Harm& harm,
+                              analysis::requests::CausePtr cause) const
 {
-    if (!analysis::hasObstacles(cause) && request.outcome != Outcome::Failed && episode.text.empty()
-        && !harm.isStale) {
+    if (!analysis::requests::hasObstacles(cause) && request.outcome != Outcome::Failed
+        && episode.text.empty() && !harm.isStale) {
         const auto other =
             whyUnmarked(episode.is(Type::Refused) ? nullptr : &request, request.wanted, episode.to)
                 .cause;
-        cause = analysis::hasObstacles(other) ? other : cause;
+        cause = analysis::requests::hasObstacles(other) ? other : cause;
     }
     // A request that only waited in line says nothing of its own key or client.
     const bool isHit = request.begin
         && (!episode.is(Type::Slow, Type::Hanging)
             || episode.to - request.begun > m_cluster->facts().slowAfter());
     blame(episode, cause, isHit ? std::max(episode.to - request.begun, Duration(1)) : Duration(1));
-    analysis::addFaults(episode.faults, harm.faults());
+    analysis::requests::addFaults(episode.faults, harm.faults());
     addNode(episode.clients, request.id.client);
     if (m_cluster->source().readsLines) {
-        episode.spent = analysis::timeAtServices(m_cluster->trace(), request);
+        episode.spent = analysis::requests::timeAtServices(m_cluster->trace(), request);
     }
     if (auto key = isHit ? keyOf(request) : std::nullopt) {
         episode.keys = {std::move(*key)};
@@ -237,7 +240,7 @@ std::optional<std::string> ServiceTracker::keyOf(const Request& request) const
     const auto payload =
         request.begin && !m_owners.empty() ? m_cluster->trace()[request.begin].payload : nullptr;
     const auto body = payload ? payload->describe() : describe::Value();
-    const auto* key = body.exists() ? picture::findDeep(body, describe::Facet::Key) : nullptr;
+    const auto* key = body.exists() ? render::findDeep(body, describe::Facet::Key) : nullptr;
     return key != nullptr ? std::optional(describe::brief(*key, m_cluster->about().names()))
                           : std::nullopt;
 }
@@ -258,7 +261,8 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
     }
     const bool isFine = !failure
         && (outcome == Outcome::Succeeded
-            || (outcome == Outcome::Refused && analysis::refusesRoutinely(m_cluster->source())));
+            || (outcome == Outcome::Refused
+                && analysis::requests::refusesRoutinely(m_cluster->source())));
     if (isFine && !harm.isStale && (!harm.isSlow() || outcome != Outcome::Succeeded)) {
         return;
     }
@@ -282,7 +286,7 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
         addNode(episode.nodes, request.by);
     } else {
         // A conflict between healthy transactions is routine.
-        m_failedAt = type != Type::Failed || analysis::hasObstacles(harm.failure)
+        m_failedAt = type != Type::Failed || analysis::requests::hasObstacles(harm.failure)
                 || !m_cluster->facts().hasMarks()
             ? request.ended
             : m_failedAt;
@@ -305,31 +309,31 @@ void ServiceTracker::end(const Request& request, std::optional<Episode> failure)
 
 /// What clients met at some evenly spread instants, as legs of equal length. Between quick
 /// failures, the cause of the next one counts.
-std::vector<analysis::Leg> ServiceTracker::legsIn(const Outage& outage) const
+std::vector<analysis::requests::Leg> ServiceTracker::legsIn(const Outage& outage) const
 {
     constexpr int instants = 16;
     constexpr std::size_t mostRunning = 3;
     const auto& all = m_requests->all();
     const auto& ended = m_requests->ended();
-    std::map<std::uint32_t, analysis::Path> paths;
+    std::map<std::uint32_t, analysis::requests::Path> paths;
     const auto causeAt = [&](const Request& request, Instant at) {
         auto [known, isNew] = paths.try_emplace(request.number);
         if (isNew) {
             known->second = m_cluster->facts().pathOf(request, outage.to);
         }
         const auto& path = known->second;
-        const auto leg = std::ranges::upper_bound(path.legs, at, {}, &analysis::Leg::to);
+        const auto leg = std::ranges::upper_bound(path.legs, at, {}, &analysis::requests::Leg::to);
         auto cause = leg != path.legs.end() && at >= request.begun ? leg->cause : nullptr;
-        if (!analysis::hasObstacles(cause) && request.isAnswered()
+        if (!analysis::requests::hasObstacles(cause) && request.isAnswered()
             && request.outcome != Outcome::Succeeded) {
             cause = path.failure;
         }
         const auto other =
-            analysis::hasObstacles(cause) ? nullptr : whyUnmarked(&request, at, at).cause;
-        return analysis::hasObstacles(other) ? other : cause;
+            analysis::requests::hasObstacles(cause) ? nullptr : whyUnmarked(&request, at, at).cause;
+        return analysis::requests::hasObstacles(other) ? other : cause;
     };
     const auto step = (outage.to - outage.from) / instants;
-    std::vector<analysis::Leg> legs;
+    std::vector<analysis::requests::Leg> legs;
     for (int i = 0; i < instants; ++i) {
         const auto at = outage.from + step * i + step / 2;
         const auto next =
@@ -348,12 +352,12 @@ std::vector<analysis::Leg> ServiceTracker::legsIn(const Outage& outage) const
             && each->begin && each->begun <= at && (each->isOpen() || each->ended > at)) {
             witnesses.insert(witnesses.begin(), each->number);
         }
-        analysis::CausePtr cause;
+        analysis::requests::CausePtr cause;
         for (const auto number : witnesses) {
             const bool isTooLate = !m_cluster->source().seesStart && all[number].begun > at + 1s;
-            cause = analysis::hasObstacles(cause) || isTooLate
+            cause = analysis::requests::hasObstacles(cause) || isTooLate
                 ? cause
-                : analysis::joined(cause, causeAt(all[number], at));
+                : analysis::requests::joined(cause, causeAt(all[number], at));
         }
         // A try that no real node has read leaves no path.
         cause =
@@ -374,9 +378,9 @@ Episode ServiceTracker::episodeOf(const Outage& outage) const
     }
     episode.trigger = m_cluster->shortage(outage.from, outage.to).trigger;
     const auto legs = legsIn(outage);
-    const bool isHindered = analysis::hasObstacles(analysis::mainCauseOf(legs));
+    const bool isHindered = analysis::requests::hasObstacles(analysis::requests::mainCauseOf(legs));
     for (const auto& leg : legs) {
-        if (analysis::hasObstacles(leg.cause) == isHindered) {
+        if (analysis::requests::hasObstacles(leg.cause) == isHindered) {
             blame(episode, leg.cause, leg.length());
         }
     }
@@ -463,4 +467,4 @@ void ServiceTracker::describe(Instant now, Story& story) const
     }
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -5,7 +5,7 @@
 
 #include <set>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// Empty if the reply gives none.
 std::string reasonOfRefusal(const trace::Event& reply);
@@ -18,11 +18,12 @@ public:
     ServiceTracker(const Cluster&, Findings&);
 
     /// `request` is what the analysis has returned for the event. `failure` is the card's episode.
-    void see(EventId, const trace::Event&, const analysis::Request* request,
+    void see(EventId, const trace::Event&, const analysis::requests::Request* request,
              std::optional<Episode> failure);
     void seeChange(const Episode&);
 
-    [[nodiscard]] Explained whyUnmarked(const analysis::Request*, Instant from, Instant to) const;
+    [[nodiscard]] Explained whyUnmarked(const analysis::requests::Request*, Instant from,
+                                        Instant to) const;
 
     void report(Instant now, std::vector<Episode>&) const;
     void describe(Instant now, Story&) const;
@@ -35,21 +36,21 @@ private:
         std::uint32_t longest = 0; ///< the request that has waited longest
     };
 
-    void queue(EventId, const analysis::Request&);
-    void end(const analysis::Request&, std::optional<Episode> failure);
-    void blameFor(Episode&, const analysis::Request&, const analysis::Harm&,
-                  analysis::CausePtr) const;
-    [[nodiscard]] std::optional<std::string> keyOf(const analysis::Request&) const;
-    void noteOwner(const analysis::Request&);
+    void queue(EventId, const analysis::requests::Request&);
+    void end(const analysis::requests::Request&, std::optional<Episode> failure);
+    void blameFor(Episode&, const analysis::requests::Request&, const analysis::requests::Harm&,
+                  analysis::requests::CausePtr) const;
+    [[nodiscard]] std::optional<std::string> keyOf(const analysis::requests::Request&) const;
+    void noteOwner(const analysis::requests::Request&);
     [[nodiscard]] Episode episodeOf(const Outage&) const;
-    [[nodiscard]] std::vector<analysis::Leg> legsIn(const Outage&) const;
+    [[nodiscard]] std::vector<analysis::requests::Leg> legsIn(const Outage&) const;
     [[nodiscard]] std::optional<Episode> episodeOfLine(Instant now) const;
     [[nodiscard]] Duration patience() const { return m_requests->availability().patience(); }
 
     static constexpr std::size_t mostKeys = 1000;
 
     const Cluster* m_cluster;
-    const analysis::Requests* m_requests;
+    const analysis::requests::Requests* m_requests;
     Findings* m_findings;
     std::set<NodeId> m_owners; ///< of keys
     std::size_t m_outages = 0; ///< that are told
@@ -62,4 +63,4 @@ private:
     EventId m_untestedFault{}; ///< the newest one, until a request that began after it succeeds
 };
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -4,7 +4,7 @@
 #include "engine/explain/episodes/wording.h"
 #include "engine/trace/queues.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 std::vector<node::Subject> subjectsOfStep(const trace::Marks& marks, EventId step, bool ofGrounds)
@@ -13,7 +13,8 @@ std::vector<node::Subject> subjectsOfStep(const trace::Marks& marks, EventId ste
     std::vector<node::Subject> subjects;
     for (auto i = trace::firstMarkOfEvent(marks, step);
          i < marks.size() && marks[i].step == step.value && subjects.size() < most; ++i) {
-        if (analysis::isGround(marks[i].kind) == ofGrounds && !isQueueMark(marks, marks[i])) {
+        if (analysis::requests::isGround(marks[i].kind) == ofGrounds
+            && !isQueueMark(marks, marks[i])) {
             subjects.emplace_back(marks.word(marks[i].subjectName), marks[i].subject);
         }
     }
@@ -22,18 +23,18 @@ std::vector<node::Subject> subjectsOfStep(const trace::Marks& marks, EventId ste
 
 } // namespace
 
-picture::StepGround groundOfStep(analysis::Analysis& known, EventId step, EventId last,
-                                 const picture::Words& words)
+render::StepGround groundOfStep(analysis::requests::Analysis& known, EventId step, EventId last,
+                                const render::Words& words)
 {
     const auto& run = known.trace();
-    const auto faultOf = [](const analysis::CausePtr& cause) {
+    const auto faultOf = [](const analysis::requests::CausePtr& cause) {
         return cause->faults.empty() ? EventId() : cause->faults.back();
     };
     // A mere list of beliefs is about other nodes than those of this step too.
-    const auto rankOf = [&](const analysis::CausePtr& cause) {
+    const auto rankOf = [&](const analysis::requests::CausePtr& cause) {
         return cause->waits.empty() && !cause->beside.empty() ? EventId() : faultOf(cause);
     };
-    analysis::CausePtr newest;
+    analysis::requests::CausePtr newest;
     for (const bool ofGrounds : {true, false}) {
         if (newest || run[step].kind == trace::Kind::Restart) {
             break;
@@ -44,7 +45,7 @@ picture::StepGround groundOfStep(analysis::Analysis& known, EventId step, EventI
             }
             auto cause = ofGrounds ? known.why(run[step].node, subject, step, run[step].at)
                                    : known.whyBefore(step, subject);
-            if (analysis::hasObstacles(cause) && faultOf(cause) < step
+            if (analysis::requests::hasObstacles(cause) && faultOf(cause) < step
                 && cause->obstacles.front().evidence != step
                 && (!newest || rankOf(cause) > rankOf(newest))) {
                 newest = std::move(cause);
@@ -63,4 +64,4 @@ picture::StepGround groundOfStep(analysis::Analysis& known, EventId step, EventI
     return {causeText(*newest, run.about(), words), newest->obstacles.front().evidence, isPast};
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

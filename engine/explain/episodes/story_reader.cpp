@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::explain::episodes {
 
-void StoryReader::turnTo(const Branch& branch)
+void StoryReader::turnTo(const session::Branch& branch)
 {
     if (m_current && m_current->isLive) {
         m_live = std::move(m_current);
@@ -18,8 +18,7 @@ void StoryReader::turnTo(const Branch& branch)
         m_current = std::exchange(m_live, std::nullopt);
         return;
     }
-    m_current = {branch.id, branch.trace, episodes::Finder(branch.trace, branch.states),
-                 !branch.can.fork};
+    m_current = {branch.id, branch.trace, Finder(branch.trace, branch.states), !branch.can.fork};
     if (goesOn && m_live->trace != branch.trace) {
         // Followed logs keep the lines of their episodes, and a new import may correct any.
         if (!trace::capabilitiesOf(branch.trace->about()).readsLines) {
@@ -30,7 +29,7 @@ void StoryReader::turnTo(const Branch& branch)
     }
 }
 
-bool StoryReader::read(const Branch& branch)
+bool StoryReader::read(const session::Branch& branch)
 {
     if (!m_current || m_current->trace != branch.trace
         || m_current->finder.size().value > branch.events) {
@@ -46,4 +45,4 @@ bool StoryReader::read(const Branch& branch)
     return isDone;
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::explain::episodes

@@ -5,7 +5,7 @@
 
 #include <optional>
 
-namespace lightcone::session {
+namespace lightcone::explain::episodes {
 
 /// Follows the story of a session's current branch. When a live run drops its old events, their
 /// episodes stay. Use it on one thread, which need not be the session's.
@@ -14,30 +14,30 @@ class StoryReader
 public:
     /// Reads some more events, up to those that the branch has published. Returns whether it has
     /// read them all.
-    bool read(const Branch&);
+    bool read(const session::Branch&);
 
     /// Of the events that were read. Call read() first.
-    [[nodiscard]] episodes::Story story() const { return m_current->finder.story(m_now); }
-    [[nodiscard]] auto requestStory(const episodes::RequestPick& pick) const
+    [[nodiscard]] Story story() const { return m_current->finder.story(m_now); }
+    [[nodiscard]] auto requestStory(const RequestPick& pick) const
     {
         return m_current->finder.requestStory(pick, m_now);
     }
-    [[nodiscard]] const episodes::Finder& finder() const { return m_current->finder; }
+    [[nodiscard]] const Finder& finder() const { return m_current->finder; }
 
 private:
     struct Reading
     {
-        BranchId branch;
+        session::BranchId branch;
         trace::TracePtr trace;
-        episodes::Finder finder;
+        Finder finder;
         bool isLive = false;
     };
 
-    void turnTo(const Branch&);
+    void turnTo(const session::Branch&);
 
     std::optional<Reading> m_current;
     std::optional<Reading> m_live; ///< waits while a simulation that continues it is current
     Instant m_now{};
 };
 
-} // namespace lightcone::session
+} // namespace lightcone::explain::episodes

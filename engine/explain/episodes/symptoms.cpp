@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using namespace std::chrono_literals;
@@ -21,7 +21,7 @@ constexpr std::string_view nobodyHeard =
 bool waitsForNodesOf(const Episode& effect, const Episode& fault)
 {
     const auto isSpared = [&](NodeId node) { return std::ranges::count(fault.nodes, node) == 0; };
-    const auto isBlocked = [&](const analysis::Wait& wait) {
+    const auto isBlocked = [&](const analysis::requests::Wait& wait) {
         const auto free = std::ranges::count_if(wait.peers, isSpared);
         return free < std::ssize(wait.peers) && std::cmp_less(free, std::max(wait.needed, 1U))
             && (fault.label != trace::disconnectedSymptom || !isSpared(wait.node));
@@ -36,7 +36,7 @@ bool involves(const Episode& effect, const Episode& fault)
 {
     const auto isHit = [&](NodeId node) { return std::ranges::count(fault.nodes, node) > 0; };
     const auto waitsThere = [&](const Reason& each) {
-        return std::ranges::any_of(each.cause.waits, isHit, &analysis::Wait::node);
+        return std::ranges::any_of(each.cause.waits, isHit, &analysis::requests::Wait::node);
     };
     return std::ranges::any_of(effect.nodes, isHit) || waitsForNodesOf(effect, fault)
         || std::ranges::any_of(effect.reasons, waitsThere);
@@ -79,7 +79,7 @@ void joinSilences(std::vector<Episode>& findings, Type type)
         }
         first->to = std::max(first->to, each->to);
         first->open = first->open || each->open;
-        analysis::addFaults(first->parts, each->parts);
+        analysis::requests::addFaults(first->parts, each->parts);
         for (const auto node : std::exchange(each->nodes, {})) {
             addNode(first->nodes, node);
         }
@@ -121,7 +121,7 @@ bool mayStillLead(Cluster& cluster)
 /// How long the node was neither paused nor down.
 Duration runningTimeOf(const Cluster& cluster, NodeId node, Instant from, Instant to)
 {
-    using Condition = analysis::Condition::Kind;
+    using Condition = analysis::requests::Condition::Kind;
     auto ran = to - from;
     for (const auto kind : {Condition::Paused, Condition::Down}) {
         for (const auto& each : cluster.facts().conditions().during(from, to, kind, node)) {
@@ -421,11 +421,11 @@ void explainByLateFaults(std::vector<Episode>& findings, Instant now)
         if (fault != nullptr
             && !(each.is(Type::Outage) && std::ranges::any_of(failures, beganIt))) {
             each.follows = fault->id();
-            analysis::addFaults(each.faults, {each.follows});
+            analysis::requests::addFaults(each.faults, {each.follows});
         } else if (now - each.from < trace::disconnectedAfter && !each.isCondition) {
             each.values.emplace_back("cause", "awaited");
         }
     }
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -3,7 +3,7 @@
 #include "engine/explain/episodes/cluster.h"
 #include "engine/explain/episodes/findings.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// Tells when the symptoms of a real cluster begin and end. Those of one name that come together
 /// are one episode. It sees notes and deliveries after the analysis.
@@ -47,4 +47,4 @@ bool isHiccup(const Episode&);
 /// silences that begin and end together.
 void explainByLateFaults(std::vector<Episode>& findings, Instant now);
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

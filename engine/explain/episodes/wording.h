@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 struct Wording
 {
@@ -19,16 +19,16 @@ struct Wording
 };
 
 /// The episode with its consequences.
-Wording wordingOf(const Episode&, const trace::About&, const picture::Words&);
+Wording wordingOf(const Episode&, const trace::About&, const render::Words&);
 
 /// "n1 waited for a backup, but n2 was paused". Empty if there are no words for it.
-std::string causeText(const analysis::Cause&, const trace::About&, const picture::Words&);
+std::string causeText(const analysis::requests::Cause&, const trace::About&, const render::Words&);
 
 /// "n4 leads.", "Clients are served.", "n1 and n2 are cut off."
-std::vector<std::string> presentOf(const Story&, const trace::About&, const picture::Words&);
+std::vector<std::string> presentOf(const Story&, const trace::About&, const render::Words&);
 
 /// "212 ms", "1.3 s": no more exact than the source of the run. Empty if it has no times.
-std::string durationText(Duration, const trace::About&, const picture::Words&);
+std::string durationText(Duration, const trace::About&, const render::Words&);
 
 /// When an episode begins, for a list: "0.2 s", "58.0 s", "12:05". Empty if the run has no times.
 std::string instantText(Instant, const trace::About&);
@@ -38,4 +38,4 @@ std::string_view toText(Kind);
 std::string_view toText(Trigger::Kind);
 std::string_view toText(Present::Service);
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

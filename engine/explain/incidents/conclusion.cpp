@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 namespace {
 
@@ -108,4 +108,4 @@ Conclusion conclusionOf(const Incident& incident, const CostTable& table)
     return conclusion;
 }
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

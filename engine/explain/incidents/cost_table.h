@@ -4,7 +4,7 @@
 #include "engine/session/replay/resumed.h"
 #include "engine/session/replay/what_if.h"
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 /// What an incident cost as it ran, and in reruns without its suspects.
 struct CostTable
@@ -91,4 +91,4 @@ private:
 CostTable costTableOf(const session::RunSoFar&, const Incident&, const Progress& = {},
                       const std::function<void(const CostTable&)>& grown = {});
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 std::int64_t Impact::of(Column column) const
 {
@@ -16,25 +16,28 @@ std::int64_t Impact::of(Column column) const
     return static_cast<std::int64_t>(values.at(static_cast<std::size_t>(column)));
 }
 
-bool isAwaited(const analysis::Requests& requests, const analysis::Request& request)
+bool isAwaited(const analysis::requests::Requests& requests,
+               const analysis::requests::Request& request)
 {
     return request.isOpen() && (!request.begin || requests.running().contains(request.number));
 }
 
-Impact impactOf(const trace::Trace& trace, const analysis::Requests& requests,
+Impact impactOf(const trace::Trace& trace, const analysis::requests::Requests& requests,
                 std::span<const Instant> stale, const Range& range, Instant now)
 {
-    Impact impact{measure::tallyOf(requests, range.from, range.to, now)};
+    Impact impact{analysis::metrics::tallyOf(requests, range.from, range.to, now)};
     const auto& all = requests.all();
-    for (const auto index : measure::endedBetween(requests, range.from, range.to)) {
+    for (const auto index : analysis::metrics::endedBetween(requests, range.from, range.to)) {
         const auto& request = all[index];
-        impact.slow +=
-            request.outcome == analysis::Outcome::Succeeded && request.latency() > range.slowAfter
+        impact.slow += request.outcome == analysis::requests::Outcome::Succeeded
+                && request.latency() > range.slowAfter
             ? 1
             : 0;
     }
     // An older request was slow before the range began, so an incident would have begun with it.
-    const auto seenAt = [&](const analysis::Request& request) { return trace[request.first].at; };
+    const auto seenAt = [&](const analysis::requests::Request& request) {
+        return trace[request.first].at;
+    };
     const auto from = range.from - range.slowAfter;
     const auto to = range.to - range.slowAfter;
     for (auto each = std::ranges::lower_bound(all, from, {}, seenAt);
@@ -55,8 +58,8 @@ Impact impactOf(const trace::Trace& trace, const analysis::Requests& requests,
 
 Impact impactOf(const trace::Trace& trace, const Range& range, Instant now)
 {
-    analysis::Requests requests(trace);
-    analysis::StaleReads reads(trace);
+    analysis::requests::Requests requests(trace);
+    analysis::requests::StaleReads reads(trace);
     std::vector<Instant> stale;
     trace::forEach(trace, EventId(1), EventId(trace.size()),
                    [&](EventId id, const trace::Event& event) {
@@ -70,4 +73,4 @@ Impact impactOf(const trace::Trace& trace, const Range& range, Instant now)
     return impactOf(trace, requests, stale, range, now);
 }
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

@@ -4,7 +4,7 @@
 
 #include <array>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 /// The columns of a cost table, the gravest first.
 enum class Column : std::uint8_t {
@@ -32,7 +32,7 @@ struct Range
 /// What clients met in a range.
 struct Impact
 {
-    measure::Tally tally{};
+    analysis::metrics::Tally tally{};
     std::uint64_t slow = 0; ///< of those that succeeded
     std::uint64_t waiting = 0; ///< slow, and not ended at the range's end
     std::uint64_t staleReads = 0;
@@ -44,13 +44,13 @@ struct Impact
 };
 
 /// Whether a client may still wait for a request. Clients of real nodes can vanish.
-bool isAwaited(const analysis::Requests&, const analysis::Request&);
+bool isAwaited(const analysis::requests::Requests&, const analysis::requests::Request&);
 
 /// `stale` has the instants of stale reads, in order. The run ends at `now`.
-Impact impactOf(const trace::Trace&, const analysis::Requests&, std::span<const Instant> stale,
-                const Range&, Instant now);
+Impact impactOf(const trace::Trace&, const analysis::requests::Requests&,
+                std::span<const Instant> stale, const Range&, Instant now);
 
 /// The same for a run that has not been read.
 Impact impactOf(const trace::Trace&, const Range&, Instant now);
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

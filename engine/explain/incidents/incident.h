@@ -6,7 +6,7 @@
 #include <variant>
 
 /// The stretches of a run in which faults overlap or their harm lasts. README.md has the rules.
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 /// One thing that happened in an incident.
 struct Line
@@ -38,11 +38,11 @@ struct Suspect
 
 struct TypicalRequest
 {
-    analysis::Request request{};
+    analysis::requests::Request request{};
     Duration latency{};
     bool isStale = false;
     bool waitedInLine = false; ///< for most of its time
-    std::optional<analysis::Cause> cause{};
+    std::optional<analysis::requests::Cause> cause{};
     bool hasOtherWaits = false; ///< that of `cause` took at most half of its time
     friend bool operator==(const TypicalRequest& one, const TypicalRequest& other)
     {
@@ -68,8 +68,9 @@ struct Incident
     bool hasClosedLoad = false; ///< a slow cluster got fewer requests
 
     Impact impact{};
-    std::vector<analysis::Outage> outages{};
-    measure::Tally before{}; ///< up to the run's first fault, if that is not after `begins`
+    std::vector<analysis::requests::Outage> outages{};
+    analysis::metrics::Tally
+        before{}; ///< up to the run's first fault, if that is not after `begins`
     bool areFailuresUsual = false; ///< their share is no larger than `before`
     bool outageLeads = false; ///< it is graver than the errors
     Duration median{}; ///< of the successes
@@ -97,4 +98,4 @@ constexpr Duration settlingTime = std::chrono::seconds(2);
 /// `story` is the finder's, of all the events that it has read.
 Outline outlineOf(const episodes::Finder&, const episodes::Story& story);
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

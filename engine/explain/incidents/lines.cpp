@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <limits>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 namespace {
 
@@ -15,9 +15,10 @@ using episodes::Episode;
 using episodes::Kind;
 using episodes::Type;
 
-std::string settingOf(const acts::Load& load, std::string_view key, std::string_view otherwise)
+std::string settingOf(const faults::actions::Load& load, std::string_view key,
+                      std::string_view otherwise)
 {
-    const auto found = std::ranges::find(load.settings, key, &acts::Setting::key);
+    const auto found = std::ranges::find(load.settings, key, &faults::actions::Setting::key);
     return std::string(found != load.settings.end() ? std::string_view(found->value) : otherwise);
 }
 
@@ -60,8 +61,8 @@ std::optional<Line> lineOf(const Episode& finding, const trace::About& about, Ev
 /// The clock stays off by what it has gained, but that is the doing of the drift before.
 bool onlyEndsDrift(const trace::Event& event)
 {
-    const auto act = acts::writtenActOf(event);
-    const auto* clock = act ? std::get_if<acts::SetClock>(&*act) : nullptr;
+    const auto act = faults::actions::writtenActOf(event);
+    const auto* clock = act ? std::get_if<faults::actions::SetClock>(&*act) : nullptr;
     return clock != nullptr && !clock->skew && clock->drift == 1.0;
 }
 
@@ -111,7 +112,7 @@ bool joins(Line& before, const Line& line)
         return false;
     }
     fold(before.episode, episode);
-    analysis::addFaults(before.episode.parts, episode.parts);
+    analysis::requests::addFaults(before.episode.parts, episode.parts);
     return true;
 }
 
@@ -122,16 +123,17 @@ std::vector<LoadChange> loadChangesOf(const trace::Trace& trace, EventId last)
     std::vector<LoadChange> all;
     std::optional<double> rate;
     trace::forEach(trace, EventId(1), last, [&](EventId id, const trace::Event& event) {
-        const auto act = event.kind == trace::Kind::Act ? acts::writtenActOf(event) : std::nullopt;
-        const auto* load = act ? std::get_if<acts::Load>(&*act) : nullptr;
+        const auto act =
+            event.kind == trace::Kind::Act ? faults::actions::writtenActOf(event) : std::nullopt;
+        const auto* load = act ? std::get_if<faults::actions::Load>(&*act) : nullptr;
         if (load == nullptr) {
             return;
         }
         // With pauses between its requests, a load has no rate of its own.
         const auto text = settingOf(
             *load, "rate", load->stop || !settingOf(*load, "think", "").empty() ? "" : "100/s");
-        const auto parsed =
-            text == "max" ? std::numeric_limits<double>::infinity() : scenario::parseRate(text);
+        const auto parsed = text == "max" ? std::numeric_limits<double>::infinity()
+                                          : scenario::parser::parseRate(text);
         const auto before = std::exchange(rate, parsed ? std::optional(*parsed) : std::nullopt);
         all.push_back({{rate > before ? Line::Kind::LoadRise : Line::Kind::LoadFall,
                         event.at,
@@ -143,8 +145,8 @@ std::vector<LoadChange> loadChangesOf(const trace::Trace& trace, EventId last)
     return all;
 }
 
-void addLines(Incident& incident, const analysis::Analysis& facts, const episodes::Story& story,
-              std::span<const LoadChange> loads)
+void addLines(Incident& incident, const analysis::requests::Analysis& facts,
+              const episodes::Story& story, std::span<const LoadChange> loads)
 {
     const auto isWithin = [&](Instant at) {
         return at >= incident.begins && at <= incident.range.to;
@@ -182,4 +184,4 @@ void addLines(Incident& incident, const analysis::Analysis& facts, const episode
     addSuspects(incident, facts.trace());
 }
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

@@ -3,7 +3,7 @@
 #include "engine/analysis/requests/analysis.h"
 #include "engine/explain/incidents/incident.h"
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 /// A `load` act.
 struct LoadChange
@@ -16,7 +16,7 @@ struct LoadChange
 std::vector<LoadChange> loadChangesOf(const trace::Trace&, EventId last);
 
 /// Gives an incident, whose range is known, its lines and its suspects.
-void addLines(Incident&, const analysis::Analysis&, const episodes::Story&,
+void addLines(Incident&, const analysis::requests::Analysis&, const episodes::Story&,
               std::span<const LoadChange>);
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

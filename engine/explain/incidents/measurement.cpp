@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 Measurement::Measurement(const session::RunSoFar& run, const Result<session::Resumable>& source,
                          const Incident& incident)
@@ -84,4 +84,4 @@ CostTable costTableOf(const session::RunSoFar& run, const Incident& incident,
     return table;
 }
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

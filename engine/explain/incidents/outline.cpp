@@ -5,12 +5,12 @@
 
 #include <algorithm>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 namespace {
 
-using analysis::Outcome;
-using analysis::Request;
+using analysis::requests::Outcome;
+using analysis::requests::Request;
 using episodes::Episode;
 using episodes::Type;
 
@@ -25,7 +25,7 @@ const Request* middleOf(std::vector<const Request*> all, Instant now)
 }
 
 /// The time of the legs that end in the same kind of wait as the cause, and for the same nodes.
-Duration timeOfWait(const analysis::Cause& cause, const analysis::Path& path)
+Duration timeOfWait(const analysis::requests::Cause& cause, const analysis::requests::Path& path)
 {
     Duration time{};
     for (const auto& leg : path.legs) {
@@ -42,7 +42,7 @@ Duration timeOfWait(const analysis::Cause& cause, const analysis::Path& path)
 class IncidentFinder
 {
 public:
-    IncidentFinder(const analysis::Analysis& facts, const episodes::Story& story)
+    IncidentFinder(const analysis::requests::Analysis& facts, const episodes::Story& story)
         : m_facts(facts)
         , m_requests(facts.requests())
         , m_story(story)
@@ -178,7 +178,7 @@ private:
         if (impact.tally.failed > 0 && fault != m_story.findings.end()
             && fault->from <= incident.begins) {
             incident.before =
-                measure::tallyOf(m_requests, {}, fault->from - Duration(1), m_story.now);
+                analysis::metrics::tallyOf(m_requests, {}, fault->from - Duration(1), m_story.now);
         }
         const auto usual = incident.before.failed * (impact.tally.succeeded + impact.tally.errors())
             / std::max<std::uint64_t>(incident.before.succeeded + incident.before.errors(), 1);
@@ -231,7 +231,7 @@ private:
     [[nodiscard]] std::vector<const Request*> endedIn(const Range& range, Fits fits) const
     {
         std::vector<const Request*> found;
-        for (const auto index : measure::endedBetween(m_requests, range.from, range.to)) {
+        for (const auto index : analysis::metrics::endedBetween(m_requests, range.from, range.to)) {
             if (fits(m_requests.all()[index])) {
                 found.push_back(&m_requests.all()[index]);
             }
@@ -282,8 +282,8 @@ private:
                 && 2 * timeOfWait(*cause, m_facts.pathOf(*request, now)) <= request->latency(now)};
     }
 
-    const analysis::Analysis& m_facts;
-    const analysis::Requests& m_requests;
+    const analysis::requests::Analysis& m_facts;
+    const analysis::requests::Requests& m_requests;
     const episodes::Story& m_story;
     trace::Capabilities m_source;
     std::optional<std::vector<LoadChange>> m_loads; ///< read for the first incident
@@ -336,4 +336,4 @@ Outline outlineOf(const episodes::Finder& finder, const episodes::Story& story)
     return outline;
 }
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

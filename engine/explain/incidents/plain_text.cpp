@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 namespace {
 
@@ -92,4 +92,4 @@ std::string_view toText(Conclusion::Kind kind)
     return names.at(static_cast<std::size_t>(kind));
 }
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

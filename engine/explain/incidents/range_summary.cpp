@@ -6,13 +6,13 @@
 #include <algorithm>
 #include <map>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 namespace {
 
-std::string labelOfLeg(const analysis::Leg& leg, const episodes::Narrator& narrator)
+std::string labelOfLeg(const analysis::requests::Leg& leg, const episodes::Narrator& narrator)
 {
-    using Kind = analysis::Leg::Kind;
+    using Kind = analysis::requests::Leg::Kind;
     if (leg.kind == Kind::Line) { // its cause is that of other requests
         return narrator.say("it waited for a free client");
     }
@@ -38,7 +38,7 @@ std::string labelOfLeg(const analysis::Leg& leg, const episodes::Narrator& narra
 
 /// Without what differs between requests that wait for the same thing: clients, and the numbers of
 /// entries and transactions.
-analysis::Leg anonymousLeg(analysis::Leg leg)
+analysis::requests::Leg anonymousLeg(analysis::requests::Leg leg)
 {
     const auto hideClient = [](NodeId& node) {
         node = isClient(node) ? NodeId(firstClient) : node;
@@ -54,16 +54,17 @@ analysis::Leg anonymousLeg(analysis::Leg leg)
             }
             wait.subject = wait.other = 0;
         }
-        leg.cause = std::make_shared<const analysis::Cause>(std::move(cause));
+        leg.cause = std::make_shared<const analysis::requests::Cause>(std::move(cause));
     }
     return leg;
 }
 
 /// The key of the wait that took the most time within the range, and one of its legs.
-std::pair<std::string, analysis::Leg> longestWaitIn(const analysis::Path& path, const Range& range,
-                                                    const episodes::Narrator& narrator)
+std::pair<std::string, analysis::requests::Leg> longestWaitIn(const analysis::requests::Path& path,
+                                                              const Range& range,
+                                                              const episodes::Narrator& narrator)
 {
-    std::pair longest(labelOfLeg({}, narrator), analysis::Leg{});
+    std::pair longest(labelOfLeg({}, narrator), analysis::requests::Leg{});
     std::map<std::string, Duration> times;
     for (const auto& leg : path.legs) {
         if (leg.to >= range.from && leg.from <= range.to) {
@@ -77,12 +78,12 @@ std::pair<std::string, analysis::Leg> longestWaitIn(const analysis::Path& path, 
     return longest;
 }
 
-bool endedInError(const analysis::Request& request)
+bool endedInError(const analysis::requests::Request& request)
 {
-    return !request.isOpen() && request.outcome != analysis::Outcome::Succeeded;
+    return !request.isOpen() && request.outcome != analysis::requests::Outcome::Succeeded;
 }
 
-WaitGroup waitGroupOf(std::vector<const analysis::Request*>& requests, Instant now)
+WaitGroup waitGroupOf(std::vector<const analysis::requests::Request*>& requests, Instant now)
 {
     std::ranges::stable_sort(requests, std::greater(),
                              [now](const auto* each) { return each->latency(now); });
@@ -99,8 +100,9 @@ WaitGroup waitGroupOf(std::vector<const analysis::Request*>& requests, Instant n
 
 } // namespace
 
-RangeSummary summarizeRange(analysis::Analysis& facts, EventId last, Instant now, Instant from,
-                            Instant to, const picture::Words& words, const Progress& progress)
+RangeSummary summarizeRange(analysis::requests::Analysis& facts, EventId last, Instant now,
+                            Instant from, Instant to, const render::Words& words,
+                            const Progress& progress)
 {
     constexpr std::uint64_t slice = 20'000;
     while (facts.size() < last && !progress.cancelled()) {
@@ -110,11 +112,11 @@ RangeSummary summarizeRange(analysis::Analysis& facts, EventId last, Instant now
     const auto& requests = facts.requests();
     const episodes::Episode none;
     const episodes::Narrator narrator(none, facts.trace().about(), words);
-    const auto waitOf = [&](const analysis::Request& request) {
+    const auto waitOf = [&](const analysis::requests::Request& request) {
         return longestWaitIn(facts.pathOf(request, now), range, narrator);
     };
 
-    std::map<std::string, std::vector<const analysis::Request*>> byWait;
+    std::map<std::string, std::vector<const analysis::requests::Request*>> byWait;
     std::vector<Instant> stale;
     for (const auto& request : requests.all()) {
         if (request.wanted - requests.maxAge() > to || progress.cancelled()) {
@@ -146,11 +148,11 @@ RunCost runCostOf(const trace::Trace& trace, Instant now, std::optional<Duration
 {
     const EventId last(trace.size());
     if (!slowAfter) {
-        analysis::Analysis facts(trace);
+        analysis::requests::Analysis facts(trace);
         facts.grow(last);
         slowAfter = facts.slowAfter();
     }
-    analysis::Requests requests(trace);
+    analysis::requests::Requests requests(trace);
     requests.grow(last);
     episodes::Story story{.last = last, .now = now, .outages = requests.outages(now)};
     for (const auto index : requests.ended()) {
@@ -159,11 +161,11 @@ RunCost runCostOf(const trace::Trace& trace, Instant now, std::optional<Duration
             story.slow.push_back(request.ended);
         }
     }
-    for (const auto reply : analysis::Model(trace, last).staleReads()) {
+    for (const auto reply : analysis::requests::Model(trace, last).staleReads()) {
         story.stale.push_back(trace[reply].at);
     }
     const auto impact = impactOf(trace, requests, story.stale, {{}, now, *slowAfter}, now);
     return {impact, *slowAfter, std::move(story)};
 }
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

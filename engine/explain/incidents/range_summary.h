@@ -6,7 +6,7 @@
 #include "engine/explain/incidents/impact.h"
 #include "engine/render/drawing/words.h"
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 /// Requests that spent the largest part of their time within a range on the same wait.
 struct WaitGroup
@@ -17,7 +17,7 @@ struct WaitGroup
     std::uint64_t errors = 0;
     Duration median{}; ///< of their whole latencies
     std::string label{}; ///< the wait of the first example; empty: neither slow nor failed
-    std::vector<analysis::Request> examples{}; ///< the slowest first
+    std::vector<analysis::requests::Request> examples{}; ///< the slowest first
 };
 
 struct RangeSummary
@@ -29,8 +29,8 @@ struct RangeSummary
 };
 
 /// Grows the analysis to `last`; the run ends at `now`. The result is incomplete if cancelled.
-RangeSummary summarizeRange(analysis::Analysis&, EventId last, Instant now, Instant from,
-                            Instant to, const picture::Words&, const Progress& = {});
+RangeSummary summarizeRange(analysis::requests::Analysis&, EventId last, Instant now, Instant from,
+                            Instant to, const render::Words&, const Progress& = {});
 
 /// What clients met in a whole run.
 struct RunCost
@@ -46,6 +46,6 @@ RunCost runCostOf(const trace::Trace&, Instant now, std::optional<Duration> slow
 
 /// The heading and the cell that a cost table has for this figure: "outage", "3.3 s".
 std::pair<std::string, std::string> figureText(const Impact&, Column, const trace::About&,
-                                               const picture::Words&);
+                                               const render::Words&);
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

@@ -2,16 +2,17 @@
 
 #include <algorithm>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 namespace {
 
 using namespace std::chrono_literals;
-using analysis::Outcome;
+using analysis::requests::Outcome;
 using episodes::Episode;
 using episodes::Type;
 
-Stretch stretchOfFault(const Episode& fault, const analysis::Conditions& conditions, Instant now)
+Stretch stretchOfFault(const Episode& fault, const analysis::requests::Conditions& conditions,
+                       Instant now)
 {
     // A replaced disk acts until its node has caught up.
     const bool rejoins = fault.is(Type::DiskReplaced) && conditions.lasts(fault.id());
@@ -22,7 +23,7 @@ Stretch stretchOfFault(const Episode& fault, const analysis::Conditions& conditi
 }
 
 /// Harm begins when it shows. So a request that is under way at a fault does not come before it.
-void addRequests(std::vector<Stretch>& all, const analysis::Analysis& facts, Instant now)
+void addRequests(std::vector<Stretch>& all, const analysis::requests::Analysis& facts, Instant now)
 {
     const auto slowAfter = slowAfterOf(facts);
     for (const auto& request : facts.requests().all()) {
@@ -41,12 +42,12 @@ void addRequests(std::vector<Stretch>& all, const analysis::Analysis& facts, Ins
 }
 
 /// Where many transactions abort without any fault, some do in a row.
-bool isRoutine(const analysis::Outage& outage, const analysis::Analysis& facts)
+bool isRoutine(const analysis::requests::Outage& outage, const analysis::requests::Analysis& facts)
 {
     const auto& requests = facts.requests();
     const auto slowAfter = slowAfterOf(facts);
     bool hasFailures = false;
-    for (const auto index : measure::endedBetween(requests, outage.from, outage.to)) {
+    for (const auto index : analysis::metrics::endedBetween(requests, outage.from, outage.to)) {
         const auto& request = requests.all()[index];
         if (request.outcome == Outcome::Failed
                 ? isHarmfulError(facts, request)
@@ -70,24 +71,27 @@ void join(Stretch& into, const Stretch& later)
 
 } // namespace
 
-Duration slowAfterOf(const analysis::Analysis& facts)
+Duration slowAfterOf(const analysis::requests::Analysis& facts)
 {
     const auto limit = std::min<Duration>(facts.slowAfter(), 24h);
     const Duration unit = limit < 1s ? 1ms : limit < 10s ? 100ms : 1s;
     return (limit + unit - 1ns) / unit * unit;
 }
 
-bool isHarmfulError(const analysis::Analysis& facts, const analysis::Request& request)
+bool isHarmfulError(const analysis::requests::Analysis& facts,
+                    const analysis::requests::Request& request)
 {
     if (request.outcome == Outcome::Failed) { // healthy transactions conflict too
-        return !facts.hasMarks() || analysis::hasObstacles(facts.harmOf(request, {}).failure);
+        return !facts.hasMarks()
+            || analysis::requests::hasObstacles(facts.harmOf(request, {}).failure);
     }
     return request.outcome == Outcome::Unknown
         || (request.outcome == Outcome::Refused
-            && !analysis::refusesRoutinely(trace::capabilitiesOf(facts.trace().about())));
+            && !analysis::requests::refusesRoutinely(trace::capabilitiesOf(facts.trace().about())));
 }
 
-std::vector<Stretch> stretchesOf(const analysis::Analysis& facts, const episodes::Story& story)
+std::vector<Stretch> stretchesOf(const analysis::requests::Analysis& facts,
+                                 const episodes::Story& story)
 {
     std::vector<Stretch> all;
     for (const auto& each : story.findings) {
@@ -102,7 +106,8 @@ std::vector<Stretch> stretchesOf(const analysis::Analysis& facts, const episodes
         if (isRoutine(outage, facts)) {
             continue;
         }
-        const auto shows = std::min(outage.to, outage.from + analysis::Availability::leastPatience);
+        const auto shows =
+            std::min(outage.to, outage.from + analysis::requests::Availability::leastPatience);
         all.push_back({.from = shows,
                        .to = outage.to,
                        .event = outage.first,
@@ -130,4 +135,4 @@ std::vector<Stretch> stretchesOf(const analysis::Analysis& facts, const episodes
     return joined;
 }
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

@@ -3,7 +3,7 @@
 #include "engine/analysis/requests/analysis.h"
 #include "engine/explain/incidents/incident.h"
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 /// A time in which faults act or harm lasts.
 struct Stretch
@@ -19,12 +19,12 @@ struct Stretch
 };
 
 /// The latency above which a request is slow, rounded up to the digits with which it is told.
-Duration slowAfterOf(const analysis::Analysis&);
+Duration slowAfterOf(const analysis::requests::Analysis&);
 
 /// Whether a request has ended without success, and not as it could have without any fault.
-bool isHarmfulError(const analysis::Analysis&, const analysis::Request&);
+bool isHarmfulError(const analysis::requests::Analysis&, const analysis::requests::Request&);
 
 /// By time. They do not overlap.
-std::vector<Stretch> stretchesOf(const analysis::Analysis&, const episodes::Story&);
+std::vector<Stretch> stretchesOf(const analysis::requests::Analysis&, const episodes::Story&);
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

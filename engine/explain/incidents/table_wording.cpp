@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 namespace {
 
@@ -42,7 +42,7 @@ const char* patternOfSuspect(const Line& line)
     case Type::Disk:
         return "the bad disk of {node}";
     case Type::DiskReplaced:
-        return fault.verb == acts::Verb::RestoreDisk ? "the older disk" : "the new disk";
+        return fault.verb == faults::actions::Verb::RestoreDisk ? "the older disk" : "the new disk";
     case Type::Close:
         return "the closed connection";
     case Type::Message:
@@ -54,7 +54,7 @@ const char* patternOfSuspect(const Line& line)
 
 /// Two of one name get their times, and two of one time their numbers.
 std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::About& about,
-                                         const picture::Words& words)
+                                         const render::Words& words)
 {
     std::vector<std::string> names;
     for (const auto& suspect : incident.suspects) {
@@ -93,7 +93,7 @@ std::string conclusionText(const Conclusion& conclusion, const Incident& inciden
 {
     using Kind = Conclusion::Kind;
     const Narrator::Places places{{"what", names.front()},
-                                  {"number", picture::grouped(names.size())}};
+                                  {"number", render::grouped(names.size())}};
     if (conclusion.kind == Kind::NoWorse) {
         return narrator.say(names.size() == 1 ? "It goes no better without {what}"
                                               : "It goes no better without the faults",
@@ -128,18 +128,18 @@ std::string conclusionText(const Conclusion& conclusion, const Incident& inciden
 
 std::pair<std::string, std::string> figureText(const Impact& impact, Column column,
                                                const trace::About& about,
-                                               const picture::Words& words)
+                                               const render::Words& words)
 {
     const episodes::Episode none;
     const auto value = impact.of(column);
     return {words.said(columnLabels.at(static_cast<std::size_t>(column)).first),
             column == Column::Outage && value > 0
                 ? Narrator(none, about, words).time(Duration(value))
-                : picture::grouped(static_cast<std::uint64_t>(value))};
+                : render::grouped(static_cast<std::uint64_t>(value))};
 }
 
 TableText textOf(const Incident& incident, const CostTable& table, const trace::About& about,
-                 const picture::Words& words)
+                 const render::Words& words)
 {
     using State = CostTable::State;
     const episodes::Episode none;
@@ -193,4 +193,4 @@ TableText textOf(const Incident& incident, const CostTable& table, const trace::
     return text;
 }
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 namespace {
 
@@ -24,7 +24,7 @@ constexpr std::size_t shownReactions = 1;
 class IncidentWriter
 {
 public:
-    IncidentWriter(const Incident& incident, const trace::About& about, const picture::Words& words)
+    IncidentWriter(const Incident& incident, const trace::About& about, const render::Words& words)
         : m_incident(incident)
         , m_about(about)
         , m_words(words)
@@ -89,7 +89,7 @@ private:
         return number == 0
             ? ""
             : say(number == 1 ? one : several,
-                  {{"number", picture::grouped(number)},
+                  {{"number", render::grouped(number)},
                    {"failure",
                     m_words.said(hasOneWord ? std::string_view(failures.front().words)
                                             : "answered with a failure")},
@@ -110,7 +110,7 @@ private:
                                                  : "No answers for {time}",
                                 m_incident.impact.tally.outage);
         return all.size() > 1 ? say("{what}, in {number} gaps",
-                                    {{"what", text}, {"number", picture::grouped(all.size())}})
+                                    {{"what", text}, {"number", render::grouped(all.size())}})
             : all.back().open ? say("{what} so far", {{"what", text}})
                               : text;
     }
@@ -139,9 +139,9 @@ private:
             ? text
             : say("{what}, of {all} (before any fault: {number} of {earlier})",
                   {{"what", text},
-                   {"all", picture::grouped(tally.succeeded + tally.errors())},
-                   {"number", picture::grouped(before.failed)},
-                   {"earlier", picture::grouped(before.succeeded + before.errors())}});
+                   {"all", render::grouped(tally.succeeded + tally.errors())},
+                   {"number", render::grouped(before.failed)},
+                   {"earlier", render::grouped(before.succeeded + before.errors())}});
     }
 
     /// A sentence for each kind of harm, the gravest first.
@@ -189,7 +189,7 @@ private:
         return say(m_incident.usual > Duration::zero()
                        ? "{number} succeeded, with a median of {time}; {usual} is usual"
                        : "{number} succeeded, with a median of {time}",
-                   {{"number", picture::grouped(count)},
+                   {{"number", render::grouped(count)},
                     {"time", episodes::durationText(m_incident.median, m_about, m_words)},
                     {"usual", episodes::durationText(m_incident.usual, m_about, m_words)}});
     }
@@ -220,12 +220,12 @@ private:
         } else if (episode.is(Type::Labelled) && episode.sample && !episode.keys.empty()) {
             row.text = say(episode.keys.size() == 1 ? "{what}, on 1 key"
                                                     : "{what}, on {number} keys at once",
-                           {{"what", row.text}, {"number", picture::grouped(episode.keys.size())}});
+                           {{"what", row.text}, {"number", render::grouped(episode.keys.size())}});
         }
         if (line.keys > 0) {
             row.details.push_back(narrator.say("{node} has answered for {number} of {all} keys.",
-                                               {{"number", picture::grouped(line.keys)},
-                                                {"all", picture::grouped(m_incident.keysAsked)}}));
+                                               {{"number", render::grouped(line.keys)},
+                                                {"all", render::grouped(m_incident.keysAsked)}}));
         }
         row.text =
             line.hasRepeats ? say("{what} (first of several)", {{"what", row.text}}) : row.text;
@@ -255,7 +255,7 @@ private:
 
     [[nodiscard]] std::string typical(const TypicalRequest& typical) const
     {
-        using analysis::Outcome;
+        using analysis::requests::Outcome;
         const auto& request = typical.request;
         const auto& failures = m_about.card.pictures.failures;
         const auto outcome = request.outcome;
@@ -269,7 +269,7 @@ private:
                 : outcome == Outcome::Unknown
                 ? "A typical request, {name}, was given up after {time}"
                 : "A typical request, {name}, has waited for {time}",
-            {{"name", analysis::nameOf(request.id, m_about)},
+            {{"name", analysis::requests::nameOf(request.id, m_about)},
              {"failure",
               outcome == Outcome::Failed ? m_words.said(failures.at(request.failure).words) : ""},
              {"time", episodes::durationText(typical.latency, m_about, m_words)}});
@@ -289,7 +289,7 @@ private:
 
     const Incident& m_incident;
     const trace::About& m_about;
-    const picture::Words& m_words;
+    const render::Words& m_words;
     const Episode m_none{};
     Narrator m_narrator;
     bool m_seesClients;
@@ -297,10 +297,9 @@ private:
 
 } // namespace
 
-IncidentText textOf(const Incident& incident, const trace::About& about,
-                    const picture::Words& words)
+IncidentText textOf(const Incident& incident, const trace::About& about, const render::Words& words)
 {
     return IncidentWriter(incident, about, words).write();
 }
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

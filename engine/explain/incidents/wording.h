@@ -3,7 +3,7 @@
 #include "engine/explain/episodes/wording.h"
 #include "engine/explain/incidents/cost_table.h"
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 /// An incident in the reader's language.
 struct IncidentText
@@ -38,8 +38,8 @@ struct TableText
     std::string seeds{}; ///< "8 other seeds agree."
 };
 
-IncidentText textOf(const Incident&, const trace::About&, const picture::Words&);
-TableText textOf(const Incident&, const CostTable&, const trace::About&, const picture::Words&);
+IncidentText textOf(const Incident&, const trace::About&, const render::Words&);
+TableText textOf(const Incident&, const CostTable&, const trace::About&, const render::Words&);
 
 /// For a terminal: the lines below the headline. `table` may be nullptr.
 std::vector<std::string> plainLinesOf(const IncidentText&, const TableText* table, bool isUnfolded);
@@ -50,4 +50,4 @@ std::string_view toText(Line::Kind);
 std::string_view toText(CostTable::State);
 std::string_view toText(Conclusion::Kind);
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

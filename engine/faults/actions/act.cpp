@@ -4,7 +4,7 @@
 #include "engine/faults/actions/verbs.h"
 #include "engine/faults/actions/word_reader.h"
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 namespace {
 
@@ -57,9 +57,9 @@ try {
     return std::nullopt;
 }
 
-Result<faults::LinkChange> changeOf(const Link& act)
+Result<network::LinkChange> changeOf(const Link& act)
 try {
-    faults::LinkChange change;
+    network::LinkChange change;
     const auto take = [](const Setting& setting, auto parsed, auto& into) {
         if (!parsed) {
             throw failAt(setting.valuePlace, setting.key + ": " + parsed.error().message);
@@ -68,17 +68,17 @@ try {
     };
     for (const auto& setting : act.settings) {
         if (setting.key == "latency") {
-            take(setting, faults::parseLatency(setting.value), change.latency);
+            take(setting, network::parseLatency(setting.value), change.latency);
         } else if (setting.key == "loss") {
-            take(setting, faults::parseChance(setting.value), change.loss);
+            take(setting, network::parseChance(setting.value), change.loss);
         } else if (setting.key == "duplicate") {
-            take(setting, faults::parseChance(setting.value), change.duplicate);
+            take(setting, network::parseChance(setting.value), change.duplicate);
         } else if (setting.key == "reorder") {
-            take(setting, faults::parseChance(setting.value), change.reorder);
+            take(setting, network::parseChance(setting.value), change.reorder);
         } else if (setting.key == "reorderBy") {
             take(setting, parseDuration(setting.value), change.reorderBy);
         } else if (setting.key == "bandwidth") {
-            take(setting, faults::parseBandwidth(setting.value), change.bandwidth);
+            take(setting, network::parseBandwidth(setting.value), change.bandwidth);
         } else {
             throw failAt(setting.place,
                          "'" + setting.key + "' is not a setting of a link: "
@@ -92,4 +92,4 @@ try {
     return error;
 }
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

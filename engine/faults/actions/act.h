@@ -15,7 +15,7 @@
 
 /// What a scenario or a person does to a cluster, as it is written. Verbs whose arguments have the
 /// same form share a struct.
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 /// Each but Other has its row in verbs.cpp, in this order.
 enum class Verb : std::uint8_t {
@@ -125,7 +125,7 @@ struct Fire
 
 struct AddRule
 {
-    faults::RuleAction verb;
+    network::RuleAction verb;
     Duration by{}; ///< for Delay
     std::string type; ///< a message type; "any" for all
     std::optional<NodeReference> from{};
@@ -170,7 +170,7 @@ struct SetDisk
 struct SetCpu
 {
     NodeReference node;
-    faults::CpuCondition condition{};
+    network::CpuCondition condition{};
     friend bool operator==(const SetCpu&, const SetCpu&) = default;
 };
 
@@ -203,7 +203,7 @@ using Act = std::variant<NodeAction, LinkAction, Partition, Link, MessageAction,
 Verb verbOf(const Act&);
 
 /// The error names the wrong setting.
-Result<faults::LinkChange> changeOf(const Link&);
+Result<network::LinkChange> changeOf(const Link&);
 
 /// Reads a line that toText() has written. Any input is safe; nothing if it is no act.
 std::optional<Act> parseAct(std::string_view line);
@@ -215,4 +215,4 @@ std::string toText(const NodeReference&);
 /// "strategy=quorum versions=lastWriterWins"
 std::string toText(const std::vector<Setting>&);
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -7,7 +7,7 @@
 #include <cmath>
 #include <utility>
 
-namespace lightcone::acts::forms {
+namespace lightcone::faults::actions::forms {
 namespace {
 
 template <class T>
@@ -287,14 +287,14 @@ Act addRule(WordReader& words, Verb)
     const auto where = words.place();
     const auto verb = words.take(expected);
     if (verb == "hold") {
-        rule.verb = faults::RuleAction::Hold;
+        rule.verb = network::RuleAction::Hold;
     } else if (verb == "drop") {
-        rule.verb = faults::RuleAction::Drop;
+        rule.verb = network::RuleAction::Drop;
     } else if (verb == "delay") {
-        rule.verb = faults::RuleAction::Delay;
+        rule.verb = network::RuleAction::Delay;
         rule.by = words.duration("a duration such as 20ms");
     } else if (verb == "duplicate") {
-        rule.verb = faults::RuleAction::Duplicate;
+        rule.verb = network::RuleAction::Duplicate;
     } else {
         words.wrong("expected " + std::string(expected) + ", found '"
                         + std::string(verb.substr(0, 40)) + "'",
@@ -461,4 +461,4 @@ Act load(WordReader& words, Verb)
     return act;
 }
 
-} // namespace lightcone::acts::forms
+} // namespace lightcone::faults::actions::forms

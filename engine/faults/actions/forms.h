@@ -4,7 +4,7 @@
 #include "engine/faults/actions/word_reader.h"
 
 /// The readers of what follows a verb. They throw an Error.
-namespace lightcone::acts::forms {
+namespace lightcone::faults::actions::forms {
 
 Act onNode(WordReader&, Verb); ///< n1
 Act onLink(WordReader&, Verb); ///< n1 n2, or n1 -> n2
@@ -26,4 +26,4 @@ Act load(WordReader&, Verb); ///< rate=20/s
 /// The keys of a load line.
 const std::vector<std::string>& loadSettings();
 
-} // namespace lightcone::acts::forms
+} // namespace lightcone::faults::actions::forms

@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 namespace {
 
 constexpr std::string_view blanks = " \t";
@@ -362,4 +362,4 @@ Result<LogicalLines> readText(std::string_view text)
     return joiner.finish();
 }
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

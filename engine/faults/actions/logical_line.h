@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 /// A line of a scenario with its continuation lines, split into words. A word ends at a blank
 /// outside quotes and brackets: `(role == leader)`, `mix="put get"` and `"a text"` are one word
@@ -66,4 +66,4 @@ constexpr std::size_t longestText = 1 << 20;
 constexpr std::size_t longestSentence = 1 << 15;
 constexpr std::size_t deepestBrackets = 64;
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -1,6 +1,6 @@
 #include "engine/faults/actions/menus.h"
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 using trace::Life;
 
@@ -60,4 +60,4 @@ std::vector<OfferedAct> offeredIn(Menu menu, const MenuTarget& target, Surface s
     return offered;
 }
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 /// The verb that stands in for Crash or Pause while the node's life rules that out; otherwise the
 /// verb itself.
@@ -33,4 +33,4 @@ enum class Surface : std::uint8_t { Window, Page };
 std::vector<OfferedAct> offeredIn(Menu, const MenuTarget&, Surface,
                                   const language::Phrases* phrases);
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 namespace {
 
@@ -84,13 +84,13 @@ struct ActNarrator
             ? fmt::format(", with a chance of {:.4g}%.", 100 * *act.chance)
             : ".";
         switch (act.verb) {
-        case faults::RuleAction::Drop:
+        case network::RuleAction::Drop:
             return text + " lost" + end;
-        case faults::RuleAction::Duplicate:
+        case network::RuleAction::Duplicate:
             return text + " doubled" + end;
-        case faults::RuleAction::Delay:
+        case network::RuleAction::Delay:
             return text + " late by " + lightcone::toText(act.by) + end;
-        case faults::RuleAction::Hold:
+        case network::RuleAction::Hold:
             break;
         }
         return text + " held back" + end;
@@ -177,4 +177,4 @@ std::string narrationOf(const Act& act, const Aftermath& after)
     return std::visit(ActNarrator{after}, act);
 }
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

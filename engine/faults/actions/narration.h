@@ -4,7 +4,7 @@
 
 #include <string>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 /// What is true right after an act.
 struct Aftermath
@@ -18,4 +18,4 @@ struct Aftermath
 /// Says what an act does: "n1 crashes."
 std::string narrationOf(const Act&, const Aftermath&);
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -3,16 +3,16 @@
 #include "engine/faults/actions/act.h"
 #include "engine/faults/actions/logical_line.h"
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
-std::optional<faults::LinkModel> plannedLinkOf(std::string_view scenario)
+std::optional<network::LinkModel> plannedLinkOf(std::string_view scenario)
 {
     const auto read = readText(scenario);
     if (!read || read->sentences.empty() || read->sentences.front().word(0) != "cluster") {
         return std::nullopt;
     }
     const auto& line = read->sentences.front();
-    faults::LinkModel model;
+    network::LinkModel model;
     for (std::size_t i = 2; i < line.words.size(); ++i) {
         // A cluster line writes the settings of its links as a network line does.
         const auto act = parseAct("network " + std::string(line.word(i)));
@@ -24,4 +24,4 @@ std::optional<faults::LinkModel> plannedLinkOf(std::string_view scenario)
     return model;
 }
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

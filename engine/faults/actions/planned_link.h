@@ -2,9 +2,9 @@
 
 #include "engine/faults/network/link_model.h"
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 /// How links treat messages at the start of a scenario. Nothing if the text has no cluster line.
-std::optional<faults::LinkModel> plannedLinkOf(std::string_view scenario);
+std::optional<network::LinkModel> plannedLinkOf(std::string_view scenario);
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -10,7 +10,7 @@
 #include <map>
 #include <optional>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 namespace {
 
 constexpr std::size_t mostRegions = 16;
@@ -144,7 +144,7 @@ private:
 
     void readLatency(std::string_view pair, std::string_view value)
     {
-        const auto latency = faults::readTime(value);
+        const auto latency = network::readTime(value);
         if (!latency) {
             wrong(latency.error().message);
         }
@@ -208,4 +208,4 @@ try {
     return error;
 }
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

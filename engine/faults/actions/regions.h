@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 /// The setting that holds the words of a scenario's `regions` line.
 constexpr std::string_view geographySetting = "geography";
@@ -34,4 +34,4 @@ constexpr std::array<Geography, 4> geographies{{
 Result<std::vector<trace::Region>> regionsOf(std::string_view text, std::span<const node::Member>,
                                              std::uint32_t clients);
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 /// A position in a scenario's text; line and column start at 1.
 struct SourcePosition
@@ -65,4 +65,4 @@ struct Setting
     }
 };
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 namespace {
 
@@ -136,4 +136,4 @@ StoredAct actOf(const trace::About& about, const trace::Event& event)
     return stored;
 }
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

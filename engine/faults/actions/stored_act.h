@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 /// What an Act event says. Files and the wire keep only its line.
 struct StoredAct
@@ -19,7 +19,7 @@ struct StoredAct
     std::vector<NodeId> nodes{};
     std::vector<std::string> regions{}; ///< that it names; their members are among `nodes`
     EventId message{}; ///< of an act on one message, if the line has its number
-    faults::LinkChange link{}; ///< what a link or network line sets
+    network::LinkChange link{}; ///< what a link or network line sets
     std::string settings{}; ///< as written: "latency=50ms loss=20%", "skew=+1ns"
     std::string request{}; ///< without its client and its receiver: "slow 4"
 
@@ -36,4 +36,4 @@ std::vector<Act> scriptedActsOf(std::string_view scenario);
 /// The whole act, without looking up its names. Nothing where actOf() has Verb::Other.
 std::optional<Act> writtenActOf(const trace::Event&);
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

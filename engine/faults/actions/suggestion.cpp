@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstddef>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 namespace {
 
@@ -65,4 +65,4 @@ std::string suggestion(std::string_view word, const std::vector<std::string>& kn
     return all;
 }
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 /// The known word that was probably meant; nullptr if none is near.
 const std::string* nearestTo(std::string_view word, const std::vector<std::string>& known);
@@ -13,4 +13,4 @@ const std::string* nearestTo(std::string_view word, const std::vector<std::strin
 /// no words are known.
 std::string suggestion(std::string_view word, const std::vector<std::string>& known);
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

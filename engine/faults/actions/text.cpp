@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 namespace {
 
@@ -86,7 +86,7 @@ std::string argumentsText(const Fire& act)
 std::string argumentsText(const AddRule& act)
 {
     std::string text = " " + std::string(describe::toValue(act.verb).name());
-    if (act.verb == faults::RuleAction::Delay) {
+    if (act.verb == network::RuleAction::Delay) {
         text += " " + toScenarioText(act.by);
     }
     text += " " + act.type;
@@ -189,4 +189,4 @@ std::string toText(const std::vector<Setting>& settings)
     return settingsText(settings).erase(0, 1);
 }
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

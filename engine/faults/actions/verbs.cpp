@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 std::span<const VerbCard> verbCards()
 {
@@ -186,4 +186,4 @@ std::string lineOf(Verb verb, std::string_view arguments)
     return std::string(cardOf(verb).word).append(" ").append(arguments);
 }
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 class WordReader;
 
@@ -73,4 +73,4 @@ SplitLine splitVerb(std::string_view line);
 /// "crash n1"
 std::string lineOf(Verb, std::string_view arguments);
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -8,7 +8,7 @@
 #include <charconv>
 #include <utility>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 bool isDigit(char c)
 {
@@ -227,4 +227,4 @@ std::vector<Setting> WordReader::settings(std::string_view expected)
     return all;
 }
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 
 bool isDigit(char c);
 
@@ -101,4 +101,4 @@ private:
     std::size_t m_end;
 };
 
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <limits>
 
-namespace lightcone::ancestry {
+namespace lightcone::faults::disk_guard {
 
 namespace {
 
@@ -98,4 +98,4 @@ std::string whyOutdated(std::string_view name, const Counts& known, const Counts
         : std::string();
 }
 
-} // namespace lightcone::ancestry
+} // namespace lightcone::faults::disk_guard

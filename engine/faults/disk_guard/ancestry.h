@@ -10,7 +10,7 @@
 
 /// Tells a disk from an older copy of it. It does no input or output, so real nodes and the
 /// simulator run the same code. README.md has the reasoning.
-namespace lightcone::ancestry {
+namespace lightcone::faults::disk_guard {
 
 struct Boot
 {
@@ -59,4 +59,4 @@ struct Counts
 };
 std::string whyOutdated(std::string_view name, const Counts& known, const Counts& now);
 
-} // namespace lightcone::ancestry
+} // namespace lightcone::faults::disk_guard

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::ancestry {
+namespace lightcone::faults::disk_guard {
 
 namespace {
 
@@ -136,4 +136,4 @@ void Guard::forgetOthers()
     m_known = Knowledge{{m_self, {own()}}};
 }
 
-} // namespace lightcone::ancestry
+} // namespace lightcone::faults::disk_guard

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::ancestry {
+namespace lightcone::faults::disk_guard {
 
 /// The latest known moment of each disk of each member, in the order of Ancestry::disk.
 using Knowledge = std::map<NodeId, std::vector<Ancestry>>;
@@ -61,4 +61,4 @@ private:
     Knowledge m_known;
 };
 
-} // namespace lightcone::ancestry
+} // namespace lightcone::faults::disk_guard

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::faults {
+namespace lightcone::faults::network {
 
 std::string toText(const DiskCondition& disk)
 {
@@ -30,4 +30,4 @@ Duration Clock::real(Duration local) const
     return Duration(static_cast<std::int64_t>(static_cast<double>(local.count()) / m_rate));
 }
 
-} // namespace lightcone::faults
+} // namespace lightcone::faults::network

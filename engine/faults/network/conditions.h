@@ -12,7 +12,7 @@
 #include <string>
 
 /// Faults of disks, clocks and links. They are the payloads of the events that record them.
-namespace lightcone::faults {
+namespace lightcone::faults::network {
 
 enum class DiskKind : std::uint8_t {
     Healthy,
@@ -111,4 +111,4 @@ struct Rule
 };
 BOOST_DESCRIBE_STRUCT(Rule, (), (action, message, from, to, chance, delay, limit))
 
-} // namespace lightcone::faults
+} // namespace lightcone::faults::network

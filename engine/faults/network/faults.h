@@ -13,7 +13,7 @@
 #include <vector>
 
 /// The faults that can be injected into a cluster, simulated or real.
-namespace lightcone::faults {
+namespace lightcone::faults::network {
 
 /// The process ends at once, as if by SIGKILL.
 struct Crash
@@ -140,4 +140,4 @@ struct SetDisk
     DiskCondition condition{};
 };
 
-} // namespace lightcone::faults
+} // namespace lightcone::faults::network

@@ -8,7 +8,7 @@
 #include <cmath>
 #include <fmt/format.h>
 
-namespace lightcone::faults {
+namespace lightcone::faults::network {
 
 namespace {
 
@@ -255,4 +255,4 @@ std::string chanceText(double chance)
     return back && *back == chance ? percent : numberText(chance);
 }
 
-} // namespace lightcone::faults
+} // namespace lightcone::faults::network

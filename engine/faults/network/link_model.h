@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::faults {
+namespace lightcone::faults::network {
 
 enum class LatencyKind : std::uint8_t {
     Constant, ///< always `typical`
@@ -111,4 +111,4 @@ Result<Duration> readTime(std::string_view);
 /// Without blanks at both ends.
 std::string_view trimmed(std::string_view);
 
-} // namespace lightcone::faults
+} // namespace lightcone::faults::network

@@ -3,7 +3,7 @@
 #include <map>
 #include <optional>
 
-namespace lightcone::faults {
+namespace lightcone::faults::network {
 
 namespace {
 
@@ -86,4 +86,4 @@ std::vector<LinkCut> linksOf(const HealAll&, const Ends& ends)
     return links;
 }
 
-} // namespace lightcone::faults
+} // namespace lightcone::faults::network

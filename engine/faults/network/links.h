@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-namespace lightcone::faults {
+namespace lightcone::faults::network {
 
 /// A link that a fault cuts or heals.
 struct LinkCut
@@ -32,4 +32,4 @@ std::vector<LinkCut> linksOf(const Isolate&, const Ends&);
 std::vector<LinkCut> linksOf(const Rejoin&, const Ends&);
 std::vector<LinkCut> linksOf(const HealAll&, const Ends&);
 
-} // namespace lightcone::faults
+} // namespace lightcone::faults::network

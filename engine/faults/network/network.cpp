@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace lightcone::faults {
+namespace lightcone::faults::network {
 
 using trace::Direction;
 
@@ -473,4 +473,4 @@ std::optional<std::size_t> Network::findRule(std::string_view nameOrNumber) cons
     return index < m_rules.size() ? std::optional(index) : std::nullopt;
 }
 
-} // namespace lightcone::faults
+} // namespace lightcone::faults::network

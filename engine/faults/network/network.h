@@ -14,7 +14,7 @@
 #include <utility>
 #include <variant>
 
-namespace lightcone::faults {
+namespace lightcone::faults::network {
 
 using NetworkFault =
     std::variant<Cut, Heal, Partition, Isolate, Rejoin, HealAll, ChangeNetwork, ChangeLink,
@@ -187,4 +187,4 @@ private:
     std::uint32_t m_ruleIds = 0;
 };
 
-} // namespace lightcone::faults
+} // namespace lightcone::faults::network

@@ -7,11 +7,11 @@
 #include <map>
 #include <string>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 /// The members at one moment after the other. Describing whole states after each step is slow, so
 /// running members are asked for single fields. The rest comes from `setup`, an older state.
-class FollowedMembers final : public query::Cluster
+class FollowedMembers final : public analysis::query::Cluster
 {
 public:
     explicit FollowedMembers(const trace::ClusterState& setup)
@@ -64,4 +64,4 @@ private:
     mutable std::map<NodeId, std::map<std::string, describe::Value, std::less<>>> m_fields;
 };
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -11,24 +11,24 @@
 #include <tuple>
 #include <utility>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
 /// A student stops as soon as the task is solved. In a run with other times that can be later.
 constexpr Duration graceOfOtherRuns = std::chrono::seconds(2);
 
-Result<scenario::PlanPtr> planOfLessonText(const std::string& text, const std::string& file)
+Result<scenario::parser::PlanPtr> planOfLessonText(const std::string& text, const std::string& file)
 {
-    auto parsed = scenario::parseScenario(text, file);
+    auto parsed = scenario::parser::parseScenario(text, file);
     return parsed ? prepare(std::move(*parsed)) : parsed.error();
 }
 
 /// A lesson needs a text to offer tasks. One at its beginning leaves the time of its end as it is.
-Result<scenario::PlanPtr> planWithAText(const scenario::PlanPtr& lesson)
+Result<scenario::parser::PlanPtr> planWithAText(const scenario::parser::PlanPtr& lesson)
 {
-    const auto isText = [](const scenario::PlannedLine& line) {
-        return script::statementOf<scenario::Say>(line) != nullptr
-            || script::statementOf<scenario::Ask>(line) != nullptr;
+    const auto isText = [](const scenario::parser::PlannedLine& line) {
+        return scenario::interpreter::statementOf<scenario::parser::Say>(line) != nullptr
+            || scenario::interpreter::statementOf<scenario::parser::Ask>(line) != nullptr;
     };
     if (std::ranges::any_of(lesson->lines, isText)) {
         return lesson;
@@ -42,8 +42,8 @@ Result<scenario::PlanPtr> planWithAText(const scenario::PlanPtr& lesson)
 }
 
 /// What the student did, for the teacher's lesson. Numbers of events count only in the same run.
-Result<Variation> variationFor(const scenario::Scenario& lesson, const StudentBranch& branch,
-                               const Progress& work)
+Result<Variation> variationFor(const scenario::parser::Scenario& lesson,
+                               const StudentBranch& branch, const Progress& work)
 {
     auto variation = branch.variation;
     std::vector<std::string> choices;
@@ -87,7 +87,7 @@ bool isBetterGrade(const TaskGrade& one, const TaskGrade& other, std::size_t tas
     return other.is == TaskGrade::Is::Solved ? false : rank(one) >= rank(other);
 }
 
-Result<void> gradeBranch(LessonDriver& driver, const scenario::Scenario& lesson,
+Result<void> gradeBranch(LessonDriver& driver, const scenario::parser::Scenario& lesson,
                          const StudentBranch& branch, std::size_t place,
                          std::vector<TaskGrade>& grades, const Progress& work)
 {
@@ -121,11 +121,11 @@ Result<void> gradeBranch(LessonDriver& driver, const scenario::Scenario& lesson,
     return {};
 }
 
-std::vector<const scenario::Ask*> asksIn(const scenario::Plan& plan)
+std::vector<const scenario::parser::Ask*> asksIn(const scenario::parser::Plan& plan)
 {
-    std::vector<const scenario::Ask*> asks;
+    std::vector<const scenario::parser::Ask*> asks;
     for (const auto& line : plan.lines) {
-        if (const auto* ask = script::statementOf<scenario::Ask>(line)) {
+        if (const auto* ask = scenario::interpreter::statementOf<scenario::parser::Ask>(line)) {
             asks.push_back(ask);
         }
     }
@@ -133,21 +133,21 @@ std::vector<const scenario::Ask*> asksIn(const scenario::Plan& plan)
 }
 
 /// A question is found by its text. One that the teacher has reworded is found by its choices.
-void takeAnswers(const scenario::Plan& lesson, const scenario::Plan& branch,
+void takeAnswers(const scenario::parser::Plan& lesson, const scenario::parser::Plan& branch,
                  std::vector<AnswerGrade>& grades)
 {
     const auto asks = asksIn(lesson);
     const auto own = asksIn(branch);
     for (const auto& [line, answer] : session::readMarks(branch.scenario.text).answers) {
         const auto* asked = line < branch.lines.size()
-            ? script::statementOf<scenario::Ask>(branch.lines[line])
+            ? scenario::interpreter::statementOf<scenario::parser::Ask>(branch.lines[line])
             : nullptr;
         if (asked == nullptr || answer.empty()) { // a jump passes a question without an answer
             continue;
         }
         auto place = static_cast<std::size_t>(std::ranges::find(own, asked) - own.begin());
         if (place >= asks.size() || asks[place]->text != asked->text) {
-            const auto found = std::ranges::find(asks, asked->text, &scenario::Ask::text);
+            const auto found = std::ranges::find(asks, asked->text, &scenario::parser::Ask::text);
             const bool isReworded = found == asks.end() && place < asks.size()
                 && asks[place]->choices == asked->choices;
             place = isReworded ? place : static_cast<std::size_t>(found - asks.begin());
@@ -162,7 +162,7 @@ void takeAnswers(const scenario::Plan& lesson, const scenario::Plan& branch,
 
 } // namespace
 
-std::vector<AnswerGrade> questionsOf(const scenario::Plan& lesson)
+std::vector<AnswerGrade> questionsOf(const scenario::parser::Plan& lesson)
 {
     std::vector<AnswerGrade> questions;
     for (const auto* ask : asksIn(lesson)) {
@@ -171,7 +171,7 @@ std::vector<AnswerGrade> questionsOf(const scenario::Plan& lesson)
     return questions;
 }
 
-Result<Grades> grade(const scenario::PlanPtr& lesson, std::string_view session,
+Result<Grades> grade(const scenario::parser::PlanPtr& lesson, std::string_view session,
                      const std::string& file, const Progress& work)
 {
     const auto branches = session::restoreBranches(session, file, work);
@@ -208,13 +208,13 @@ Result<Grades> grade(const scenario::PlanPtr& lesson, std::string_view session,
     return grades;
 }
 
-std::string begunAgain(const scenario::Plan& lesson, std::string_view session, const Grades& grades,
-                       bool keepsCurrent)
+std::string begunAgain(const scenario::parser::Plan& lesson, std::string_view session,
+                       const Grades& grades, bool keepsCurrent)
 {
     session::SavedMarks marks;
     auto given = grades.answers.begin();
     for (std::size_t i = 0; i < lesson.lines.size() && given != grades.answers.end(); ++i) {
-        if (script::statementOf<scenario::Ask>(lesson.lines[i]) != nullptr) {
+        if (scenario::interpreter::statementOf<scenario::parser::Ask>(lesson.lines[i]) != nullptr) {
             if (const auto& answer = (given++)->answer) {
                 marks.answers[i] = *answer;
             }
@@ -243,4 +243,4 @@ std::string begunAgain(const scenario::Plan& lesson, std::string_view session, c
     return sessionText(kept);
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 /// What a saved session has made of one task.
 struct TaskGrade
@@ -41,17 +41,17 @@ struct Grades
 };
 
 /// The questions of a lesson, without answers.
-std::vector<AnswerGrade> questionsOf(const scenario::Plan&);
+std::vector<AnswerGrade> questionsOf(const scenario::parser::Plan&);
 
 /// Replays the lesson with the acts and choices of each branch of the session, placed by their time
 /// from the lesson's end. The session's own goals and lines decide nothing.
-Result<Grades> grade(const scenario::PlanPtr& lesson, std::string_view session,
+Result<Grades> grade(const scenario::parser::PlanPtr& lesson, std::string_view session,
                      const std::string& file, const Progress& = {});
 
 /// A session that stands at the lesson's beginning, and gets the same grades as this one. It keeps
 /// the answers, and the branches that decide a grade. keepsCurrent: the current branch stays too,
 /// as the last but one.
-std::string begunAgain(const scenario::Plan& lesson, std::string_view session, const Grades&,
-                       bool keepsCurrent = false);
+std::string begunAgain(const scenario::parser::Plan& lesson, std::string_view session,
+                       const Grades&, bool keepsCurrent = false);
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

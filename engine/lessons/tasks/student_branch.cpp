@@ -9,33 +9,33 @@
 #include <span>
 #include <utility>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
-using scenario::Statement;
+using scenario::parser::Statement;
 
 constexpr Duration longestQuiet = std::chrono::minutes(10);
 
 bool isAnAct(const Statement& statement)
 {
-    return std::holds_alternative<scenario::Act>(statement);
+    return std::holds_alternative<scenario::parser::Act>(statement);
 }
 
 /// Texts, questions and expectations do not change what the nodes do.
 bool movesTheRun(const Statement& statement)
 {
-    return isAnAct(statement) || std::holds_alternative<scenario::Until>(statement)
-        || std::holds_alternative<scenario::RunFor>(statement);
+    return isAnAct(statement) || std::holds_alternative<scenario::parser::Until>(statement)
+        || std::holds_alternative<scenario::parser::RunFor>(statement);
 }
 
 /// A run with other settings waits less strictly.
 Statement withoutLimit(Statement statement)
 {
-    const auto* until = std::get_if<scenario::Until>(&statement);
-    return until != nullptr ? Statement(scenario::Until{until->query}) : statement;
+    const auto* until = std::get_if<scenario::parser::Until>(&statement);
+    return until != nullptr ? Statement(scenario::parser::Until{until->query}) : statement;
 }
 
-std::vector<Statement> movesIn(std::span<const scenario::PlannedLine> lines)
+std::vector<Statement> movesIn(std::span<const scenario::parser::PlannedLine> lines)
 {
     std::vector<Statement> moves;
     for (const auto& each : lines) {
@@ -50,7 +50,8 @@ std::vector<Statement> movesIn(const std::vector<std::string>& lines)
 {
     std::vector<Statement> moves;
     for (const auto& text : lines) {
-        if (const auto line = scenario::parseLine(text); line && movesTheRun(line->statement)) {
+        if (const auto line = scenario::parser::parseLine(text);
+            line && movesTheRun(line->statement)) {
             moves.push_back(withoutLimit(line->statement));
         }
     }
@@ -66,7 +67,7 @@ bool beginAlike(const std::vector<Statement>& one, const std::vector<Statement>&
 
 /// How many lines of the branch are the lesson's; nothing if it lacks an act of the lesson. The
 /// teacher may have changed texts and waits since.
-std::optional<std::size_t> linesOfLesson(const scenario::Plan& branch,
+std::optional<std::size_t> linesOfLesson(const scenario::parser::Plan& branch,
                                          const std::vector<Statement>& lesson)
 {
     auto next = lesson.begin();
@@ -87,9 +88,9 @@ std::optional<std::size_t> linesOfLesson(const scenario::Plan& branch,
 }
 
 /// The last event of the branch's first lines, if nobody acts.
-EventId endOfLines(const scenario::Plan& branch, std::size_t count, EventId atMost)
+EventId endOfLines(const scenario::parser::Plan& branch, std::size_t count, EventId atMost)
 {
-    auto plan = std::make_shared<scenario::Plan>(branch);
+    auto plan = std::make_shared<scenario::parser::Plan>(branch);
     plan->lines.resize(count);
     plan->interventions.clear();
     session::Simulation simulation(plan);
@@ -99,7 +100,7 @@ EventId endOfLines(const scenario::Plan& branch, std::size_t count, EventId atMo
 }
 
 /// The number of a message means nothing in another run, but its type and its ends do.
-void nameMessage(scenario::MessageAction& act, const session::Simulation& simulation,
+void nameMessage(scenario::parser::MessageAction& act, const session::Simulation& simulation,
                  EventId before)
 {
     const auto flights = session::SimulationStates(simulation.view()).at(before).flights;
@@ -128,12 +129,12 @@ void readActs(StudentBranch& read, const session::RestoredBranch& branch, EventI
         const bool isByHand =
             std::ranges::any_of(branch.plan->interventions,
                                 [&](const auto& each) { return each.line.when->event == before; });
-        auto line = scenario::parseLine(act.line);
+        auto line = scenario::parser::parseLine(act.line);
         if (!line || (read.isOtherRun && !isByHand)) {
             continue;
         }
-        auto* done = std::get_if<scenario::Act>(&line->statement);
-        if (auto* onMessage = std::get_if<scenario::MessageAction>(done)) {
+        auto* done = std::get_if<scenario::parser::Act>(&line->statement);
+        if (auto* onMessage = std::get_if<scenario::parser::MessageAction>(done)) {
             nameMessage(*onMessage, *branch.simulation, before);
         }
         act.line = toText(line->statement);
@@ -158,14 +159,16 @@ bool playsLines(std::vector<Statement> added, bool onlyActs, const std::vector<s
 
 /// The student's copy of the lesson may have other solutions than the teacher's has by now.
 std::set<std::size_t> solutionsIn(const std::vector<Statement>& added, bool onlyActs,
-                                  const scenario::Offers& teachers, const scenario::Offers& copy)
+                                  const scenario::parser::Offers& teachers,
+                                  const scenario::parser::Offers& copy)
 {
-    const auto plays = [&](const scenario::Task& task) {
+    const auto plays = [&](const scenario::parser::Task& task) {
         return playsLines(added, onlyActs, task.solution);
     };
     std::set<std::size_t> shown;
     for (std::size_t i = 0; i < teachers.tasks.size(); ++i) {
-        auto own = std::ranges::find(copy.tasks, teachers.tasks[i].text, &scenario::Task::text);
+        auto own =
+            std::ranges::find(copy.tasks, teachers.tasks[i].text, &scenario::parser::Task::text);
         if (own == copy.tasks.end() && copy.tasks.size() == teachers.tasks.size()) {
             own = copy.tasks.begin() + static_cast<std::ptrdiff_t>(i);
         }
@@ -190,8 +193,8 @@ bool wasDefault(const std::string& protocolId, const std::string& key, const std
 
 } // namespace
 
-std::optional<std::vector<scenario::Setting>> choicesIn(const scenario::Cluster& cluster,
-                                                        const scenario::Scenario& lesson)
+std::optional<std::vector<scenario::parser::Setting>>
+choicesIn(const scenario::parser::Cluster& cluster, const scenario::parser::Scenario& lesson)
 {
     std::map<std::string, std::pair<std::string, std::string>> values; // the lesson's, and its own
     for (const auto& setting : lesson.cluster.settings) {
@@ -200,13 +203,14 @@ std::optional<std::vector<scenario::Setting>> choicesIn(const scenario::Cluster&
     for (const auto& setting : cluster.settings) {
         values[setting.key].second = setting.value;
     }
-    std::vector<scenario::Setting> choices;
+    std::vector<scenario::parser::Setting> choices;
     for (const auto& each : values) {
         const auto& key = each.first;
         const auto& value = each.second.second;
-        const auto offersIt = [&](const scenario::Control& control) {
+        const auto offersIt = [&](const scenario::parser::Control& control) {
             return control.setting == key
-                && std::ranges::count(control.choices, value, &scenario::Choice::value) != 0;
+                && std::ranges::count(control.choices, value, &scenario::parser::Choice::value)
+                != 0;
         };
         if (value == each.second.first || key == node::releaseParameter
             || (value.empty() && wasDefault(cluster.protocol, key, each.second.first))) {
@@ -221,8 +225,8 @@ std::optional<std::vector<scenario::Setting>> choicesIn(const scenario::Cluster&
 }
 
 std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch& branch,
-                                             const scenario::Plan& lesson,
-                                             std::vector<scenario::Setting> choices)
+                                             const scenario::parser::Plan& lesson,
+                                             std::vector<scenario::parser::Setting> choices)
 {
     const auto& plan = *branch.plan;
     const auto course = movesIn(lesson.lines);
@@ -231,7 +235,7 @@ std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch& bran
     const bool isCutShort = own.size() < course.size() && (own.empty() || beginAlike(own, course));
     if (isCutShort && branch.saved.parent != 0
         && !std::all_of(course.begin() + std::ssize(own), course.end(), [](const auto& each) {
-               return std::holds_alternative<scenario::RunFor>(each);
+               return std::holds_alternative<scenario::parser::RunFor>(each);
            })) {
         return std::nullopt;
     }
@@ -249,7 +253,7 @@ std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch& bran
         || variationIn(lesson.scenario, {}, *branch.simulation->trace(), {}, {}).isShown) {
         read.solutionsShown =
             solutionsIn(added, isChoice, lesson.scenario.offers, plan.scenario.offers);
-        const auto plays = [&](const scenario::Try& each) {
+        const auto plays = [&](const scenario::parser::Try& each) {
             return playsLines(added, isChoice, each.lines);
         };
         read.continuesTry = std::ranges::any_of(lesson.scenario.offers.tries, plays)
@@ -265,4 +269,4 @@ std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch& bran
     return read;
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

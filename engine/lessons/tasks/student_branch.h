@@ -10,7 +10,7 @@
 #include <vector>
 
 /// Separates what a student did in a saved branch from the lesson that it continues.
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 struct StudentBranch
 {
@@ -24,13 +24,13 @@ struct StudentBranch
 
 /// The settings that turn the lesson's cluster into this one. Nothing if it differs in a way that
 /// no control of the lesson offers.
-std::optional<std::vector<scenario::Setting>> choicesIn(const scenario::Cluster&,
-                                                        const scenario::Scenario& lesson);
+std::optional<std::vector<scenario::parser::Setting>>
+choicesIn(const scenario::parser::Cluster&, const scenario::parser::Scenario& lesson);
 
 /// Nothing if the branch shows no solution, and the student has done nothing in it after the
 /// lesson's end.
 std::optional<StudentBranch> studentBranchOf(const session::RestoredBranch&,
-                                             const scenario::Plan& lesson,
-                                             std::vector<scenario::Setting> choices);
+                                             const scenario::parser::Plan& lesson,
+                                             std::vector<scenario::parser::Setting> choices);
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -7,9 +7,9 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
-Result<TaskCondition> TaskCondition::of(const scenario::Condition& written,
+Result<TaskCondition> TaskCondition::of(const scenario::parser::Condition& written,
                                         const trace::TracePtr& trace)
 {
     TaskCondition bound;
@@ -26,7 +26,7 @@ bool TaskCondition::asksStates() const
 }
 
 bool TaskCondition::holdsAt(EventId id, EventId since, const trace::ClusterState& state,
-                            const query::Cluster& cluster)
+                            const analysis::query::Cluster& cluster)
 {
     if (m_is == Is::Confirmed) {
         return isConfirmation((*m_trace)[id], cluster);
@@ -46,7 +46,8 @@ bool TaskCondition::holdsAt(EventId id, EventId since, const trace::ClusterState
     return m_broken > since && m_broken <= id ? true : holdsIn(state, cluster);
 }
 
-bool TaskCondition::holdsIn(const trace::ClusterState& state, const query::Cluster& cluster) const
+bool TaskCondition::holdsIn(const trace::ClusterState& state,
+                            const analysis::query::Cluster& cluster) const
 {
     if (m_is == Is::Arrived) {
         return state.flights.empty();
@@ -58,7 +59,7 @@ bool TaskCondition::holdsIn(const trace::ClusterState& state, const query::Clust
 Result<void> TaskCondition::bind()
 {
     const auto& text = m_written.text;
-    const auto words = scenario::splitOutsideQuotes(text, ' ');
+    const auto words = scenario::parser::splitOutsideQuotes(text, ' ');
     if (words.empty()) {
         return fail("expected a condition, found nothing");
     }
@@ -83,8 +84,8 @@ Result<void> TaskCondition::bind()
     const auto asked = text.substr(m_is == Is::Confirmed     ? confirmation.size()
                                        : m_is == Is::Arrived ? arrival.size()
                                                              : 0);
-    auto query =
-        query::Query::parse(asked, query::Context::of(m_trace->about(), query::Scope::Both));
+    auto query = analysis::query::Query::parse(
+        asked, analysis::query::Context::of(m_trace->about(), analysis::query::Scope::Both));
     if (!query) {
         return query.error();
     }
@@ -125,22 +126,23 @@ Result<void> TaskCondition::bindNodes(const std::vector<std::string>& names)
     }
     for (const auto& name : names.empty() ? known : names) {
         if (std::ranges::count(known, name) == 0) {
-            return fail(
-                fmt::format("there is no node '{}'; {}", name, scenario::suggestion(name, known)));
+            return fail(fmt::format("there is no node '{}'; {}", name,
+                                    scenario::parser::suggestion(name, known)));
         }
         m_nodes.insert(name);
     }
     return {};
 }
 
-bool TaskCondition::isConfirmation(const trace::Event& event, const query::Cluster& cluster) const
+bool TaskCondition::isConfirmation(const trace::Event& event,
+                                   const analysis::query::Cluster& cluster) const
 {
     if (event.kind != trace::Kind::Reply || !event.cause
         || event.detail != static_cast<std::uint8_t>(node::Answer::Done)) {
         return false;
     }
     // Answers come in another order than their requests, and a filter only goes forward.
-    query::EventFilter request(m_query.value(), m_trace);
+    analysis::query::EventFilter request(m_query.value(), m_trace);
     request.pass(EventId(event.cause.value - 1));
     return request.next(&cluster);
 }
@@ -151,21 +153,21 @@ bool TaskCondition::isConnected(const trace::ClusterState& state) const
     const auto isOurs = [&](const trace::LinkState& link) {
         return m_nodes.contains(about.nameOf(link.from)) && m_nodes.contains(about.nameOf(link.to));
     };
-    const auto fits = [&](const std::optional<scenario::NodeReference>& end) {
+    const auto fits = [&](const std::optional<scenario::parser::NodeReference>& end) {
         return !end || m_nodes.contains(end->words.text);
     };
     const auto touchesOurs = [&](const std::string& text) {
-        const auto line = scenario::parseLine(text);
-        const auto* rule = line
-            ? std::get_if<scenario::AddRule>(std::get_if<scenario::Act>(&line->statement))
-            : nullptr;
+        const auto line = scenario::parser::parseLine(text);
+        const auto* rule = line ? std::get_if<scenario::parser::AddRule>(
+                               std::get_if<scenario::parser::Act>(&line->statement))
+                                : nullptr;
         return rule == nullptr || (fits(rule->from) && fits(rule->to));
     };
     return std::ranges::none_of(state.links, isOurs)
         && std::ranges::none_of(state.rules, touchesOurs);
 }
 
-void TaskCondition::followMessages(EventId last, const query::Cluster& cluster)
+void TaskCondition::followMessages(EventId last, const analysis::query::Cluster& cluster)
 {
     using trace::Kind;
     while (m_followed < last) {
@@ -181,4 +183,4 @@ void TaskCondition::followMessages(EventId last, const query::Cluster& cluster)
     }
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -9,16 +9,16 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 /// A condition of a task, bound to a run.
 class TaskCondition
 {
 public:
     /// The error has the condition's line.
-    static Result<TaskCondition> of(const scenario::Condition&, const trace::TracePtr&);
+    static Result<TaskCondition> of(const scenario::parser::Condition&, const trace::TracePtr&);
 
-    [[nodiscard]] const scenario::Condition& written() const { return m_written; }
+    [[nodiscard]] const scenario::parser::Condition& written() const { return m_written; }
     [[nodiscard]] bool asksEvents() const { return m_filter.has_value(); }
     [[nodiscard]] bool asksHistory() const { return m_is == Is::NotLinearizable; }
     [[nodiscard]] bool asksSettings() const { return m_is == Is::OtherSettings; }
@@ -30,10 +30,10 @@ public:
     /// Ask it for the events in order. The cluster and the network of the state are those after the
     /// event's step. What is broken stays broken, if that happened after `since`.
     [[nodiscard]] bool holdsAt(EventId, EventId since, const trace::ClusterState&,
-                               const query::Cluster&);
+                               const analysis::query::Cluster&);
 
     /// False for a condition that is not about states alone.
-    [[nodiscard]] bool holdsIn(const trace::ClusterState&, const query::Cluster&) const;
+    [[nodiscard]] bool holdsIn(const trace::ClusterState&, const analysis::query::Cluster&) const;
 
 private:
     enum class Is : std::uint8_t {
@@ -49,19 +49,19 @@ private:
     Result<void> bind();
     Result<void> bindInvariant(std::string name);
     Result<void> bindNodes(const std::vector<std::string>& names);
-    [[nodiscard]] bool isConfirmation(const trace::Event&, const query::Cluster&) const;
-    void followMessages(EventId last, const query::Cluster&);
+    [[nodiscard]] bool isConfirmation(const trace::Event&, const analysis::query::Cluster&) const;
+    void followMessages(EventId last, const analysis::query::Cluster&);
     [[nodiscard]] bool isConnected(const trace::ClusterState&) const;
 
-    scenario::Condition m_written;
+    scenario::parser::Condition m_written;
     trace::TracePtr m_trace;
     Is m_is = Is::Query;
-    std::optional<query::Query> m_query;
-    std::optional<query::EventFilter> m_filter; ///< for a query about events
+    std::optional<analysis::query::Query> m_query;
+    std::optional<analysis::query::EventFilter> m_filter; ///< for a query about events
     std::optional<std::size_t> m_invariant;
     EventId m_broken{}; ///< the newest violation, or the impossible answer
     std::set<std::string> m_nodes;
-    std::optional<query::EventFilter> m_sends; ///< for "arrival of"
+    std::optional<analysis::query::EventFilter> m_sends; ///< for "arrival of"
     std::set<EventId> m_underWay;
     EventId m_followed{};
 };
@@ -70,8 +70,8 @@ private:
 struct BoundTaskStep
 {
     std::vector<TaskCondition> conditions;
-    scenario::Condition written; ///< its duration
+    scenario::parser::Condition written; ///< its duration
     Duration duration{};
 };
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

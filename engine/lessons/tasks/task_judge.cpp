@@ -12,11 +12,11 @@
 #include <optional>
 #include <utility>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 namespace {
 
-Result<std::vector<TaskCondition>> boundConditions(const std::vector<scenario::Condition>& all,
-                                                   const trace::TracePtr& trace)
+Result<std::vector<TaskCondition>>
+boundConditions(const std::vector<scenario::parser::Condition>& all, const trace::TracePtr& trace)
 {
     std::vector<TaskCondition> conditions;
     for (const auto& each : all) {
@@ -29,7 +29,8 @@ Result<std::vector<TaskCondition>> boundConditions(const std::vector<scenario::C
     return conditions;
 }
 
-Result<BoundTaskStep> boundStep(const scenario::TaskStep& step, const trace::TracePtr& trace)
+Result<BoundTaskStep> boundStep(const scenario::parser::TaskStep& step,
+                                const trace::TracePtr& trace)
 {
     auto conditions = boundConditions(step.conditions, trace);
     if (!conditions) {
@@ -51,16 +52,16 @@ Result<BoundTaskStep> boundStep(const scenario::TaskStep& step, const trace::Tra
     return BoundTaskStep{std::move(*conditions), written, *duration};
 }
 
-Result<std::vector<std::string>> allowedVerbs(const scenario::Condition& only)
+Result<std::vector<std::string>> allowedVerbs(const scenario::parser::Condition& only)
 {
-    auto known = acts::verbWords();
+    auto known = faults::actions::verbWords();
     known.insert(known.begin(), "set");
-    auto verbs = scenario::splitOutsideQuotes(only.text, ' ');
+    auto verbs = scenario::parser::splitOutsideQuotes(only.text, ' ');
     for (const auto& verb : verbs) {
         if (std::ranges::count(known, verb) == 0) {
-            return fail(
-                fmt::format("there is no act '{}'; {}", verb, scenario::suggestion(verb, known)),
-                only.line);
+            return fail(fmt::format("there is no act '{}'; {}", verb,
+                                    scenario::parser::suggestion(verb, known)),
+                        only.line);
         }
     }
     return verbs;
@@ -100,7 +101,7 @@ public:
     {
     }
 
-    Result<void> bind(const scenario::Task& task)
+    Result<void> bind(const scenario::parser::Task& task)
     {
         if (task.steps.empty()) {
             return fail("expected a line 'goal: QUERY' below the task", task.line);
@@ -186,7 +187,7 @@ private:
     bool readAhead(EventId last)
     {
         bool asksStates = false;
-        std::optional<judge::Verdict> history;
+        std::optional<analysis::checkers::Verdict> history;
         const auto prepare = [&](TaskCondition& condition) {
             asksStates = asksStates || condition.asksStates();
             if (condition.asksHistory()) {
@@ -204,7 +205,7 @@ private:
     /// The lesson's own last state solves nothing, but the state after another setting does.
     void begin()
     {
-        const query::RecordedCluster cluster(m_setup);
+        const analysis::query::RecordedCluster cluster(m_setup);
         auto& step = m_steps.front();
         const auto missing = std::ranges::find_if(step.conditions, [&](const auto& each) {
             return !each.asksEvents() && !each.holdsIn(m_setup, cluster);
@@ -217,7 +218,7 @@ private:
         }
     }
 
-    void judgeMoment(EventId end, const query::Cluster& cluster)
+    void judgeMoment(EventId end, const analysis::query::Cluster& cluster)
     {
         passTime(timeOf(end));
         while (isOpen() && m_judged < end) {
@@ -235,7 +236,7 @@ private:
         }
     }
 
-    void judgeForbidden(bool endsMoment, const query::Cluster& cluster)
+    void judgeForbidden(bool endsMoment, const analysis::query::Cluster& cluster)
     {
         for (auto& each : m_forbidden) {
             if ((endsMoment || each.asksEvents() || !each.asksStates())
@@ -255,7 +256,8 @@ private:
 
     void judgeAct(const std::string& line, EventId id)
     {
-        if (!m_verbs.empty() && std::ranges::count(m_verbs, acts::splitVerb(line).word) == 0) {
+        if (!m_verbs.empty()
+            && std::ranges::count(m_verbs, faults::actions::splitVerb(line).word) == 0) {
             say({line, m_only.otherwise});
             end(TaskStatus::State::Failed, id);
         }
@@ -269,7 +271,7 @@ private:
     }
 
     /// A missing state is named before a missing event: the event only counts in that state.
-    void judgeStep(bool endsMoment, const query::Cluster& cluster)
+    void judgeStep(bool endsMoment, const analysis::query::Cluster& cluster)
     {
         if (!endsMoment && asksOnlyStates()) {
             return;
@@ -319,7 +321,7 @@ private:
         }
     }
 
-    void say(const scenario::Condition& condition)
+    void say(const scenario::parser::Condition& condition)
     {
         m_status.part = condition.text;
         m_status.reason = condition.otherwise;
@@ -342,7 +344,7 @@ private:
     std::vector<BoundTaskStep> m_steps;
     std::vector<TaskCondition> m_forbidden;
     std::vector<std::string> m_verbs;
-    scenario::Condition m_only;
+    scenario::parser::Condition m_only;
     trace::ClusterState m_setup; ///< as of the newest change of a node's life or of the network
     TaskStatus m_status;
 };
@@ -356,8 +358,8 @@ TaskJudge::TaskJudge(TaskJudge&&) noexcept = default;
 TaskJudge& TaskJudge::operator=(TaskJudge&&) noexcept = default;
 TaskJudge::~TaskJudge() = default;
 
-Result<TaskJudge> TaskJudge::of(const scenario::Task& task, trace::TracePtr trace, EventId after,
-                                bool changedSettings)
+Result<TaskJudge> TaskJudge::of(const scenario::parser::Task& task, trace::TracePtr trace,
+                                EventId after, bool changedSettings)
 {
     auto watch = std::make_unique<Watch>(std::move(trace), after, changedSettings);
     if (const auto bound = watch->bind(task); !bound) {
@@ -378,4 +380,4 @@ const TaskStatus& TaskJudge::status() const
     return m_watch->status();
 }
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -9,7 +9,7 @@
 
 #include <memory>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 /// Judges an attempt at a task while its run grows.
 class TaskJudge
@@ -18,7 +18,7 @@ public:
     /// The attempt is what follows the event `after`. changedSettings: the run has another cluster
     /// line than the lesson, which counts as the act `set`. The error has the line of the task's
     /// part that cannot be read.
-    static Result<TaskJudge> of(const scenario::Task&, trace::TracePtr, EventId after,
+    static Result<TaskJudge> of(const scenario::parser::Task&, trace::TracePtr, EventId after,
                                 bool changedSettings = false);
 
     TaskJudge(TaskJudge&&) noexcept;
@@ -41,4 +41,4 @@ private:
     std::unique_ptr<Watch> m_watch;
 };
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::course {
+namespace lightcone::lessons {
 
 /// How far an attempt at a task has come.
 struct TaskStatus
@@ -33,4 +33,4 @@ struct TaskStatus
     friend bool operator==(const TaskStatus&, const TaskStatus&) = default;
 };
 
-} // namespace lightcone::course
+} // namespace lightcone::lessons

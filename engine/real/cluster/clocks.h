@@ -7,7 +7,7 @@
 #include <ctime>
 
 /// The only place where a live node reads a clock.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A monotonic clock that also runs while the machine is suspended, because leases expire during
 /// that time too.
@@ -37,4 +37,4 @@ inline std::int64_t wallNow()
         .count();
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 enum class LogLevel : unsigned char { Debug, Info, Warning, Error };
 
@@ -41,4 +41,4 @@ private:
     LogSink m_sink;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -4,16 +4,16 @@
 
 extern "C" const void* lightconeModule()
 {
-    namespace session = lightcone::session;
-    static constexpr lightcone::cluster::Module module{
-        session::readConnectPlan,   session::wrongAddress,   session::needsPassphrase,
-        session::connect,           session::monitorCluster, lightcone::cluster::ageText,
-        session::startLocalCluster, session::localClusterIn};
+    namespace cluster = lightcone::real::cluster;
+    static constexpr cluster::Module module{cluster::readConnectPlan,   cluster::wrongAddress,
+                                            cluster::needsPassphrase,   cluster::connect,
+                                            cluster::monitorCluster,    cluster::ageText,
+                                            cluster::startLocalCluster, cluster::localClusterIn};
     return &module;
 }
 
 extern "C" const void* lightconeFileReader()
 {
-    static constexpr lightcone::session::FileReader reader{lightcone::session::openFlight};
+    static constexpr lightcone::session::FileReader reader{lightcone::real::cluster::openFlight};
     return &reader;
 }

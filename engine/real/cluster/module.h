@@ -4,21 +4,21 @@
 #include "engine/real/cluster/source/connect.h"
 #include "engine/real/cluster/source/local_cluster.h"
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The functions for real nodes, for a program that loads them with modules::load().
 struct Module
 {
     static constexpr const char* name = "cluster";
 
-    decltype(&session::readConnectPlan) readConnectPlan;
-    decltype(&session::wrongAddress) wrongAddress;
-    decltype(&session::needsPassphrase) needsPassphrase;
-    decltype(&session::connect) connect;
-    decltype(&session::monitorCluster) monitorCluster;
+    decltype(&cluster::readConnectPlan) readConnectPlan;
+    decltype(&cluster::wrongAddress) wrongAddress;
+    decltype(&cluster::needsPassphrase) needsPassphrase;
+    decltype(&cluster::connect) connect;
+    decltype(&cluster::monitorCluster) monitorCluster;
     decltype(&cluster::ageText) ageText;
-    decltype(&session::startLocalCluster) startLocalCluster;
-    decltype(&session::localClusterIn) localClusterIn;
+    decltype(&cluster::startLocalCluster) startLocalCluster;
+    decltype(&cluster::localClusterIn) localClusterIn;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

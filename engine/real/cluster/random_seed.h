@@ -8,7 +8,7 @@
 #include <limits>
 #include <random>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A seed from the machine's random device, for real nodes and their clients.
 inline std::uint64_t randomSeed()
@@ -25,4 +25,4 @@ inline NodeId randomClient(Dice& dice)
         static_cast<std::uint32_t>(dice.between(least, std::numeric_limits<std::uint32_t>::max())));
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <string_view>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -279,4 +279,4 @@ Result<Repetition> repetitionOf(const node::Protocol& protocol, std::uint64_t sh
     return released != nullptr ? repetitionOfRelease(card, *released, *all) : Repetition{*all};
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

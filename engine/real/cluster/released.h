@@ -12,7 +12,7 @@
 
 /// How this build takes the steps of earlier releases, whose nodes give only their inputs.
 /// node/releases.cpp lists how their steps differ.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Whether a node that announces `shapes` to explorers has this build's types of state and writes,
 /// or those of an earlier release.
@@ -61,4 +61,4 @@ struct Repetition
 /// From what the node announces, for which hasOurTypes() must hold, and its encoded parameters.
 Result<Repetition> repetitionOf(const node::Protocol&, std::uint64_t shapes, BytesView parameters);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

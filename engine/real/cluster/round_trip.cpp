@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -120,4 +120,4 @@ node::ClientSettings clientSettingsFor(Duration madeFor, Duration distance)
     return settings;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

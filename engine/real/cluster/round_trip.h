@@ -11,7 +11,7 @@
 /// Time-outs that fit a network. All durations of a protocol grow in proportion to the round trip,
 /// so they keep the ratios with which the protocol was simulated. The exception is a duration whose
 /// card has a `live` value.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The round trip that the defaults of protocols and clients are made for.
 constexpr Duration defaultsRoundTrip = std::chrono::milliseconds(25);
@@ -37,4 +37,4 @@ std::string longerTimeouts(const node::Card&, const describe::Value& parameters,
 /// round trip of `distance` away.
 node::ClientSettings clientSettingsFor(Duration madeFor, Duration distance);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -85,4 +85,4 @@ std::size_t estimatedBytes(describe::Object object, SizeOf of)
     return layout.readAll != nullptr ? containerBytes(layout, object.address, of) : 2;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -4,7 +4,7 @@
 
 #include <cstddef>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Beyond this size a node keeps no old states, and a window draws a state in part.
 constexpr std::size_t largeStateBytes = std::size_t{8} << 20;
@@ -17,4 +17,4 @@ enum class SizeOf : std::uint8_t {
 /// It reads only samples of long containers.
 std::size_t estimatedBytes(describe::Object, SizeOf = SizeOf::Encoding);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

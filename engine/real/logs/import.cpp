@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::string_view textFormat = "text";
@@ -238,4 +238,4 @@ Result<Run> preview(std::span<const Input> inputs, const Mapping& mapping, std::
     return runs ? Result<Run>(std::move(runs->front())) : runs.error();
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

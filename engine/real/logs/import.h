@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 struct Recognition
 {
@@ -75,4 +75,4 @@ Result<std::vector<Sample>> samples(std::span<const Input>, const Mapping&, std:
 /// The mapping that also knows what this word of the line means, there and in lines like it.
 Result<Mapping> markWord(const Mapping&, std::string_view line, const Marked&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// How well an input fits a format.
 enum class Fit : std::uint8_t {
@@ -53,4 +53,4 @@ struct Importer
 /// Of those that fit equally well, the first is taken.
 std::span<const Importer> importers();
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

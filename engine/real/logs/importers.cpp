@@ -9,7 +9,7 @@
 
 #include <array>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 std::span<const Importer> importers()
 {
@@ -29,4 +29,4 @@ std::span<const Importer> importers()
     return all;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

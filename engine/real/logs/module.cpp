@@ -2,7 +2,7 @@
 
 extern "C" const void* lightconeModule()
 {
-    using namespace lightcone::importing;
+    using namespace lightcone::real::logs;
     static constexpr Module module{
         readInputs,     inputOf,      recognise,       importRuns,     presets,      meanings,
         proposeMapping, samples,      markWord,        preview,        parseMapping, mappingText,

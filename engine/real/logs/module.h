@@ -3,7 +3,7 @@
 #include "engine/real/logs/import.h"
 #include "engine/real/logs/readers/follow_plan.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// The functions that read other people's files, for a program that loads them with
 /// modules::load(). Any thread may call them. import.h, input/input.h and text/mapping.h describe
@@ -12,26 +12,26 @@ struct Module
 {
     static constexpr const char* name = "logs";
 
-    decltype(&importing::readInputs) readInputs; ///< files and folders
-    decltype(&importing::inputOf) inputOf; ///< pasted text
-    decltype(&importing::recognise) recognise;
-    decltype(&importing::importRuns) importRuns;
+    decltype(&logs::readInputs) readInputs; ///< files and folders
+    decltype(&logs::inputOf) inputOf; ///< pasted text
+    decltype(&logs::recognise) recognise;
+    decltype(&logs::importRuns) importRuns;
 
-    decltype(&importing::presets) presets;
-    decltype(&importing::meanings) meanings;
-    decltype(&importing::proposeMapping) proposeMapping;
-    decltype(&importing::samples) samples;
-    decltype(&importing::markWord) markWord;
-    decltype(&importing::preview) preview;
+    decltype(&logs::presets) presets;
+    decltype(&logs::meanings) meanings;
+    decltype(&logs::proposeMapping) proposeMapping;
+    decltype(&logs::samples) samples;
+    decltype(&logs::markWord) markWord;
+    decltype(&logs::preview) preview;
 
-    decltype(&importing::parseMapping) parseMapping;
-    decltype(&importing::mappingText) mappingText;
-    decltype(&importing::readMapping) readMapping;
-    decltype(&importing::writeMapping) writeMapping;
+    decltype(&logs::parseMapping) parseMapping;
+    decltype(&logs::mappingText) mappingText;
+    decltype(&logs::readMapping) readMapping;
+    decltype(&logs::writeMapping) writeMapping;
 
-    decltype(&importing::parseFollowPlan) parseFollowPlan;
-    decltype(&importing::readFollowPlan) readFollowPlan;
-    decltype(&importing::followLogs) followLogs;
+    decltype(&logs::parseFollowPlan) parseFollowPlan;
+    decltype(&logs::readFollowPlan) readFollowPlan;
+    decltype(&logs::followLogs) followLogs;
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

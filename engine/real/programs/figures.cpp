@@ -4,11 +4,11 @@
 #include <cmath>
 #include <fmt/format.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 std::string shareText(double share)
 {
     return fmt::format("{:g}%", std::floor(share * 10'000 + 1e-6) / 100);
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
-using judge::quantilesOf;
-using judge::StableLatencies;
+using analysis::checkers::quantilesOf;
+using analysis::checkers::StableLatencies;
 
 /// What a run has cost and achieved, as Maelstrom defines it.
 struct Figures
@@ -46,4 +46,4 @@ private:
 /// A share as a percentage that is 100% only if nothing is missing: "99.9%".
 std::string shareText(double);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -6,7 +6,7 @@
 #include <cstring>
 #include <fmt/format.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -18,12 +18,13 @@ constexpr Duration longestGap = std::chrono::milliseconds(100);
 /// How much of it a repetition allows for the programs' timers.
 constexpr Duration longestSilence = std::chrono::seconds(10);
 
-std::string howItEnded(const process::Process::Ending& ending, const process::Program& program)
+std::string howItEnded(const support::process::Process::Ending& ending,
+                       const support::process::Program& program)
 {
     if (ending.signal != 0) {
         return fmt::format("by signal {} ({})", ending.signal, ::strsignal(ending.signal));
     }
-    const auto flaw = process::flawOfEndedScript(program, ending.status);
+    const auto flaw = support::process::flawOfEndedScript(program, ending.status);
     return fmt::format("with exit status {}{}", ending.status, flaw ? ", because " + *flaw : "");
 }
 
@@ -94,13 +95,13 @@ Result<void> Host::repeat(const Input& input)
 
 void Host::wait(Duration most) const
 {
-    std::vector<process::Process*> processes;
+    std::vector<support::process::Process*> processes;
     for (const auto node : m_world.cluster().nodes()) {
         if (auto* process = m_world.cluster().processOf(node)) {
             processes.push_back(process);
         }
     }
-    process::Process::wait(processes, most);
+    support::process::Process::wait(processes, most);
 }
 
 /// The next thing that the node's program has done.
@@ -121,7 +122,7 @@ std::optional<Input> Host::nextOf(NodeId node) const
         return Input{Is::Failure, node,
                      fmt::format("{} wrote a line of more than {} MB to stdout",
                                  m_world.cluster().nameOf(node),
-                                 process::Process::longestLine >> 20)};
+                                 support::process::Process::longestLine >> 20)};
     }
     if (process->unread() > mostUnread) {
         return Input{Is::Failure, node,
@@ -166,4 +167,4 @@ bool Host::turn(Duration most, const Enough& enough)
             || endsAtArrival());
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

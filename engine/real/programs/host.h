@@ -7,7 +7,7 @@
 #include <functional>
 #include <memory>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// The inputs of a run, in order.
 using Tape = std::deque<Input>;
@@ -41,7 +41,7 @@ public:
     using Enough = std::function<bool(Input::Kind)>;
 
     /// tape: where to keep the inputs; may be nullptr.
-    Host(const Settings& settings, const process::Watchdog& watchdog,
+    Host(const Settings& settings, const support::process::Watchdog& watchdog,
          std::shared_ptr<Tape> tape = {})
         : m_world(settings, watchdog)
         , m_tape(std::move(tape))
@@ -82,4 +82,4 @@ private:
     Duration m_silence{}; ///< real time since the last input
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -2,13 +2,12 @@
 
 extern "C" const void* lightconeModule()
 {
-    namespace session = lightcone::session;
-    namespace programs = lightcone::programs;
+    namespace programs = lightcone::real::programs;
     static constexpr programs::Module module{
-        session::workloadCards, session::planPrograms, session::startPrograms,
-        programs::challenges,   programs::targetsIn,   programs::resultIn,
-        programs::valueAt,      programs::stampOf,     programs::follow,
-        programs::drawStory,    programs::searchSeeds, programs::shrinkFailure,
-        programs::repeatRun,    session::openKeptRun};
+        programs::workloadCards, programs::planPrograms, programs::startPrograms,
+        programs::challenges,    programs::targetsIn,    programs::resultIn,
+        programs::valueAt,       programs::stampOf,      programs::follow,
+        programs::drawStory,     programs::searchSeeds,  programs::shrinkFailure,
+        programs::repeatRun,     programs::openKeptRun};
     return &module;
 }

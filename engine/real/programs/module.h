@@ -7,16 +7,16 @@
 #include "engine/real/programs/search/search.h"
 #include "engine/real/programs/source/programs.h"
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// The functions for hosted programs, for a program that loads them with modules::load().
 struct Module
 {
     static constexpr const char* name = "programs";
 
-    decltype(&session::workloadCards) workloadCards;
-    decltype(&session::planPrograms) planPrograms;
-    decltype(&session::startPrograms) startPrograms;
+    decltype(&programs::workloadCards) workloadCards;
+    decltype(&programs::planPrograms) planPrograms;
+    decltype(&programs::startPrograms) startPrograms;
     decltype(&programs::challenges) challenges;
     decltype(&programs::targetsIn) targetsIn;
     decltype(&programs::resultIn) resultIn;
@@ -27,7 +27,7 @@ struct Module
     decltype(&programs::searchSeeds) searchSeeds;
     decltype(&programs::shrinkFailure) shrinkFailure;
     decltype(&programs::repeatRun) repeatRun;
-    decltype(&session::openKeptRun) openKeptRun;
+    decltype(&programs::openKeptRun) openKeptRun;
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -233,4 +233,4 @@ std::string Repetition::differences() const
         + (m_differences > 1 ? fmt::format(" ({} differences in all)", m_differences) : "");
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

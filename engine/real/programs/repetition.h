@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// Brings new programs to an earlier moment of a run: sends them the same messages in the same
 /// order, and compares what they write with what their predecessors wrote. The trace is the old
@@ -78,4 +78,4 @@ private:
     std::uint64_t m_differences = 0;
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -25,13 +25,15 @@ void playToTheEnd(Host& host, const std::function<bool()>& stopped)
 bool Finished::good() const
 {
     return began && problem.empty() && !unexpected
-        && std::ranges::count(lines, script::LineReport::Is::Failed, &script::LineReport::is) == 0;
+        && std::ranges::count(lines, scenario::interpreter::LineReport::Is::Failed,
+                              &scenario::interpreter::LineReport::is)
+        == 0;
 }
 
 Finished run(const Settings& settings, const std::function<bool()>& stopped,
              const Listener& listener)
 {
-    const process::Watchdog watchdog;
+    const support::process::Watchdog watchdog;
     Host host(settings, watchdog);
     host.world().listen(listener);
     playToTheEnd(host, stopped);
@@ -41,11 +43,11 @@ Finished run(const Settings& settings, const std::function<bool()>& stopped,
 std::shared_ptr<const KeptRun> runAndKeep(std::shared_ptr<const Settings> settings,
                                           const std::function<bool()>& stopped)
 {
-    const process::Watchdog watchdog;
+    const support::process::Watchdog watchdog;
     Host host(*settings, watchdog, std::make_shared<Tape>());
     playToTheEnd(host, stopped);
     return std::make_shared<const KeptRun>(KeptRun{std::move(settings), host.world().result(),
                                                    host.tape(), host.world().acts(), host.now()});
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

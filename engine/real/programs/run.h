@@ -16,7 +16,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// A run of hosted programs with its judgement.
 struct Finished
@@ -29,8 +29,8 @@ struct Finished
     Counts counts{};
     std::uint64_t messages = 0; ///< between nodes, without copies
     std::uint64_t lost = 0;
-    std::vector<script::LineReport> lines{};
-    std::vector<script::Remark> remarks{}; ///< on the lines
+    std::vector<scenario::interpreter::LineReport> lines{};
+    std::vector<scenario::interpreter::Remark> remarks{}; ///< on the lines
     bool unexpected = false; ///< a rule is broken, and no line expects that
     Figures figures{};
 
@@ -45,4 +45,4 @@ std::vector<std::vector<std::uint32_t>> neighboursOf(std::string_view topology,
 /// Starts the programs, puts the workload on them and judges it. Ends early when stopped() says so.
 Finished run(const Settings&, const std::function<bool()>& stopped, const Listener& = {});
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -15,7 +15,7 @@
 #include <map>
 #include <sstream>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -65,7 +65,7 @@ Result<const Workload*> readWorkload(const std::string& name)
         }
         names.emplace_back(each.name);
     }
-    return fail("'" + name + "' is not a workload: " + scenario::suggestion(name, names));
+    return fail("'" + name + "' is not a workload: " + scenario::parser::suggestion(name, names));
 }
 
 Result<std::uint32_t> readFirstNode(const std::string& text)
@@ -122,7 +122,7 @@ Result<double> readAvailability(const std::string& text)
 
 Result<std::vector<std::string>> readConsistencyModels(const std::string& text)
 {
-    const auto strongest = judge::isolationOf(text);
+    const auto strongest = analysis::checkers::isolationOf(text);
     if (!strongest) {
         return strongest.error();
     }
@@ -164,7 +164,7 @@ std::map<std::string, SettingReader> readersOf(Settings& settings,
             : Result<void>();
     };
     return {
-        {"command", readerOf(command, process::splitCommand)},
+        {"command", readerOf(command, support::process::splitCommand)},
         {"folder", folder},
         {"challenge", readerOf(settings.challenge, findChallenge)},
         {"workload", readerOf(settings.workload, readWorkload)},
@@ -198,13 +198,13 @@ std::map<std::string, SettingReader> readersOf(Settings& settings,
 }
 
 /// Adds the settings of the line's challenge, unless the line has its own.
-std::vector<scenario::Setting> withChallenge(std::vector<scenario::Setting> given)
+std::vector<scenario::parser::Setting> withChallenge(std::vector<scenario::parser::Setting> given)
 {
-    const auto named = std::ranges::find(given, "challenge", &scenario::Setting::key);
+    const auto named = std::ranges::find(given, "challenge", &scenario::parser::Setting::key);
     if (const auto challenge = named != given.end() ? findChallenge(named->value) : fail({})) {
         const auto place = named->valuePlace;
         for (const auto& each : (*challenge)->settings) {
-            if (std::ranges::count(given, each.key, &scenario::Setting::key) == 0) {
+            if (std::ranges::count(given, each.key, &scenario::parser::Setting::key) == 0) {
                 given.push_back({each.key, each.value, place, place});
             }
         }
@@ -218,8 +218,9 @@ Result<void> readClusterLine(Settings& settings)
     std::vector<std::string> command;
     const auto readers = readersOf(settings, command);
     auto inOrder = withChallenge(cluster.settings);
-    std::stable_partition(inOrder.begin(), inOrder.end(),
-                          [](const scenario::Setting& each) { return each.key == "nodes"; });
+    std::stable_partition(
+        inOrder.begin(), inOrder.end(),
+        [](const scenario::parser::Setting& each) { return each.key == "nodes"; });
     for (const auto& setting : inOrder) {
         const auto reader = readers.find(setting.key);
         if (reader == readers.end()) {
@@ -230,7 +231,7 @@ Result<void> readClusterLine(Settings& settings)
             }
             return failAt(setting.place,
                           "'" + setting.key + "' is not a setting of a program: "
-                              + scenario::suggestion(setting.key, names));
+                              + scenario::parser::suggestion(setting.key, names));
         }
         if (const auto read = reader->second(setting.value); !read) {
             return failAt(setting.valuePlace, setting.key + ": " + read.error().message);
@@ -244,7 +245,7 @@ Result<void> readClusterLine(Settings& settings)
     if (settings.load.clients == 0) {
         settings.load.clients = settings.workload->clients;
     }
-    auto program = process::findProgram(command, settings.program.folder);
+    auto program = support::process::findProgram(command, settings.program.folder);
     if (!program) {
         return failAt(cluster.place, program.error().message);
     }
@@ -273,8 +274,8 @@ Result<double> readRate(std::string_view text)
     return *rate;
 }
 
-Result<Settings> settingsOf(scenario::Scenario scenario,
-                            const std::vector<scenario::Setting>& overrides)
+Result<Settings> settingsOf(scenario::parser::Scenario scenario,
+                            const std::vector<scenario::parser::Setting>& overrides)
 {
     Settings settings;
     settings.load = {0, 50, std::chrono::seconds(1)};
@@ -284,7 +285,7 @@ Result<Settings> settingsOf(scenario::Scenario scenario,
         : std::filesystem::absolute(scenario.file, ignored).parent_path();
     for (const auto& each : overrides) {
         std::erase_if(scenario.cluster.settings,
-                      [&](const scenario::Setting& old) { return old.key == each.key; });
+                      [&](const scenario::parser::Setting& old) { return old.key == each.key; });
         scenario.cluster.settings.push_back({each.key, each.value, {0, 0}, {0, 0}});
     }
     settings.scenario = std::move(scenario);
@@ -330,4 +331,4 @@ trace::About aboutOf(const Settings& settings)
     return about;
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

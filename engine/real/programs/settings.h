@@ -15,11 +15,11 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 struct Settings
 {
-    process::Program program;
+    support::process::Program program;
     const Workload* workload = nullptr;
     std::uint32_t nodes = 3;
     std::uint64_t seed = 1;
@@ -37,13 +37,13 @@ struct Settings
     const Challenge* challenge = nullptr; ///< whose targets the run is to meet
     std::uint32_t repeats = 1; ///< so many runs must pass; see repeatRun()
     std::uint32_t atOnce = 0; ///< of these; 0: as many as the machine bears
-    scenario::Scenario scenario{}; ///< its lines run when all nodes have answered init
+    scenario::parser::Scenario scenario{}; ///< its lines run when all nodes have answered init
 };
 
 /// Reads a scenario that begins with `cluster program`, finds its program and checks its lines. It
 /// starts nothing. Overrides replace settings of the cluster line.
-Result<Settings> settingsOf(scenario::Scenario,
-                            const std::vector<scenario::Setting>& overrides = {});
+Result<Settings> settingsOf(scenario::parser::Scenario,
+                            const std::vector<scenario::parser::Setting>& overrides = {});
 
 /// Applies one setting of a cluster line, such as nodes=5. The error does not name the key.
 /// `concurrency` depends on `nodes`, so it comes after it.
@@ -58,4 +58,4 @@ trace::About aboutOf(const Settings&);
 /// The rule that a program breaks by ending, by a line that is no message, or by ignoring init.
 constexpr std::string_view programRule = "the programs keep to the protocol";
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

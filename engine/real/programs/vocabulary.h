@@ -11,25 +11,25 @@
 #include "engine/trace/state_log.h"
 
 /// Names of lower rooms that most files of this one use.
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
-using hosting::Journal;
+using support::hosting::Journal;
 
-using hosting::longestTime;
+using support::hosting::longestTime;
 
-using judge::briefly;
-using judge::identityOf;
-using judge::isWideNumber;
-using judge::jsonText;
-using judge::memberOf;
-using judge::Names;
-using judge::parseExactly;
-using judge::quoteLine;
-using judge::Remark;
-using judge::Verdict;
-using judge::WorkloadJudge;
-using judge::WorkloadOperation;
-using judge::WorkloadResult;
-using judge::WorkloadSettings;
+using analysis::checkers::briefly;
+using analysis::checkers::identityOf;
+using analysis::checkers::isWideNumber;
+using analysis::checkers::jsonText;
+using analysis::checkers::memberOf;
+using analysis::checkers::Names;
+using analysis::checkers::parseExactly;
+using analysis::checkers::quoteLine;
+using analysis::checkers::Remark;
+using analysis::checkers::Verdict;
+using analysis::checkers::WorkloadJudge;
+using analysis::checkers::WorkloadOperation;
+using analysis::checkers::WorkloadResult;
+using analysis::checkers::WorkloadSettings;
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -18,7 +18,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 namespace asio = boost::asio;
 using AsioError = boost::system::error_code;
@@ -662,4 +662,4 @@ std::uint16_t Acceptor::port() const
     return m_inner->port;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -16,7 +16,7 @@
 
 /// Sockets and timers. Only connection.cpp includes Asio. No callback runs inside the call that
 /// sets it, or after its object is gone; a callback may destroy its own object.
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// One Asio io_context. It must outlive all that uses it. One thread runs it.
 class Loop
@@ -203,4 +203,4 @@ private:
     std::shared_ptr<Inner> m_inner;
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// A direction of a connection. A message's sender is the member that wrote its bytes, whoever
 /// has dialled.
@@ -54,4 +54,4 @@ public:
     }
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

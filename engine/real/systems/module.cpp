@@ -2,10 +2,9 @@
 
 extern "C" const void* lightconeModule()
 {
-    namespace session = lightcone::session;
-    namespace systems = lightcone::systems;
-    static constexpr systems::Module module{session::offeredSystems,   session::planSystem,
-                                            session::startSystem,      session::recordSystem,
+    namespace systems = lightcone::real::systems;
+    static constexpr systems::Module module{systems::offeredSystems,   systems::planSystem,
+                                            systems::startSystem,      systems::recordSystem,
                                             systems::watchableSystems, systems::readEndpoints,
                                             systems::watchSystem};
     return &module;

@@ -3,7 +3,7 @@
 #include "engine/describe/value.h"
 #include "engine/trace/event.h"
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// Completes the polled states of our own cluster with what only its messages show, such as a log,
 /// or a role that lasts a millisecond. There is one for each run.
@@ -32,4 +32,4 @@ public:
     [[nodiscard]] virtual describe::Value stateOf(NodeId) const = 0;
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// The member that a system's own name stands for: etcd's id in hex, Redis' "host:port". None if it
 /// is unknown.
@@ -72,4 +72,4 @@ public:
     virtual void poll(Duration patience, std::function<void(Result<Reading>)> done) = 0;
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

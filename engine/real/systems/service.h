@@ -8,7 +8,7 @@
 #include <functional>
 #include <string_view>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 struct Layout;
 struct Site;
@@ -74,4 +74,4 @@ public:
     virtual void ask(const node::Payload& request, Done done) = 0;
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

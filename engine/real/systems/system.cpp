@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 namespace {
 
@@ -163,4 +163,4 @@ const System* named(std::string_view id)
     return found == rows.end() ? nullptr : *found;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

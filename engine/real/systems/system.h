@@ -21,7 +21,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// Where a member lives. All ports are on 127.0.0.1, and stay the same when it restarts.
 struct Site
@@ -190,7 +190,7 @@ public:
 
     /// One for each invariant of the card, in its order. Asked a few times a second, and at the
     /// end. Broken is final.
-    [[nodiscard]] virtual std::vector<judge::Verdict> verdicts() const = 0;
+    [[nodiscard]] virtual std::vector<analysis::checkers::Verdict> verdicts() const = 0;
 };
 
 /// A write, as a request or an entry of a replicated log shows it.
@@ -366,4 +366,4 @@ std::span<const System* const> all();
 /// nullptr if there is none with that id.
 const System* named(std::string_view id);
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

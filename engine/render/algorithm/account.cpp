@@ -15,7 +15,7 @@
 #include <map>
 #include <set>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 class Accountant
@@ -667,4 +667,4 @@ Account accountOfNode(const AccountSource& source, NodeId id, EventId lastStep, 
     return Accountant(source).ofNode(id, lastStep, now);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

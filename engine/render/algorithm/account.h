@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// What Details tells of a step, a message or a node. All texts are plain and translated.
 struct Account
@@ -61,7 +61,7 @@ struct AccountSource
     const trace::StateSource* states; ///< may be nullptr
     EventId last; ///< later events are not told
     const Words& words;
-    std::function<StepGround(EventId step)> groundOf{}; ///< see episodes::groundOfStep()
+    std::function<StepGround(EventId step)> groundOf{}; ///< see explain::episodes::groundOfStep()
 };
 
 /// What the node did and by which rule, what led to it, what changed, and what it sent.
@@ -82,4 +82,4 @@ std::vector<Account::Line> changesBetween(const describe::Value& before,
                                           const describe::Value& after, const trace::About&,
                                           const Words&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 std::optional<RuleControl> AlgorithmView::controlAt(Point point) const
 {
@@ -60,4 +60,4 @@ void AlgorithmView::scroll(int rows)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A place of the board *Algorithm* that takes a click.
 struct RuleControl
@@ -61,4 +61,4 @@ struct AlgorithmView
     void scroll(int rows);
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 constexpr std::size_t mostChangesOfField = 3;
@@ -136,4 +136,4 @@ std::vector<Account::Line> changesBetween(const describe::Value& before,
     return lines;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 EventId stepBehind(const trace::Trace& trace, EventId id)
 {
@@ -98,4 +98,4 @@ bool isBrokenIn(const trace::About& about, const node::RuleCard& rule)
     return mistake && std::ranges::count(rule.mistakes, *mistake) > 0;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The step that an event belongs to: itself or its cause; none if no step caused it.
 EventId stepBehind(const trace::Trace&, EventId);
@@ -43,4 +43,4 @@ std::vector<AlgorithmRow> algorithmOf(const trace::About&);
 /// Whether the run makes a known mistake that breaks this rule.
 bool isBrokenIn(const trace::About&, const node::RuleCard&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

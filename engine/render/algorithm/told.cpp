@@ -6,7 +6,7 @@
 
 #include <optional>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 struct ToldPlaces
@@ -48,7 +48,7 @@ struct ToldPlaces
         for (std::size_t i = 0; i < values.size(); ++i) {
             if (root == std::to_string(i + 1)) {
                 const NodeId id(static_cast<std::uint32_t>(values[i].number));
-                return values[i].isNode ? nameOf(analysis::shownId({id, 0}, about).client)
+                return values[i].isNode ? nameOf(analysis::requests::shownId({id, 0}, about).client)
                                         : std::to_string(values[i].number);
             }
         }
@@ -84,4 +84,4 @@ FilledTold fillTold(std::string_view told, const trace::Trace& trace, EventId id
     return made;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

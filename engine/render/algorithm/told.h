@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A node's name, as a lesson may have changed it.
 std::string shownNameOf(const trace::About&, NodeId, const Words&);
@@ -30,4 +30,4 @@ struct FilledTold
 FilledTold fillTold(std::string_view told, const trace::Trace&, EventId,
                     std::span<const node::RuleValue>, StepStates, const Words&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

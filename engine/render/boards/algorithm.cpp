@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 class AlgorithmBoard
@@ -506,4 +506,4 @@ void drawAlgorithm(Sheet& sheet)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

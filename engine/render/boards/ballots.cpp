@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 // The board of ballots: a row for each node and a column for each ballot of one slot.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using describe::Value;
@@ -31,7 +31,7 @@ public:
         const auto* given = scope.find(sheet.path("acceptors"));
         const bool isText =
             given != nullptr && given->exists() && given->kind() == describe::ShapeKind::Text;
-        const auto names = analysis::namesIn(isText ? given->asText() : std::string());
+        const auto names = analysis::requests::namesIn(isText ? given->asText() : std::string());
         for (const auto* node : sheet.members("rows")) {
             if (names.empty() || std::ranges::count(names, sheet.ownNameOf(node->id)) > 0) {
                 acceptors.push_back(node->id);
@@ -443,4 +443,4 @@ void drawBallots(Sheet& sheet)
     Ballots(sheet).draw();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

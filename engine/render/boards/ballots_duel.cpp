@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 // The view "duel" of the board of ballots: proposers as lines that outbid each other.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -205,4 +205,4 @@ void drawBallotDuel(Sheet& sheet, const BallotHistory& history,
     Duel(sheet, history, choices).draw();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

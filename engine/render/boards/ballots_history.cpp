@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <limits>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Value;
 using trace::Kind;
@@ -111,7 +111,7 @@ private:
     {
         const auto& trace = *m_sheet.trace;
         const bool answers = refusal.cause && trace[refusal.cause].kind == Kind::Deliver;
-        const auto send = answers ? analysis::sendOf(trace, refusal.cause) : EventId{};
+        const auto send = answers ? analysis::requests::sendOf(trace, refusal.cause) : EventId{};
         if (!send || !trace[send].payload || m_asks.empty()) {
             return true;
         }
@@ -254,4 +254,4 @@ std::optional<std::string> learnedBy(const Sheet& sheet, const trace::NodeState&
     return entry != nullptr ? shownText(*entry, sheet.about, sheet.words) : std::string();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

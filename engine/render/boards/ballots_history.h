@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// What one acceptor did in one ballot.
 struct AcceptorAction
@@ -61,4 +61,4 @@ void drawBallotDuel(Sheet&, const BallotHistory&, const std::vector<BallotChoice
 /// The value that the node knows to be chosen in the slot; empty if only its snapshot has it.
 std::optional<std::string> learnedBy(const Sheet&, const trace::NodeState&, std::uint64_t slot);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

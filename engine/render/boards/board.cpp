@@ -9,7 +9,7 @@
 #include <array>
 #include <cmath>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -260,4 +260,4 @@ EventId writerOf(const Cell& cell, const trace::StateSource& states, EventId cur
     return EventId(same);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <vector>
 
 /// A board draws a protocol's own data, as its books do.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 struct AlgorithmView;
 
@@ -63,4 +63,4 @@ struct BoardMeanings
 
 std::vector<BoardMeanings> meaningsOfBoards();
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

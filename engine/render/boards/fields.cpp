@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 // A column for each node and a row for each field of its state.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -121,4 +121,4 @@ void drawFields(Sheet& sheet)
     sheet.explain({sheet.words.said("a click shows where a value was set")});
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <map>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using describe::ShapeKind;
@@ -410,4 +410,4 @@ std::vector<std::string> movesInWords(const Sheet& sheet, const KeyMap& map)
     return lines;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 #include <vector>
 
 /// What the board of keys knows, and what its four shapes share.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A part of the key space, between two positions from 0 to 1.
 struct MapPart
@@ -121,4 +121,4 @@ void drawKeyRing(Sheet&, const KeyMap&);
 void drawKeyRanges(Sheet&, const KeyMap&);
 void drawKeyTable(Sheet&, const KeyMap&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

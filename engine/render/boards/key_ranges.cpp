@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 // Keys in their ranges: a column for each range, and a row for each node.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -196,4 +196,4 @@ void drawKeyRanges(Sheet& sheet, const KeyMap& map)
     sheet.explain({sheet.words.said("solid frame: the owner of the range")});
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <numbers>
 
 // Keys on a ring of hashes.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -410,4 +410,4 @@ void drawKeyRing(Sheet& sheet, const KeyMap& map)
     sheet.explain(parts);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

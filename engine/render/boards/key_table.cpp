@@ -9,7 +9,7 @@
 #include <map>
 
 // A table whose groups of columns have different owners.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -32,7 +32,7 @@ std::vector<TableColumn> tableColumnsOf(const Sheet& sheet)
     const auto path = sheet.path("groups");
     const auto* text = heldAs(Scope(sheet.about, nullptr).find(path), describe::ShapeKind::Text);
     std::vector<TableColumn> columns;
-    for (const auto& group : analysis::groupsIn(text != nullptr ? text->asText() : "")) {
+    for (const auto& group : analysis::requests::groupsIn(text != nullptr ? text->asText() : "")) {
         for (const auto& name : group) {
             columns.push_back({name, group.front()});
         }
@@ -194,4 +194,4 @@ void drawKeyTable(Sheet& sheet, const KeyMap& map)
     KeyTable(sheet, map).draw();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -10,7 +10,7 @@
 #include <fmt/ranges.h>
 
 // The board of keys: who owns which part of all keys, and the keys of each node.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -350,4 +350,4 @@ void drawKeys(Sheet& sheet)
     concludeKeys(sheet, map, tellsMoves);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

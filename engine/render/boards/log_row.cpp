@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <limits>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using trace::Kind;
@@ -46,7 +46,8 @@ void findUnwritten(const Sheet& sheet, LogRow& row)
 bool namesShownRequest(const Sheet& sheet, const describe::Value& value)
 {
     if (value.exists() && value.kind() == describe::ShapeKind::Request) {
-        return analysis::shownId(value.asRequest(), sheet.about) == sheet.options.request->id;
+        return analysis::requests::shownId(value.asRequest(), sheet.about)
+            == sheet.options.request->id;
     }
     return value.exists() && std::ranges::any_of(value.children(), [&](const auto& part) {
                return namesShownRequest(sheet, part);
@@ -137,4 +138,4 @@ std::uint64_t firstReplaced(const LogRow& row, const LogRow& leader)
     return first;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

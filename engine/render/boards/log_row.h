@@ -7,7 +7,7 @@
 #include <span>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// One node's log, as the board of logs reads it.
 struct LogRow
@@ -42,4 +42,4 @@ const LogRow* leaderAmong(const Sheet&, const std::vector<LogRow>&);
 /// The index from which the leader will replace the row's entries; 0 if it will replace none.
 std::uint64_t firstReplaced(const LogRow&, const LogRow& leader);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

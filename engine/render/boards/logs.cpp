@@ -10,7 +10,7 @@
 #include <set>
 
 // The board of logs: a row for each node and a column for each index.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using describe::Value;
@@ -545,4 +545,4 @@ void drawLogs(Sheet& sheet)
     Logs(sheet).draw();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <tuple>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::ShapeKind;
 using describe::Value;
@@ -239,4 +239,4 @@ Cell cellWrittenBy(NodeId node, EventId event, std::string path, std::string tip
             event, std::move(tip)};
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -5,7 +5,7 @@
 #include <initializer_list>
 
 /// What nodes have said and written, for boards that show more than the nodes still remember.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// What has become of a write.
 enum class WriteFate : std::uint8_t { Unknown, Writing, OnDisk, Lost };
@@ -82,4 +82,4 @@ std::vector<std::uint64_t> concurrentAmong(const Sheet&, const std::map<std::uin
 /// A cell that leads to the event, or else to the last change of the state at that path.
 Cell cellWrittenBy(NodeId, EventId, std::string path, std::string tip);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

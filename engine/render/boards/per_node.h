@@ -7,7 +7,7 @@
 #include <string_view>
 
 /// For boards that show what one node knows about another.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The value at a path whose step "*" stands for a node: "backends.*.share". In a list it stands
 /// for the element at `place`. nullptr if there is none.
@@ -48,4 +48,4 @@ inline std::string inPercent(double share)
     return std::to_string(std::lround(share * 100)) + " %";
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 // The view "flow" of the board of queues: requests pass through a chooser into the queues.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -289,4 +289,4 @@ void drawQueueFlow(Sheet& sheet, const Queues& queues, const std::vector<QueueLa
     QueueFlow(sheet, queues, lanes, room, pitch).draw();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <cmath>
 #include <fmt/format.h>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using describe::ShapeKind;
@@ -271,4 +271,4 @@ void drawQueueTrack(Sheet& sheet, const QueueLane& lane, const Rect& track, bool
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -7,7 +7,7 @@
 #include <vector>
 
 /// What the board of queues knows, and what its two shapes share.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// One node's requests, and what others know about it.
 struct QueueLane
@@ -51,4 +51,4 @@ void drawQueueFlow(Sheet&, const Queues&, const std::vector<QueueLane>&, const R
 /// Returns false, and draws nothing, if the run has no regions.
 bool drawQueueRegions(Sheet&, const Queues&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <map>
 
 // Queues in regions: an area for each, and below them the distances.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -31,7 +31,7 @@ public:
         : m_sheet(sheet)
         , m_queues(queues)
     {
-        const auto names = analysis::namesIn(regionText(sheet, "regions"));
+        const auto names = analysis::requests::namesIn(regionText(sheet, "regions"));
         for (std::size_t i = 0; i < std::min(queues.lanes.size(), names.size()); ++i) {
             const auto region = indexOf(names[i]);
             m_regionOf[queues.lanes[i].node->id] = region;
@@ -66,7 +66,7 @@ public:
         for (std::size_t region = 0; region < m_names.size(); ++region) {
             drawArea(region);
         }
-        for (const auto& each : analysis::distancesIn(regionText(m_sheet, "distances"))) {
+        for (const auto& each : analysis::requests::distancesIn(regionText(m_sheet, "distances"))) {
             const auto one = indexOf(each.from);
             const auto other = indexOf(each.to);
             if (one != other && std::max(one, other) < m_names.size()) {
@@ -243,4 +243,4 @@ bool drawQueueRegions(Sheet& sheet, const Queues& queues)
     return QueueRegions(sheet, queues).draw();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

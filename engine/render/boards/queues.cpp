@@ -16,7 +16,7 @@
 #include <tuple>
 
 // The board of queues: a lane for each node that serves requests, and its figures.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Value;
 
@@ -417,7 +417,7 @@ std::optional<std::int64_t> recentRate(const Sheet& sheet, trace::Kind kind)
     if (sheet.trace == nullptr) {
         return std::nullopt;
     }
-    const analysis::Model model(*sheet.trace, sheet.state.event);
+    const analysis::requests::Model model(*sheet.trace, sheet.state.event);
     const auto since = sheet.state.now - std::chrono::milliseconds(500);
     std::vector<Instant> times;
     if (kind == trace::Kind::Request) {
@@ -506,4 +506,4 @@ void drawQueues(Sheet& sheet)
     sheet.explain(parts);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

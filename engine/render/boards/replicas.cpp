@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 // The board of replicas: a box for each copy of the data, side by side, and a row for each key.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using trace::Life;
@@ -541,4 +541,4 @@ void drawReplicas(Sheet& sheet)
     Replicas(sheet).draw();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using describe::ShapeKind;
@@ -391,4 +391,4 @@ std::function<std::string(const Value&)> Copies::readerOf(const std::string& key
     };
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// One value that a replica has for a key.
 struct HeldValue
@@ -87,4 +87,4 @@ private:
     const Sheet& m_sheet;
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -11,7 +11,7 @@
 #include <set>
 #include <tuple>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using trace::Life;
@@ -363,7 +363,8 @@ void Sheet::explain(const std::vector<std::string>& parts)
         return;
     }
     const double right = body.x + body.width - 10; // the window has a button in the corner
-    auto line = options.request ? analysis::nameOf(options.request->id, about) : std::string();
+    auto line =
+        options.request ? analysis::requests::nameOf(options.request->id, about) : std::string();
     for (const auto& part : parts) {
         auto longer = line.empty() ? part : fmt::format("{} · {}", line, part);
         if (measure.width(longer, Typeface::Ui, 11) <= right - titleEnd) {
@@ -379,4 +380,4 @@ void Sheet::explain(const std::vector<std::string>& parts)
          right - titleEnd);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

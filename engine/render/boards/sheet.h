@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// How a cell looks. Its meaning never rests on colour alone.
 struct CellLook
@@ -163,4 +163,4 @@ void drawQueues(Sheet&);
 void drawAlgorithm(Sheet&);
 void drawFields(Sheet&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

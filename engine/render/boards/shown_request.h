@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// What boards need to show one request, instead of the newest or the most urgent.
 struct ShownRequest
@@ -24,4 +24,4 @@ struct ShownRequest
     [[nodiscard]] bool asks(NodeId node) const { return std::ranges::count(nodes, node) > 0; }
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

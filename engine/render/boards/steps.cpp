@@ -8,7 +8,7 @@
 
 // The board of steps: each chain's steps forward, its compensations back, and the services'
 // numbers.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -469,4 +469,4 @@ void drawSteps(Sheet& sheet)
     sheet.explain(parts);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -18,7 +18,8 @@ struct StepPlans
 StepPlans stepPlansOf(const Sheet& sheet)
 {
     const auto text = CardValue(sheet, &sheet.about.parameters)["plan"].text();
-    const auto parsed = analysis::stepPlansIn(text, sheet.about.card.pictures, sheet.card);
+    const auto parsed =
+        analysis::requests::stepPlansIn(text, sheet.about.card.pictures, sheet.card);
     const auto nodeNamed = [&](std::string_view name) {
         const auto found =
             std::ranges::find_if(sheet.about.members, [&](const node::Member& member) {
@@ -397,4 +398,4 @@ StepFacts stepFactsOf(const Sheet& sheet, std::size_t most)
     return plans.chains.empty() ? StepFacts{} : StepReader(sheet, std::move(plans)).read(most);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

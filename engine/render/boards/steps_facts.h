@@ -3,7 +3,7 @@
 #include "engine/render/boards/past_events.h"
 
 /// What the board of steps knows: the plans, the states, and what the nodes have forgotten since.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A step's action, or its compensation.
 struct StepExecution
@@ -61,4 +61,4 @@ StepFacts stepFactsOf(const Sheet&, std::size_t most);
 /// Draws the fields with Facet::Progress, for a card that gives no plan.
 void drawProgressOfNodes(Sheet&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

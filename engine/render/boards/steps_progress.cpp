@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 // The board of steps for a protocol that only marks a list with Facet::Progress.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -115,4 +115,4 @@ void drawProgressOfNodes(Sheet& sheet)
     sheet.explain({sheet.words.said("dashed: not settled")});
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 #include <fmt/ranges.h>
 
 // The board of transactions: a row for each node, and in it a lane for each transaction.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -561,4 +561,4 @@ void drawTransaction(Sheet& sheet)
     TransactionBoard(sheet).draw();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

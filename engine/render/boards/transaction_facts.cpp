@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 
@@ -298,4 +298,4 @@ std::vector<TransactionFacts> transactionsOf(const Sheet& sheet,
     return TransactionReader(sheet).read(nodes);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <set>
 
 /// What the board of transactions knows: the states, and what the nodes have forgotten since.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A vote or a decision of one node.
 struct VoteOrDecision
@@ -71,4 +71,4 @@ std::vector<TransactionFacts> transactionsOf(const Sheet&,
 
 bool coordinatesTransactions(const Sheet&, const trace::NodeState&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

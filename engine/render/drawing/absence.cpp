@@ -3,7 +3,7 @@
 #include "engine/trace/coverage.h"
 #include "engine/trace/silence.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 AbsenceWords absenceWords(const trace::About& about, const trace::Event& begin, const Words& words)
 {
@@ -45,4 +45,4 @@ std::string unstartedWords(const trace::About& about, const trace::Trace* trace,
     return trace::capabilitiesOf(about).seesStart ? words.notStarted : words.said("not seen");
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -3,7 +3,7 @@
 #include "engine/render/drawing/words.h"
 #include "engine/trace/trace.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// What pictures say of a node that does not run. They claim no more than the source has seen.
 struct AbsenceWords
@@ -24,4 +24,4 @@ AbsenceWords absenceWords(const trace::About&, const trace::Trace*, NodeId, Even
 std::string unstartedWords(const trace::About&, const trace::Trace*, NodeId, EventId now,
                            const Words&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -5,7 +5,7 @@
 #include <map>
 #include <optional>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -130,4 +130,4 @@ Drawing blend(const Drawing& from, const Drawing& to, double share)
     return drawing;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

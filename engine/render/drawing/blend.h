@@ -2,7 +2,7 @@
 
 #include "engine/render/drawing/drawing.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// Whether an item with a key appears, disappears or moves from one drawing to the next.
 bool changes(const Drawing& from, const Drawing& to);
@@ -12,4 +12,4 @@ bool changes(const Drawing& from, const Drawing& to);
 /// key are those of `to`.
 Drawing blend(const Drawing& from, const Drawing& to, double share);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

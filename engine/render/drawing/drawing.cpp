@@ -8,7 +8,7 @@
 #include <iterator>
 #include <limits>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 Ink inkOf(describe::Tone tone)
 {
@@ -245,4 +245,4 @@ Subject Drawing::hit(Point point, double slack) const
     return nearest;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

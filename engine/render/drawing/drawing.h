@@ -10,10 +10,10 @@
 #include <variant>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
-/// Colours by meaning. A palette (that of views/common/theme or of the SVG writer) assigns RGB values; no
-/// other code names colours.
+/// Colours by meaning. A palette (that of views/common/theme or of the SVG writer) assigns RGB
+/// values; no other code names colours.
 enum class Ink : std::uint8_t {
     Ground,
     Panel,
@@ -264,4 +264,4 @@ public:
     [[nodiscard]] virtual double width(const std::string& text, Typeface, double size) const = 0;
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <utility>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -133,4 +133,4 @@ Rect boxOf(const TextMeasure& measure, const TextItem& item)
     return {item.at.x - before * width, item.at.y - 0.8 * item.size, width, item.size};
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <vector>
 
 /// Fits texts into the room that they have.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The text up to its first ", " or ": "; all of it if it has none.
 std::string shortForm(const std::string& text);
@@ -26,4 +26,4 @@ std::vector<std::string> wrapped(const TextMeasure&, const std::string& text, Ty
 /// What the letters of a text cover.
 Rect boxOf(const TextMeasure&, const TextItem&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

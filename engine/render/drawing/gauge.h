@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 enum class GaugeKind : std::uint8_t {
     Value, ///< a text in a box: "x = 1"
@@ -32,4 +32,4 @@ struct Gauge
     friend bool operator==(const Gauge&, const Gauge&) = default;
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -141,4 +141,4 @@ Drawing gaugeBand(std::span<const Gauge> gauges, const Staging& staging, double 
     return band;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

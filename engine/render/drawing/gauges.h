@@ -6,7 +6,7 @@
 #include <span>
 
 /// Draws a lesson's gauges: on the cards of nodes, and in a band below the pictures.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The height of a gauge with type of normal size, including the gap below it.
 constexpr double gaugeRow = 29;
@@ -20,4 +20,4 @@ double gaugeBandHeight(const Staging&);
 /// The gauges that stand on no card, large and side by side.
 Drawing gaugeBand(std::span<const Gauge>, const Staging&, double width, const TextMeasure&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using node::Voice;
 using trace::Channel;
@@ -254,4 +254,4 @@ bool gotNoAnswer(const trace::Trace& trace, EventId reply)
             || std::ranges::none_of(trace.about().card.pictures.messages, isItsCard));
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// What pictures write on a message. shortForm() of its text is the least that still tells it.
 struct Label
@@ -37,4 +37,4 @@ std::optional<node::Reason> reasonOf(const trace::Trace&, EventId);
 /// "refused: its log is longer" or "ignored: term 2 is over", translated.
 std::string textOf(const node::Reason&, const Words&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -13,7 +13,7 @@
 #include <cstddef>
 #include <utility>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using describe::ShapeKind;
@@ -271,4 +271,4 @@ Drawing drawLegend(const std::vector<LegendEntry>& entries, double width, double
     return drawing;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The sentences of a legend. A window provides translations; {} stands for the protocol's own
 /// term.
@@ -58,4 +58,4 @@ std::vector<LegendEntry> legend(const trace::About&, const LegendWords&, const T
 /// type. The picture is as high as it needs to be.
 Drawing drawLegend(const std::vector<LegendEntry>&, double width, double scale, const TextMeasure&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// What a text is about. It lights up while people read the text, and the rest of the picture dims.
 struct Lit
@@ -18,4 +18,4 @@ struct Lit
     friend bool operator==(const Lit&, const Lit&) = default;
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -1,6 +1,6 @@
 #include "engine/render/drawing/marks.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -263,4 +263,4 @@ std::vector<Shape> shapesOf(const MarkItem& mark)
     return sign.take();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

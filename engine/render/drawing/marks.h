@@ -4,9 +4,9 @@
 
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The lines, discs and polygons of a symbol.
 std::vector<Shape> shapesOf(const MarkItem& mark);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <array>
 #include <utility>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using describe::ShapeKind;
@@ -261,4 +261,4 @@ Ink ownerInk(const trace::About& about, NodeId owner)
                             + static_cast<std::size_t>(place) % ownerInks);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

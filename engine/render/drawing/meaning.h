@@ -15,7 +15,7 @@
 
 /// Reads values as a card's node::Pictures say. Files bring their own cards and values, so no
 /// function here trusts a kind.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The number in a value of a whole kind; nothing for others, and for nullptr.
 std::optional<std::uint64_t> numberIn(const describe::Value*);
@@ -82,4 +82,4 @@ ShownRole roleOf(const trace::About&, const trace::NodeState&, const Words&);
 /// same in all pictures.
 Ink ownerInk(const trace::About&, NodeId owner);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

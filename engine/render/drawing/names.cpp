@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -148,4 +148,4 @@ std::optional<trace::About> withShortNames(const trace::About& about)
     return copy;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

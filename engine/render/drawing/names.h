@@ -7,7 +7,7 @@
 #include <vector>
 
 /// Host names are often too long for a picture, and most of each is the same in all of them.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The names without what they have in common, as far as they are long: "etcd-0" for
 /// "etcd-0.etcd.prod.svc:2379". Different names stay different.
@@ -16,4 +16,4 @@ std::vector<std::string> shortNames(std::vector<std::string> names);
 /// A copy whose members have their short names; nothing if no name is long.
 std::optional<trace::About> withShortNames(const trace::About&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

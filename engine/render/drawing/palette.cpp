@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -69,4 +69,4 @@ Result<Palette> Palette::read(std::string_view tokens, Shade shade)
     return palette;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 enum class Shade : std::uint8_t { Dark, Light };
 
@@ -30,4 +30,4 @@ struct Palette
     static Result<Palette> read(std::string_view tokens, Shade shade);
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <chrono>
 #include <fmt/format.h>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -167,4 +167,4 @@ bool restoresCondition(const trace::Event& event)
                 : kindIn(set) == "healthy");
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A note with its node: "n1 votes for n2 in term 3" if the note begins with an action, otherwise
 /// "n1 · n2 does not answer". `shown` is what the reader sees of the note: all of it, its beginning
@@ -24,4 +24,4 @@ std::string conditionOf(const trace::Event&);
 /// Whether the event makes a clock right or a disk healthy.
 bool restoresCondition(const trace::Event&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

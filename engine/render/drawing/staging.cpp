@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -119,4 +119,4 @@ std::optional<trace::About> withShownNames(const trace::About& about, const Word
     return shown;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

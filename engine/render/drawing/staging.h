@@ -14,7 +14,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// Which things of one kind are shown: all or none, with exceptions.
 struct ShownNames
@@ -93,4 +93,4 @@ std::span<const StagePart> stageParts();
 /// changes. Hidden nodes stay in it.
 std::optional<trace::About> withShownNames(const trace::About&, const Words&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <iterator>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -287,4 +287,4 @@ double SvgMeasure::width(const std::string& text, Typeface face, double size) co
     return sum * size / 1000;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The drawing as a standalone SVG 1.1 document with the palette's background. Screen readers read
 /// the title.
@@ -19,4 +19,4 @@ public:
     [[nodiscard]] double width(const std::string& text, Typeface, double size) const override;
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

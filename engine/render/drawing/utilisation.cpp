@@ -3,14 +3,14 @@
 #include "engine/analysis/requests/model.h"
 #include "engine/render/drawing/sentence.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 std::set<NodeId> slowedNodesAt(const trace::Trace& trace, EventId last)
 {
     std::set<NodeId> slowed;
-    const analysis::Model model(trace, last);
+    const analysis::requests::Model model(trace, last);
     for (const auto& act : model.acts()) {
-        if (act.verb != acts::Verb::SetCpu || act.event >= model.size()) {
+        if (act.verb != faults::actions::Verb::SetCpu || act.event >= model.size()) {
             continue;
         }
         const auto& change = trace[EventId(act.event.value + 1)];
@@ -33,4 +33,4 @@ std::string utilisationText(const trace::About& about, const trace::Utilisation&
     return what + " " + std::to_string(busy.percent) + " %";
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

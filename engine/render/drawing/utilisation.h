@@ -5,7 +5,7 @@
 
 #include <set>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The members whose processors a `cpu` act has slowed, after that event.
 std::set<NodeId> slowedNodesAt(const trace::Trace&, EventId);
@@ -13,4 +13,4 @@ std::set<NodeId> slowedNodesAt(const trace::Trace&, EventId);
 /// "processor 98 %", "link to n2 100 %"
 std::string utilisationText(const trace::About&, const trace::Utilisation&, const Words&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

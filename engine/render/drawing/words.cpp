@@ -10,7 +10,7 @@
 #include <cstddef>
 #include <optional>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using describe::ShapeKind;
@@ -292,4 +292,4 @@ std::string stateInWords(const Value& state, const describe::NodeNames& names, c
     return text;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 struct Staging;
 
@@ -73,4 +73,4 @@ std::string spoken(std::string_view name);
 std::string stateInWords(const describe::Value& state, const describe::NodeNames&, const Words&,
                          const std::vector<std::string>& without = {});
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

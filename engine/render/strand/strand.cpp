@@ -13,7 +13,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 class StrandReader
@@ -59,7 +59,7 @@ private:
             }
             const auto& event = m_trace[id];
             const bool ends = event.kind == Is::Deliver || event.kind == Is::Drop;
-            if (const auto send = ends ? analysis::sendOf(m_trace, id) : EventId{}) {
+            if (const auto send = ends ? analysis::requests::sendOf(m_trace, id) : EventId{}) {
                 m_events[send];
             }
             m_events[id];
@@ -378,4 +378,4 @@ std::string textOf(const Strand::Row& row)
     return row.count > 1 ? row.text + " ×" + grouped(row.count) : row.text;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 
 /// A strand is a few events of a run as a figure of their own, such as those of one request. Long
 /// waits are shortened, and repeats are folded.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// What a strand shows.
 struct StrandEvents
@@ -95,4 +95,4 @@ struct StrandLook
 
 Drawing drawStrand(const Strand&, const StrandLook&, const TextMeasure&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <map>
 #include <optional>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 class StrandLayout
@@ -433,4 +433,4 @@ Drawing drawStrand(const Strand& strand, const StrandLook& look, const TextMeasu
     return StrandLayout(strand, look, measure).draw();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <set>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 class StrandFaults
@@ -229,4 +229,4 @@ std::vector<std::vector<EventId>> addFaultBars(Strand& strand, const trace::Trac
     return StrandFaults(strand, trace, words).read(since, until);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

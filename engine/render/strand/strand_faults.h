@@ -2,7 +2,7 @@
 
 #include "engine/render/strand/strand.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// Adds a bar wherever a lane was down, silent, paused or cut off between two events. The bars of a
 /// lane do not overlap. Returns the changes that begin or end one there: a single event, or the
@@ -10,4 +10,4 @@ namespace lightcone::picture {
 std::vector<std::vector<EventId>> addFaultBars(Strand&, const trace::Trace&, EventId since,
                                                EventId until, const Words&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -243,4 +243,4 @@ void drawAnomaly(Frame& frame)
     drawAnomalyCard(frame, explanation, places, whole);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

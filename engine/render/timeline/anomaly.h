@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 struct Frame;
 
@@ -17,4 +17,4 @@ std::optional<std::pair<Instant, Instant>> anomalyView(const trace::Trace&, Even
 /// step between two of them, and a card with the sentences.
 void drawAnomaly(Frame&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

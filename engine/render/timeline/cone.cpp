@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <limits>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -150,4 +150,4 @@ bool Cone::inFuture(NodeId node, EventId id) const
     return known != m_futureFrom.end() && id.value >= known->second;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <map>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The causal past and future of an event. On each node the past contains all events up to some
 /// event, and the future all events from some event on. So two numbers for each node are enough
@@ -49,4 +49,4 @@ private:
     std::map<NodeId, std::uint64_t> m_futureFrom;
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -2,7 +2,7 @@
 
 #include "engine/trace/guessed_causes.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 PathItem guessedCauseMark(Point at, Ink ink)
 {
@@ -36,4 +36,4 @@ std::string keyOfGuesses(const Drawing& timeline, const trace::About& about, con
     return key;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

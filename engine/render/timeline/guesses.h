@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <string>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The mark at the tail of a message whose cause is a guess: a hollow diamond.
 PathItem guessedCauseMark(Point at, Ink);
@@ -22,4 +22,4 @@ constexpr std::uint64_t stepAt(Instant at)
 /// Explains the marks of guesses that a timeline has, in one line. Empty if it has none.
 std::string keyOfGuesses(const Drawing& timeline, const trace::About&, const Words&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

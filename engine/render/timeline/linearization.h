@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// When clients' operations took effect, as far as it is known. The timeline draws it on their
 /// bars.
@@ -60,4 +60,4 @@ struct Linearization
     }
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 
@@ -82,4 +82,4 @@ LogicalClocks::Stamp LogicalClocks::of(EventId id) const
     return row.empty() || row[0] == 0 ? Stamp{} : Stamp{EventId(row[0]), row[1], row.subspan(2)};
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

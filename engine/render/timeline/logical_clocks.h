@@ -8,7 +8,7 @@
 #include <span>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// Lamport clocks (Lamport 1978) and vector clocks (Fidge 1988, Mattern 1989) over the messages of
 /// a timeline, so that people can check each number by the arrows.
@@ -57,4 +57,4 @@ private:
     std::vector<std::uint32_t> m_rows; ///< for each of them: Stamp::event, then its counters
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <cmath>
 #include <map>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -14,7 +14,7 @@ constexpr double margin = 4;
 constexpr double minimapStep = 7;
 constexpr double rowHeight = 20;
 
-bool beginsTrouble(const analysis::Model& model, const trace::Event& event)
+bool beginsTrouble(const analysis::requests::Model& model, const trace::Event& event)
 {
     using trace::Kind;
     switch (event.kind) {
@@ -31,9 +31,9 @@ bool beginsTrouble(const analysis::Model& model, const trace::Event& event)
     case Kind::Cpu:
         return !restoresCondition(event);
     case Kind::Link: {
-        const auto verb = event.cause ? model.actAt(event.cause).verb : acts::Verb::Heal;
-        return verb != acts::Verb::ResetLink && verb != acts::Verb::ResetNetwork
-            && verb != acts::Verb::Heal;
+        const auto verb = event.cause ? model.actAt(event.cause).verb : faults::actions::Verb::Heal;
+        return verb != faults::actions::Verb::ResetLink
+            && verb != faults::actions::Verb::ResetNetwork && verb != faults::actions::Verb::Heal;
     }
     default:
         return false;
@@ -213,4 +213,4 @@ Drawing branches(const std::vector<BranchLine>& lines, double width, double left
     return drawing;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The scale of a minimap, which shows the whole run.
 struct MinimapScale
@@ -42,4 +42,4 @@ double branchesHeight(std::size_t branches);
 Drawing branches(const std::vector<BranchLine>&, double width, double left, Instant cursor,
                  const std::string& title, const TextMeasure&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -297,4 +297,4 @@ Drawing overview(const trace::TracePtr& trace, const OverviewRoom& room,
                     measure);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 
 /// A run without its messages: a bar for each fault, bands for the nodes' roles and states, and a
 /// strip of answers with its gaps.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A time in which clients asked and got no answer. The caller takes it from the run's story, so
 /// that the picture and the list of episodes agree.
@@ -74,4 +74,4 @@ Drawing overview(const trace::TracePtr&, const OverviewRoom&, const OverviewOpti
 Drawing overviewLanes(const OverviewIndex&, const Scale&, const OverviewOptions&,
                       const TextMeasure&, std::vector<std::string>* tips);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -29,7 +29,7 @@ std::vector<AnswerKind> answerKinds(const OverviewFrame& frame)
 {
     const auto& index = frame.index;
     const auto& words = frame.words;
-    const bool isRoutine = analysis::refusesRoutinely(trace::capabilitiesOf(frame.about));
+    const bool isRoutine = analysis::requests::refusesRoutinely(trace::capabilitiesOf(frame.about));
     std::vector<AnswerKind> kinds{
         {&index.unanswered(), words.said("{} unanswered"), {Ink::Bad, 0.65}},
         {&index.refusals(),
@@ -276,4 +276,4 @@ void drawAnswers(OverviewFrame& frame, const Rect& strip)
     AnswerStrip(frame, strip).draw();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

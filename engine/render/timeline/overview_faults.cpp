@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 
@@ -163,7 +163,7 @@ void addCutsOfActs(const OverviewFrame& frame, std::map<FaultTarget, TimeSpans>&
             && state->from == span.from
             && (i + 1 == cutActs.size() || trace[cutActs[i + 1]].at > span.from);
         FaultTarget target{Kind::Reply, {}, {}, trace::textOf(trace[id])};
-        if (act.verb == acts::Verb::Isolate && act.nodes.size() == 1) {
+        if (act.verb == faults::actions::Verb::Isolate && act.nodes.size() == 1) {
             target.rule =
                 fill(frame.words.said("{} is cut off"), {namesInRow(frame.about, act.nodes)});
         } else if (isAlone) {
@@ -321,4 +321,4 @@ double drawFaultRows(OverviewFrame& frame, double top, std::size_t mostRows)
     return top + faultPitch * static_cast<double>(rows);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -3,7 +3,7 @@
 #include "engine/render/timeline/run_strip.h"
 #include "engine/render/timeline/timeline_frame.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// One span in the picture, or several that are too short to be told apart.
 struct SpanBar
@@ -87,4 +87,4 @@ std::string meterWords(const node::MeterCard&, std::uint64_t keys, const Words&)
 /// "n1 n2 n3"
 std::string namesInRow(const trace::About&, const std::vector<NodeId>&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

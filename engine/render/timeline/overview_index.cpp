@@ -12,7 +12,7 @@
 #include <tuple>
 #include <utility>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 using trace::Life;
@@ -162,9 +162,9 @@ void OverviewIndex::take(EventId id, const trace::Event& event)
     }
 }
 
-void OverviewIndex::takeRequest(const analysis::Request& request)
+void OverviewIndex::takeRequest(const analysis::requests::Request& request)
 {
-    auto& ends = request.outcome == analysis::Outcome::Failed
+    auto& ends = request.outcome == analysis::requests::Outcome::Failed
         ? m_failures[about().card.pictures.failures[request.failure].words]
         : request.isDone()     ? m_answers
         : request.isAnswered() ? m_refusals
@@ -243,7 +243,8 @@ std::vector<std::vector<NodeId>> OverviewIndex::sides() const
 void OverviewIndex::takeLink(EventId id, const trace::Event& event)
 {
     const auto verb = m_model.actAt(event.cause).verb;
-    const bool isReset = verb == acts::Verb::ResetLink || verb == acts::Verb::ResetNetwork;
+    const bool isReset =
+        verb == faults::actions::Verb::ResetLink || verb == faults::actions::Verb::ResetNetwork;
     const bool bothWays = event.detail != static_cast<std::uint8_t>(trace::Direction::OneWay);
     for (auto& [target, spans] : m_faults) {
         const bool isWayBack = bothWays && target.node == event.peer && target.peer == event.node;
@@ -372,4 +373,4 @@ std::vector<std::vector<NodeId>> equalMembers(const OverviewIndex& index, Instan
     return groups;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The time for which a fault or a role lasted.
 struct TimeSpan
@@ -65,7 +65,7 @@ public:
     void grow(EventId last = trace::newestEvent);
 
     [[nodiscard]] const trace::Trace& trace() const { return *m_trace; }
-    [[nodiscard]] const analysis::Model& model() const { return m_model; }
+    [[nodiscard]] const analysis::requests::Model& model() const { return m_model; }
     [[nodiscard]] EventId size() const { return m_size; }
 
     /// The trace's, with short names for long ones.
@@ -105,7 +105,7 @@ public:
 
 private:
     void take(EventId, const trace::Event&);
-    void takeRequest(const analysis::Request&);
+    void takeRequest(const analysis::requests::Request&);
     void takeCut(EventId, const trace::Event&);
     void takeLink(EventId, const trace::Event&);
     void takeLane(const trace::LaneChange&);
@@ -123,7 +123,7 @@ private:
     std::vector<CutLinks> m_cuts;
     std::set<std::pair<NodeId, NodeId>> m_cutLinks;
     EventId m_unsettledCut{}; ///< the first of the cuts and heals of one instant
-    analysis::Model m_model{*m_trace, EventId{}};
+    analysis::requests::Model m_model{*m_trace, EventId{}};
     std::vector<Instant> m_answers;
     std::vector<Instant> m_refusals;
     std::map<std::string, std::vector<Instant>> m_failures;
@@ -137,4 +137,4 @@ private:
 std::vector<std::vector<NodeId>> equalMembers(const OverviewIndex&, Instant since, Instant now,
                                               const std::vector<NodeId>& apart, std::size_t most);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

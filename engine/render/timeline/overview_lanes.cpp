@@ -10,7 +10,7 @@
 #include <cmath>
 #include <span>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 
@@ -649,4 +649,4 @@ void drawOverviewLanes(OverviewFrame& frame, double top, double bottom)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 const node::MeterCard* meterOf(const trace::About& about, NodeId node)
 {
@@ -142,7 +142,8 @@ void OverviewMeters::takeMessage(const trace::Event& event)
 
 void OverviewMeters::takeMark(const trace::Marks::Entry& mark)
 {
-    if (mark.step == 0 || (analysis::isGround(mark.kind) && mark.kind != node::MarkKind::GivesUp)) {
+    if (mark.step == 0
+        || (analysis::requests::isGround(mark.kind) && mark.kind != node::MarkKind::GivesUp)) {
         return;
     }
     const auto& step = (*m_trace)[EventId(mark.step)];
@@ -155,7 +156,7 @@ void OverviewMeters::takeMark(const trace::Marks::Entry& mark)
             m_tracks.at(peers.front()).change(step.at, -1);
         }
     }
-    if (!analysis::beginsWait(mark.kind)) {
+    if (!analysis::requests::beginsWait(mark.kind)) {
         return;
     }
     const auto& what = m_trace->marks().word(mark.what);
@@ -177,4 +178,4 @@ OverviewMeters::Waits::iterator OverviewMeters::end(Waits::iterator wait, Instan
     return m_waits.erase(wait);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -10,7 +10,7 @@
 #include <tuple>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The card's meter for a member; nullptr if it has none.
 const node::MeterCard* meterOf(const trace::About&, NodeId);
@@ -95,4 +95,4 @@ private:
     EventId m_unreadReport{};
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -2,7 +2,7 @@
 
 #include "engine/render/timeline/steps.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 Drawing recentSteps(const TimelineIndex& index, const RecentOptions& recent,
                     const TextMeasure& measure)
@@ -22,4 +22,4 @@ Drawing recentSteps(const TimelineIndex& index, const RecentOptions& recent,
     return timelineSteps(index, size, {recent.last, recent.now}, options, measure).drawing;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

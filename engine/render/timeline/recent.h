@@ -3,7 +3,7 @@
 #include "engine/render/drawing/lit.h"
 #include "engine/render/timeline/timeline.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 struct RecentOptions
 {
@@ -19,4 +19,4 @@ struct RecentOptions
 /// The timeline as a lesson shows it: all lanes, and as many steps up to `last` as fit.
 Drawing recentSteps(const TimelineIndex&, const RecentOptions&, const TextMeasure&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -45,8 +45,8 @@ void RunStripIndex::grow(EventId last)
     m_overview.grow(last);
     forEach(trace, first, m_overview.size(), [&](EventId id, const trace::Event& event) {
         if (event.kind == trace::Kind::Heal) {
-            if (const auto* cut =
-                    m_conditions.find(analysis::Condition::Kind::Cut, event.node, event.peer)) {
+            if (const auto* cut = m_conditions.find(analysis::requests::Condition::Kind::Cut,
+                                                    event.node, event.peer)) {
                 m_firstHeals.try_emplace(cut->fault, event.at);
             }
         }
@@ -115,4 +115,4 @@ RunStrip runStrip(const RunStripIndex& index, const Scale& scale, const Overview
     return strip;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

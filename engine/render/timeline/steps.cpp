@@ -11,7 +11,7 @@
 #include <iterator>
 #include <tuple>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 
@@ -342,4 +342,4 @@ StepAxisPicture timelineSteps(const TimelineIndex& index, const Scale& size,
     return picture;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// Which steps a picture shows.
 struct StepAxisView
@@ -32,4 +32,4 @@ struct StepAxisPicture
 StepAxisPicture timelineSteps(const TimelineIndex&, const Scale& size, const StepAxisView&,
                               const TimelineOptions&, const TextMeasure&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -7,7 +7,7 @@
 #include <algorithm>
 
 /// What the axis "Steps" writes beside its events.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using node::Voice;
 using trace::Kind;
@@ -317,4 +317,4 @@ std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowLook& look)
     return captions;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -7,7 +7,7 @@
 #include <utility>
 
 /// Clocks and the light cone on the axis "Steps".
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 
@@ -204,4 +204,4 @@ void drawLightCone(Frame& frame)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

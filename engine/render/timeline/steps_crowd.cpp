@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 
@@ -84,4 +84,4 @@ bool AxisCrowd::has(EventId id) const
     return known->second;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 /// Chooses the events that get room on the axis "Steps".
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 
@@ -213,4 +213,4 @@ std::size_t countAtOnce(const Frame& frame, EventId id)
     return count;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

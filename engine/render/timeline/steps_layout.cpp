@@ -7,7 +7,7 @@
 #include <cmath>
 
 /// Places events from left to right: each as early as its order, its arrow and its words allow.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 
@@ -343,4 +343,4 @@ AxisLayout layOutAxis(const Frame& frame, const StepAxisView& view, const AxisEv
     return placer.take();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// Words beside an event.
 struct AxisCaption
@@ -149,4 +149,4 @@ std::size_t countAtOnce(const Frame&, EventId);
 /// Whether a landmark happens to one node, and so is marked on its lane.
 bool isOfOneNode(const trace::Event&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

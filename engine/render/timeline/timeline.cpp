@@ -10,7 +10,7 @@
 #include <iterator>
 #include <utility>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -636,4 +636,4 @@ std::vector<double> columnEdges(double first, double end, double column)
     return edges;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A stretch of time that is drawn as one narrow mark.
 struct Fold
@@ -179,4 +179,4 @@ Drawing timeline(const TimelineIndex&, const Scale&, const TimelineOptions&, con
 Drawing timelineCursor(const trace::Trace&, std::uint64_t events, const Scale&,
                        const TimelineOptions&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -111,4 +111,4 @@ void drawAnnotations(Frame& frame)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <cmath>
 
 /// Dots, density and matches on the lanes.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 
@@ -178,4 +178,4 @@ void drawMatches(Frame& frame)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

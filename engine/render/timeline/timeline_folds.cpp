@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 std::vector<Fold> quietStretches(const trace::Trace& trace, EventId last)
 {
@@ -62,4 +62,4 @@ void drawFolds(Frame& frame)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

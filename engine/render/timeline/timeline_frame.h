@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// Places labels without overlaps: the first one keeps its place.
 class LabelSpace
@@ -204,4 +204,4 @@ constexpr std::size_t mostArrows = 500; ///< long antialiased lines take about 2
 constexpr std::size_t mostBundles = 1'800;
 constexpr std::size_t mostTicks = 3'000;
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <iterator>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -325,7 +325,7 @@ std::vector<EventId> TimelineIndex::underWayAt(EventId first) const
     return found;
 }
 
-const analysis::Request* TimelineIndex::requestAt(EventId id) const
+const analysis::requests::Request* TimelineIndex::requestAt(EventId id) const
 {
     const auto [low, high] = between(m_requests, id, id);
     return low < high && m_ends[low] != 0 ? &m_model.ended()[m_ends[low] - 1] : nullptr;
@@ -346,4 +346,4 @@ std::pair<std::size_t, std::size_t> TimelineIndex::between(const std::vector<std
             static_cast<std::size_t>(high - sorted.begin())};
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

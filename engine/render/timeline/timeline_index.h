@@ -17,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 class LogicalClocks;
 
@@ -57,7 +57,7 @@ public:
 
     [[nodiscard]] const trace::Trace& trace() const { return *m_index.trace(); }
     [[nodiscard]] const trace::Index& index() const { return m_index; }
-    [[nodiscard]] const analysis::Model& model() const { return m_model; }
+    [[nodiscard]] const analysis::requests::Model& model() const { return m_model; }
 
     /// The trace's, with short names for long ones.
     [[nodiscard]] const trace::About& about() const
@@ -100,7 +100,7 @@ public:
     }
 
     /// The request that this event began; nullptr unless it has ended.
-    [[nodiscard]] const analysis::Request* requestAt(EventId) const;
+    [[nodiscard]] const analysis::requests::Request* requestAt(EventId) const;
 
     /// The event that ended the operation; none while it is under way.
     [[nodiscard]] EventId replyOf(EventId request) const;
@@ -147,7 +147,7 @@ private:
     std::map<Route, std::vector<std::uint32_t>> m_routes;
     std::vector<std::uint32_t> m_landmarks;
     std::vector<std::uint32_t> m_notes;
-    analysis::Model m_model{trace(), EventId{}};
+    analysis::requests::Model m_model{trace(), EventId{}};
     std::map<NodeId, std::vector<std::uint32_t>> m_requestsByClient;
     std::vector<std::uint32_t> m_requests;
     std::vector<std::uint32_t> m_ends; ///< for each of them: its index in Model::ended(), from 1
@@ -159,4 +159,4 @@ private:
     std::vector<std::uint32_t> m_open; ///< messages and operations under way, in order
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -11,7 +11,7 @@
 #include <span>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -352,11 +352,11 @@ Ink barInk(const Frame& frame, const Bar& bar, bool impossible)
         return Ink::Busy;
     }
     switch (frame.index.requestAt(bar.request)->outcome) {
-    case analysis::Outcome::Failed:
+    case analysis::requests::Outcome::Failed:
         return Ink::Cursor;
-    case analysis::Outcome::Refused:
+    case analysis::requests::Outcome::Refused:
         return Ink::Muted;
-    case analysis::Outcome::Unknown:
+    case analysis::requests::Outcome::Unknown:
         return Ink::Strong;
     default:
         return Ink::Busy;
@@ -529,4 +529,4 @@ void drawOperations(Frame& frame)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -7,7 +7,7 @@
 #include <cmath>
 #include <set>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -389,4 +389,4 @@ void drawMarks(Frame& frame)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

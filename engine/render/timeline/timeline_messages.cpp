@@ -11,7 +11,7 @@
 #include <iterator>
 #include <tuple>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 
@@ -525,4 +525,4 @@ void drawMessages(Frame& frame)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

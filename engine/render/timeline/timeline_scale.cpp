@@ -4,7 +4,7 @@
 #include <cmath>
 #include <iterator>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -158,4 +158,4 @@ Scale Scale::fitted(Instant from, Instant to) const
     return result.panned(-margin);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 #include <cmath>
 #include <optional>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -128,4 +128,4 @@ Result<std::string> timelineSvg(const trace::TracePtr& trace, const SvgOptions& 
         toSvg(*drawing, wanted.palette, title.empty() ? "Timeline" : title + ", timeline"));
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

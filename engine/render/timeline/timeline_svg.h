@@ -8,7 +8,7 @@
 #include <functional>
 #include <string>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 struct SvgOptions
 {
@@ -32,4 +32,4 @@ Result<std::string> timelineSvg(const trace::TracePtr&, const SvgOptions&);
 /// The drawing that timelineSvg() writes.
 Result<Drawing> timelinePicture(const trace::TracePtr&, const SvgOptions&, const TextMeasure&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

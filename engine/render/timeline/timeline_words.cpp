@@ -9,7 +9,7 @@
 #include <algorithm>
 
 /// The words and signs that both axes share.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using trace::Kind;
 
@@ -306,4 +306,4 @@ std::string wordsWithin(const TextMeasure& measure, const Label& label, std::str
     return measure.width(name, Typeface::UiBold, size) <= width ? name : std::string();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -70,4 +70,4 @@ std::vector<NodeOffer> offersOf(const trace::About& about, const trace::ClusterS
     return offers;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

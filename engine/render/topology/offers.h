@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A request of the protocol that concerns one node, such as handing over its leadership.
 struct NodeOffer
@@ -20,4 +20,4 @@ struct NodeOffer
 /// The card's offers that apply to the node in that state.
 std::vector<NodeOffer> offersOf(const trace::About&, const trace::ClusterState&, NodeId);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 std::vector<trace::Flight> flightsAt(const Replay& replay, const trace::ClusterState& state,
                                      const trace::Trace& trace)
@@ -30,4 +30,4 @@ std::vector<trace::Flight> flightsAt(const Replay& replay, const trace::ClusterS
     return flights;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

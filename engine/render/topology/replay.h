@@ -3,7 +3,7 @@
 #include "engine/trace/state.h"
 #include "engine/trace/trace.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// An earlier moment whose messages are drawn over the present state.
 struct Replay
@@ -17,4 +17,4 @@ struct Replay
 std::vector<trace::Flight> flightsAt(const Replay&, const trace::ClusterState&,
                                      const trace::Trace&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -1,6 +1,6 @@
 #include "engine/render/topology/split.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -48,4 +48,4 @@ std::string partitionLine(const trace::About& about, const Split& sides)
     return line;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

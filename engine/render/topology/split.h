@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using Split = std::array<std::vector<NodeId>, 2>;
 
@@ -17,4 +17,4 @@ std::optional<Split> splitAlong(const TopologyLayout&, Point from, Point to);
 /// "partition {n1 n2} {n3}"
 std::string partitionLine(const trace::About&, const Split&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <string>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -172,4 +172,4 @@ Drawing topology(const trace::About& all, const trace::ClusterState& stateOfAll,
     return whole;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

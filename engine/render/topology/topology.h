@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// How much a node's card shows; small clusters have large cards.
 enum class CardSize : std::uint8_t {
@@ -112,4 +112,4 @@ TopologyLayout placeNodes(const trace::About&, const trace::ClusterState&, const
 Drawing topology(const trace::About&, const trace::ClusterState&, const trace::Trace*,
                  const TopologyOptions&, const TextMeasure&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <numbers>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -294,4 +294,4 @@ CardPlaces placeInGrid(const Rect& area, Extent card, std::size_t count)
     return cardsAround(inGrid({area, card, count}), card);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 
 /// Geometry: where cards of a size stand in an area. The functions return nothing if they do not
 /// fit.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// Width and height of a card.
 struct Extent
@@ -38,4 +38,4 @@ std::optional<CardPlaces> placeInRows(const Rect& area, Extent card, const std::
 /// The last resort, in which cards may overlap.
 CardPlaces placeInGrid(const Rect& area, Extent card, std::size_t count);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 #include <cmath>
 #include <optional>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using describe::ShapeKind;
@@ -547,4 +547,4 @@ void drawCard(Drawing& drawing, const CardContext& context, const trace::NodeSta
     MemberCard(drawing, context, node, rect, size).draw(isShared);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// Sizes in the picture's own units, and how they become pixels. Type has its normal size in units.
 struct UnitLayout
@@ -78,4 +78,4 @@ double faultsBelowCard(const trace::NodeState&);
 void drawCard(Drawing&, const CardContext&, const trace::NodeState&, const Rect&, CardSize,
               bool isShared);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -160,4 +160,4 @@ void drawClients(Drawing& drawing, const CardContext& context, const TopologyLay
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

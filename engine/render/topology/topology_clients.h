@@ -4,7 +4,7 @@
 
 #include <map>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A client's newest operation, as far as the recent events tell it.
 struct Exchange
@@ -25,4 +25,4 @@ Exchanges exchangesAt(const trace::Trace*, EventId, const TopologyLayout&);
 void drawClients(Drawing&, const CardContext&, const TopologyLayout&, const trace::Trace*,
                  const Exchanges&, const Sides&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

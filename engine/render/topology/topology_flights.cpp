@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -469,4 +469,4 @@ void drawFlights(Wiring& wiring)
     Flights(wiring).draw();
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

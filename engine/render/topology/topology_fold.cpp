@@ -8,7 +8,7 @@
 #include <set>
 #include <tuple>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -179,4 +179,4 @@ void ShownCluster::foldState()
     m_ownState = std::move(state);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

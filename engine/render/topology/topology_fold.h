@@ -5,7 +5,7 @@
 #include <map>
 #include <optional>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// For each node, what a picture says of it: its tier, life, role, epoch and faults. Nodes with the
 /// same text look the same.
@@ -44,4 +44,4 @@ private:
     std::map<NodeId, NodeId> m_folded;
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <cstddef>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -76,4 +76,4 @@ std::vector<Rect> pushedApart(const std::vector<MovingLabel>& labels,
     return rects;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

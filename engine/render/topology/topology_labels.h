@@ -4,7 +4,7 @@
 
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A moving label: where it belongs, and where it goes.
 struct MovingLabel
@@ -21,4 +21,4 @@ struct MovingLabel
 std::vector<Rect> pushedApart(const std::vector<MovingLabel>&, const std::vector<Rect>& obstacles,
                               double width, double height);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::Facet;
 using describe::ShapeKind;
@@ -128,4 +128,4 @@ void dimFrom(Drawing& drawing, std::size_t first)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

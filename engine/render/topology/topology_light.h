@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A link without its direction.
 using Pair = std::pair<NodeId, NodeId>;
@@ -47,4 +47,4 @@ private:
 /// Dims the items from `first` on, but so little that their texts stay readable.
 void dimFrom(Drawing&, std::size_t first);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -4,7 +4,7 @@
 
 #include <set>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 /// Above or below the node's card. A bar at its lower edge shows `share`.
@@ -72,4 +72,4 @@ Drawing drawLimits(Wiring& wiring)
     return badges;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

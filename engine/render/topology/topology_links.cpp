@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -382,4 +382,4 @@ void drawLinks(Wiring& wiring, const Exchanges& exchanges)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

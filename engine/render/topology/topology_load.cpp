@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 using describe::ShapeKind;
 using describe::Tone;
@@ -81,7 +81,7 @@ std::optional<RequestStatus> RequestStatuses::of(const trace::Flight& flight)
     if (flight.channel == trace::Channel::Reply && flight.payload) {
         const bool isRefusal = flight.payload->name() == describe::shapeOf<node::Refusal>()->name;
         const bool hasFailed =
-            m_trace != nullptr && analysis::failureOf(m_trace->about(), *flight.payload);
+            m_trace != nullptr && analysis::requests::failureOf(m_trace->about(), *flight.payload);
         return isRefusal || hasFailed ? refused : served;
     }
     if (const auto field = flight.payload ? fieldsOf(*flight.payload).outcome : std::nullopt) {
@@ -107,7 +107,8 @@ std::optional<RequestStatus> RequestStatuses::of(const trace::Flight& flight)
 bool RequestStatuses::isUnderLoad() const
 {
     return m_trace != nullptr
-        && analysis::Model(*m_trace, m_event).begunSince(m_now - lately).size() >= manyRequests;
+        && analysis::requests::Model(*m_trace, m_event).begunSince(m_now - lately).size()
+        >= manyRequests;
 }
 
 RequestId RequestStatuses::requestIn(const node::PayloadPtr& payload)
@@ -153,4 +154,4 @@ void RequestStatuses::findBeginnings()
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -11,7 +11,7 @@
 #include <optional>
 #include <utility>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// How long a request can wait before somebody gives up: the protocol's parameter `timeout`, or a
 /// quarter of a second.
@@ -63,4 +63,4 @@ private:
     std::map<std::pair<const describe::Shape*, std::uint16_t>, Fields> m_fields{};
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <array>
 #include <set>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -116,4 +116,4 @@ void drawLost(Wiring& wiring)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

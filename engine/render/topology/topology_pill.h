@@ -4,7 +4,7 @@
 #include "engine/render/topology/topology_card.h"
 
 /// What messages under way and lost ones have in common.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 constexpr double pillHeight = 19;
 
@@ -27,4 +27,4 @@ inline TextItem pillText(const TextMeasure& measure, const Label& label, bool wh
     return fit(measure, std::move(item), whole ? 230 : 150);
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -430,4 +430,4 @@ TopologyLayout placeNodes(const trace::About& about, const trace::ClusterState& 
     return layout;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 #include <set>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -436,4 +436,4 @@ void drawWall(Wiring& wiring, const std::vector<Rect>& regions)
     }
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

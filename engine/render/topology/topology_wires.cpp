@@ -4,7 +4,7 @@
 #include <cmath>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -217,4 +217,4 @@ std::optional<Rect> Wiring::takeNear(Point at, double width, double height, doub
     return std::nullopt;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The way from the border of one card to that of another.
 struct Wire
@@ -68,4 +68,4 @@ void drawLost(Wiring&);
 /// Draws the messages under way: with their words if there are few, otherwise as dots.
 void drawFlights(Wiring&);
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -4,10 +4,10 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 
-using judge::Verdict;
-using When = scenario::Expect::When;
+using analysis::checkers::Verdict;
+using When = parser::Expect::When;
 
 LineQuery& Script::queryOf(std::size_t line)
 {
@@ -27,7 +27,7 @@ QueryResult Script::ask(std::size_t line, Port& port, std::optional<bool> explai
 /// Why a line that waits has not ended.
 Script::Reason Script::whyNotYet(std::size_t line, std::string what, Port& port)
 {
-    if (const auto* until = statementOf<scenario::Until>(m_lines[line]);
+    if (const auto* until = statementOf<parser::Until>(m_lines[line]);
         until != nullptr && !until->query) {
         const auto open = port.openRequests();
         return {std::move(what),
@@ -37,7 +37,7 @@ Script::Reason Script::whyNotYet(std::size_t line, std::string what, Port& port)
     return {std::move(what), query.whyNotYet(m_states[line].at, port), query.problem()};
 }
 
-void Script::startExpectation(std::size_t line, const scenario::Expect& expect, Port& port)
+void Script::startExpectation(std::size_t line, const parser::Expect& expect, Port& port)
 {
     pass(LineState::Is::Waiting, port);
     const auto last = port.last();
@@ -71,11 +71,11 @@ void Script::judgeWatches(Port& port)
 {
     for (std::size_t i = 0; i < m_watches.size();) {
         const auto line = m_watches[i].line;
-        if (statementOf<scenario::Act>(m_lines[line]) != nullptr) {
+        if (statementOf<parser::Act>(m_lines[line]) != nullptr) {
             ++i; // a fault that waits for its end
             continue;
         }
-        const auto* expect = statementOf<scenario::Expect>(m_lines[line]);
+        const auto* expect = statementOf<parser::Expect>(m_lines[line]);
         const auto when = expect != nullptr ? expect->when : When::Eventually;
         const auto truth =
             when == When::Eventually ? ask(line, port) : ask(line, port, when == When::Never);
@@ -98,7 +98,7 @@ void Script::judgeWatches(Port& port)
 
 void Script::passDeadline(std::size_t line, Port& port)
 {
-    if (const auto* until = statementOf<scenario::Until>(m_lines[line]);
+    if (const auto* until = statementOf<parser::Until>(m_lines[line]);
         until != nullptr && until->mayMiss) {
         m_queries.erase(line);
         pass(LineState::Is::NotJudged, port);
@@ -111,7 +111,7 @@ void Script::passDeadline(std::size_t line, Port& port)
         }
         conclude(line, false, reason, port);
         skipRest();
-    } else if (statementOf<scenario::Ask>(m_lines[line]) != nullptr) {
+    } else if (statementOf<parser::Ask>(m_lines[line]) != nullptr) {
         decide(line, {}, reason, port);
     } else {
         conclude(line, false, reason, port);
@@ -156,20 +156,20 @@ void Script::conclude(std::size_t line, const Verdict& verdict, Port& port)
         conclude(line, false, {"does not hold (" + verdict.text + ")"}, port);
         return;
     }
-    if (verdict.standing() == judge::Standing::NotJudged && !verdict.isVacuous()) {
+    if (verdict.standing() == analysis::checkers::Standing::NotJudged && !verdict.isVacuous()) {
         conclude(line, false, {.problem = verdict.text}, port);
         return;
     }
     m_queries.erase(line);
     concludeUnbroken(line, verdict.examined(), port);
-    if (verdict.standing() != judge::Standing::Holds) {
+    if (verdict.standing() != analysis::checkers::Standing::Holds) {
         remark({m_lines[line].line.place.line, m_states[line].at,
                 fmt::format("'{}' is {}: {}", m_lines[line].text, nameOf(verdict.standing()),
                             verdict.text)});
     }
 }
 
-void Script::startQuestion(std::size_t line, const scenario::Ask& question, Port& port)
+void Script::startQuestion(std::size_t line, const parser::Ask& question, Port& port)
 {
     auto about = port.focusOf(m_lines[line], m_stop.at);
     m_stop = {port.record(trace::Kind::Ask, question.text, 0, {})};
@@ -196,7 +196,7 @@ void Script::decide(std::size_t line, EventId by, const Reason& failed, Port& po
 {
     const auto& [why, values, problem] = failed;
     m_queries.erase(line);
-    const auto& question = std::get<scenario::Ask>(m_lines[line].line.statement);
+    const auto& question = std::get<parser::Ask>(m_lines[line].line.statement);
     const bool decided = by && problem.empty();
     const auto event = port.record(trace::Kind::Expect, question.when->text, decided ? 1 : 0, by);
     auto& state = m_states[line];
@@ -222,7 +222,7 @@ std::vector<std::size_t> Script::takeQuestions()
 {
     std::vector<std::size_t> lines;
     std::erase_if(m_watches, [&](const Watch& watch) {
-        const bool isQuestion = statementOf<scenario::Ask>(m_lines[watch.line]) != nullptr;
+        const bool isQuestion = statementOf<parser::Ask>(m_lines[watch.line]) != nullptr;
         if (isQuestion) {
             lines.push_back(watch.line);
         }
@@ -245,12 +245,12 @@ void Script::finish(Port& port)
     for (const auto& [line, deadline] : std::exchange(m_watches, {})) {
         if (!deadline) {
             conclude(line, true, {.problem = queryOf(line).problem()}, port);
-        } else if (!m_stopped && statementOf<scenario::Act>(m_lines[line]) == nullptr) {
+        } else if (!m_stopped && statementOf<parser::Act>(m_lines[line]) == nullptr) {
             conclude(line, false, whyNotYet(line, "was not true when the run ended", port), port);
         }
     }
     for (std::size_t line = 0; m_options.realTime && line < m_lines.size(); ++line) {
-        const auto* expect = statementOf<scenario::Expect>(m_lines[line]);
+        const auto* expect = statementOf<parser::Expect>(m_lines[line]);
         if (expect != nullptr && expect->when == When::Broken) {
             conclude(line, port.isBroken(m_lines[line]), {"does not hold"}, port);
         }
@@ -260,8 +260,8 @@ void Script::finish(Port& port)
 
 bool Script::expectsBroken(std::string_view invariant) const
 {
-    return std::ranges::any_of(m_lines, [&](const scenario::PlannedLine& line) {
-        const auto* expect = statementOf<scenario::Expect>(line);
+    return std::ranges::any_of(m_lines, [&](const parser::PlannedLine& line) {
+        const auto* expect = statementOf<parser::Expect>(line);
         return expect != nullptr && expect->when == When::Broken
             && (expect->query.text.empty() || expect->query.text == invariant);
     });
@@ -278,7 +278,7 @@ std::vector<LineReport> Script::report(bool over) const
     all.reserve(m_lines.size());
     for (std::size_t i = 0; i < m_lines.size(); ++i) {
         const auto& state = m_states[i];
-        const auto* expect = statementOf<scenario::Expect>(m_lines[i]);
+        const auto* expect = statementOf<parser::Expect>(m_lines[i]);
         all.push_back(
             {m_lines[i].line.place.line, m_lines[i].text, expect != nullptr, state.is, state.at});
         auto& line = all.back();
@@ -300,4 +300,4 @@ std::vector<LineReport> Script::report(bool over) const
     return all;
 }
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

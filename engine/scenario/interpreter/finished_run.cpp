@@ -6,20 +6,20 @@
 
 #include <array>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 namespace {
 
 /// Stands at one event of a run that is over.
 class FinishedRun final : public Port
 {
 public:
-    explicit FinishedRun(const query::Past& past)
+    explicit FinishedRun(const analysis::query::Past& past)
         : m_past(past)
     {
     }
 
     /// nodes: nullptr to look them up when they are needed.
-    void moveTo(EventId event, Instant now, const query::Cluster* nodes = nullptr)
+    void moveTo(EventId event, Instant now, const analysis::query::Cluster* nodes = nullptr)
     {
         m_last = event;
         m_now = now;
@@ -30,7 +30,7 @@ public:
     [[nodiscard]] EventId last() const override { return m_last; }
     trace::TracePtr trace() override { return m_past.trace; }
 
-    const query::Cluster& nodes() override
+    const analysis::query::Cluster& nodes() override
     {
         if (m_nodes == nullptr) {
             m_state = m_past.states != nullptr ? m_past.states->at(m_last) : trace::ClusterState();
@@ -45,17 +45,18 @@ public:
     }
 
 private:
-    const query::Past& m_past;
+    const analysis::query::Past& m_past;
     EventId m_last{};
     Instant m_now{};
-    const query::Cluster* m_nodes = nullptr;
+    const analysis::query::Cluster* m_nodes = nullptr;
     trace::ClusterState m_state;
-    std::optional<query::RecordedCluster> m_recorded;
+    std::optional<analysis::query::RecordedCluster> m_recorded;
 };
 
 /// A log need not mention a fault, so its silence shows nothing. Returns the first kind of fault
 /// that the query asks about and the log never mentions; empty if there is none.
-std::string_view unloggedFault(const query::Query& query, const query::Past& past)
+std::string_view unloggedFault(const analysis::query::Query& query,
+                               const analysis::query::Past& past)
 {
     using trace::Kind;
     struct Fault
@@ -87,18 +88,19 @@ std::string_view unloggedFault(const query::Query& query, const query::Past& pas
 
 } // namespace
 
-Result<LineReport> judgeFinishedRun(scenario::Expect expect, const query::Past& past)
+Result<LineReport> judgeFinishedRun(parser::Expect expect, const analysis::query::Past& past)
 {
-    using When = scenario::Expect::When;
+    using When = parser::Expect::When;
     const auto& trace = *past.trace;
-    auto query = query::Query::parse(expect.query.text,
-                                     query::Context::of(trace.about(), query::Scope::Both));
+    auto query = analysis::query::Query::parse(
+        expect.query.text,
+        analysis::query::Context::of(trace.about(), analysis::query::Scope::Both));
     if (!query) {
         return query.error();
     }
-    auto text = toText(scenario::Statement(expect));
+    auto text = toText(parser::Statement(expect));
     expect.when = expect.when == When::Now && query->asksEvents() ? When::Eventually : expect.when;
-    const std::array lines{scenario::PlannedLine{{.statement = expect}, std::move(text), *query}};
+    const std::array lines{parser::PlannedLine{{.statement = expect}, std::move(text), *query}};
     Script script(lines, {.longestWait = Duration::max()});
     FinishedRun run(past);
     const auto isOpen = [&] { return script.lines().front().is == LineState::Is::Waiting; };
@@ -108,20 +110,20 @@ Result<LineReport> judgeFinishedRun(scenario::Expect expect, const query::Past& 
     }
     script.performLine(run);
     if (isOpen()) {
-        query::forEachEvent(*query, past,
-                            [&](EventId id, const query::Cluster& nodes, bool changed) {
-                                if (const auto deadline = script.deadline(run.now());
-                                    deadline && deadline->at < trace[id].at) {
-                                    run.moveTo(run.last(), deadline->at);
-                                    script.passDeadline(deadline->line, run);
-                                    return false;
-                                }
-                                run.moveTo(id, trace[id].at, &nodes);
-                                if (changed || query->asksEvents()) {
-                                    script.observe(run);
-                                }
-                                return isOpen();
-                            });
+        analysis::query::forEachEvent(
+            *query, past, [&](EventId id, const analysis::query::Cluster& nodes, bool changed) {
+                if (const auto deadline = script.deadline(run.now());
+                    deadline && deadline->at < trace[id].at) {
+                    run.moveTo(run.last(), deadline->at);
+                    script.passDeadline(deadline->line, run);
+                    return false;
+                }
+                run.moveTo(id, trace[id].at, &nodes);
+                if (changed || query->asksEvents()) {
+                    script.observe(run);
+                }
+                return isOpen();
+            });
     }
     if (isOpen()) {
         run.moveTo(past.last, end);
@@ -132,10 +134,10 @@ Result<LineReport> judgeFinishedRun(scenario::Expect expect, const query::Past& 
         && (expect.when == When::Always || expect.when == When::Never);
     if (const auto fault = claimsAbsence ? unloggedFault(*query, past) : ""; !fault.empty()) {
         report.is = LineReport::Is::NotJudged;
-        report.verdict = judge::Verdict::holds(
+        report.verdict = analysis::checkers::Verdict::holds(
             0, fmt::format("the files mention no {}, but a log need not mention one", fault));
     }
     return report;
 }
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

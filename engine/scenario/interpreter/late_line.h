@@ -4,9 +4,9 @@
 
 #include <string>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 
 /// The remark on a line that ran later than its `at`.
-std::string lateLineText(const scenario::PlannedLine&, Instant wanted, Instant began);
+std::string lateLineText(const parser::PlannedLine&, Instant wanted, Instant began);
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

@@ -7,28 +7,28 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 namespace {
 
-const std::string& queryTextOf(const scenario::PlannedLine& line)
+const std::string& queryTextOf(const parser::PlannedLine& line)
 {
-    if (const auto* until = statementOf<scenario::Until>(line)) {
+    if (const auto* until = statementOf<parser::Until>(line)) {
         return until->query.value().text;
     }
-    const auto* question = statementOf<scenario::Ask>(line);
+    const auto* question = statementOf<parser::Ask>(line);
     return question != nullptr ? question->when.value().text
-                               : std::get<scenario::Expect>(line.line.statement).query.text;
+                               : std::get<parser::Expect>(line.line.statement).query.text;
 }
 
 /// A plan has checked the query with other nodes in place of the names.
-query::Query withNamedNodes(const query::Query& planned, const Port& port)
+analysis::query::Query withNamedNodes(const analysis::query::Query& planned, const Port& port)
 {
     const auto* naming = dynamic_cast<const NamingPort*>(&port);
     if (naming == nullptr || naming->namedNodes().empty()) {
         return planned;
     }
-    const auto read = scenario::queryWithNames(planned.text(), naming->namedNodes(),
-                                               naming->about(), query::Scope::Both);
+    const auto read = parser::queryWithNames(planned.text(), naming->namedNodes(), naming->about(),
+                                             analysis::query::Scope::Both);
     return read ? *read : planned;
 }
 
@@ -44,7 +44,7 @@ LineQuery::LineQuery(const LineQuery& other)
 {
 }
 
-const query::Query* LineQuery::bound(Port& port)
+const analysis::query::Query* LineQuery::bound(Port& port)
 {
     if (m_line->query) {
         // The names of `let` lines keep the nodes that they mean when this line begins.
@@ -54,8 +54,9 @@ const query::Query* LineQuery::bound(Port& port)
         return &*m_read;
     }
     if (auto trace = port.trace(); trace != m_readFor) {
-        const auto parsed = query::Query::parse(
-            queryTextOf(*m_line), query::Context::of(trace->about(), query::Scope::Both));
+        const auto parsed = analysis::query::Query::parse(
+            queryTextOf(*m_line),
+            analysis::query::Context::of(trace->about(), analysis::query::Scope::Both));
         m_readFor = std::move(trace);
         m_read = parsed ? std::optional(*parsed) : std::nullopt;
         m_problem = parsed ? "" : parsed.error().message;
@@ -64,7 +65,7 @@ const query::Query* LineQuery::bound(Port& port)
     return m_read ? &*m_read : nullptr;
 }
 
-query::EventFilter& LineQuery::filter(const query::Query& query, Port& port)
+analysis::query::EventFilter& LineQuery::filter(const analysis::query::Query& query, Port& port)
 {
     auto trace = port.trace();
     check(trace != nullptr, "a query about events is asked where there is a trace");
@@ -132,4 +133,4 @@ std::string LineQuery::whyNotYet(EventId since, Port& port)
         : query->explain(port.nodes());
 }
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 
 /// The combined result of a query over all events or states that were evaluated.
 struct QueryResult
@@ -23,7 +23,7 @@ class LineQuery
 {
 public:
     /// The line must outlive it.
-    explicit LineQuery(const scenario::PlannedLine& line)
+    explicit LineQuery(const parser::PlannedLine& line)
         : m_line(&line)
     {
     }
@@ -34,7 +34,7 @@ public:
     ~LineQuery() = default;
 
     /// Continues with an equal line of another plan.
-    void rebind(const scenario::PlannedLine& line) { m_line = &line; }
+    void rebind(const parser::PlannedLine& line) { m_line = &line; }
 
     /// Only events after that one can fit.
     void begin(EventId after) { m_judged = after; }
@@ -57,16 +57,16 @@ public:
 
 private:
     /// nullptr while the run lacks one of its words.
-    const query::Query* bound(Port&);
-    query::EventFilter& filter(const query::Query&, Port&);
+    const analysis::query::Query* bound(Port&);
+    analysis::query::EventFilter& filter(const analysis::query::Query&, Port&);
 
-    const scenario::PlannedLine* m_line;
+    const parser::PlannedLine* m_line;
     trace::TracePtr m_readFor; ///< the trace whose description m_read was read with
-    std::optional<query::Query> m_read;
-    std::optional<query::EventFilter> m_filter;
+    std::optional<analysis::query::Query> m_read;
+    std::optional<analysis::query::EventFilter> m_filter;
     EventId m_judged{};
     std::uint64_t m_examined = 0;
     std::string m_problem;
 };
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

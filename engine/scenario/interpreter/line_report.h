@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 
 /// What has become of a line.
 struct LineReport
@@ -18,10 +18,10 @@ struct LineReport
     bool expects = false;
     Is is = Is::Ahead;
     EventId at{};
-    judge::Verdict verdict{}; ///< of a line that expects, waits or has failed
+    analysis::checkers::Verdict verdict{}; ///< of a line that expects, waits or has failed
 };
 
 /// "not reached", "waiting", "done", "held", "failed", "not judged".
 std::string_view nameOf(LineReport::Is);
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

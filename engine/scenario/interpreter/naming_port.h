@@ -2,15 +2,15 @@
 
 #include "engine/scenario/interpreter/port.h"
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 
 /// The port of a run in which `let` lines give nodes further names.
 class NamingPort : public Port
 {
 public:
     /// What nameNode() has named so far.
-    [[nodiscard]] virtual const scenario::NamedNodes& namedNodes() const = 0;
+    [[nodiscard]] virtual const parser::NamedNodes& namedNodes() const = 0;
     [[nodiscard]] virtual const trace::About& about() const = 0;
 };
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 
 /// What a Script needs of a run. Each source of runs implements it. The defaults are those of a run
 /// that is over, on which nothing can be done.
@@ -33,7 +33,7 @@ public:
     virtual trace::TracePtr trace() = 0;
 
     /// The nodes after the last event. Valid until the run goes on.
-    virtual const query::Cluster& nodes() = 0;
+    virtual const analysis::query::Cluster& nodes() = 0;
 
     /// For sentences: " at 1.2 s".
     [[nodiscard]] virtual std::string when() const { return " at " + toText(now()); }
@@ -46,7 +46,7 @@ public:
     [[nodiscard]] virtual bool canGoOn() const { return true; }
 
     /// What a text names, now. after: the text before it. nullptr if that is found later.
-    virtual std::shared_ptr<const lesson::Focus> focusOf(const scenario::PlannedLine&,
+    virtual std::shared_ptr<const pacing::Focus> focusOf(const parser::PlannedLine&,
                                                          EventId /*after*/)
     {
         return nullptr;
@@ -63,38 +63,38 @@ public:
     }
 
     /// Does the act of a line. The error says why it cannot be done; then nothing has changed.
-    virtual Result<void> perform(const scenario::PlannedLine&) { return fail("the run is over"); }
-    virtual Result<void> nameNode(const scenario::Let&)
+    virtual Result<void> perform(const parser::PlannedLine&) { return fail("the run is over"); }
+    virtual Result<void> nameNode(const parser::Let&)
     {
         return fail("only a simulation gives nodes further names");
     }
     virtual void stop() { }
 
     /// nullptr if the run has no rules for messages.
-    [[nodiscard]] virtual const faults::Network* network() const { return nullptr; }
+    [[nodiscard]] virtual const faults::network::Network* network() const { return nullptr; }
 
     // Judging
 
     /// Whether the invariant that the line names, or any, is broken.
-    virtual bool isBroken(const scenario::PlannedLine&) { return false; }
+    virtual bool isBroken(const parser::PlannedLine&) { return false; }
 
     /// Whether the operations up to an event are linearizable. Nothing while they are being judged.
-    virtual std::optional<judge::Verdict> judgeHistory(EventId)
+    virtual std::optional<analysis::checkers::Verdict> judgeHistory(EventId)
     {
-        return judge::Verdict::notJudged("this run has no history of keys and values");
+        return analysis::checkers::Verdict::notJudged("this run has no history of keys and values");
     }
 
     /// Whether every acknowledged write is still there.
-    virtual judge::Verdict judgeWrites()
+    virtual analysis::checkers::Verdict judgeWrites()
     {
-        return judge::Verdict::notJudged("nothing watches the writes of this run");
+        return analysis::checkers::Verdict::notJudged("nothing watches the writes of this run");
     }
 
     /// Whether the nodes have kept each acknowledged write that restored disks have left them.
-    virtual judge::Verdict judgeErasures()
+    virtual analysis::checkers::Verdict judgeErasures()
     {
-        return judge::Verdict::notJudged("only a simulation saves and restores disks");
+        return analysis::checkers::Verdict::notJudged("only a simulation saves and restores disks");
     }
 };
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

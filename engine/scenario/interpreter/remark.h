@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <string>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 
 /// Something that a run's author probably wants to know: a lost write, an idle rule, a late line, a
 /// mark in a word. It is no event and no failure.
@@ -17,4 +17,4 @@ struct Remark
     friend bool operator==(const Remark&, const Remark&) = default;
 };
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

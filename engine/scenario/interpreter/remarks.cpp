@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 namespace {
 
-using ActiveRule = faults::Network::ActiveRule;
+using ActiveRule = faults::network::Network::ActiveRule;
 
 /// Lines and acts can cause any number of remarks. Only the first ones are kept.
 constexpr std::size_t mostRemarks = 100;
@@ -18,7 +18,7 @@ constexpr Duration usualDelay = std::chrono::milliseconds(250);
 
 } // namespace
 
-std::string lateLineText(const scenario::PlannedLine& line, Instant wanted, Instant began)
+std::string lateLineText(const parser::PlannedLine& line, Instant wanted, Instant began)
 {
     return fmt::format("'{}' came late: it was wanted at {}, and ran at {}", line.text,
                        toText(wanted), toText(began));
@@ -44,9 +44,9 @@ void Script::remarkIfLate(std::size_t line, Instant wanted, Instant earliest, In
     }
 }
 
-Result<void> Script::act(const scenario::PlannedLine& line, Port& port)
+Result<void> Script::act(const parser::PlannedLine& line, Port& port)
 {
-    if (const auto* let = statementOf<scenario::Let>(line)) {
+    if (const auto* let = statementOf<parser::Let>(line)) {
         return port.nameNode(*let);
     }
     if (line.line.length) {
@@ -54,9 +54,9 @@ Result<void> Script::act(const scenario::PlannedLine& line, Port& port)
             return kept;
         }
     }
-    const auto* what = statementOf<scenario::Act>(line);
+    const auto* what = statementOf<parser::Act>(line);
     const auto* network = port.network();
-    const bool removes = network != nullptr && std::get_if<scenario::RemoveRule>(what) != nullptr;
+    const bool removes = network != nullptr && std::get_if<parser::RemoveRule>(what) != nullptr;
     const auto before = removes ? network->rules() : std::vector<ActiveRule>();
     const EventId event(port.last().value + 1);
     if (auto done = port.perform(line); !done) {
@@ -66,7 +66,7 @@ Result<void> Script::act(const scenario::PlannedLine& line, Port& port)
     if (!line.warning.empty()) {
         remark({number, event, line.warning});
     }
-    if (const auto* added = std::get_if<scenario::AddRule>(what);
+    if (const auto* added = std::get_if<parser::AddRule>(what);
         added != nullptr && network != nullptr && !network->rules().empty()) {
         const auto* why = added->chance.value_or(1) < 1
             ? "it never met a message, or its chance never came up"
@@ -80,7 +80,8 @@ Result<void> Script::act(const scenario::PlannedLine& line, Port& port)
     return {};
 }
 
-void Script::rulesRemoved(const std::vector<ActiveRule>& before, const faults::Network& network)
+void Script::rulesRemoved(const std::vector<ActiveRule>& before,
+                          const faults::network::Network& network)
 {
     for (const auto& old : before) {
         const auto rule = std::ranges::find(m_rules, old.id, &AddedRule::id);
@@ -95,7 +96,8 @@ void Script::rulesRemoved(const std::vector<ActiveRule>& before, const faults::N
     }
 }
 
-std::vector<Remark> Script::remarks(bool over, const faults::Network* network, EventId last) const
+std::vector<Remark> Script::remarks(bool over, const faults::network::Network* network,
+                                    EventId last) const
 {
     auto all = m_remarks;
     for (const auto& rule : m_rules) {
@@ -115,4 +117,4 @@ std::vector<Remark> Script::remarks(bool over, const faults::Network* network, E
     return all;
 }
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

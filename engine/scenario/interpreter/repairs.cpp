@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <set>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 namespace {
 
 using LinkSet = std::set<std::pair<NodeId, NodeId>>; ///< from, to
@@ -21,13 +21,13 @@ std::string nameOfTarget(std::size_t line, std::size_t place)
 }
 
 /// The act of a line, with the names of the nodes that it has hit as far as they are known.
-scenario::Act faultAsHit(const scenario::PlannedLine& line, std::size_t index, const Port& port)
+parser::Act faultAsHit(const parser::PlannedLine& line, std::size_t index, const Port& port)
 {
-    auto fault = std::get<scenario::Act>(line.line.statement);
+    auto fault = std::get<parser::Act>(line.line.statement);
     if (const auto* naming = dynamic_cast<const NamingPort*>(&port)) {
         const auto& named = naming->namedNodes();
         std::size_t place = 0;
-        for (auto* who : scenario::referencesIn(fault)) {
+        for (auto* who : parser::referencesIn(fault)) {
             if (const auto found = named.find(nameOfTarget(index, place++)); found != named.end()) {
                 *who = {{found->second}};
             }
@@ -37,7 +37,7 @@ scenario::Act faultAsHit(const scenario::PlannedLine& line, std::size_t index, c
 }
 
 /// Empty for other faults, and for a cut that names a region, a role or a query.
-LinkSet linksCutBy(const scenario::Act& act, const trace::About& about)
+LinkSet linksCutBy(const parser::Act& act, const trace::About& about)
 {
     std::vector<NodeId> members;
     std::vector<NodeId> clients;
@@ -45,7 +45,7 @@ LinkSet linksCutBy(const scenario::Act& act, const trace::About& about)
         members.push_back(member.id);
     }
     bool isKnown = true;
-    const auto idOf = [&](const acts::NodeReference& who) {
+    const auto idOf = [&](const faults::actions::NodeReference& who) {
         const auto node = about.names().find(who.words.text);
         isKnown = isKnown && node && !who.query;
         if (node && isClient(*node)) {
@@ -53,19 +53,20 @@ LinkSet linksCutBy(const scenario::Act& act, const trace::About& about)
         }
         return node.value_or(NodeId{});
     };
-    std::vector<faults::LinkCut> links;
-    if (const auto* partition = std::get_if<acts::Partition>(&act)) {
-        faults::Partition fault;
+    std::vector<faults::network::LinkCut> links;
+    if (const auto* partition = std::get_if<faults::actions::Partition>(&act)) {
+        faults::network::Partition fault;
         for (const auto& group : partition->groups) {
             auto& nodes = fault.groups.emplace_back();
             std::ranges::transform(group, std::inserter(nodes, nodes.end()), idOf);
         }
-        links = faults::linksOf(fault, {members, clients});
-    } else if (acts::verbOf(act) == acts::Verb::Isolate) {
-        links =
-            faults::linksOf(faults::Isolate{idOf(std::get<acts::NodeAction>(act).node)}, {members});
-    } else if (const auto* cut = std::get_if<acts::LinkAction>(&act);
-               cut != nullptr && cut->verb == acts::Verb::Cut && cut->from && cut->to) {
+        links = faults::network::linksOf(fault, {members, clients});
+    } else if (faults::actions::verbOf(act) == faults::actions::Verb::Isolate) {
+        links = faults::network::linksOf(
+            faults::network::Isolate{idOf(std::get<faults::actions::NodeAction>(act).node)},
+            {members});
+    } else if (const auto* cut = std::get_if<faults::actions::LinkAction>(&act);
+               cut != nullptr && cut->verb == faults::actions::Verb::Cut && cut->from && cut->to) {
         links.push_back({idOf(*cut->from), idOf(*cut->to), true,
                          cut->oneWay ? trace::Direction::OneWay : trace::Direction::Both});
     }
@@ -81,7 +82,8 @@ LinkSet linksCutBy(const scenario::Act& act, const trace::About& about)
     return all;
 }
 
-LinkSet linksHealedBy(const acts::LinkAction& heal, LinkSet cuts, const trace::About& about)
+LinkSet linksHealedBy(const faults::actions::LinkAction& heal, LinkSet cuts,
+                      const trace::About& about)
 {
     const auto from = heal.from ? about.names().find(heal.from->words.text) : std::nullopt;
     const auto to = heal.to ? about.names().find(heal.to->words.text) : std::nullopt;
@@ -95,19 +97,19 @@ LinkSet linksHealedBy(const acts::LinkAction& heal, LinkSet cuts, const trace::A
 }
 
 /// The plain repair, and then ever narrower acts that heal the first of the links.
-std::vector<acts::LinkAction> healsToTry(const acts::LinkAction& plain, const LinkSet& links,
-                                         const trace::About& about)
+std::vector<faults::actions::LinkAction> healsToTry(const faults::actions::LinkAction& plain,
+                                                    const LinkSet& links, const trace::About& about)
 {
     if (links.empty()) {
         return {plain};
     }
-    const acts::NodeReference from{{about.nameOf(links.begin()->first)}};
-    const acts::NodeReference to{{about.nameOf(links.begin()->second)}};
-    constexpr auto heal = acts::Verb::Heal;
-    std::vector<acts::LinkAction> heals{plain};
+    const faults::actions::NodeReference from{{about.nameOf(links.begin()->first)}};
+    const faults::actions::NodeReference to{{about.nameOf(links.begin()->second)}};
+    constexpr auto heal = faults::actions::Verb::Heal;
+    std::vector<faults::actions::LinkAction> heals{plain};
     for (const auto node : {links.begin()->first, links.begin()->second}) {
         if (!isClient(node)) {
-            heals.push_back({heal, acts::NodeReference{{about.nameOf(node)}}});
+            heals.push_back({heal, faults::actions::NodeReference{{about.nameOf(node)}}});
         }
     }
     heals.push_back({heal, from, to});
@@ -117,13 +119,13 @@ std::vector<acts::LinkAction> healsToTry(const acts::LinkAction& plain, const Li
 
 } // namespace
 
-Result<void> rememberTargets(const scenario::PlannedLine& line, std::size_t index, Port& port)
+Result<void> rememberTargets(const parser::PlannedLine& line, std::size_t index, Port& port)
 {
     const bool canName = dynamic_cast<const NamingPort*>(&port) != nullptr;
-    auto fault = std::get<scenario::Act>(line.line.statement);
-    auto repair = scenario::repairOf(fault).value();
+    auto fault = std::get<parser::Act>(line.line.statement);
+    auto repair = parser::repairOf(fault).value();
     std::size_t place = 0;
-    for (const auto* who : scenario::referencesIn(canName ? fault : repair)) {
+    for (const auto* who : parser::referencesIn(canName ? fault : repair)) {
         if (canName) {
             // A region gets no name and needs none. For any other failure, the fault fails too.
             std::ignore = port.nameNode({{nameOfTarget(index, place++)}, *who});
@@ -134,15 +136,15 @@ Result<void> rememberTargets(const scenario::PlannedLine& line, std::size_t inde
     return {};
 }
 
-RepairStep nextRepairStep(std::span<const scenario::PlannedLine> done, std::size_t index,
+RepairStep nextRepairStep(std::span<const parser::PlannedLine> done, std::size_t index,
                           const std::map<std::size_t, Instant>& ends, Port& port)
 {
     const auto& written = done[index].line;
-    const auto lineOf = [&](const scenario::Act& act) -> scenario::PlannedLine {
-        return {{written.place, written.lastLine, std::nullopt, act}, acts::toText(act)};
+    const auto lineOf = [&](const parser::Act& act) -> parser::PlannedLine {
+        return {{written.place, written.lastLine, std::nullopt, act}, faults::actions::toText(act)};
     };
-    const auto repair = scenario::repairOf(faultAsHit(done[index], index, port)).value();
-    if (port.network() == nullptr || !std::holds_alternative<acts::LinkAction>(repair)) {
+    const auto repair = parser::repairOf(faultAsHit(done[index], index, port)).value();
+    if (port.network() == nullptr || !std::holds_alternative<faults::actions::LinkAction>(repair)) {
         return {lineOf(repair)};
     }
     const auto* naming = dynamic_cast<const NamingPort*>(&port);
@@ -177,13 +179,14 @@ RepairStep nextRepairStep(std::span<const scenario::PlannedLine> done, std::size
     // A cut without `for` may have been healed. It still stands if nothing else explains its links.
     const bool hasOthers = !std::ranges::includes(explained, cuts);
     for (std::size_t i = 0; hasOthers && i < done.size(); ++i) {
-        if (std::holds_alternative<scenario::Act>(done[i].line.statement) && !done[i].line.length) {
+        if (std::holds_alternative<parser::Act>(done[i].line.statement) && !done[i].line.length) {
             if (const auto other = linksAt(i); !std::ranges::includes(explained, other)) {
                 keepIfWhole(other);
             }
         }
     }
-    for (const auto& heal : healsToTry(std::get<acts::LinkAction>(repair), wanted, about)) {
+    for (const auto& heal :
+         healsToTry(std::get<faults::actions::LinkAction>(repair), wanted, about)) {
         const auto healed = linksHealedBy(heal, cuts, about);
         if (std::ranges::includes(wanted, healed)) {
             return {lineOf(heal), healed == wanted || healed.empty()};
@@ -192,4 +195,4 @@ RepairStep nextRepairStep(std::span<const scenario::PlannedLine> done, std::size
     return {};
 }
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

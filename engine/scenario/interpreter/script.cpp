@@ -6,7 +6,7 @@
 #include <array>
 #include <fmt/format.h>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 namespace {
 
 /// Without an overflow.
@@ -16,17 +16,17 @@ Instant laterBy(Instant from, Duration time)
 }
 
 /// A watch on an act has no query. Its deadline is the time at which the fault ends.
-auto awaitsRepair(std::span<const scenario::PlannedLine> lines)
+auto awaitsRepair(std::span<const parser::PlannedLine> lines)
 {
     return [lines](const auto& watch) {
-        return statementOf<scenario::Act>(lines[watch.line]) != nullptr;
+        return statementOf<parser::Act>(lines[watch.line]) != nullptr;
     };
 }
 
 /// The watch of the fault that ends first, or nullptr.
 template <class Watch>
 const Watch* nextRepair(const std::vector<Watch>& watches,
-                        std::span<const scenario::PlannedLine> lines)
+                        std::span<const parser::PlannedLine> lines)
 {
     const Watch* first = nullptr;
     for (const auto& watch : watches) {
@@ -39,7 +39,7 @@ const Watch* nextRepair(const std::vector<Watch>& watches,
 
 template <class Watch>
 RepairStep stepOfRepair(const Watch& due, const std::vector<Watch>& watches,
-                        std::span<const scenario::PlannedLine> done, Port& port)
+                        std::span<const parser::PlannedLine> done, Port& port)
 {
     std::map<std::size_t, Instant> ends;
     for (const auto& watch : watches) {
@@ -59,9 +59,9 @@ std::string_view nameOf(LineReport::Is is)
     return names.at(static_cast<std::size_t>(is));
 }
 
-std::vector<scenario::PlannedLine> unboundLines(const std::vector<scenario::Line>& lines)
+std::vector<parser::PlannedLine> unboundLines(const std::vector<parser::Line>& lines)
 {
-    std::vector<scenario::PlannedLine> planned;
+    std::vector<parser::PlannedLine> planned;
     planned.reserve(lines.size());
     for (const auto& line : lines) {
         planned.push_back({line, toText(line.statement)});
@@ -69,7 +69,7 @@ std::vector<scenario::PlannedLine> unboundLines(const std::vector<scenario::Line
     return planned;
 }
 
-Script::Script(std::span<const scenario::PlannedLine> lines, Options options)
+Script::Script(std::span<const parser::PlannedLine> lines, Options options)
     : m_lines(lines)
     , m_options(options)
     , m_states(lines.size())
@@ -88,8 +88,8 @@ Instant Script::wantedAt() const
     if (!when) {
         return m_arrived;
     }
-    return when->kind == scenario::When::Kind::After ? laterBy(m_arrived, when->time)
-                                                     : Instant(when->time);
+    return when->kind == parser::When::Kind::After ? laterBy(m_arrived, when->time)
+                                                   : Instant(when->time);
 }
 
 bool Script::isReady(Instant now) const
@@ -107,7 +107,7 @@ std::optional<Instant> Script::waitEnds(Instant now) const
     std::optional<Instant> end;
     if (!isReady(now)) {
         end = m_next < m_lines.size() ? std::optional(wantedAt()) : std::nullopt;
-    } else if (const auto* run = statementOf<scenario::RunFor>(m_lines[m_next])) {
+    } else if (const auto* run = statementOf<parser::RunFor>(m_lines[m_next])) {
         end = laterBy(m_began, run->time);
     }
     const auto* repair = nextRepair(m_watches, m_lines);
@@ -116,22 +116,21 @@ std::optional<Instant> Script::waitEnds(Instant now) const
         : end;
 }
 
-const scenario::PlannedLine* Script::dueLine(Instant now) const
+const parser::PlannedLine* Script::dueLine(Instant now) const
 {
     if (const auto* repair = nextRepair(m_watches, m_lines);
         repair != nullptr && repair->deadline <= now) {
         return &m_lines[repair->line];
     }
-    const bool isDue = isReady(now) && statementOf<scenario::Until>(m_lines[m_next]) == nullptr
-        && statementOf<scenario::RunFor>(m_lines[m_next]) == nullptr;
+    const bool isDue = isReady(now) && statementOf<parser::Until>(m_lines[m_next]) == nullptr
+        && statementOf<parser::RunFor>(m_lines[m_next]) == nullptr;
     return isDue ? &m_lines[m_next] : nullptr;
 }
 
 std::optional<Script::Deadline> Script::deadline(Instant now) const
 {
     std::optional<Deadline> first;
-    if (const auto* until =
-            isReady(now) ? statementOf<scenario::Until>(m_lines[m_next]) : nullptr) {
+    if (const auto* until = isReady(now) ? statementOf<parser::Until>(m_lines[m_next]) : nullptr) {
         first = {std::max(endOfWait(m_began, until->within), now), m_next};
     }
     for (const auto& watch : m_watches) {
@@ -164,8 +163,8 @@ void Script::observe(Port& port)
 void Script::settle(Port& port)
 {
     for (const auto now = port.now(); isReady(now);) {
-        const auto* run = statementOf<scenario::RunFor>(m_lines[m_next]);
-        const auto* until = statementOf<scenario::Until>(m_lines[m_next]);
+        const auto* run = statementOf<parser::RunFor>(m_lines[m_next]);
+        const auto* until = statementOf<parser::Until>(m_lines[m_next]);
         if (run == nullptr && until == nullptr) {
             return;
         }
@@ -201,11 +200,11 @@ void Script::pass(LineState::Is is, Port& port)
 {
     const auto& line = m_lines[m_next];
     if (const auto& when = line.line.when) {
-        m_earliest = when->kind == scenario::When::Kind::After
+        m_earliest = when->kind == parser::When::Kind::After
             ? laterBy(m_earliest, when->time)
             : std::max(m_earliest, Instant(when->time));
     }
-    if (const auto* run = statementOf<scenario::RunFor>(line)) {
+    if (const auto* run = statementOf<parser::RunFor>(line)) {
         m_earliest = laterBy(m_earliest, run->time);
     }
     m_states[m_next++] = {is, port.last()};
@@ -246,8 +245,8 @@ bool Script::performLine(Port& port)
     const auto wanted = wantedAt();
     const auto earliest = m_earliest;
     const auto began = m_judging ? m_began : port.now();
-    const auto* expect = statementOf<scenario::Expect>(line);
-    if (expect != nullptr && expect->when == scenario::Expect::When::Linearizable) {
+    const auto* expect = statementOf<parser::Expect>(line);
+    if (expect != nullptr && expect->when == parser::Expect::When::Linearizable) {
         m_began = began;
         m_judging = m_judging.value_or(before);
         const auto verdict = port.judgeHistory(*m_judging);
@@ -259,14 +258,14 @@ bool Script::performLine(Port& port)
         conclude(index, *verdict, port);
     } else if (expect != nullptr) {
         startExpectation(index, *expect, port);
-    } else if (const auto* say = statementOf<scenario::Say>(line)) {
+    } else if (const auto* say = statementOf<parser::Say>(line)) {
         auto about = port.focusOf(line, m_stop.at);
         tell(*say, port);
         pass(LineState::Is::Done, port);
         m_states[index].about = std::move(about);
-    } else if (const auto* question = statementOf<scenario::Ask>(line)) {
+    } else if (const auto* question = statementOf<parser::Ask>(line)) {
         startQuestion(index, *question, port);
-    } else if (statementOf<scenario::Stop>(line) != nullptr) {
+    } else if (statementOf<parser::Stop>(line) != nullptr) {
         pass(LineState::Is::Done, port);
         m_next = m_lines.size();
         m_stopped = true;
@@ -282,14 +281,14 @@ bool Script::performLine(Port& port)
         auto why = "cannot " + line.text + ": " + done.error().message;
         const auto at = m_options.realTime ? port.record(trace::Kind::Expect, why, 0, {}) : before;
         m_states[index] = {LineState::Is::Failed, at};
-        fail(line, judge::Verdict::broken(std::move(why), at));
+        fail(line, analysis::checkers::Verdict::broken(std::move(why), at));
         skipRest();
     }
     remarkIfLate(index, wanted, earliest, began, std::min(EventId(before.value + 1), port.last()));
     return true;
 }
 
-void Script::tell(const scenario::Say& say, Port& port)
+void Script::tell(const parser::Say& say, Port& port)
 {
     m_stop = {port.record(trace::Kind::Say, say.text, 0, {})};
 }
@@ -320,20 +319,20 @@ Instant Script::due(Instant now) const
         : std::min(waitEnds(now).value_or(Instant::max()), first ? first->at : Instant::max());
 }
 
-void Script::fail(const scenario::PlannedLine& line, judge::Verdict verdict)
+void Script::fail(const parser::PlannedLine& line, analysis::checkers::Verdict verdict)
 {
     verdict.line = line.line.place.line;
     m_failures.push_back(std::move(verdict).on(line.text));
 }
 
-bool Script::canAdopt(std::span<const scenario::PlannedLine> lines, Instant now) const
+bool Script::canAdopt(std::span<const parser::PlannedLine> lines, Instant now) const
 {
     const auto looksBack = [](const auto& line) {
         return line.query && line.query->asksPastStates();
     };
     const auto same = static_cast<std::size_t>(std::ranges::mismatch(m_lines, lines, {},
-                                                                     &scenario::PlannedLine::line,
-                                                                     &scenario::PlannedLine::line)
+                                                                     &parser::PlannedLine::line,
+                                                                     &parser::PlannedLine::line)
                                                    .in1
                                                - m_lines.begin());
     if (m_stopped || m_end || same < m_next || !m_askPastStates.empty()
@@ -344,10 +343,10 @@ bool Script::canAdopt(std::span<const scenario::PlannedLine> lines, Instant now)
         return true;
     }
     const auto& when = lines[m_next].line.when;
-    return when && when->kind == scenario::When::Kind::At && Instant(when->time) > now;
+    return when && when->kind == parser::When::Kind::At && Instant(when->time) > now;
 }
 
-void Script::adopt(std::span<const scenario::PlannedLine> lines)
+void Script::adopt(std::span<const parser::PlannedLine> lines)
 {
     if (m_next >= std::min(m_lines.size(), lines.size())
         || m_lines[m_next].line != lines[m_next].line) {
@@ -377,4 +376,4 @@ void Script::leave(const ScriptEnd& end)
     m_asked.reset();
 }
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

@@ -13,7 +13,7 @@
 #include <span>
 #include <vector>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 
 /// The state of one line. A question that an event decides is Done until then.
 struct LineState
@@ -23,7 +23,7 @@ struct LineState
     EventId at{};
     EventId decidedAt{}; ///< for a question: the event that decided it
     EventId judgedAt{}; ///< for a question: the Expect event that says so
-    std::shared_ptr<const lesson::Focus> about{}; ///< for a text that says what it is about
+    std::shared_ptr<const pacing::Focus> about{}; ///< for a text that says what it is about
     std::uint64_t examined = 0; ///< events, states or operations, when it has held
 };
 
@@ -61,7 +61,7 @@ public:
     };
 
     /// The lines must outlive it. A query that is not bound is read from its text.
-    explicit Script(std::span<const scenario::PlannedLine>, Options = {});
+    explicit Script(std::span<const parser::PlannedLine>, Options = {});
 
     // A driver calls observe() after new events, and the other functions in their time.
 
@@ -69,7 +69,7 @@ public:
     [[nodiscard]] std::optional<Instant> waitEnds(Instant now) const;
 
     /// The line that performLine() would do now; nullptr if there is none.
-    [[nodiscard]] const scenario::PlannedLine* dueLine(Instant now) const;
+    [[nodiscard]] const parser::PlannedLine* dueLine(Instant now) const;
     [[nodiscard]] std::optional<Deadline> deadline(Instant now) const;
 
     /// Judges the open queries, and settles.
@@ -94,16 +94,16 @@ public:
     // Acts and texts that are no lines of the script
 
     /// Does an act, and keeps what there is to say about it.
-    Result<void> act(const scenario::PlannedLine&, Port&);
+    Result<void> act(const parser::PlannedLine&, Port&);
 
     /// Rules have gone in another way. before: the network's rules until then.
-    void rulesRemoved(const std::vector<faults::Network::ActiveRule>& before,
-                      const faults::Network&);
-    void tell(const scenario::Say&, Port&);
+    void rulesRemoved(const std::vector<faults::network::Network::ActiveRule>& before,
+                      const faults::network::Network&);
+    void tell(const parser::Say&, Port&);
     void remark(Remark);
 
     /// Fails the run for a line.
-    void fail(const scenario::PlannedLine&, judge::Verdict);
+    void fail(const parser::PlannedLine&, analysis::checkers::Verdict);
     void setStopped(bool stopped) { m_stopped = stopped; }
 
     /// Skips all lines that are left. Expectations that have begun are still judged, so the run is
@@ -114,10 +114,10 @@ public:
     void leave(const ScriptEnd&);
 
     /// Whether these lines would have done the same as its own up to `now`.
-    [[nodiscard]] bool canAdopt(std::span<const scenario::PlannedLine>, Instant now) const;
+    [[nodiscard]] bool canAdopt(std::span<const parser::PlannedLine>, Instant now) const;
 
     /// Continues with them. Requires canAdopt().
-    void adopt(std::span<const scenario::PlannedLine>);
+    void adopt(std::span<const parser::PlannedLine>);
 
     // Results
 
@@ -129,10 +129,13 @@ public:
 
     /// over: no further event counts, so a line that watches the whole run has its verdict.
     [[nodiscard]] std::vector<LineReport> report(bool over) const;
-    [[nodiscard]] const std::vector<judge::Verdict>& failures() const { return m_failures; }
+    [[nodiscard]] const std::vector<analysis::checkers::Verdict>& failures() const
+    {
+        return m_failures;
+    }
 
     /// By event. A rule that is still in force is idle only if the run is over.
-    [[nodiscard]] std::vector<Remark> remarks(bool over, const faults::Network*,
+    [[nodiscard]] std::vector<Remark> remarks(bool over, const faults::network::Network*,
                                               EventId last) const;
 
     /// Whether a line expects that invariant to break.
@@ -177,12 +180,12 @@ private:
     LineQuery& queryOf(std::size_t line);
     QueryResult ask(std::size_t line, Port&, std::optional<bool> explained = {});
     Reason whyNotYet(std::size_t line, std::string what, Port&);
-    void startExpectation(std::size_t line, const scenario::Expect&, Port&);
+    void startExpectation(std::size_t line, const parser::Expect&, Port&);
     void judgeWatches(Port&);
     void concludeUnbroken(std::size_t line, std::uint64_t examined, Port&);
     void conclude(std::size_t line, bool held, const Reason&, Port&);
-    void conclude(std::size_t line, const judge::Verdict&, Port&);
-    void startQuestion(std::size_t line, const scenario::Ask&, Port&);
+    void conclude(std::size_t line, const analysis::checkers::Verdict&, Port&);
+    void startQuestion(std::size_t line, const parser::Ask&, Port&);
     void decide(std::size_t line, EventId by, const Reason&, Port&);
     std::vector<std::size_t> takeQuestions();
     void failQuestions(Port&);
@@ -191,7 +194,7 @@ private:
     void remarkIfLate(std::size_t line, Instant wanted, Instant earliest, Instant began,
                       EventId at);
 
-    std::span<const scenario::PlannedLine> m_lines;
+    std::span<const parser::PlannedLine> m_lines;
     Options m_options;
     std::vector<LineState> m_states;
     std::size_t m_next = 0;
@@ -202,7 +205,7 @@ private:
     std::vector<Watch> m_watches;
     std::map<std::size_t, LineQuery> m_queries; ///< of the lines that are open, or that look back
     std::vector<std::size_t> m_askPastStates; ///< the lines that ask what was "preceded by" a state
-    std::vector<judge::Verdict> m_failures;
+    std::vector<analysis::checkers::Verdict> m_failures;
     std::optional<std::size_t> m_asked;
     bool m_stopped = false;
     LessonStop m_stop;
@@ -213,6 +216,6 @@ private:
 };
 
 /// The lines of a scenario whose queries cannot be bound before the run.
-std::vector<scenario::PlannedLine> unboundLines(const std::vector<scenario::Line>&);
+std::vector<parser::PlannedLine> unboundLines(const std::vector<parser::Line>&);
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

@@ -6,13 +6,13 @@
 #include <chrono>
 #include <variant>
 
-namespace lightcone::script {
+namespace lightcone::scenario::interpreter {
 
 /// The statement of a line if it is of that type, otherwise nullptr.
 template <class T>
-const T* statementOf(const scenario::PlannedLine& line)
+const T* statementOf(const parser::PlannedLine& line)
 {
     return std::get_if<T>(&line.line.statement);
 }
 
-} // namespace lightcone::script
+} // namespace lightcone::scenario::interpreter

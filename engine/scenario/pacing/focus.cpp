@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 namespace {
 
 using trace::Kind;
@@ -283,4 +283,4 @@ Focus focusOf(const trace::Trace& trace, EventId after, EventId text)
     return focus.empty() ? focusOn(trace, newest(trace, after, text, 1), text) : focus;
 }
 
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

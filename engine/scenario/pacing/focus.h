@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 
 /// The items that are highlighted while a text is read. Nothing is listed twice.
 struct Focus
@@ -36,4 +36,4 @@ Focus focusOn(const trace::Trace&, std::span<const EventId> events, EventId now)
 /// events right before the text. `after` is the previous text; none for the first.
 Focus focusOf(const trace::Trace&, EventId after, EventId text);
 
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 namespace {
 
 constexpr std::string_view electedNews = " is elected";
@@ -58,4 +58,4 @@ std::vector<std::string_view> splitNews(std::string_view text)
     return parts;
 }
 
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

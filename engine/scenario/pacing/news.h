@@ -7,7 +7,7 @@
 
 /// The sentences about roles with which a text of a found run begins. Its scenario stores only the
 /// text, so they are written and read here.
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 
 /// "p1 is prepared now. "
 std::string roleNews(std::string_view node, std::string_view role);
@@ -19,4 +19,4 @@ std::string leaderNews(std::string_view node, bool isElected, std::string_view e
 /// Each sentence of news, and then the rest of the text. They are translated one by one.
 std::vector<std::string_view> splitNews(std::string_view text);
 
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

@@ -12,7 +12,7 @@
 #include <map>
 #include <utility>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 namespace {
 
 using std::chrono::milliseconds;
@@ -183,7 +183,7 @@ private:
     /// A message that is on its way is expected to take as long as most.
     void leftBeforeNext(EventId id, const trace::Event& event)
     {
-        const bool isRoutine = picture::voiceOf(m_trace, id) == node::Voice::Routine;
+        const bool isRoutine = render::voiceOf(m_trace, id) == node::Voice::Routine;
         const bool isNew = !isRoutine && timesSeen(event) == 1;
         m_traffic.lastFollowed = isRoutine ? m_traffic.lastFollowed : event.at;
         const auto end = m_arrivals[id.value - m_from.value - 1];
@@ -513,4 +513,4 @@ Duration Pacing::elapsedAt(Instant at) const
                   * count(stretch.length));
 }
 
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

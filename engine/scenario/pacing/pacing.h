@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 
 /// How the events from one text to the next are shown: the run's time as a function of the wall
 /// clock. New kinds of messages travel for about a second, repeated ones are faster, idle time
@@ -75,4 +75,4 @@ double factorAt(const trace::Trace&, EventId last, Instant next);
 /// instant that is shown after `wall` has passed, from `now` up to `end`.
 Instant replayedUntil(const std::vector<trace::TracePtr>&, Instant now, Instant end, Duration wall);
 
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <utility>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 namespace {
 
 using std::chrono::milliseconds;
@@ -76,4 +76,4 @@ Duration readingTime(std::string_view text)
     return toBegin + words * forWord + characters * forCharacter;
 }
 
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

@@ -4,10 +4,10 @@
 
 #include <string_view>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 
 /// The time that a person needs to read a text: at 200 words or 300 Chinese characters a minute,
 /// and a moment more to find it and to look at the picture.
 Duration readingTime(std::string_view text);
 
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

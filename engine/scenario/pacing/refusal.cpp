@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 
 EventId refusalOf(const trace::Trace& trace, EventId after, EventId text, const Focus& focus)
 {
@@ -29,7 +29,7 @@ EventId refusalOf(const trace::Trace& trace, EventId after, EventId text, const 
         // The two have come to terms since, so the text is about that.
         if (bestRank > 0 && bestRank < 3 && sends && event.node == trace[best].node
             && event.peer == trace[best].peer
-            && picture::voiceOf(trace, EventId(id)) == node::Voice::Consent
+            && render::voiceOf(trace, EventId(id)) == node::Voice::Consent
             && typeAsked(EventId(id)) == typeAsked(best)) {
             best = {};
             bestRank = 0;
@@ -38,7 +38,7 @@ EventId refusalOf(const trace::Trace& trace, EventId after, EventId text, const 
             : lit(event.node)                                                ? 2
             : sends && lit(event.peer)                                       ? 1
                                                                              : 0;
-        const auto reason = rank > bestRank ? picture::reasonOf(trace, EventId(id)) : std::nullopt;
+        const auto reason = rank > bestRank ? render::reasonOf(trace, EventId(id)) : std::nullopt;
         if (reason && reason->kind == node::Reason::Kind::Refuses) {
             best = EventId(id);
             bestRank = rank;
@@ -47,4 +47,4 @@ EventId refusalOf(const trace::Trace& trace, EventId after, EventId text, const 
     return best;
 }
 
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

@@ -9,10 +9,10 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
-using acts::Verb;
+using faults::actions::Verb;
 
 /// The condition that a node must meet for a verb. A role or query selects the first node that
 /// meets it.
@@ -206,7 +206,7 @@ public:
         return sim::SetClock{member(act.node), act.skew, act.drift};
     }
 
-    sim::Action operator()(const acts::SetCpu& act) const
+    sim::Action operator()(const faults::actions::SetCpu& act) const
     {
         return sim::SetCpu{member(act.node), act.condition};
     }
@@ -258,7 +258,10 @@ public:
         return std::move(*action);
     }
 
-    sim::Action operator()(const acts::Reseed& act) const { return sim::Reseed{act.seed}; }
+    sim::Action operator()(const faults::actions::Reseed& act) const
+    {
+        return sim::Reseed{act.seed};
+    }
 
     [[nodiscard]] NodeId any(const NodeReference& who) const
     {
@@ -313,8 +316,9 @@ private:
 
     [[nodiscard]] NodeId byQuery(const NodeReference& who, Fit fit) const
     {
-        const auto query = query::Query::parse(
-            who.words.text, query::Context::of(m_plan.about, query::Scope::Node));
+        const auto query = analysis::query::Query::parse(
+            who.words.text,
+            analysis::query::Context::of(m_plan.about, analysis::query::Scope::Node));
         if (!query) {
             const auto column = query.error().column;
             wrong(who.words.placeOf(column == 0 ? 0 : column - 1), query.error().message);
@@ -457,7 +461,7 @@ private:
 
     static sim::LinkChange change(const Link& act)
     {
-        const auto read = acts::changeOf(act);
+        const auto read = faults::actions::changeOf(act);
         if (!read) {
             throw read.error();
         }
@@ -467,7 +471,7 @@ private:
     const Plan& m_plan;
     const node::Card& m_card;
     const std::vector<node::Member>& m_members;
-    const query::Cluster* m_cluster;
+    const analysis::query::Cluster* m_cluster;
     const sim::World* m_world;
     std::span<const NodeId> m_except;
 };
@@ -543,4 +547,4 @@ Result<node::PayloadPtr> requestOf(const SourceText& words, const node::Protocol
     return payload;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -12,14 +12,14 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// What names and queries refer to at one moment of a run. Without a cluster, only their syntax and
 /// names are checked; roles and queries select no node yet.
 struct BindingContext
 {
     const Plan* plan = nullptr;
-    const query::Cluster* cluster = nullptr;
+    const analysis::query::Cluster* cluster = nullptr;
     const sim::World* world = nullptr; ///< for messages that are named by their type
     std::span<const NodeId> except{}; ///< no role or query selects these
 };
@@ -35,4 +35,4 @@ Result<node::PayloadPtr> requestOf(const SourceText& words, const Plan&);
 Result<node::PayloadPtr> requestOf(const SourceText& words, const node::Protocol&,
                                    const describe::NodeNames&);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

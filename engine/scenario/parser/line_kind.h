@@ -5,7 +5,7 @@
 #include <string_view>
 #include <type_traits>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// Whether a text is a line with that statement or act: isLineOf<Load>("load rate=5/s").
 template <class Kind>
@@ -19,4 +19,4 @@ bool isLineOf(std::string_view text)
     }
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

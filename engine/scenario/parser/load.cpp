@@ -8,7 +8,7 @@
 #include <charconv>
 #include <optional>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 /// The settings of a load line.
@@ -284,4 +284,4 @@ Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>& settings,
     }
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 struct Plan;
 
@@ -23,4 +23,4 @@ Result<sim::Action> loadOf(const Load&, const Plan&);
 Result<node::LoadPlan> liveLoadOf(const std::vector<Setting>&, const node::Protocol&,
                                   const describe::NodeNames&, const std::string& keyPrefix = "k");
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

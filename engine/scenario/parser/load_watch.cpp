@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 void LoadWatch::grow(const trace::Trace& trace, EventId last)
 {
@@ -14,7 +14,7 @@ void LoadWatch::grow(const trace::Trace& trace, EventId last)
         *this = {};
     }
     forEach(trace, EventId(m_read.value + 1), last, [this](EventId, const trace::Event& event) {
-        const auto act = acts::writtenActOf(event);
+        const auto act = faults::actions::writtenActOf(event);
         const auto* load = act ? std::get_if<Load>(&*act) : nullptr;
         if (load != nullptr) {
             m_load = *load;
@@ -47,17 +47,18 @@ std::string LoadWatch::lineWithRate(int requestsASecond) const
             setting = {"rate", std::to_string(requestsASecond) + "/s"};
         }
     }
-    return acts::toText(load);
+    return faults::actions::toText(load);
 }
 
 std::optional<std::string> openingLoadOf(const trace::Trace& trace)
 {
     for (EventId id(1); id.value <= trace.size() && trace[id].at == Instant{}; ++id.value) {
-        const auto act = acts::writtenActOf(trace[id]);
-        const auto* load = act ? std::get_if<acts::Load>(&*act) : nullptr;
+        const auto act = faults::actions::writtenActOf(trace[id]);
+        const auto* load = act ? std::get_if<faults::actions::Load>(&*act) : nullptr;
         if (load != nullptr && !load->stop
-            && std::ranges::count(load->settings, "duration", &acts::Setting::key) == 0) {
-            return acts::toText(*load);
+            && std::ranges::count(load->settings, "duration", &faults::actions::Setting::key)
+                == 0) {
+            return faults::actions::toText(*load);
         }
     }
     return std::nullopt;
@@ -73,4 +74,4 @@ std::vector<std::string> trafficSwitchLines(bool hasTraffic)
             "load rate=20/s"};
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

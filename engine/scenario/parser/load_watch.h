@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// Follows the `load` acts of one trace, and reads each event once.
 class LoadWatch
@@ -28,7 +28,7 @@ public:
 private:
     EventId m_read{};
     std::optional<Instant> m_end;
-    acts::Load m_load;
+    faults::actions::Load m_load;
 };
 
 /// The lines that switch the traffic, best first. Not every run takes keys or a mix.
@@ -37,4 +37,4 @@ std::vector<std::string> trafficSwitchLines(bool hasTraffic);
 /// The line of the endless load with which the run began, as a new run does.
 std::optional<std::string> openingLoadOf(const trace::Trace&);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

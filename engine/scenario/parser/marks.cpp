@@ -7,7 +7,7 @@
 #include <array>
 #include <fmt/format.h>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 struct StrayMark
@@ -122,4 +122,4 @@ std::string strayMarkIn(const Cluster& cluster)
     return {};
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -7,7 +7,7 @@
 
 /// Marks that people write from habit and that become part of a word: `put x, 5` writes the key
 /// `x,`. They are allowed, so they get a warning.
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// A sentence about the first such word in the requests of an act; empty if there is none.
 std::string strayMarkIn(const Act&, const Plan&);
@@ -15,4 +15,4 @@ std::string strayMarkIn(const Act&, const Plan&);
 /// The same for the texts of a cluster line.
 std::string strayMarkIn(const Cluster&);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 /// "strategy=quorum" or "strategy!=quorum" on a mistake's card.
@@ -112,4 +112,4 @@ std::optional<std::string> whyMistakeCannotAct(const Plan& plan)
     return std::nullopt;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// The card of the known mistake that the plan's cluster makes; nullptr if it makes none.
 const node::MistakeCard* mistakeOf(const Plan&);
@@ -27,4 +27,4 @@ std::vector<Setting> settingsForMistake(const Cluster&, Needs, Protocols known =
 /// "the mistake weakQuorums cannot act with strategy=chain: it needs strategy=quorum".
 std::optional<std::string> whyMistakeCannotAct(const Plan&);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 template <class Form>
@@ -16,9 +16,9 @@ template <class Form>
 concept NamesTwoEnds = std::is_same_v<decltype(Form::from), std::optional<NodeReference>>;
 
 /// Without the names that a query takes for something else.
-NamedNodes usableIn(const query::Context& context, NamedNodes named)
+NamedNodes usableIn(const analysis::query::Context& context, NamedNodes named)
 {
-    const auto words = query::vocabulary(context);
+    const auto words = analysis::query::vocabulary(context);
     std::erase_if(named, [&](const auto& each) {
         return std::ranges::binary_search(words, each.first)
             || std::ranges::binary_search(words, "msg." + each.first);
@@ -36,10 +36,10 @@ bool isRoleOf(const node::Card& card, const std::string& word)
 
 /// In `leader != old`, people mean the node that leads. A query would read a field of the newest
 /// message, if one has that name.
-std::optional<Error> roleComparedIn(const std::vector<query::Token>& tokens,
+std::optional<Error> roleComparedIn(const std::vector<analysis::query::Token>& tokens,
                                     const NamedNodes& named, const node::Card& card)
 {
-    using Kind = query::Token::Kind;
+    using Kind = analysis::query::Token::Kind;
     std::vector<bool> open; // for each parenthesis: whether a function has it
     for (std::size_t i = 0; i + 2 < tokens.size(); ++i) {
         if (tokens[i].kind == Kind::Symbol && tokens[i].text == "(") {
@@ -67,16 +67,18 @@ std::optional<Error> roleComparedIn(const std::vector<query::Token>& tokens,
 
 } // namespace
 
-Result<query::Query> queryWithNames(std::string_view text, const NamedNodes& named,
-                                    const trace::About& about, query::Scope scope)
+Result<analysis::query::Query> queryWithNames(std::string_view text, const NamedNodes& named,
+                                              const trace::About& about,
+                                              analysis::query::Scope scope)
 {
-    auto context = query::Context::of(about, scope);
-    auto plain = query::Query::parse(text, context);
+    auto context = analysis::query::Context::of(about, scope);
+    auto plain = analysis::query::Query::parse(text, context);
     if (plain || named.empty()) {
         return plain;
     }
     const auto usable = usableIn(context, named);
-    if (const auto tokens = query::tokenize(text); tokens && scope == query::Scope::Both) {
+    if (const auto tokens = analysis::query::tokenize(text);
+        tokens && scope == analysis::query::Scope::Both) {
         if (auto doubt = roleComparedIn(*tokens, usable, about.card)) {
             return std::move(*doubt);
         }
@@ -85,7 +87,7 @@ Result<query::Query> queryWithNames(std::string_view text, const NamedNodes& nam
         const auto found = usable.find(std::string(word));
         return find(found != usable.end() ? std::string_view(found->second) : word);
     };
-    auto read = query::Query::parse(text, context);
+    auto read = analysis::query::Query::parse(text, context);
     if (read && read->asksPastStates()) {
         // Those states are judged from the start of the run, when no node has a name yet.
         return fail("expected no name of a 'let' line in a query about states after 'preceded by'",
@@ -102,15 +104,15 @@ NodeReference withNode(NodeReference who, const NamedNodes& named, const trace::
         text = found != named.end() ? found->second : text;
         return who;
     }
-    const auto context = query::Context::of(about, query::Scope::Node);
-    const auto tokens = query::tokenize(text);
-    if (!tokens || query::Query::parse(text, context)) {
+    const auto context = analysis::query::Context::of(about, analysis::query::Scope::Node);
+    const auto tokens = analysis::query::tokenize(text);
+    if (!tokens || analysis::query::Query::parse(text, context)) {
         return who;
     }
     const auto usable = usableIn(context, named);
     for (auto token = tokens->rbegin(); token != tokens->rend(); ++token) {
         const auto found = usable.find(token->text.substr(0, token->text.find('.')));
-        if (token->kind == query::Token::Kind::Word && found != usable.end()) {
+        if (token->kind == analysis::query::Token::Kind::Word && found != usable.end()) {
             text.replace(token->column - 1, found->first.size(), found->second);
         }
     }
@@ -167,4 +169,4 @@ Result<NodeId> nodeToName(const Let& let, const NamedNodes& named, BindingContex
     return nodeOf(withNode(let.node, named, context.plan->about), context);
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -2,7 +2,7 @@
 
 #include "engine/scenario/parser/binding.h"
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// Each place in an act where it names a node, in the order of its text.
 std::vector<NodeReference*> referencesIn(Act&);
@@ -13,10 +13,10 @@ NodeReference withNode(NodeReference, const NamedNodes&, const trace::About&);
 
 /// Reads a query in which these names stand for their nodes. A field or another word of the
 /// language wins over a name, and so does any meaning that the query has without the names.
-Result<query::Query> queryWithNames(std::string_view text, const NamedNodes&, const trace::About&,
-                                    query::Scope);
+Result<analysis::query::Query> queryWithNames(std::string_view text, const NamedNodes&,
+                                              const trace::About&, analysis::query::Scope);
 
 /// The node that a `let` line means; see nodeOf().
 Result<NodeId> nodeToName(const Let&, const NamedNodes&, BindingContext);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -4,7 +4,7 @@
 
 #include <utility>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 Result<Narration> Narration::beside(const std::filesystem::path& scenario,
                                     std::string_view language)
@@ -38,4 +38,4 @@ bool Narration::knows(std::string_view text) const
     return m_texts.contains(text);
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

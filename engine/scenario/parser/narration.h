@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// The translation of a scenario's texts, from the file `<name>.<language>.txt` beside it. Without
 /// that file, texts stay as they are.
@@ -29,4 +29,4 @@ private:
     std::map<std::string, std::string, std::less<>> m_texts;
 };
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 #include <map>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 using namespace std::chrono_literals;
@@ -159,4 +159,4 @@ Proposal proposalFor(const Cluster& cluster)
     return proposal;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// What a protocol's card proposes for a new run. No default of a scenario depends on it.
 struct Proposal
@@ -33,4 +33,4 @@ std::vector<Setting> measuredLimitsFor(const node::Card&);
 /// The cluster may be wrong or incomplete.
 Proposal proposalFor(const Cluster&);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -8,7 +8,7 @@
 #include <iterator>
 #include <utility>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 std::string partOf(const OpeningEntry& entry, std::string_view key)
@@ -309,4 +309,4 @@ std::vector<std::string> Offers::texts() const
     return all;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -6,8 +6,8 @@
 #include <vector>
 
 /// What a lesson offers after its last text. The opening comments say it, so these types hold the
-/// text as it was written. course::flawsOfOffers() checks it.
-namespace lightcone::scenario {
+/// text as it was written. lessons::flawsOfOffers() checks it.
+namespace lightcone::scenario::parser {
 
 /// Something to try. With lines it is a button, without them only a text.
 struct Try
@@ -136,4 +136,4 @@ std::string withoutSolutions(std::string_view text);
 /// The parts between separators that stand outside quotes and brackets, without blanks around them.
 std::vector<std::string> splitOutsideQuotes(std::string_view text, char separator);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -10,7 +10,7 @@
 #include <optional>
 #include <set>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 constexpr std::size_t deeperIndent = 2; ///< blanks
@@ -190,7 +190,7 @@ Opening readOpening(const std::vector<OpeningLine>& lines, const std::vector<Ope
 
 std::string withoutSolutions(std::string_view text)
 {
-    const auto read = acts::readText(text);
+    const auto read = faults::actions::readText(text);
     const auto entries =
         read ? entriesAnywhere(read->opening, read->laterComments) : std::vector<OpeningEntry>();
     std::set<std::size_t> gone;
@@ -214,4 +214,4 @@ std::string withoutSolutions(std::string_view text)
     return kept;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

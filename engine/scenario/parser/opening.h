@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
-using acts::OpeningLine;
+using faults::actions::OpeningLine;
 
 /// What the comment lines at the beginning of a scenario say.
 struct Opening
@@ -27,4 +27,4 @@ struct Opening
 /// text, or is one of its parts. An offer among the `later` comments counts only as a typo.
 Opening readOpening(const std::vector<OpeningLine>&, const std::vector<OpeningLine>& later = {});
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

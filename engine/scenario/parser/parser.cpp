@@ -18,7 +18,7 @@
 #include <span>
 #include <utility>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 /// Reads "within D" at the end of the line, if it is there.
@@ -37,7 +37,8 @@ std::optional<Duration> within(WordReader& words)
         }
         std::string written(words.at(i + 1));
         auto next = i + 2;
-        if (acts::isNumber(written) && next < count && acts::isTimeUnit(words.at(next))) {
+        if (faults::actions::isNumber(written) && next < count
+            && faults::actions::isTimeUnit(words.at(next))) {
             written += words.at(next++);
         }
         const auto time = words.durationOf(written, where);
@@ -250,7 +251,7 @@ Statement expect(WordReader& words)
 
 Let readLet(WordReader& words)
 {
-    if (!acts::isName(words.peek())) {
+    if (!faults::actions::isName(words.peek())) {
         words.expect("a name, as in: let old = leader");
     }
     auto name = words.who().words;
@@ -272,8 +273,8 @@ bool isOfExperiment(const WordReader& words)
     const auto third = words.peek(2);
     return verb == "vary" || verb == "seeds" || verb == "measure" || verb == "published"
         || (verb == "if" && words.peek(1).find('=') != std::string_view::npos)
-        || (verb == "expect" && words.peek(1) == "result" && acts::isName(third) && third != "is"
-            && third != "and" && third != "or" && third != "preceded");
+        || (verb == "expect" && words.peek(1) == "result" && faults::actions::isName(third)
+            && third != "is" && third != "and" && third != "or" && third != "preceded");
 }
 
 When readWhen(WordReader& words)
@@ -315,7 +316,7 @@ Statement readStatement(WordReader& words, const std::string& request)
 {
     const auto where = words.place();
     const auto verb = words.take("a verb");
-    if (const auto* card = acts::findVerb(verb)) {
+    if (const auto* card = faults::actions::findVerb(verb)) {
         try {
             return card->read(words, card->verb);
         } catch (Error& error) {
@@ -339,7 +340,7 @@ Statement readStatement(WordReader& words, const std::string& request)
         return readLet(words);
     }
     if (verb == "run"
-        || (verb == "wait" && !words.atEnd() && acts::isDigit(words.peek().front()))) {
+        || (verb == "wait" && !words.atEnd() && faults::actions::isDigit(words.peek().front()))) {
         RunFor run{words.duration("a duration such as 500ms")};
         words.end();
         return run;
@@ -369,9 +370,9 @@ Statement readStatement(WordReader& words, const std::string& request)
 }
 
 /// "n1->n2" may have no blanks around the arrow. The choices of a question stay as they are.
-void separateArrows(acts::LogicalLine& sentence)
+void separateArrows(faults::actions::LogicalLine& sentence)
 {
-    std::vector<acts::LogicalLine::Word> words;
+    std::vector<faults::actions::LogicalLine::Word> words;
     bool inChoices = false;
     for (const auto& word : sentence.words) {
         const std::string_view text(sentence.piece.text);
@@ -383,9 +384,9 @@ void separateArrows(acts::LogicalLine& sentence)
             continue;
         }
         const auto at = word.begin + arrow;
-        for (const auto& part :
-             {acts::LogicalLine::Word{word.begin, at}, acts::LogicalLine::Word{at, at + 2},
-              acts::LogicalLine::Word{at + 2, word.end}}) {
+        for (const auto& part : {faults::actions::LogicalLine::Word{word.begin, at},
+                                 faults::actions::LogicalLine::Word{at, at + 2},
+                                 faults::actions::LogicalLine::Word{at + 2, word.end}}) {
             if (part.begin < part.end) {
                 words.push_back(part);
             }
@@ -397,11 +398,12 @@ void separateArrows(acts::LogicalLine& sentence)
 /// Reads "for D" at the end of an act, if it is there. A request's words may end like that.
 std::optional<Duration> readLength(WordReader& words)
 {
-    const auto* card = acts::findVerb(words.peek());
+    const auto* card = faults::actions::findVerb(words.peek());
     const auto count = words.count();
-    const std::size_t taken = acts::isTimeUnit(words.at(count - 1)) ? 3 : 2;
-    if (card == nullptr || card->verb == acts::Verb::Request || words.left() <= taken
-        || words.at(count - taken) != "for" || acts::isName(words.at(count - taken + 1))) {
+    const std::size_t taken = faults::actions::isTimeUnit(words.at(count - 1)) ? 3 : 2;
+    if (card == nullptr || card->verb == faults::actions::Verb::Request || words.left() <= taken
+        || words.at(count - taken) != "for"
+        || faults::actions::isName(words.at(count - taken + 1))) {
         return std::nullopt;
     }
     auto end = words;
@@ -439,7 +441,7 @@ void addLength(Line& line, Duration length, SourcePosition where)
     }
 }
 
-Line readLine(acts::LogicalLine& sentence, std::string_view protocol)
+Line readLine(faults::actions::LogicalLine& sentence, std::string_view protocol)
 {
     Line line;
     line.place = sentence.piece.place();
@@ -467,7 +469,7 @@ Line readLine(acts::LogicalLine& sentence, std::string_view protocol)
     return line;
 }
 
-Cluster readCluster(const acts::LogicalLine& sentence)
+Cluster readCluster(const faults::actions::LogicalLine& sentence)
 {
     WordReader words(sentence);
     if (words.peek() != "cluster") {
@@ -479,7 +481,7 @@ Cluster readCluster(const acts::LogicalLine& sentence)
     cluster.lastLine = sentence.piece.marks.back().place.line;
     cluster.place = words.place();
     cluster.protocol = fullProtocolName(words.take("a protocol's name"));
-    if (!acts::isName(cluster.protocol)) {
+    if (!faults::actions::isName(cluster.protocol)) {
         words.wrong("expected a protocol's name, found '" + cluster.protocol.substr(0, 40) + "'",
                     cluster.place);
     }
@@ -488,22 +490,23 @@ Cluster readCluster(const acts::LogicalLine& sentence)
 }
 
 /// The line becomes a setting of the cluster, so that it can be overridden and varied.
-void readRegions(const acts::LogicalLine& sentence, Cluster& cluster)
+void readRegions(const faults::actions::LogicalLine& sentence, Cluster& cluster)
 {
     WordReader words(sentence);
     const auto where = words.place();
-    if (std::ranges::count(cluster.settings, acts::geographySetting, &Setting::key) > 0) {
+    if (std::ranges::count(cluster.settings, faults::actions::geographySetting, &Setting::key)
+        > 0) {
         words.wrong("expected a regions line or the setting 'geography', not both", where);
     }
     words.take("regions");
     const auto rest = words.upTo(words.count(), "regions such as: eu us eu-us=40ms");
     cluster.settings.push_back(
-        {std::string(acts::geographySetting), rest.text, where, rest.place(), rest});
+        {std::string(faults::actions::geographySetting), rest.text, where, rest.place(), rest});
     cluster.lastLine = sentence.piece.marks.back().place.line;
 }
 
 /// "latency eu us 80ms" below the regions line is one more of its words: eu-us=80ms.
-void readDistance(const acts::LogicalLine& sentence, Cluster& cluster)
+void readDistance(const faults::actions::LogicalLine& sentence, Cluster& cluster)
 {
     WordReader words(sentence);
     const auto where = words.place();
@@ -519,7 +522,7 @@ void readDistance(const acts::LogicalLine& sentence, Cluster& cluster)
     cluster.lastLine = sentence.piece.marks.back().place.line;
 }
 
-void readBody(std::span<acts::LogicalLine> sentences, Scenario& scenario)
+void readBody(std::span<faults::actions::LogicalLine> sentences, Scenario& scenario)
 {
     if (!sentences.empty() && sentences.front().word(0) == "regions") {
         readRegions(sentences.front(), scenario.cluster);
@@ -549,8 +552,8 @@ void readBody(std::span<acts::LogicalLine> sentences, Scenario& scenario)
 /// The text of a file in UTF-8. Windows programs save UTF-16 too.
 Result<std::string> textOf(std::string_view bytes)
 {
-    if (bytes.size() > 2 * acts::longestText) {
-        return acts::tooLong();
+    if (bytes.size() > 2 * faults::actions::longestText) {
+        return faults::actions::tooLong();
     }
     std::string text;
     auto source = describe::TextSource::of(bytes);
@@ -579,7 +582,7 @@ Result<Scenario> parseScenario(std::string_view bytes, std::string file)
     if (!text) {
         return in(file, text.error());
     }
-    auto read = acts::readText(*text);
+    auto read = faults::actions::readText(*text);
     if (!read) {
         return in(file, read.error());
     }
@@ -606,14 +609,14 @@ Result<Scenario> parseScenario(std::string_view bytes, std::string file)
     }
 }
 
-Line parseWords(acts::LogicalLine sentence, std::string_view protocol)
+Line parseWords(faults::actions::LogicalLine sentence, std::string_view protocol)
 {
     return readLine(sentence, protocol);
 }
 
 Result<Line> parseLine(std::string_view text, std::string_view protocol)
 {
-    auto read = acts::readText(text);
+    auto read = faults::actions::readText(text);
     if (!read) {
         return read.error();
     }
@@ -629,4 +632,4 @@ Result<Line> parseLine(std::string_view text, std::string_view protocol)
     }
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -2,9 +2,9 @@
 
 #include "engine/scenario/parser/scenario.h"
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// As parseLine(), for words that keep their places in a file. It throws its Error.
-Line parseWords(acts::LogicalLine, std::string_view protocol);
+Line parseWords(faults::actions::LogicalLine, std::string_view protocol);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

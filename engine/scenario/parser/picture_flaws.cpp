@@ -14,7 +14,7 @@
 #include <map>
 #include <set>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 using Shapes = std::vector<const describe::Shape*>;
@@ -310,8 +310,8 @@ private:
 
     void checkBoard(const node::BoardCard& board)
     {
-        const auto all = picture::meaningsOfBoards();
-        auto kind = std::ranges::find(all, board.kind, &picture::BoardMeanings::kind);
+        const auto all = render::meaningsOfBoards();
+        auto kind = std::ranges::find(all, board.kind, &render::BoardMeanings::kind);
         m_where = "the boards";
         if (kind == all.end()) {
             std::vector<std::string> known;
@@ -546,4 +546,4 @@ std::vector<std::string> flawsOfPictures()
     return all;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

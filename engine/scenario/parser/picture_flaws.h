@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// The words of a card's pictures that name nothing: boards, meanings, types, fields and
 /// enumerators. One sentence for each, with the nearest word.
@@ -14,4 +14,4 @@ std::vector<std::string> flawsOfPictures(const node::Card&);
 /// Those of all protocols that are loaded.
 std::vector<std::string> flawsOfPictures();
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

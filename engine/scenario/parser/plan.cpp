@@ -19,7 +19,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 const node::ParameterCard* findParameter(const node::Card& card, const std::string& name)
@@ -146,10 +146,11 @@ Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
         return setupError(cluster, setup.error(), plan.scenario.file);
     }
     plan.setup = std::move(*setup);
-    const auto regions =
-        acts::regionsOf(plan.settings.geography, plan.setup->members, plan.settings.clients);
+    const auto regions = faults::actions::regionsOf(plan.settings.geography, plan.setup->members,
+                                                    plan.settings.clients);
     if (!regions) {
-        auto setting = *std::ranges::find(cluster.settings, acts::geographySetting, &Setting::key);
+        auto setting =
+            *std::ranges::find(cluster.settings, faults::actions::geographySetting, &Setting::key);
         if (setting.valuePlace.line != 0) {
             setting.valuePlace = setting.placeOf(regions.error().column - 1);
         }
@@ -158,8 +159,9 @@ Result<void> readCluster(Plan& plan, const std::vector<std::string>& others)
     return {};
 }
 
-Result<query::Query> readQuery(const SourceText& piece, const Plan& plan,
-                               query::Scope scope = query::Scope::Both)
+Result<analysis::query::Query>
+readQuery(const SourceText& piece, const Plan& plan,
+          analysis::query::Scope scope = analysis::query::Scope::Both)
 {
     auto query = queryWithNames(piece.text, plan.standIns, plan.about, scope);
     if (query) {
@@ -212,7 +214,7 @@ Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine
 
 /// A query in parentheses selects nodes as in other lines or, if it cannot, events. Nothing for
 /// names and links.
-Result<std::optional<query::Query>> readSubject(const Plan& plan, const Subject& subject)
+Result<std::optional<analysis::query::Query>> readSubject(const Plan& plan, const Subject& subject)
 {
     if (!subject.what.query || subject.to) {
         const BindingContext context{&plan};
@@ -220,10 +222,11 @@ Result<std::optional<query::Query>> readSubject(const Plan& plan, const Subject&
         if (found && subject.to) {
             found = nodeOf(withNode(*subject.to, plan.standIns, plan.about), context);
         }
-        return found ? Result<std::optional<query::Query>>(std::nullopt) : found.error();
+        return found ? Result<std::optional<analysis::query::Query>>(std::nullopt) : found.error();
     }
-    auto nodes = readQuery(subject.what.words, plan, query::Scope::Node);
-    auto events = nodes ? nodes : readQuery(subject.what.words, plan, query::Scope::Events);
+    auto nodes = readQuery(subject.what.words, plan, analysis::query::Scope::Node);
+    auto events =
+        nodes ? nodes : readQuery(subject.what.words, plan, analysis::query::Scope::Events);
     if (!events) {
         // Report the error that lies further into the text: that parse is probably the intended
         // one.
@@ -465,4 +468,4 @@ Result<void> checkWatchesWrites(const Plan& plan)
                   "history that is not linearizable");
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -17,16 +17,17 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// A line whose names and queries were checked for the plan's protocol.
 struct PlannedLine
 {
     Line line;
     std::string text{}; ///< in canonical form, without its `at`
-    std::optional<query::Query> query{}; ///< for until, expect and a question's `when`
-    std::vector<std::optional<query::Query>> about{}; ///< for say and ask: the queries of their
-                                                      ///< subjects, about events or about each node
+    std::optional<analysis::query::Query> query{}; ///< for until, expect and a question's `when`
+    std::vector<std::optional<analysis::query::Query>>
+        about{}; ///< for say and ask: the queries of their
+                 ///< subjects, about events or about each node
     std::optional<std::size_t> invariant{}; ///< for `expect broken` with a name
     std::string warning{}; ///< about a word that is allowed, but hardly meant
 };
@@ -73,4 +74,4 @@ std::string textOf(const Scenario&, bool withInterventions);
 /// An error unless the protocol reports the acknowledged writes that it loses.
 Result<void> checkWatchesWrites(const Plan&);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

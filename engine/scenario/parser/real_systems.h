@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
-/// Words that stand in the cluster line instead of a protocol: the folders of engine/real/systems that
-/// have a system.cpp. They are known without that module, and prepare() refuses them.
+/// Words that stand in the cluster line instead of a protocol: the folders of engine/real/systems
+/// that have a system.cpp. They are known without that module, and prepare() refuses them.
 extern const std::span<const std::string_view> realSystems;
 
 inline bool isRealSystem(const Scenario& scenario)
@@ -24,4 +24,4 @@ inline bool isRealSystem(const Scenario& scenario)
 Result<PlanPtr> prepareReal(Scenario, const std::vector<Setting>& overrides, const node::Protocol&,
                             const std::vector<std::string>& settings);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

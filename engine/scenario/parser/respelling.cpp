@@ -3,7 +3,7 @@
 #include "engine/faults/actions/word_reader.h"
 #include "engine/scenario/parser/named_nodes.h"
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 /// Columns count code points.
@@ -50,12 +50,13 @@ std::string respelled(const std::string& text, const Line& wanted)
     if (!old) {
         return toText(wanted) + "\n";
     }
-    const auto words = acts::readText(text).value().sentences.front();
+    const auto words = faults::actions::readText(text).value().sentences.front();
     const auto offsetOf = [&](std::size_t at) {
         return byteOffsetOf(words.piece.placeOf(at), text);
     };
     std::size_t verb = words.word(0) == "at" ? 2 : 0;
-    while (!acts::isName(words.word(verb)) || acts::isTimeUnit(words.word(verb))) {
+    while (!faults::actions::isName(words.word(verb))
+           || faults::actions::isTimeUnit(words.word(verb))) {
         ++verb;
     }
     auto count = words.words.size();
@@ -88,7 +89,7 @@ std::string respelled(const std::string& text, const Line& wanted)
 
 std::string commentsOf(const std::string& text)
 {
-    const auto read = acts::readText(text);
+    const auto read = faults::actions::readText(text);
     if (!read || read->sentences.empty()) {
         return text;
     }
@@ -107,4 +108,4 @@ std::string commentsOf(const std::string& text)
         + comments;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -19,29 +19,29 @@
 /// The scenario language: one statement per line. resources/manual/reference/scenarios.md is its
 /// manual. These types hold the parsed text. Names of nodes, parameters and messages are looked up
 /// later, when a run is prepared.
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
-using acts::Act;
-using acts::AddRule;
-using acts::DiskState;
-using acts::failAt;
-using acts::Fire;
-using acts::Link;
-using acts::LinkAction;
-using acts::Load;
-using acts::MessageAction;
-using acts::MessageName;
-using acts::NodeAction;
-using acts::NodeReference;
-using acts::Partition;
-using acts::RemoveRule;
-using acts::Request;
-using acts::SetClock;
-using acts::SetDisk;
-using acts::Setting;
-using acts::SourcePosition;
-using acts::SourceText;
-using acts::toText;
+using faults::actions::Act;
+using faults::actions::AddRule;
+using faults::actions::DiskState;
+using faults::actions::failAt;
+using faults::actions::Fire;
+using faults::actions::Link;
+using faults::actions::LinkAction;
+using faults::actions::Load;
+using faults::actions::MessageAction;
+using faults::actions::MessageName;
+using faults::actions::NodeAction;
+using faults::actions::NodeReference;
+using faults::actions::Partition;
+using faults::actions::RemoveRule;
+using faults::actions::Request;
+using faults::actions::SetClock;
+using faults::actions::SetDisk;
+using faults::actions::Setting;
+using faults::actions::SourcePosition;
+using faults::actions::SourceText;
+using faults::actions::toText;
 
 /// A thing that a text is about: nodes ("n3", "leader", a query in parentheses), events (a query),
 /// or with another end the link between two nodes.
@@ -179,7 +179,7 @@ struct Scenario
     /// What the pictures show, step by step; nullptr without such lines. They are not in `lines`.
     std::shared_ptr<const StageLines> stage{};
     /// The lines that only engine/search/experiment reads, such as `vary`. They are not in `lines`.
-    std::vector<acts::LogicalLine> experiment{};
+    std::vector<faults::actions::LogicalLine> experiment{};
 };
 
 /// Parses a whole scenario. Any input is safe; the error is one sentence with line and column.
@@ -193,4 +193,4 @@ std::string toText(const Line&);
 std::string toText(const Statement&);
 std::string toText(const Cluster&);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

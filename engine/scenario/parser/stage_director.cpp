@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 std::string untranslated(const std::string& text)
@@ -16,7 +16,7 @@ std::string untranslated(const std::string& text)
 }
 
 /// Recorded states at a later instant, so that a bar runs out between two events.
-class ClusterAtInstant final : public query::Cluster
+class ClusterAtInstant final : public analysis::query::Cluster
 {
 public:
     ClusterAtInstant(const trace::ClusterState& state, Instant now)
@@ -36,7 +36,7 @@ public:
     [[nodiscard]] Instant now() const override { return m_now; }
 
 private:
-    query::RecordedCluster m_nodes;
+    analysis::query::RecordedCluster m_nodes;
     Instant m_now;
 };
 
@@ -140,12 +140,12 @@ void StageDirector::setFinished(bool finished)
     m_progress->finished = finished;
 }
 
-picture::StagingPtr StageDirector::stagingAt(EventId event)
+render::StagingPtr StageDirector::stagingAt(EventId event)
 {
     return empty() ? nullptr : m_progress->stepAt(event).staging;
 }
 
-std::vector<picture::Gauge> StageDirector::gaugesAt(const trace::ClusterState& state, Instant now)
+std::vector<render::Gauge> StageDirector::gaugesAt(const trace::ClusterState& state, Instant now)
 {
     const auto& trace = m_progress->trace;
     if (empty() || state.event.value > trace->size()) {
@@ -155,10 +155,10 @@ std::vector<picture::Gauge> StageDirector::gaugesAt(const trace::ClusterState& s
     if (step.gauges.empty()) {
         return {};
     }
-    const auto renamed = picture::withShownNames(trace->about(), {.staging = step.staging});
+    const auto renamed = render::withShownNames(trace->about(), {.staging = step.staging});
     const auto& about = renamed ? *renamed : trace->about();
     const ClusterAtInstant cluster(state, std::max(now, state.now));
-    std::vector<picture::Gauge> gauges;
+    std::vector<render::Gauge> gauges;
     for (const auto& slot : step.gauges) {
         std::set<NodeId> taken;
         for (const auto& choice : m_progress->shownFor(slot, state.event).choices) {
@@ -214,4 +214,4 @@ std::vector<std::string> stageTexts(const Scenario& scenario)
     return texts;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

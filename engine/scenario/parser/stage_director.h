@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 struct Scenario;
 
@@ -37,10 +37,10 @@ public:
     void setFinished(bool finished);
 
     /// For Words::staged(); nullptr if empty(). The pointer changes only with the staging.
-    [[nodiscard]] picture::StagingPtr stagingAt(EventId);
+    [[nodiscard]] render::StagingPtr stagingAt(EventId);
 
     /// For TopologyOptions::gauges. `now` is at or after the state's event.
-    [[nodiscard]] std::vector<picture::Gauge> gaugesAt(const trace::ClusterState&, Instant now);
+    [[nodiscard]] std::vector<render::Gauge> gaugesAt(const trace::ClusterState&, Instant now);
 
 private:
     struct Progress;
@@ -53,4 +53,4 @@ Result<void> checkStageLines(const Scenario&, const trace::About&);
 /// The texts of the stage lines as a translation lists them: with {} for each value.
 std::vector<std::string> stageTexts(const Scenario&);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

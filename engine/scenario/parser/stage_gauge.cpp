@@ -9,12 +9,12 @@
 #include <cmath>
 #include <fmt/format.h>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
-using picture::Gauge;
-using picture::GaugeKind;
-using picture::Ink;
-using query::Datum;
+using analysis::query::Datum;
+using render::Gauge;
+using render::GaugeKind;
+using render::Ink;
 
 namespace {
 
@@ -27,8 +27,9 @@ Error placedIn(const SourceText& source, const Error& error)
 std::optional<double> gaugeNumber(const Datum& datum)
 {
     const auto number = datum.kind == Datum::Kind::Number ? std::optional(datum.number)
-        : datum.kind == Datum::Kind::Word                 ? query::decimalOf(query::wordOf(datum))
-                                                          : std::nullopt;
+        : datum.kind == Datum::Kind::Word
+        ? analysis::query::decimalOf(analysis::query::wordOf(datum))
+        : std::nullopt;
     return number && std::isfinite(*number) ? number : std::nullopt;
 }
 
@@ -95,7 +96,7 @@ BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace:
     : m_blank{.kind = draw.kind, .key = draw.key ? draw.key->text : "", .line = line.place.line}
     , m_moment(line.moment)
     , m_translate(std::move(translate))
-    , m_context(query::Context::of(about, query::Scope::Node))
+    , m_context(analysis::query::Context::of(about, analysis::query::Scope::Node))
     , m_text(TextWithValues::of(draw.text))
     , m_translation(m_translate(m_text.pattern))
     , m_measuresTime(draw.since.has_value())
@@ -103,7 +104,7 @@ BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace:
     if (draw.on) {
         bindNodes(*draw.on, about);
     }
-    m_context.scope = m_onMembers ? query::Scope::Node : query::Scope::Cluster;
+    m_context.scope = m_onMembers ? analysis::query::Scope::Node : analysis::query::Scope::Cluster;
     m_value = formulaOf(draw.value, false);
     m_of = formulaOf(draw.of, false);
     m_needs = formulaOf(draw.needs, false);
@@ -111,8 +112,8 @@ BoundGauge::BoundGauge(const DrawLine& draw, const StageLine& line, const trace:
     m_good = formulaOf(draw.good, true);
     m_bad = formulaOf(draw.bad, true);
     if (const auto& events = draw.since ? draw.since : draw.events) {
-        auto parsed =
-            query::Query::parse(events->text, query::Context::of(about, query::Scope::Events));
+        auto parsed = analysis::query::Query::parse(
+            events->text, analysis::query::Context::of(about, analysis::query::Scope::Events));
         if (!parsed) {
             throw placedIn(*events, parsed.error());
         }
@@ -167,12 +168,12 @@ BoundGauge::Formula BoundGauge::formulaOf(const std::optional<SourceText>& sourc
     if (!source) {
         return std::nullopt;
     }
-    auto tokens = query::tokenize(source->text);
+    auto tokens = analysis::query::tokenize(source->text);
     if (!tokens) {
         throw placedIn(*source, tokens.error());
     }
     try {
-        query::Parser parser(std::move(*tokens), m_context);
+        analysis::query::Parser parser(std::move(*tokens), m_context);
         return isCondition ? parser.whole() : parser.wholeValue();
     } catch (const Error& error) {
         throw placedIn(*source, error);
@@ -184,20 +185,20 @@ bool BoundGauge::mayBeOn(const node::Member& member) const
     return m_onMembers && (m_members.empty() || std::ranges::count(m_members, member.id) > 0);
 }
 
-Datum BoundGauge::valueOf(const Formula& formula, const query::Cluster& cluster,
+Datum BoundGauge::valueOf(const Formula& formula, const analysis::query::Cluster& cluster,
                           std::optional<std::size_t> node) const
 {
     if (!formula) {
         return {};
     }
-    query::EvaluationProblem problem;
-    const auto value = query::evaluate(
+    analysis::query::EvaluationProblem problem;
+    const auto value = analysis::query::evaluate(
         *formula,
         {.names = &m_context.names, .problem = &problem, .cluster = &cluster, .node = node});
     return problem.first ? Datum{} : value;
 }
 
-bool BoundGauge::isOn(const query::Cluster& cluster, std::size_t index) const
+bool BoundGauge::isOn(const analysis::query::Cluster& cluster, std::size_t index) const
 {
     return (m_members.empty() || std::ranges::count(m_members, cluster.id(index)) > 0)
         && (!m_chosen || valueOf(m_chosen, cluster, index).truth);
@@ -217,12 +218,12 @@ Datum BoundGauge::fromEvents(const GaugeMoment& moment, NodeId node) const
         }
     }
     if (!m_measuresTime) {
-        return query::numberDatum(count, Datum::Unit::Number);
+        return analysis::query::numberDatum(count, Datum::Unit::Number);
     }
-    return newest
-        ? query::numberDatum(static_cast<double>((moment.cluster.now() - trace[newest].at).count()),
-                             Datum::Unit::Time)
-        : Datum{};
+    return newest ? analysis::query::numberDatum(
+               static_cast<double>((moment.cluster.now() - trace[newest].at).count()),
+               Datum::Unit::Time)
+                  : Datum{};
 }
 
 std::optional<std::string> BoundGauge::textOf(const Datum& datum, const GaugeMoment& moment) const
@@ -236,14 +237,14 @@ std::optional<std::string> BoundGauge::textOf(const Datum& datum, const GaugeMom
             ? gaugeTime(datum.number)
             : fmt::format("{}", std::round(datum.number * 100) / 100 + 0.0);
     case Datum::Kind::Word: {
-        const std::string word(query::wordOf(datum));
+        const std::string word(analysis::query::wordOf(datum));
         const bool isStored = datum.kept.exists() && datum.kept.kind() == describe::ShapeKind::Text;
         return isStored ? word : m_translate(word);
     }
     case Datum::Kind::Compound:
-        return picture::shownText(datum.kept, moment.shown, {});
+        return render::shownText(datum.kept, moment.shown, {});
     default:
-        return query::shown(datum, moment.shown.names());
+        return analysis::query::shown(datum, moment.shown.names());
     }
 }
 
@@ -283,7 +284,7 @@ std::optional<Gauge> BoundGauge::readOne(const GaugeMoment& moment,
     gauge.ink = get(m_bad).truth       ? Ink::Bad
         : get(m_good).truth || reached ? Ink::Good
         : isMark()                     ? Ink::Bad
-                   : picture::inkNamedBy(withValues(m_text.pattern, values)).value_or(Ink::Calm);
+                   : render::inkNamedBy(withValues(m_text.pattern, values)).value_or(Ink::Calm);
     return gauge;
 }
 
@@ -309,4 +310,4 @@ std::vector<Gauge> BoundGauge::read(const GaugeMoment& moment)
     return gauges;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

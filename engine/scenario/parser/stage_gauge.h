@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// Replaces each {} by the next value, and {2} by the second.
 std::string withValues(std::string_view pattern, const std::vector<std::string>& values);
@@ -24,7 +24,7 @@ std::vector<std::string> roleNamesOf(const trace::About&);
 struct GaugeMoment
 {
     const trace::TracePtr& trace;
-    const query::Cluster& cluster;
+    const analysis::query::Cluster& cluster;
     EventId event;
     EventId begun; ///< the text with or after which the line took effect
     const trace::About& shown; ///< with the lesson's names
@@ -38,32 +38,33 @@ public:
     BoundGauge(const DrawLine&, const StageLine&, const trace::About&, StageDirector::Translate);
 
     [[nodiscard]] std::size_t moment() const { return m_moment; }
-    [[nodiscard]] bool isMark() const { return m_blank.kind == picture::GaugeKind::Mark; }
+    [[nodiscard]] bool isMark() const { return m_blank.kind == render::GaugeKind::Mark; }
     [[nodiscard]] bool countsEvents() const { return m_events && !m_measuresTime; }
     [[nodiscard]] bool isOnNodes() const { return m_onMembers || m_client; }
     /// Whether it can ever stand on this member's card.
     [[nodiscard]] bool mayBeOn(const node::Member&) const;
 
     /// What it shows on each node, or once for the cluster.
-    [[nodiscard]] std::vector<picture::Gauge> read(const GaugeMoment&);
+    [[nodiscard]] std::vector<render::Gauge> read(const GaugeMoment&);
 
 private:
-    using Formula = std::optional<query::Expression>;
+    using Formula = std::optional<analysis::query::Expression>;
 
     void bindNodes(const NodeReference&, const trace::About&);
     [[nodiscard]] Formula formulaOf(const std::optional<SourceText>&, bool isCondition) const;
-    [[nodiscard]] bool isOn(const query::Cluster&, std::size_t index) const;
-    [[nodiscard]] query::Datum valueOf(const Formula&, const query::Cluster&,
-                                       std::optional<std::size_t> node) const;
-    [[nodiscard]] query::Datum fromEvents(const GaugeMoment&, NodeId) const;
-    [[nodiscard]] std::optional<std::string> textOf(const query::Datum&, const GaugeMoment&) const;
-    [[nodiscard]] std::optional<picture::Gauge> readOne(const GaugeMoment&,
-                                                        std::optional<std::size_t> node) const;
+    [[nodiscard]] bool isOn(const analysis::query::Cluster&, std::size_t index) const;
+    [[nodiscard]] analysis::query::Datum valueOf(const Formula&, const analysis::query::Cluster&,
+                                                 std::optional<std::size_t> node) const;
+    [[nodiscard]] analysis::query::Datum fromEvents(const GaugeMoment&, NodeId) const;
+    [[nodiscard]] std::optional<std::string> textOf(const analysis::query::Datum&,
+                                                    const GaugeMoment&) const;
+    [[nodiscard]] std::optional<render::Gauge> readOne(const GaugeMoment&,
+                                                       std::optional<std::size_t> node) const;
 
-    picture::Gauge m_blank;
+    render::Gauge m_blank;
     std::size_t m_moment;
     StageDirector::Translate m_translate;
-    query::Context m_context;
+    analysis::query::Context m_context;
     TextWithValues m_text;
     std::string m_translation;
     std::vector<Formula> m_textValues; ///< nothing for {value}, {of} and {needs}
@@ -74,10 +75,10 @@ private:
     std::vector<NodeId> m_members; ///< those with the name or fixed role; empty: any
     Formula m_chosen;
 
-    std::optional<query::Query> m_events;
+    std::optional<analysis::query::Query> m_events;
     bool m_measuresTime = false; ///< since the newest of these events, instead of counting them
-    std::optional<query::EventFilter> m_filter;
+    std::optional<analysis::query::EventFilter> m_filter;
     std::vector<EventId> m_matches;
 };
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

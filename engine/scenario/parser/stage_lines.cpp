@@ -7,7 +7,7 @@
 #include <array>
 #include <utility>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 constexpr std::size_t mostStageLines = 1000;
@@ -87,7 +87,7 @@ RenameLine readRename(WordReader& words)
 
 void checkDrawParts(const DrawLine& line, const WordReader& words)
 {
-    using picture::GaugeKind;
+    using render::GaugeKind;
     const auto sources = std::ranges::count(
         std::array{line.value.has_value(), line.events.has_value(), line.since.has_value()}, true);
     if (sources > 1) {
@@ -103,7 +103,7 @@ void checkDrawParts(const DrawLine& line, const WordReader& words)
 DrawLine readDraw(WordReader& words)
 {
     DrawLine line;
-    line.kind = static_cast<picture::GaugeKind>(
+    line.kind = static_cast<render::GaugeKind>(
         takeOneOf(words, {"value", "tally", "bar", "mark"}, "something to draw"));
     line.text = quotedText(words, "a text");
     std::vector<std::string> known;
@@ -209,4 +209,4 @@ TextWithValues TextWithValues::of(const SourceText& source)
     return split;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -13,9 +13,9 @@
 
 /// The lines with which a lesson says what its pictures show. They hold the text as it was written;
 /// stageStepsOf() looks up its names.
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
-using acts::WordReader;
+using faults::actions::WordReader;
 
 /// stage nodes board=keys
 struct PicturesLine
@@ -41,7 +41,7 @@ struct RenameLine
 /// draw tally "{value} votes" value (size(votes)) of 5 on candidate
 struct DrawLine
 {
-    picture::GaugeKind kind = picture::GaugeKind::Value;
+    render::GaugeKind kind = render::GaugeKind::Value;
     SourceText text{};
     std::optional<NodeReference> on{};
     /// Expressions and queries, without their parentheses.
@@ -87,4 +87,4 @@ struct TextWithValues
     static TextWithValues of(const SourceText&);
 };
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

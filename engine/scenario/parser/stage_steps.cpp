@@ -9,9 +9,9 @@
 #include <span>
 #include <sstream>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
-using picture::Staging;
+using render::Staging;
 
 namespace {
 
@@ -88,7 +88,7 @@ private:
             }
             const auto name =
                 hasKind ? "board" : knownName(word, {"nodes", "board", "timeline"}, "a picture");
-            if (name == "board" && picture::boardsOf(m_about).empty()) {
+            if (name == "board" && render::boardsOf(m_about).empty()) {
                 throw failAt(word.place(), "this run has no board: expected nodes or timeline");
             }
             (name == "nodes"       ? staging.nodesPicture
@@ -139,7 +139,7 @@ private:
         for (const auto& value : text.values) {
             const auto field = value.text.substr(0, value.text.find('.'));
             if (kind == "message" && field != "parameters"
-                && !query::isMessageField(m_about.card, field)) {
+                && !analysis::query::isMessageField(m_about.card, field)) {
                 throw failAt(value.place(), "no message has a field '" + field + "'");
             }
             paths.push_back("{" + value.text + "}");
@@ -181,7 +181,7 @@ private:
         }
     }
 
-    static void switchName(picture::ShownNames& shown, const std::string& name, bool isException)
+    static void switchName(render::ShownNames& shown, const std::string& name, bool isException)
     {
         if (isException) {
             shown.except.insert(name);
@@ -190,7 +190,7 @@ private:
         }
     }
 
-    static void switchNames(picture::ShownNames& shown, std::span<const SourceText> words, bool on,
+    static void switchNames(render::ShownNames& shown, std::span<const SourceText> words, bool on,
                             const KnownNames& known, const std::string& what)
     {
         if (words.empty()) {
@@ -202,8 +202,7 @@ private:
     }
 
     /// What clients send and get is listed only if it is hidden.
-    void switchMessages(picture::ShownNames& shown, std::span<const SourceText> words,
-                        bool on) const
+    void switchMessages(render::ShownNames& shown, std::span<const SourceText> words, bool on) const
     {
         const auto isBetweenNodes = [&shape = m_about.card.message](const std::string& name) {
             return shape
@@ -287,7 +286,7 @@ private:
 
     [[nodiscard]] std::string messageNamed(const SourceText& word) const
     {
-        return knownName(word, query::messageNames(m_about.card), "a message");
+        return knownName(word, analysis::query::messageNames(m_about.card), "a message");
     }
 
     [[nodiscard]] KnownNames fieldNames() const
@@ -305,9 +304,9 @@ private:
     [[nodiscard]] KnownNames boardNames() const
     {
         auto cards = m_about.card.pictures.boards;
-        std::ranges::copy(picture::tabsOf(m_about, {}), std::back_inserter(cards));
+        std::ranges::copy(render::tabsOf(m_about, {}), std::back_inserter(cards));
         KnownNames names;
-        for (const auto& board : picture::meaningsOfBoards()) {
+        for (const auto& board : render::meaningsOfBoards()) {
             if (std::ranges::count(cards, board.kind, &node::BoardCard::kind) > 0) {
                 names.emplace_back(board.kind);
                 addWordsOf(board.views, names);
@@ -319,10 +318,10 @@ private:
     static KnownNames partNames()
     {
         KnownNames names{"messages", "labels", "fields", "roles", "nodes"};
-        for (const auto& part : picture::stageParts()) {
+        for (const auto& part : render::stageParts()) {
             names.emplace_back(part.name);
         }
-        for (const auto& board : picture::meaningsOfBoards()) {
+        for (const auto& board : render::meaningsOfBoards()) {
             addWordsOf(board.parts, names);
         }
         return names;
@@ -395,4 +394,4 @@ Result<std::vector<StageStep>> stageStepsOf(const StageLines& stage, const trace
     return steps;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// The place of one gauge. Consecutive lines with the same name share it: the first that applies
 /// is drawn.
@@ -21,7 +21,7 @@ struct GaugeSlot
 struct StageStep
 {
     std::size_t moment = 0;
-    picture::StagingPtr staging{};
+    render::StagingPtr staging{};
     std::vector<GaugeSlot> gauges{};
 };
 
@@ -29,4 +29,4 @@ struct StageStep
 Result<std::vector<StageStep>> stageStepsOf(const StageLines&, const trace::About&,
                                             const StageDirector::Translate&);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -8,17 +8,17 @@
 #include <algorithm>
 #include <cstddef>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 /// The nodes are not known yet, so any name passes for one.
 bool isRequestOf(const node::Card& card, const std::string& line)
 {
-    const auto act = acts::parseAct(line);
+    const auto act = faults::actions::parseAct(line);
     const auto* protocol = node::findProtocol(card.id);
     auto names = describe::plainNames();
     names.find = [](std::string_view word) {
-        return acts::isName(word) ? std::optional(NodeId(1)) : std::nullopt;
+        return faults::actions::isName(word) ? std::optional(NodeId(1)) : std::nullopt;
     };
     return act
         && (protocol == nullptr || requestOf(std::get<Request>(*act).words, *protocol, names));
@@ -38,9 +38,9 @@ std::string requestSuggestion(std::string_view statement, const node::Card& card
         return statement.size() <= longest ? "did you mean '" + line + "'?"
                                            : "expected the word 'request' before it";
     }
-    return acts::findVerb(name) != nullptr ? ""
-                                           : "expected a line such as 'request " + request->sample
-            + "', which may end with 'to' and a node";
+    return faults::actions::findVerb(name) != nullptr ? ""
+                                                      : "expected a line such as 'request "
+            + request->sample + "', which may end with 'to' and a node";
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -7,13 +7,13 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
-using acts::nearestTo;
-using acts::suggestion;
+using faults::actions::nearestTo;
+using faults::actions::suggestion;
 
 /// "did you mean 'request put x 1'?" for a statement that begins with a request's name; otherwise
 /// empty.
 std::string requestSuggestion(std::string_view statement, const node::Card&);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

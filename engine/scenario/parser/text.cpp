@@ -4,7 +4,7 @@
 #include <array>
 #include <fmt/format.h>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 std::string withinText(const std::optional<Duration>& time)
@@ -128,4 +128,4 @@ std::string toText(const Cluster& cluster)
         + toText(cluster.settings);
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

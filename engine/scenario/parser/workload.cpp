@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <optional>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 constexpr double mostSkew = 10;
@@ -178,4 +178,4 @@ Result<double> parseRate(std::string_view text)
     return *rate;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

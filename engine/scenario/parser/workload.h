@@ -9,7 +9,7 @@
 #include <vector>
 
 /// The text of a workload, for scenarios and for the command line.
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 /// Parses "put:1 get:3", with blanks or commas. A name of a request stands for the card's sample;
 /// braces contain a request's words: "{cas x 1 2}:1". The default weight is 1. The error has no
@@ -26,4 +26,4 @@ Result<node::KeyChoice> parseKeyChoice(std::string_view);
 /// Parses "200/s" or "200" as operations per second. "max" is an error.
 Result<double> parseRate(std::string_view);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

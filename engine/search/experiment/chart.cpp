@@ -5,13 +5,13 @@
 
 #include <cmath>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
-using picture::Align;
-using picture::Ink;
-using picture::Point;
-using picture::Typeface;
+using render::Align;
+using render::Ink;
+using render::Point;
+using render::Typeface;
 
 constexpr double labelSize = 11.5;
 constexpr double labelRow = 18;
@@ -57,7 +57,9 @@ public:
             m_steps = static_cast<int>(std::ceil(std::log10(all.high)) - m_first);
             return;
         }
-        const auto top = all.high > 0 ? all.high : m_unit == measure::Unit::Time ? 1e9 : 1;
+        const auto top = all.high > 0                 ? all.high
+            : m_unit == analysis::metrics::Unit::Time ? 1e9
+                                                      : 1;
         const auto power = std::pow(10, std::floor(std::log10(top / 6)));
         m_step = power * (top <= 12 * power ? 2 : top <= 30 * power ? 5 : 10);
         m_steps = static_cast<int>(std::ceil(top / m_step));
@@ -83,7 +85,7 @@ public:
     }
 
 private:
-    measure::Unit m_unit;
+    analysis::metrics::Unit m_unit;
     bool m_isLogarithmic = false;
     double m_room = 1; ///< for the finite figures
     double m_first = 0; ///< the lowest exponent
@@ -176,7 +178,7 @@ void addCurves(Chart& chart, const Study& study, const FigureAxis& axis, const L
 void addDistributions(Chart& chart, const Study& study, const FigureAxis& axis, const Language& say)
 {
     for (const auto share : {0.0, 0.25, 0.5, 0.75, 1.0}) {
-        chart.up.push_back({share, figureText(share, measure::Unit::Share, say)});
+        chart.up.push_back({share, figureText(share, analysis::metrics::Unit::Share, say)});
     }
     for (std::size_t i = 0; i < study.outcome.cases.size(); ++i) {
         const auto& own = study.outcome.cases[i];
@@ -194,15 +196,14 @@ void addDistributions(Chart& chart, const Study& study, const FigureAxis& axis, 
 }
 
 /// The title and the names of the series, in rows from the top.
-std::vector<picture::TextItem> legendOf(const Chart& chart, double width,
-                                        const picture::TextMeasure& measure)
+std::vector<render::TextItem> legendOf(const Chart& chart, double width,
+                                       const render::TextMeasure& measure)
 {
     constexpr double left = 12;
-    std::vector<picture::TextItem> items;
+    std::vector<render::TextItem> items;
     Point next{left, labelRow};
     const auto add = [&](const std::string& whole, Ink ink) {
-        const auto text =
-            picture::fitted(measure, whole, Typeface::UiBold, labelSize, width - left);
+        const auto text = render::fitted(measure, whole, Typeface::UiBold, labelSize, width - left);
         const auto needed = measure.width(text, Typeface::UiBold, labelSize);
         next = next.x + needed > width ? Point{left, next.y + labelRow} : next;
         items.push_back({next, text, ink, labelSize, Typeface::UiBold});
@@ -227,7 +228,7 @@ Chart chartOf(const Study& study, ChartKind kind, const Language& say)
     if (kind == ChartKind::Curve) {
         if (const auto* act = lineInQuestion(experiment.design)) {
             chart.title = say("{a}, with and without “{b}”",
-                              {chart.title, scenario::toText(act->line.statement)});
+                              {chart.title, scenario::parser::toText(act->line.statement)});
         } else if (!experiment.variables.empty()) {
             const auto& card = experiment.variables.front().card;
             chart.title =
@@ -249,8 +250,8 @@ Chart chartOf(const Study& study, ChartKind kind, const Language& say)
     return chart;
 }
 
-picture::Rect plotOf(const Chart& chart, double width, double height,
-                     const picture::TextMeasure& measure)
+render::Rect plotOf(const Chart& chart, double width, double height,
+                    const render::TextMeasure& measure)
 {
     constexpr double left = 72;
     const auto right = std::max(width - 28, left + 1);
@@ -258,55 +259,55 @@ picture::Rect plotOf(const Chart& chart, double width, double height,
     return {left, top, right - left, std::max(height - top - 2.4 * labelRow, 1.0)};
 }
 
-picture::Drawing dotsAndLabels(const Chart& chart, const picture::Rect& plot,
-                               const picture::TextMeasure& measure)
+render::Drawing dotsAndLabels(const Chart& chart, const render::Rect& plot,
+                              const render::TextMeasure& measure)
 {
-    picture::Drawing drawing;
+    render::Drawing drawing;
     for (const auto& item : legendOf(chart, plot.x + plot.width, measure)) {
         drawing.add(item);
     }
     for (const auto& tick : chart.up) {
-        drawing.add(picture::TextItem{{plot.x - 10, placeIn(plot, {0, tick.at}).y + 4},
-                                      tick.text,
-                                      Ink::Muted,
-                                      labelSize,
-                                      Typeface::Ui,
-                                      Align::Right});
+        drawing.add(render::TextItem{{plot.x - 10, placeIn(plot, {0, tick.at}).y + 4},
+                                     tick.text,
+                                     Ink::Muted,
+                                     labelSize,
+                                     Typeface::Ui,
+                                     Align::Right});
     }
     const auto stride = 1 + chart.across.size() / 17;
     for (std::size_t i = 0; i < chart.across.size(); i += stride) {
         const auto& tick = chart.across[i];
         const auto at = placeIn(plot, {tick.at, 0});
-        const auto text = picture::fitted(measure, tick.text, Typeface::Ui, labelSize,
-                                          plot.width * shareOf(stride, chart.across.size()) - 4);
-        drawing.add(picture::TextItem{
+        const auto text = render::fitted(measure, tick.text, Typeface::Ui, labelSize,
+                                         plot.width * shareOf(stride, chart.across.size()) - 4);
+        drawing.add(render::TextItem{
             {at.x, at.y + labelRow + 2}, text, Ink::Muted, labelSize, Typeface::Ui, Align::Centre});
-        drawing.add(picture::TextItem{{at.x, at.y + 2 * labelRow},
-                                      tick.below,
-                                      Ink::Text,
-                                      labelSize,
-                                      Typeface::UiBold,
-                                      Align::Centre});
+        drawing.add(render::TextItem{{at.x, at.y + 2 * labelRow},
+                                     tick.below,
+                                     Ink::Text,
+                                     labelSize,
+                                     Typeface::UiBold,
+                                     Align::Centre});
     }
     for (const auto& dot : chart.dots) {
         const bool isBroken = dot.ink == Ink::Bad;
         const auto radius = isBroken ? 3.0 : 2.0;
-        drawing.add(picture::EllipseItem{
+        drawing.add(render::EllipseItem{
             placeIn(plot, dot.at), radius, radius, {dot.ink, isBroken ? 1 : 0.4}});
     }
     for (const auto& [point, text] : chart.published) {
         const auto at = placeIn(plot, point);
-        drawing.add(picture::LineItem{
-            {at.x - 48, at.y}, {at.x + 48, at.y}, {Ink::Text, 1.5, picture::Dash::Dashed}});
-        drawing.add(picture::TextItem{{at.x + 52, at.y + 12}, text, Ink::Text, labelSize});
+        drawing.add(render::LineItem{
+            {at.x - 48, at.y}, {at.x + 48, at.y}, {Ink::Text, 1.5, render::Dash::Dashed}});
+        drawing.add(render::TextItem{{at.x + 52, at.y + 12}, text, Ink::Text, labelSize});
     }
     return drawing;
 }
 
-picture::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& captions,
-                           const picture::TextMeasure& measure)
+render::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& captions,
+                          const render::TextMeasure& measure)
 {
-    picture::Drawing drawing{920, 500, {}};
+    render::Drawing drawing{920, 500, {}};
     const auto plot = plotOf(chart, drawing.width, drawing.height, measure);
     const auto placed = [&](std::vector<Point> points) {
         for (auto& point : points) {
@@ -315,28 +316,28 @@ picture::Drawing drawingOf(const Chart& chart, const std::vector<std::string>& c
         return points;
     };
     for (const auto& tick : chart.up) {
-        drawing.add(picture::LineItem{placeIn(plot, {0, tick.at}), placeIn(plot, {1, tick.at})});
+        drawing.add(render::LineItem{placeIn(plot, {0, tick.at}), placeIn(plot, {1, tick.at})});
     }
     for (const auto& series : chart.series) {
         auto band = series.low;
         band.insert(band.end(), series.high.rbegin(), series.high.rend());
         if (!band.empty()) {
             drawing.add(
-                picture::PathItem{placed(band), {series.ink, 0}, true, {series.ink, 0.12}, true});
+                render::PathItem{placed(band), {series.ink, 0}, true, {series.ink, 0.12}, true});
         }
         if (!series.line.empty()) {
-            drawing.add(picture::PathItem{placed(series.line), {series.ink, 2}});
+            drawing.add(render::PathItem{placed(series.line), {series.ink, 2}});
         }
     }
     drawing.place(dotsAndLabels(chart, plot, measure), {});
     for (std::size_t i = 0; i <= captions.size(); ++i) {
-        for (const auto& line : picture::wrapped(measure, i == 0 ? chart.key : captions[i - 1],
-                                                 Typeface::Ui, labelSize, drawing.width - 24)) {
+        for (const auto& line : render::wrapped(measure, i == 0 ? chart.key : captions[i - 1],
+                                                Typeface::Ui, labelSize, drawing.width - 24)) {
             drawing.height += labelRow;
-            drawing.add(picture::TextItem{{12, drawing.height - 8}, line, Ink::Muted, labelSize});
+            drawing.add(render::TextItem{{12, drawing.height - 8}, line, Ink::Muted, labelSize});
         }
     }
     return drawing;
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -3,7 +3,7 @@
 #include "engine/render/drawing/drawing.h"
 #include "engine/search/experiment/wording.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 enum class ChartKind : std::uint8_t { Curve, Distribution };
 
@@ -19,15 +19,15 @@ struct Chart
     struct Series
     {
         std::string name;
-        picture::Ink ink;
-        std::vector<picture::Point> line{};
-        std::vector<picture::Point> low{}; ///< the edges of its band, if it has one
-        std::vector<picture::Point> high{};
+        render::Ink ink;
+        std::vector<render::Point> line{};
+        std::vector<render::Point> low{}; ///< the edges of its band, if it has one
+        std::vector<render::Point> high{};
     };
     struct Dot
     {
-        picture::Point at;
-        picture::Ink ink;
+        render::Point at;
+        render::Ink ink;
         std::size_t run;
     };
 
@@ -37,25 +37,24 @@ struct Chart
     std::vector<Tick> up{};
     std::vector<Series> series{};
     std::vector<Dot> dots{}; ///< by case, then by figure; of many runs evenly spaced ranks
-    std::vector<std::pair<picture::Point, std::string>> published{};
+    std::vector<std::pair<render::Point, std::string>> published{};
 };
 
 Chart chartOf(const Study&, ChartKind, const Language&);
 
 /// Where the plot stands in a picture of that size.
-picture::Rect plotOf(const Chart&, double width, double height, const picture::TextMeasure&);
+render::Rect plotOf(const Chart&, double width, double height, const render::TextMeasure&);
 
-inline picture::Point placeIn(const picture::Rect& plot, picture::Point point)
+inline render::Point placeIn(const render::Rect& plot, render::Point point)
 {
     return {plot.x + point.x * plot.width, plot.y + (1 - point.y) * plot.height};
 }
 
 /// All but the grid, the bands and the lines, which the window leaves to Qt Charts.
-picture::Drawing dotsAndLabels(const Chart&, const picture::Rect& plot,
-                               const picture::TextMeasure&);
+render::Drawing dotsAndLabels(const Chart&, const render::Rect& plot, const render::TextMeasure&);
 
 /// The whole chart, with the key and further lines of text below it.
-picture::Drawing drawingOf(const Chart&, const std::vector<std::string>& captions,
-                           const picture::TextMeasure&);
+render::Drawing drawingOf(const Chart&, const std::vector<std::string>& captions,
+                          const render::TextMeasure&);
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -10,10 +10,10 @@
 #include <fmt/format.h>
 #include <set>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
-using acts::WordReader;
+using faults::actions::WordReader;
 
 constexpr std::string_view leftOutComment = "not transferable:";
 constexpr std::string_view delayedComment = "delayed by 2 s, so that slower settings have started";
@@ -21,13 +21,13 @@ constexpr std::string_view delayedComment = "delayed by 2 s, so that slower sett
 /// Takes one value and its comma from the front. Empty if there is none.
 std::string takeValue(std::string_view& list)
 {
-    list = faults::trimmed(list);
+    list = faults::network::trimmed(list);
     std::string value;
     std::size_t wrongAt = 0;
     const bool isQuoted = list.starts_with('"');
     list.remove_prefix(isQuoted ? describe::readQuoted(list, value, wrongAt) : 0);
     const auto end = std::min(list.find(','), list.size());
-    const auto bare = faults::trimmed(list.substr(0, end));
+    const auto bare = faults::network::trimmed(list.substr(0, end));
     list.remove_prefix(std::min(end + 1, list.size()));
     return !isQuoted ? std::string(bare) : bare.empty() ? value : std::string();
 }
@@ -38,8 +38,8 @@ void shareUnit(std::vector<std::string>& values)
     std::string unit;
     for (auto value = values.rbegin(); value != values.rend(); ++value) {
         const auto digits = std::min(value->find_first_not_of("0123456789."), value->size());
-        const std::string own(faults::trimmed(std::string_view(*value).substr(digits)));
-        if (digits > 0 && (own.empty() || acts::isTimeUnit(own))) {
+        const std::string own(faults::network::trimmed(std::string_view(*value).substr(digits)));
+        if (digits > 0 && (own.empty() || faults::actions::isTimeUnit(own))) {
             unit = own.empty() ? unit : own;
             *value = value->substr(0, digits) + unit;
         }
@@ -51,8 +51,9 @@ void readVariation(WordReader& words, Design& design)
     const auto rest = words.upTo(words.count(), "a setting and its values, such as nodes=3,5");
     std::string_view list = rest.text;
     const auto equals = list.find('=');
-    Variation variation{std::string(faults::trimmed(list.substr(0, equals))), {}, rest.place()};
-    if (equals == std::string_view::npos || !acts::isName(variation.key)) {
+    Variation variation{
+        std::string(faults::network::trimmed(list.substr(0, equals))), {}, rest.place()};
+    if (equals == std::string_view::npos || !faults::actions::isName(variation.key)) {
         words.wrong("expected a setting and its values, such as nodes=3,5", rest.place());
     }
     auto& values = variation.values;
@@ -142,7 +143,7 @@ Expectation readExpectation(WordReader& words)
     return expectation;
 }
 
-void readDesignLine(acts::LogicalLine sentence, Design& design)
+void readDesignLine(faults::actions::LogicalLine sentence, Design& design)
 {
     WordReader words(sentence);
     const auto verb = words.take("a verb");
@@ -151,7 +152,8 @@ void readDesignLine(acts::LogicalLine sentence, Design& design)
         const auto taken = static_cast<std::ptrdiff_t>(words.position());
         words.take("a line");
         sentence.words.erase(sentence.words.begin(), sentence.words.begin() + taken);
-        design.lines.push_back({scenario::parseWords(sentence, design.cluster.protocol), only});
+        design.lines.push_back(
+            {scenario::parser::parseWords(sentence, design.cluster.protocol), only});
         return;
     }
     if (verb == "vary") {
@@ -175,8 +177,8 @@ void readDesignLine(acts::LogicalLine sentence, Design& design)
 
 Result<Design> parseDesign(std::string_view text, const std::string& file)
 {
-    const auto parsed = scenario::parseScenario(text, file);
-    const auto all = parsed ? acts::readText(parsed->text) : parsed.error();
+    const auto parsed = scenario::parser::parseScenario(text, file);
+    const auto all = parsed ? faults::actions::readText(parsed->text) : parsed.error();
     if (!all) {
         return all.error();
     }
@@ -187,7 +189,8 @@ Result<Design> parseDesign(std::string_view text, const std::string& file)
     for (const auto& comment : all->laterComments) {
         design.isDelayed = design.isDelayed || comment.text == delayedComment;
         if (const std::string_view words = comment.text; words.starts_with(leftOutComment)) {
-            design.leftOut.emplace_back(faults::trimmed(words.substr(leftOutComment.size())));
+            design.leftOut.emplace_back(
+                faults::network::trimmed(words.substr(leftOutComment.size())));
         }
     }
     try {
@@ -205,7 +208,7 @@ Result<Design> parseDesign(std::string_view text, const std::string& file)
 
 Result<void> addLine(Design& design, const std::string& line)
 {
-    auto read = acts::readText(line);
+    auto read = faults::actions::readText(line);
     if (!read || read->sentences.size() != 1) {
         return fail(read ? "expected one line" : read.error().message);
     }
@@ -240,7 +243,8 @@ std::string textOf(const Design& design)
     text += toText(design.cluster) + "\n";
     for (const auto& each : design.lines) {
         if (!each.isProposed || design.takesProposal) {
-            text += (each.only ? "if " + acts::toText(std::vector{*each.only}) + " " : "")
+            text +=
+                (each.only ? "if " + faults::actions::toText(std::vector{*each.only}) + " " : "")
                 + toText(each.line) + "\n";
         }
     }
@@ -259,7 +263,7 @@ std::string textOf(const Design& design)
     }
     for (const auto& each : design.published) {
         text += fmt::format("published {} {}{}\n", each.figure, describe::quoted(each.source),
-                            each.with.empty() ? "" : " with " + acts::toText(each.with));
+                            each.with.empty() ? "" : " with " + faults::actions::toText(each.with));
     }
     for (const auto& each : design.expectations) {
         text += each.text + "\n";
@@ -267,15 +271,16 @@ std::string textOf(const Design& design)
     return text;
 }
 
-bool mends(const acts::Act& act)
+bool mends(const faults::actions::Act& act)
 {
-    using acts::Verb;
-    const auto verb = acts::verbOf(act);
-    const auto* disk = std::get_if<acts::SetDisk>(&act);
-    const auto* cpu = std::get_if<acts::SetCpu>(&act);
+    using faults::actions::Verb;
+    const auto verb = faults::actions::verbOf(act);
+    const auto* disk = std::get_if<faults::actions::SetDisk>(&act);
+    const auto* cpu = std::get_if<faults::actions::SetCpu>(&act);
     return verb == Verb::Restart || verb == Verb::Resume || verb == Verb::Heal
-        || verb == Verb::ResetLink || (disk != nullptr && disk->state == acts::DiskState::Ok)
-        || (cpu != nullptr && cpu->condition == faults::CpuCondition{});
+        || verb == Verb::ResetLink
+        || (disk != nullptr && disk->state == faults::actions::DiskState::Ok)
+        || (cpu != nullptr && cpu->condition == faults::network::CpuCondition{});
 }
 
 void assign(std::vector<Setting>& settings, const std::string& key, const std::string& value)
@@ -290,4 +295,4 @@ std::string valueOf(const std::vector<Setting>& settings, std::string_view key)
     return given == settings.end() ? std::string() : given->value;
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

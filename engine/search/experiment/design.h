@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
-using acts::Setting;
-using acts::SourcePosition;
+using faults::actions::Setting;
+using faults::actions::SourcePosition;
 
 constexpr std::size_t mostVariations = 2;
 constexpr std::size_t mostCases = 64;
@@ -27,14 +27,14 @@ struct Variation
 struct MeasureLine
 {
     std::string name{};
-    acts::SourceText query{};
+    faults::actions::SourceText query{};
     bool takesMean = false;
     SourcePosition place = nowhere;
 };
 
 struct RunLine
 {
-    scenario::Line line;
+    scenario::parser::Line line;
     std::optional<Setting> only{}; ///< of an `if` line
     bool isProposed = false; ///< a fault for a run that had none; see Design::takesProposal
 };
@@ -66,7 +66,7 @@ struct Design
     std::string file{};
     std::string title{};
     std::string summary{};
-    scenario::Cluster cluster{};
+    scenario::parser::Cluster cluster{};
     std::vector<RunLine> lines{};
     std::vector<Variation> variations{};
     std::size_t seeds = 100;
@@ -102,22 +102,22 @@ std::string valueOf(const std::vector<Setting>&, std::string_view key);
 template <class Form, class AnyLine>
 auto* formOf(AnyLine& line)
 {
-    return std::get_if<Form>(std::get_if<acts::Act>(&line.statement));
+    return std::get_if<Form>(std::get_if<faults::actions::Act>(&line.statement));
 }
 
 /// Whether an act ends a fault.
-bool mends(const acts::Act&);
+bool mends(const faults::actions::Act&);
 
-inline bool isAtEvent(const scenario::Line& line)
+inline bool isAtEvent(const scenario::parser::Line& line)
 {
-    return line.when && line.when->kind == scenario::When::Kind::Event;
+    return line.when && line.when->kind == scenario::parser::When::Kind::Event;
 }
 
 /// Whether the seeds begin at a `reseed` line, after a past that all runs share.
 inline bool hasFork(const Design& design)
 {
     return std::ranges::any_of(design.lines, [](const RunLine& each) {
-        return formOf<acts::Reseed>(each.line) != nullptr;
+        return formOf<faults::actions::Reseed>(each.line) != nullptr;
     });
 }
 
@@ -132,4 +132,4 @@ inline const RunLine* lineInQuestion(const Design& design)
         : nullptr;
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -10,10 +10,10 @@
 #include <cmath>
 #include <fmt/format.h>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
-using acts::failAt;
+using faults::actions::failAt;
 
 // Errors are thrown, and prepare() catches them.
 template <class T>
@@ -35,8 +35,9 @@ auto rowNamed(const Rows& rows, Name nameOf, const std::string& name, const char
             return row;
         }
     }
-    throw failAt(place,
-                 fmt::format("'{}' is not {}: {}", name, what, acts::suggestion(name, known)));
+    throw failAt(
+        place,
+        fmt::format("'{}' is not {}: {}", name, what, faults::actions::suggestion(name, known)));
 }
 
 void checkSize(const Design& design)
@@ -58,13 +59,13 @@ void checkSize(const Design& design)
     bool waits = false;
     for (const auto& each : design.lines) {
         const auto& line = each.line;
-        const auto* run = std::get_if<scenario::RunFor>(&line.statement);
+        const auto* run = std::get_if<scenario::parser::RunFor>(&line.statement);
         constexpr Duration longest = std::chrono::hours(1);
         if ((run != nullptr && run->time > longest) || (line.when && line.when->time > longest)) {
             throw failAt(line.place, "expected at most an hour in a run of an experiment");
         }
         waits = waits || run != nullptr || line.when || line.length
-            || std::holds_alternative<scenario::Until>(line.statement);
+            || std::holds_alternative<scenario::parser::Until>(line.statement);
     }
     if (!waits) {
         throw failAt(design.cluster.place,
@@ -161,7 +162,7 @@ std::vector<std::size_t> bindCases(const Experiment& experiment, std::span<Setti
     auto cases = casesWith(experiment, all);
     if (cases.empty()) {
         throw failAt(all.front().place,
-                     "expected a value that is varied, found " + acts::toText(all));
+                     "expected a value that is varied, found " + faults::actions::toText(all));
     }
     return cases;
 }
@@ -191,9 +192,9 @@ void bindReferences(Experiment& experiment)
 }
 
 /// A closed loop sends nothing during an outage, and so hides it from percentiles.
-void openLoad(Experiment& experiment, scenario::Line& line)
+void openLoad(Experiment& experiment, scenario::parser::Line& line)
 {
-    auto* load = formOf<acts::Load>(line);
+    auto* load = formOf<faults::actions::Load>(line);
     if (experiment.measure.needs != MeasureCard::Needs::OpenLoad || load == nullptr || load->stop
         || valueOf(load->settings, "loop") == "open") {
         return;
@@ -220,7 +221,7 @@ void provideClients(Experiment& experiment)
     const auto own = experiment.cluster->settings.clients;
     auto clients = own;
     for (const auto& each : design.lines) {
-        const auto* load = formOf<acts::Load>(each.line);
+        const auto* load = formOf<faults::actions::Load>(each.line);
         if (load != nullptr && !load->stop && valueOf(load->settings, "clients").empty()
             && (experiment.measure.needs == MeasureCard::Needs::OpenLoad
                 || valueOf(load->settings, "loop") == "open")) {
@@ -236,9 +237,9 @@ void provideClients(Experiment& experiment)
 }
 
 /// More clients would make a closed loop heavier.
-void keepClosedLoad(const Experiment& experiment, scenario::Line& line)
+void keepClosedLoad(const Experiment& experiment, scenario::parser::Line& line)
 {
-    auto* load = formOf<acts::Load>(line);
+    auto* load = formOf<faults::actions::Load>(line);
     if (experiment.ownClients != 0 && load != nullptr && !load->stop
         && valueOf(load->settings, "loop") != "open"
         && valueOf(load->settings, "clients").empty()) {
@@ -246,7 +247,7 @@ void keepClosedLoad(const Experiment& experiment, scenario::Line& line)
     }
 }
 
-scenario::Scenario scenarioOfCase(Experiment& experiment, const Case& which)
+scenario::parser::Scenario scenarioOfCase(Experiment& experiment, const Case& which)
 {
     auto design = experiment.design;
     design.cluster = experiment.cluster->scenario.cluster;
@@ -254,18 +255,18 @@ scenario::Scenario scenarioOfCase(Experiment& experiment, const Case& which)
         applyValue(experiment.variables[i], which.values[i].value, *experiment.cluster, design);
     }
     const bool countsEvents = std::ranges::any_of(design.lines, isAtEvent, &RunLine::line);
-    scenario::Scenario made;
+    scenario::parser::Scenario made;
     made.file = design.file;
     made.cluster = design.cluster;
     for (auto& each : design.lines) {
         openLoad(experiment, each.line);
         keepClosedLoad(experiment, each.line);
         // The slowest runs must not drop out.
-        if (auto* until = std::get_if<scenario::Until>(&each.line.statement);
+        if (auto* until = std::get_if<scenario::parser::Until>(&each.line.statement);
             until != nullptr && !countsEvents) {
             until->mayMiss = true;
         }
-        if (const auto* reseed = formOf<acts::Reseed>(each.line)) {
+        if (const auto* reseed = formOf<faults::actions::Reseed>(each.line)) {
             experiment.firstSeed = reseed->seed;
         }
         if (!each.isProposed || design.takesProposal) {
@@ -277,14 +278,14 @@ scenario::Scenario scenarioOfCase(Experiment& experiment, const Case& which)
 
 void planCase(Experiment& experiment, Case& which)
 {
-    const auto plan = scenario::prepare(scenarioOfCase(experiment, which));
+    const auto plan = scenario::parser::prepare(scenarioOfCase(experiment, which));
     if (!plan) {
         which.whyNot = plan.error();
         return;
     }
     if (const auto& text = experiment.design.measure.query; !text.text.empty()) {
-        const auto parsed = scenario::queryWithNames(text.text, (*plan)->standIns, (*plan)->about,
-                                                     query::Scope::Both);
+        const auto parsed = scenario::parser::queryWithNames(
+            text.text, (*plan)->standIns, (*plan)->about, analysis::query::Scope::Both);
         if (!parsed) {
             which.whyNot = failAt(text.placeOf(std::max<std::size_t>(parsed.error().column, 1) - 1),
                                   parsed.error().message);
@@ -293,7 +294,7 @@ void planCase(Experiment& experiment, Case& which)
         which.query = *parsed;
     }
     // Each run copies the card, and no measure draws a picture.
-    auto lean = std::make_shared<scenario::Plan>(**plan);
+    auto lean = std::make_shared<scenario::parser::Plan>(**plan);
     lean->about.card.pictures = {.failures = (*plan)->about.card.pictures.failures};
     which.plan = std::move(lean);
 }
@@ -306,11 +307,11 @@ Error inDesign(const Design& design, Error error)
     return error;
 }
 
-scenario::Scenario seeded(const Experiment& experiment, std::size_t run)
+scenario::parser::Scenario seeded(const Experiment& experiment, std::size_t run)
 {
     auto made = experiment.caseOf(run).plan->scenario;
     for (auto line = made.lines.rbegin(); line != made.lines.rend(); ++line) {
-        if (auto* reseed = formOf<acts::Reseed>(*line)) {
+        if (auto* reseed = formOf<faults::actions::Reseed>(*line)) {
             reseed->seed = experiment.seedOf(run);
             return made;
         }
@@ -377,9 +378,9 @@ std::vector<std::size_t> casesWith(const Experiment& experiment, const std::vect
     return places;
 }
 
-Result<double> parseFigure(std::string_view text, measure::Unit unit)
+Result<double> parseFigure(std::string_view text, analysis::metrics::Unit unit)
 {
-    if (unit == measure::Unit::Time) {
+    if (unit == analysis::metrics::Unit::Time) {
         const auto time = parseDuration(text);
         return time ? Result<double>(static_cast<double>(time->count())) : time.error();
     }
@@ -387,19 +388,19 @@ Result<double> parseFigure(std::string_view text, measure::Unit unit)
     const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
     const std::string_view rest(read.ptr, text.data() + text.size());
     if (read.ec != std::errc() || !std::isfinite(number)
-        || !(rest.empty() || rest == (unit == measure::Unit::PerSecond ? "/s" : "%"))) {
+        || !(rest.empty() || rest == (unit == analysis::metrics::Unit::PerSecond ? "/s" : "%"))) {
         return fail(fmt::format("expected a number, found '{}'", text));
     }
     return rounded(rest == "%" ? number / 100 : number, unit);
 }
 
-scenario::PlanPtr planOf(const Experiment& experiment, std::size_t run)
+scenario::parser::PlanPtr planOf(const Experiment& experiment, std::size_t run)
 {
     if (hasFork(experiment.design)) {
-        return scenario::prepare(seeded(experiment, run)).value();
+        return scenario::parser::prepare(seeded(experiment, run)).value();
     }
     // Only the seed differs, so nothing needs to be checked again.
-    auto plan = std::make_shared<scenario::Plan>(*experiment.caseOf(run).plan);
+    auto plan = std::make_shared<scenario::parser::Plan>(*experiment.caseOf(run).plan);
     plan->about.seed = plan->settings.seed = experiment.seedOf(run);
     return plan;
 }
@@ -419,10 +420,10 @@ std::string freeScenarioOf(const Experiment& experiment, std::size_t run)
     auto made = seeded(experiment, run);
     auto text = toText(made.cluster) + "\n";
     for (auto& line : made.lines) {
-        if (auto* load = formOf<acts::Load>(line)) {
+        if (auto* load = formOf<faults::actions::Load>(line)) {
             std::erase_if(load->settings,
                           [](const Setting& each) { return each.key == "duration"; });
-            return text + scenario::toText(line.statement) + "\n";
+            return text + scenario::parser::toText(line.statement) + "\n";
         }
     }
     return text;
@@ -435,7 +436,7 @@ Result<void> runMissing(const Experiment& experiment, Samples& samples, const Wo
     std::mutex mutex;
     std::map<std::size_t, Error> errors;
     std::atomic<std::size_t> end = samples.size(); // the first error is the same on any threads
-    session::ThreadPool(work.threads).run(samples.size(), [&](std::size_t run, unsigned thread) {
+    support::ThreadPool(work.threads).run(samples.size(), [&](std::size_t run, unsigned thread) {
         if (run >= end || samples[run].state != Sample::State::Missing
             || !experiment.caseOf(run).plan
             || run / experiment.cases.size() % work.shards != work.shard) {
@@ -460,7 +461,7 @@ Result<void> runMissing(const Experiment& experiment, Samples& samples, const Wo
     const auto& [run, error] = *errors.begin();
     auto values = experiment.caseOf(run).values;
     assign(values, "seed", std::to_string(experiment.seedOf(run)));
-    return Error{acts::toText(values) + ": " + error.message, experiment.design.file};
+    return Error{faults::actions::toText(values) + ": " + error.message, experiment.design.file};
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -3,16 +3,16 @@
 #include "engine/search/experiment/measures.h"
 #include "engine/search/experiment/variables.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 /// One combination of the varied values.
 struct Case
 {
     std::vector<Setting> values{}; ///< one for each variation
     bool isOwn = false; ///< the scenario has these values
-    scenario::PlanPtr plan{}; ///< nullptr if it cannot run
+    scenario::parser::PlanPtr plan{}; ///< nullptr if it cannot run
     Error whyNot{};
-    std::optional<query::Query> query{}; ///< of the measure
+    std::optional<analysis::query::Query> query{}; ///< of the measure
     std::optional<double> published{};
 };
 
@@ -21,7 +21,7 @@ struct Case
 struct Experiment
 {
     Design design; ///< with canonical values
-    scenario::PlanPtr cluster{};
+    scenario::parser::PlanPtr cluster{};
     std::vector<Variable> variables{}; ///< one for each variation
     std::vector<Case> cases{}; ///< the first variation changes fastest
     MeasureCard measure{};
@@ -48,10 +48,10 @@ Result<Experiment> prepare(Design);
 std::vector<std::size_t> casesWith(const Experiment&, const std::vector<Setting>&);
 
 /// "500ms", "5%", "200/s", "2.5": a figure in the measure's unit.
-Result<double> parseFigure(std::string_view, measure::Unit);
+Result<double> parseFigure(std::string_view, analysis::metrics::Unit);
 
 /// The plan of one run, whose case can run.
-scenario::PlanPtr planOf(const Experiment&, std::size_t run);
+scenario::parser::PlanPtr planOf(const Experiment&, std::size_t run);
 
 /// The same as a plain scenario.
 std::string scenarioOf(const Experiment&, std::size_t run);
@@ -75,4 +75,4 @@ struct Work
 /// Does the runs that are missing. All threads ask `pauses` and `cancelled`.
 Result<void> runMissing(const Experiment&, Samples&, const Work&, const Progress&);
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -8,7 +8,7 @@
 #include <cmath>
 #include <fmt/format.h>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
 namespace json = boost::json;
@@ -29,7 +29,7 @@ json::value figureJson(double figure)
     const bool isWhole =
         std::abs(figure) < 1e18 && (figure == std::round(figure) || std::abs(figure) > 1e7);
     return isWhole ? json::value(std::llround(figure))
-                   : json::value(rounded(figure, measure::Unit::Ratio));
+                   : json::value(rounded(figure, analysis::metrics::Unit::Ratio));
 }
 
 json::value intervalJson(const std::optional<Interval>& interval)
@@ -169,8 +169,8 @@ std::string chartFile(const Study& study, ChartKind kind, const FileLook& look,
                       const std::vector<std::string>& captions = {})
 {
     const auto chart = chartOf(study, kind, look.say);
-    return picture::toSvg(drawingOf(chart, captions, picture::SvgMeasure()), look.palette,
-                          chart.title);
+    return render::toSvg(drawingOf(chart, captions, render::SvgMeasure()), look.palette,
+                         chart.title);
 }
 
 std::string element(std::string_view tag, std::string_view text)
@@ -227,7 +227,7 @@ td, th { text-align: left; padding: .3em .8em; border-bottom: 1px solid silver }
 }
 
 /// Throws where the value is something else.
-Sample sampleIn(const json::value& run, measure::Unit unit)
+Sample sampleIn(const json::value& run, analysis::metrics::Unit unit)
 {
     const std::string_view word = run.at("state").as_string();
     const auto state =
@@ -245,13 +245,14 @@ Sample sampleIn(const json::value& run, measure::Unit unit)
                             std::string(run.at("notApplied").as_string())});
     }
     if (const auto* given = run.as_object().if_contains("remarks")) {
-        std::vector<script::Remark> remarks;
+        std::vector<scenario::interpreter::Remark> remarks;
         for (const auto& each : given->as_array()) {
             remarks.push_back({each.at("line").to_number<std::size_t>(),
                                {},
                                std::string(each.at("text").as_string())});
         }
-        sample.remarks = std::make_shared<const std::vector<script::Remark>>(std::move(remarks));
+        sample.remarks =
+            std::make_shared<const std::vector<scenario::interpreter::Remark>>(std::move(remarks));
     }
     return sample;
 }
@@ -306,4 +307,4 @@ Result<void> mergeInto(std::optional<Study>& study, std::string_view text)
     }
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

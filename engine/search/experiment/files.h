@@ -3,13 +3,13 @@
 #include "engine/render/drawing/palette.h"
 #include "engine/search/experiment/chart.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 constexpr std::array<std::string_view, 5> fileFormats{"html", "svg", "csv", "json", "scenario"};
 
 struct FileLook
 {
-    picture::Palette palette{};
+    render::Palette palette{};
     ChartKind chart = ChartKind::Curve;
     Language say{};
 };
@@ -21,4 +21,4 @@ std::string fileOf(const Study&, std::string_view format, const FileLook&);
 /// safe.
 Result<void> mergeInto(std::optional<Study>&, std::string_view json);
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

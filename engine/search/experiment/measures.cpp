@@ -13,7 +13,7 @@
 #include <cmath>
 #include <fmt/format.h>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 struct MeasuredRun
 {
@@ -27,8 +27,8 @@ struct MeasuredRun
 namespace {
 
 using Figure = std::optional<double>;
-using measure::Measure;
-using measure::Unit;
+using analysis::metrics::Measure;
+using analysis::metrics::Unit;
 
 double nanosecondsOf(Duration time)
 {
@@ -42,10 +42,10 @@ EventId eventBefore(const MeasuredRun& run)
 }
 
 /// Nothing if no request has been decided.
-std::optional<measure::Totals> requestsOf(const MeasuredRun& run)
+std::optional<analysis::metrics::Totals> requestsOf(const MeasuredRun& run)
 {
-    auto totals = measure::requestTotalsOf(analysis::Model(*run.trace), eventBefore(run), run.from,
-                                           run.runner.now());
+    auto totals = analysis::metrics::requestTotalsOf(analysis::requests::Model(*run.trace),
+                                                     eventBefore(run), run.from, run.runner.now());
     return totals.decided() > 0 && totals.time > Duration::zero() ? std::optional(std::move(totals))
                                                                   : std::nullopt;
 }
@@ -54,22 +54,23 @@ template <Measure Row>
 Figure ofRequests(const MeasuredRun& run)
 {
     const auto totals = requestsOf(run);
-    return totals ? measure::definitionOf(Row).read(*totals) : std::nullopt;
+    return totals ? analysis::metrics::definitionOf(Row).read(*totals) : std::nullopt;
 }
 
 Figure waitAtP95(const MeasuredRun& run)
 {
     const auto totals = requestsOf(run);
-    return totals ? measure::waitAtPercentile(*totals, 95) : std::nullopt;
+    return totals ? analysis::metrics::waitAtPercentile(*totals, 95) : std::nullopt;
 }
 
 template <Measure Row>
 Figure perRequest(const MeasuredRun& run)
 {
     const auto totals =
-        measure::totalsBetween(run.trace, eventBefore(run), run.from, run.runner.now());
-    return totals.wanted > 0 ? Figure(measure::definitionOf(Row).read(totals).value_or(never))
-                             : std::nullopt;
+        analysis::metrics::totalsBetween(run.trace, eventBefore(run), run.from, run.runner.now());
+    return totals.wanted > 0
+        ? Figure(analysis::metrics::definitionOf(Row).read(totals).value_or(never))
+        : std::nullopt;
 }
 
 /// A measure of the table, which gives its label and its unit.
@@ -77,8 +78,14 @@ template <Measure Row, Figure (*Read)(const MeasuredRun&) = ofRequests<Row>>
 MeasureCard cardOfRow(std::string_view name, MeasureCard::Needs needs,
                       std::string_view incidence = {})
 {
-    const auto& row = measure::definitionOf(Row);
-    return {name, row.label, row.unit, needs, Read, incidence, row.better == measure::Better::More};
+    const auto& row = analysis::metrics::definitionOf(Row);
+    return {name,
+            row.label,
+            row.unit,
+            needs,
+            Read,
+            incidence,
+            row.better == analysis::metrics::Better::More};
 }
 
 Figure lostWriteCount(const MeasuredRun& run)
@@ -89,16 +96,17 @@ Figure lostWriteCount(const MeasuredRun& run)
         count +=
             (*run.trace)[loss.at].at >= run.from ? std::max<std::size_t>(loss.writes.size(), 1) : 0;
     }
-    return lost.verdict.standing() == judge::Standing::NotJudged
+    return lost.verdict.standing() == analysis::checkers::Standing::NotJudged
         ? std::nullopt
         : Figure(static_cast<double>(count));
 }
 
 Figure staleReadCount(const MeasuredRun& run)
 {
-    const analysis::Model model(*run.trace);
-    const auto count = measure::countStaleReads(*run.trace, eventBefore(run), model.size());
-    const auto isRead = [&](const analysis::Request& request) {
+    const analysis::requests::Model model(*run.trace);
+    const auto count =
+        analysis::metrics::countStaleReads(*run.trace, eventBefore(run), model.size());
+    const auto isRead = [&](const analysis::requests::Request& request) {
         return request.isDone() && run.trace->about().card.requests.at(request.kind).readOnly;
     };
     return count > 0 || std::ranges::any_of(model.endedAfter(eventBefore(run)), isRead)
@@ -126,7 +134,7 @@ Figure anyMatch(const MeasuredRun& run)
 class QueryWatch
 {
 public:
-    QueryWatch(const query::Query& query, MeasuredRun& run)
+    QueryWatch(const analysis::query::Query& query, MeasuredRun& run)
         : m_query(query)
         , m_run(run)
     {
@@ -175,9 +183,10 @@ private:
         const auto& runner = m_run.runner;
         const auto& states = runner.lines();
         for (; !m_events && m_line < states.size()
-             && states[m_line].is != script::LineState::Is::Ahead;
+             && states[m_line].is != scenario::interpreter::LineState::Is::Ahead;
              ++m_line) {
-            const auto* let = script::statementOf<scenario::Let>(runner.plan().lines[m_line]);
+            const auto* let = scenario::interpreter::statementOf<scenario::parser::Let>(
+                runner.plan().lines[m_line]);
             if (let == nullptr) {
                 continue;
             }
@@ -190,17 +199,17 @@ private:
 
     void bind()
     {
-        if (const auto read = scenario::queryWithNames(
-                m_query.text(), m_named, m_run.runner.plan().about, query::Scope::Both)) {
+        if (const auto read = scenario::parser::queryWithNames(
+                m_query.text(), m_named, m_run.runner.plan().about, analysis::query::Scope::Both)) {
             m_query = *read;
             m_events.emplace(m_query, m_run.trace).pass(m_seen);
         }
     }
 
-    query::Query m_query;
+    analysis::query::Query m_query;
     MeasuredRun& m_run;
-    std::optional<query::EventFilter> m_events; ///< nothing while a name has no node
-    scenario::NamedNodes m_named;
+    std::optional<analysis::query::EventFilter> m_events; ///< nothing while a name has no node
+    scenario::parser::NamedNodes m_named;
     std::size_t m_line = 0; ///< the first that followNames() has not seen
     EventId m_seen;
     std::optional<Instant> m_faultAt; ///< the first
@@ -220,17 +229,19 @@ public:
     /// Call it after each advance. before: the newest event until then.
     void look(EventId before)
     {
-        using Is = script::LineState::Is;
+        using Is = scenario::interpreter::LineState::Is;
         const auto& runner = m_run.runner;
         const auto& states = runner.lines();
         for (; m_next < states.size() && states[m_next].is != Is::Ahead; ++m_next) {
             const auto& line = runner.plan().lines[m_next];
-            if (const auto& when = line.line.when; when && when->kind == scenario::When::Kind::At) {
+            if (const auto& when = line.line.when;
+                when && when->kind == scenario::parser::When::Kind::At) {
                 const Instant wanted(when->time);
-                m_delay =
-                    runner.now() > wanted ? script::lateLineText(line, wanted, runner.now()) : "";
+                m_delay = runner.now() > wanted
+                    ? scenario::interpreter::lateLineText(line, wanted, runner.now())
+                    : "";
             }
-            const auto* act = script::statementOf<acts::Act>(line);
+            const auto* act = scenario::interpreter::statementOf<faults::actions::Act>(line);
             // Up to a fork, the past is what it was.
             const bool isPast = runner.interventionsDone() < runner.interventions()->size();
             if (act != nullptr && !isPast && states[m_next].is == Is::Done && before < runner.last()
@@ -248,7 +259,7 @@ public:
     [[nodiscard]] const std::string& lateFault() const { return m_lateFault; }
 
     /// The fault after which no time has passed, or nullptr.
-    [[nodiscard]] const scenario::PlannedLine* faultAtEnd() const
+    [[nodiscard]] const scenario::parser::PlannedLine* faultAtEnd() const
     {
         return m_newestAt == m_run.runner.now() ? m_newest : nullptr;
     }
@@ -258,7 +269,7 @@ private:
     std::size_t m_next = 0;
     std::string m_delay; ///< the remark on the newest line with a time, if that came late
     std::string m_lateFault;
-    const scenario::PlannedLine* m_newest = nullptr;
+    const scenario::parser::PlannedLine* m_newest = nullptr;
     Instant m_newestAt{};
 };
 
@@ -268,12 +279,12 @@ std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner,
     const auto failures = runner.failures();
     Sample::Trouble trouble{.notApplied = lateFault};
     for (const auto& failure : failures) {
-        const auto line = scenario::parseLine(failure.rule);
-        if (line && std::holds_alternative<scenario::Ask>(line->statement)) {
+        const auto line = scenario::parser::parseLine(failure.rule);
+        if (line && std::holds_alternative<scenario::parser::Ask>(line->statement)) {
             continue;
         }
         const bool isCheck = failure.line == 0
-            || (line && std::holds_alternative<scenario::Expect>(line->statement));
+            || (line && std::holds_alternative<scenario::parser::Expect>(line->statement));
         if (auto& text = isCheck ? trouble.broken : trouble.notApplied; text.empty()) {
             text = isCheck ? failure.rule : failure.text;
         }
@@ -284,7 +295,7 @@ std::shared_ptr<const Sample::Trouble> troubleOf(const session::Runner& runner,
 
 bool mostWaitedForClients(const MeasuredRun& run)
 {
-    const analysis::Model model(*run.trace);
+    const analysis::requests::Model model(*run.trace);
     const auto prompt = std::ranges::count_if(model.wanted(), [&](EventId first) {
         return (*run.trace)[first].kind == trace::Kind::Request;
     });
@@ -292,7 +303,7 @@ bool mostWaitedForClients(const MeasuredRun& run)
 }
 
 /// Those of a single run, and what keeps its figure from meaning what people expect.
-std::shared_ptr<const std::vector<script::Remark>>
+std::shared_ptr<const std::vector<scenario::interpreter::Remark>>
 remarksOf(const MeasuredRun& run, const MeasureCard& card, const FaultWatch& faults)
 {
     auto all = run.runner.remarks();
@@ -308,16 +319,17 @@ remarksOf(const MeasuredRun& run, const MeasureCard& card, const FaultWatch& fau
                        {},
                        "most requests waited for a free client, and their latencies include that"});
     }
-    std::vector<script::Remark> kept;
+    std::vector<scenario::interpreter::Remark> kept;
     for (auto& each : all) {
         const bool isMeasured = each.line == 0 && card.needs == MeasureCard::Needs::LossWitness;
         if (!isMeasured && each.text != faults.lateFault()
-            && std::ranges::count(kept, each.line, &script::Remark::line) == 0) {
+            && std::ranges::count(kept, each.line, &scenario::interpreter::Remark::line) == 0) {
             kept.push_back({each.line, {}, std::move(each.text)});
         }
     }
-    return kept.empty() ? nullptr
-                        : std::make_shared<const std::vector<script::Remark>>(std::move(kept));
+    return kept.empty()
+        ? nullptr
+        : std::make_shared<const std::vector<scenario::interpreter::Remark>>(std::move(kept));
 }
 
 } // namespace
@@ -351,14 +363,15 @@ std::span<const MeasureCard> measureCards()
     return cards;
 }
 
-Result<void> checkMeasure(const MeasureCard& card, const scenario::Plan& cluster)
+Result<void> checkMeasure(const MeasureCard& card, const scenario::parser::Plan& cluster)
 {
-    if (card.needs == MeasureCard::Needs::Keys && !history::hasHistory(cluster.about)) {
+    if (card.needs == MeasureCard::Needs::Keys && !analysis::history::hasHistory(cluster.about)) {
         return fail(cluster.about.card.id
                     + " has no reads of single keys: expected another measure");
     }
-    return card.needs == MeasureCard::Needs::LossWitness ? scenario::checkWatchesWrites(cluster)
-                                                         : Result<void>();
+    return card.needs == MeasureCard::Needs::LossWitness
+        ? scenario::parser::checkWatchesWrites(cluster)
+        : Result<void>();
 }
 
 bool isFault(const trace::About& about, const trace::Event& event)
@@ -366,10 +379,10 @@ bool isFault(const trace::About& about, const trace::Event& event)
     if (event.kind != trace::Kind::Act) {
         return false;
     }
-    const auto act = acts::actOf(about, event);
-    return act.verb == acts::Verb::Request
+    const auto act = faults::actions::actOf(about, event);
+    return act.verb == faults::actions::Verb::Request
         ? act.isOfOperator
-        : act.verb != acts::Verb::Load && act.verb != acts::Verb::Reseed;
+        : act.verb != faults::actions::Verb::Load && act.verb != faults::actions::Verb::Reseed;
 }
 
 double rounded(double figure, Unit unit)
@@ -377,8 +390,8 @@ double rounded(double figure, Unit unit)
     return unit == Unit::Time ? std::round(figure) : std::round(figure * 1e6) / 1e6;
 }
 
-Result<Sample> sampleOf(const scenario::PlanPtr& plan, const MeasureCard& card,
-                        const std::optional<query::Query>& query, Instant from,
+Result<Sample> sampleOf(const scenario::parser::PlanPtr& plan, const MeasureCard& card,
+                        const std::optional<analysis::query::Query>& query, Instant from,
                         const Progress& progress)
 {
     const auto events = std::make_shared<trace::Trace>(plan->about);
@@ -423,4 +436,4 @@ Result<Sample> sampleOf(const scenario::PlanPtr& plan, const MeasureCard& card,
     return sample;
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -8,7 +8,7 @@
 
 #include <limits>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 /// The figure of a run in which the awaited thing did not happen. It is worse than any other.
 constexpr double never = std::numeric_limits<double>::infinity();
@@ -22,7 +22,7 @@ struct MeasureCard // NOLINT(clang-analyzer-optin.performance.Padding): a short,
 
     std::string_view name;
     std::string_view words;
-    measure::Unit unit;
+    analysis::metrics::Unit unit;
     Needs needs;
     std::optional<double> (*read)(const MeasuredRun&); ///< nothing: there was nothing to measure
     /// Of a measure that is often zero, and whose mean counts: says that {a} of {b} runs have more.
@@ -33,7 +33,7 @@ struct MeasureCard // NOLINT(clang-analyzer-optin.performance.Padding): a short,
 std::span<const MeasureCard> measureCards();
 
 /// An error unless runs of that cluster can have this measure.
-Result<void> checkMeasure(const MeasureCard&, const scenario::Plan& cluster);
+Result<void> checkMeasure(const MeasureCard&, const scenario::parser::Plan& cluster);
 
 /// No measure reads marks or reasons, so the protocol is spared them.
 class EventsOnly final : public trace::Sink
@@ -64,21 +64,23 @@ struct Sample
     double figure = 0;
     std::uint8_t failedPercent = 0; ///< of its requests, beside a latency: failing can be quick
     std::shared_ptr<const Trouble> trouble{};
-    std::shared_ptr<const std::vector<script::Remark>> remarks{}; ///< the first of each line
+    std::shared_ptr<const std::vector<scenario::interpreter::Remark>>
+        remarks{}; ///< the first of each line
 
     [[nodiscard]] bool isMeasured() const { return state == State::Measured; }
     [[nodiscard]] bool isBroken() const { return trouble && !trouble->broken.empty(); }
 };
 
 /// To whole nanoseconds or to six decimals, so that a figure comes back from a file as it was.
-double rounded(double figure, measure::Unit);
+double rounded(double figure, analysis::metrics::Unit);
 
 /// Runs a plan and measures it. A cancelled run is Missing. The error says that the run is too
 /// long, or that the query cannot be judged.
-Result<Sample> sampleOf(const scenario::PlanPtr&, const MeasureCard&,
-                        const std::optional<query::Query>&, Instant from, const Progress&);
+Result<Sample> sampleOf(const scenario::parser::PlanPtr&, const MeasureCard&,
+                        const std::optional<analysis::query::Query>&, Instant from,
+                        const Progress&);
 
 /// Whether an act disturbs the cluster or mends it, and is no traffic.
 bool isFault(const trace::About&, const trace::Event&);
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -2,7 +2,7 @@
 
 extern "C" const void* lightconeModule()
 {
-    using namespace lightcone::experiment;
+    using namespace lightcone::search::experiment;
     static constexpr Module module{
         readDesign,     designOfRun,   designOfFork,   addLine,      valuesText,
         clusterOf,      variablesOf,   proposedValues, targetsOf,    measureCards,

@@ -4,7 +4,7 @@
 #include "engine/search/experiment/remedies.h"
 #include "engine/search/experiment/transfer.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 /// The functions of experiments, for a program that loads them with modules::load().
 struct Module
@@ -38,4 +38,4 @@ struct Module
     decltype(&experiment::remediesText) remediesText;
 };
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -3,7 +3,7 @@
 #include <bitset>
 #include <tuple>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
 /// Less is better.
@@ -199,4 +199,4 @@ Outcome outcomeOf(const Experiment& experiment, const Samples& samples, Judging 
     return outcome;
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

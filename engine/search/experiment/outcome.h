@@ -3,7 +3,7 @@
 #include "engine/search/experiment/experiment.h"
 #include "engine/search/experiment/statistics.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 struct CaseOutcome
 {
@@ -69,4 +69,4 @@ struct Study
     Outcome outcome{};
 };
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -6,10 +6,10 @@
 #include <map>
 #include <set>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
-using picture::grouped;
+using render::grouped;
 
 class Remarker
 {
@@ -140,10 +140,12 @@ private:
                       {grouped(m_experiment.cluster->settings.clients)}));
         }
         for (const auto& each : m_experiment.design.variations) {
-            if (const auto share = parseFigure(each.withoutPercent, measure::Unit::Share)) {
-                remarks.push_back(m_say("{a} has no % sign, so it means {b}.",
-                                        {each.key + "=" + each.withoutPercent,
-                                         figureText(*share, measure::Unit::Share, m_say)}));
+            if (const auto share =
+                    parseFigure(each.withoutPercent, analysis::metrics::Unit::Share)) {
+                remarks.push_back(
+                    m_say("{a} has no % sign, so it means {b}.",
+                          {each.key + "=" + each.withoutPercent,
+                           figureText(*share, analysis::metrics::Unit::Share, m_say)}));
             }
         }
     }
@@ -151,7 +153,7 @@ private:
     /// Only where it decides the question: capacity without limits, and writes lost in a crash.
     void addWhatTheModelOmits(std::vector<std::string>& remarks) const
     {
-        const auto limits = scenario::measuredLimitsFor(m_experiment.cluster->about.card);
+        const auto limits = scenario::parser::measuredLimitsFor(m_experiment.cluster->about.card);
         if (limits.empty()) {
             return;
         }
@@ -170,7 +172,7 @@ private:
                 [](const sim::Settings& each) { return each.cpuTime > Duration::zero(); })) {
             remarks.push_back(m_say("Steps take no processor time here, so this does not show what "
                                     "a node can serve. Our real nodes have about {a}.",
-                                    {acts::toText(limits)}));
+                                    {faults::actions::toText(limits)}));
         } else if (measure.name == "throughput") {
             const auto& members = m_experiment.cluster->about.members;
             const auto front = std::ranges::find(members, true, &node::Member::takesRequests);
@@ -181,14 +183,14 @@ private:
             }
         }
         const bool crashes = std::ranges::any_of(design.lines, [](const RunLine& each) {
-            const auto* act = formOf<acts::NodeAction>(each.line);
-            return act != nullptr && act->verb == acts::Verb::Crash;
+            const auto* act = formOf<faults::actions::NodeAction>(each.line);
+            return act != nullptr && act->verb == faults::actions::Verb::Crash;
         });
         if (crashes && measure.needs == MeasureCard::Needs::LossWitness) {
             remarks.push_back(anyCase([](const sim::Settings& each) { return !each.hasLimits(); })
                                   ? m_say("All that a node has sent survives its crash here. With "
                                           "{a} and a narrow link, its unsent bytes are lost.",
-                                          {acts::toText(limits)})
+                                          {faults::actions::toText(limits)})
                                   : m_say("A crash loses only the bytes that wait for bandwidth "
                                           "here. Real connections also hold bytes back after a "
                                           "lost packet, and while their window is full."));
@@ -264,4 +266,4 @@ std::vector<std::string> remarksBesideVerdict(const Study& study, const Language
     return Remarker(study, say).all();
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

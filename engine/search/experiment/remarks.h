@@ -2,10 +2,10 @@
 
 #include "engine/search/experiment/wording.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 /// What people should know besides the verdict: runs that are counted apart, the remarks of single
 /// runs, and what the experiment has changed or left out.
 std::vector<std::string> remarksBesideVerdict(const Study&, const Language&);
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

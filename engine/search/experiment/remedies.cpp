@@ -14,10 +14,10 @@
 #include <numeric>
 #include <set>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
-using incidents::Column;
+using explain::incidents::Column;
 
 // These bound the work.
 constexpr std::size_t maxScreened = 16;
@@ -34,11 +34,11 @@ bool isInconsistency(Column harm)
 }
 
 /// The harm that the incident's text names first.
-Column leadingHarmOf(const incidents::Incident& incident)
+Column leadingHarmOf(const explain::incidents::Incident& incident)
 {
     const auto& tally = incident.impact.tally;
     const bool hasErrors = tally.errors() > (incident.areFailuresUsual ? tally.failed : 0);
-    for (const auto column : incidents::allColumns) {
+    for (const auto column : explain::incidents::allColumns) {
         const bool yields = column == Column::Outage ? hasErrors && !incident.outageLeads
                                                      : column == Column::Errors && !hasErrors;
         if (!yields && column != Column::Successes && incident.impact.of(column) > 0) {
@@ -49,7 +49,8 @@ Column leadingHarmOf(const incidents::Incident& incident)
 }
 
 /// Harm that goes on and on is measured only until some time after the last fault or repair.
-incidents::Range measuredRangeOf(const trace::Trace& events, const incidents::Incident& incident)
+explain::incidents::Range measuredRangeOf(const trace::Trace& events,
+                                          const explain::incidents::Incident& incident)
 {
     auto range = incident.range;
     if (const EventId limit(incident.event.value + maxIncidentEvents);
@@ -57,7 +58,7 @@ incidents::Range measuredRangeOf(const trace::Trace& events, const incidents::In
         auto end = events[limit].at;
         for (const auto& line : incident.lines) {
             if (line.episode.act) {
-                end = std::max(end, events[line.episode.act].at + incidents::settlingTime);
+                end = std::max(end, events[line.episode.act].at + explain::incidents::settlingTime);
             }
         }
         range.to = std::min(range.to, end);
@@ -77,8 +78,8 @@ bool isTunable(const Variable& variable)
         : ofClients.contains(variable.card.name);
 }
 
-Result<scenario::PlanPtr> clusterWith(const Variable& variable, const std::string& value,
-                                      const scenario::Plan& cluster)
+Result<scenario::parser::PlanPtr> clusterWith(const Variable& variable, const std::string& value,
+                                              const scenario::parser::Plan& cluster)
 {
     Design design{.cluster = cluster.scenario.cluster};
     applyValue(variable, value, cluster, design);
@@ -88,7 +89,7 @@ Result<scenario::PlanPtr> clusterWith(const Variable& variable, const std::strin
 /// Of a count or a time; nothing for other values.
 std::optional<std::int64_t> countOrTimeOf(const std::string& value)
 {
-    if (acts::isNumber(value)) {
+    if (faults::actions::isNumber(value)) {
         return std::strtoll(value.c_str(), nullptr, 10);
     }
     const auto time = parseDuration(value);
@@ -105,14 +106,14 @@ bool isSmallerChange(const Remedy& one, const Remedy& other)
         && std::min(*own, *far) < *near && *near < std::max(*own, *far);
 }
 
-std::set<std::string> otherValuesOf(const Variable& variable, const scenario::Plan& cluster)
+std::set<std::string> otherValuesOf(const Variable& variable, const scenario::parser::Plan& cluster)
 {
     std::set<std::string> values{"none"};
     if (variable.card.name != "mistake") {
         const auto proposed = proposedValues(variable, cluster);
         values = {proposed.begin(), proposed.end()};
     }
-    if (values.size() > 1 && acts::isNumber(variable.own)) {
+    if (values.size() > 1 && faults::actions::isNumber(variable.own)) {
         values.insert("0"); // it often turns a mechanism off
         const auto next = std::to_string(std::strtoull(variable.own.c_str(), nullptr, 10) + 1);
         if (const auto larger = clusterWith(variable, next, cluster);
@@ -126,9 +127,9 @@ std::set<std::string> otherValuesOf(const Variable& variable, const scenario::Pl
 
 Instant firstSuccessIn(const trace::Trace& events)
 {
-    const analysis::Model model(events);
-    for (const analysis::Request& request : model.endedAfter(EventId())) {
-        if (request.outcome == analysis::Outcome::Succeeded) {
+    const analysis::requests::Model model(events);
+    for (const analysis::requests::Request& request : model.endedAfter(EventId())) {
+        if (request.outcome == analysis::requests::Outcome::Succeeded) {
             return request.ended;
         }
     }
@@ -138,8 +139,9 @@ Instant firstSuccessIn(const trace::Trace& events)
 /// What is kept of one rerun.
 struct HarmSample
 {
-    incidents::Impact impact{};
-    incidents::Impact overall{}; ///< of the whole run, so that harm cannot hide beside the range
+    explain::incidents::Impact impact{};
+    explain::incidents::Impact
+        overall{}; ///< of the whole run, so that harm cannot hide beside the range
     std::size_t brokenChecks = 0;
     std::uint64_t events = 0;
     Instant firstSuccess{};
@@ -149,14 +151,14 @@ struct HarmSample
 struct RemedyTrial
 {
     Remedy remedy{};
-    scenario::PlanPtr plan{};
+    scenario::parser::PlanPtr plan{};
     std::vector<Result<HarmSample>> samples{}; ///< by seed offset
 };
 
 class RemedySearch
 {
 public:
-    RemedySearch(const TimedRun& run, Remedies begun, const incidents::Incident& incident,
+    RemedySearch(const TimedRun& run, Remedies begun, const explain::incidents::Incident& incident,
                  const Progress& progress)
         : m_run(run)
         , m_result(std::move(begun))
@@ -257,7 +259,7 @@ private:
 
     void sampleUpTo(std::size_t seeds, double share)
     {
-        const incidents::Range all{{}, m_run.end, m_result.range.slowAfter};
+        const explain::incidents::Range all{{}, m_run.end, m_result.range.slowAfter};
         forEachTrial(share, [&](RemedyTrial& trial) {
             for (auto seed = trial.samples.size(); seed < seeds && !m_progress.cancelled();
                  ++seed) {
@@ -470,10 +472,11 @@ private:
                     costs.fill(std::nullopt);
                     return;
                 }
-                const auto totals = measure::totalsBetween(
+                const auto totals = analysis::metrics::totalsBetween(
                     made->trace, trace::eventAt(*made->trace, from - Duration(1)), from, m_run.end);
                 for (std::size_t i = 0; i < costs.size(); ++i) {
-                    const auto figure = measure::definitionOf(costMeasures[i]).read(totals);
+                    const auto figure =
+                        analysis::metrics::definitionOf(costMeasures[i]).read(totals);
                     costs[i] = figure && costs[i]
                         ? std::optional(*costs[i] + *figure / firstFreshSeed)
                         : std::nullopt;
@@ -508,20 +511,20 @@ private:
 
     const TimedRun& m_run;
     Remedies m_result;
-    const incidents::Incident& m_incident;
+    const explain::incidents::Incident& m_incident;
     const Progress& m_progress;
     RemedyTrial m_baseline;
     std::vector<RemedyTrial> m_trials;
     double m_share = 0;
-    session::ThreadPool m_pool{0};
+    support::ThreadPool m_pool{0};
 };
 
 /// The user's text with the settings of `cluster`, up to `end`.
-Result<scenario::PlanPtr> ownTextWith(const std::string& text, const scenario::Plan& cluster,
-                                      Instant end)
+Result<scenario::parser::PlanPtr> ownTextWith(const std::string& text,
+                                              const scenario::parser::Plan& cluster, Instant end)
 {
-    using scenario::When;
-    auto parsed = scenario::parseScenario(text);
+    using scenario::parser::When;
+    auto parsed = scenario::parser::parseScenario(text);
     if (!parsed) {
         return parsed.error();
     }
@@ -530,13 +533,14 @@ Result<scenario::PlanPtr> ownTextWith(const std::string& text, const scenario::P
         if (line.when && line.when->kind == When::Kind::Event) {
             return fail("the events have other numbers");
         }
-        stops = stops || std::holds_alternative<scenario::Stop>(line.statement);
+        stops = stops || std::holds_alternative<scenario::parser::Stop>(line.statement);
     }
     parsed->cluster.settings = cluster.scenario.cluster.settings;
-    const scenario::Line stop{.when = When{When::Kind::At, end - Instant()},
-                              .statement = scenario::Stop{}};
-    parsed = scenario::parseScenario(textOf(*parsed, false) + (stops ? "" : toText(stop) + "\n"));
-    return parsed ? scenario::prepare(std::move(*parsed)) : parsed.error();
+    const scenario::parser::Line stop{.when = When{When::Kind::At, end - Instant()},
+                                      .statement = scenario::parser::Stop{}};
+    parsed = scenario::parser::parseScenario(textOf(*parsed, false)
+                                             + (stops ? "" : toText(stop) + "\n"));
+    return parsed ? scenario::parser::prepare(std::move(*parsed)) : parsed.error();
 }
 
 /// The search ends its runs soon after the incident, but a run that is opened should be whole. It
@@ -568,7 +572,8 @@ void completeScenarios(Remedies& found, const session::RunSoFar& run, const Time
 
 } // namespace
 
-Result<Remedies> findRemedies(const session::RunSoFar& run, const incidents::Incident& incident,
+Result<Remedies> findRemedies(const session::RunSoFar& run,
+                              const explain::incidents::Incident& incident,
                               const Progress& progress,
                               const std::function<void(const Remedies&)>& grown)
 {
@@ -576,7 +581,7 @@ Result<Remedies> findRemedies(const session::RunSoFar& run, const incidents::Inc
     try {
         // A slower failover would lose the same writes just after the run's end.
         const auto harm = leadingHarmOf(incident);
-        const auto end = range.to + incidents::settlingTime;
+        const auto end = range.to + explain::incidents::settlingTime;
         const auto timed = timedRunOf(run, isInconsistency(harm) ? end : std::min(run.end, end),
                                       {.cancelled = progress.cancelled});
         if (!timed) {
@@ -598,4 +603,4 @@ Result<Remedies> findRemedies(const session::RunSoFar& run, const incidents::Inc
     }
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

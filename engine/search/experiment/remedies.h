@@ -5,15 +5,15 @@
 #include "engine/session/replay/run_so_far.h"
 
 /// "What would have helped?": the settings under which an incident does less harm.
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 /// The seeds after the run's own one that choose the finalists. Later ones confirm them.
 constexpr std::size_t screeningSeeds = 3;
 
 /// What a setting costs without faults.
-inline constexpr std::array costMeasures{measure::Measure::WaitP50, measure::Measure::WaitP99,
-                                         measure::Measure::FailedShare,
-                                         measure::Measure::MessagesPerOperation};
+inline constexpr std::array costMeasures{
+    analysis::metrics::Measure::WaitP50, analysis::metrics::Measure::WaitP99,
+    analysis::metrics::Measure::FailedShare, analysis::metrics::Measure::MessagesPerOperation};
 
 /// One value of one setting, or the unchanged settings.
 struct Remedy
@@ -24,7 +24,7 @@ struct Remedy
     Variable variable{};
     std::string value{};
     std::string scenario{}; ///< with the run's own seed
-    incidents::Impact impact{}; ///< in that run
+    explain::incidents::Impact impact{}; ///< in that run
     Drawback drawback = Drawback::None;
 
     double meanHarm = 0; ///< over the fresh seeds
@@ -38,8 +38,8 @@ struct Remedy
 
 struct Remedies
 {
-    incidents::Column harm = incidents::Column::Errors;
-    incidents::Range range{}; ///< the incident's, or the beginning of a long one
+    explain::incidents::Column harm = explain::incidents::Column::Errors;
+    explain::incidents::Range range{}; ///< the incident's, or the beginning of a long one
     bool isShortened = false;
     bool isDone = false;
 
@@ -61,8 +61,8 @@ struct Remedies
 
 /// Uses all processors; the result does not depend on their number. All threads ask `cancelled`.
 /// `grown` hears of each intermediate result, on the calling thread.
-Result<Remedies> findRemedies(const session::RunSoFar&, const incidents::Incident&, const Progress&,
-                              const std::function<void(const Remedies&)>& grown);
+Result<Remedies> findRemedies(const session::RunSoFar&, const explain::incidents::Incident&,
+                              const Progress&, const std::function<void(const Remedies&)>& grown);
 
 struct RemediesText
 {
@@ -83,4 +83,4 @@ struct RemediesText
 
 RemediesText remediesText(const Remedies&, const Language&);
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

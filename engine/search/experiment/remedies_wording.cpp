@@ -1,9 +1,9 @@
 #include "engine/search/experiment/remedies.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
-using incidents::Column;
+using explain::incidents::Column;
 
 std::string harmLabel(Column column, const Language& say)
 {
@@ -14,7 +14,9 @@ std::string harmLabel(Column column, const Language& say)
 
 std::string harmText(double figure, Column column, const Language& say)
 {
-    return figureText(figure, column == Column::Outage ? measure::Unit::Time : measure::Unit::Count,
+    return figureText(figure,
+                      column == Column::Outage ? analysis::metrics::Unit::Time
+                                               : analysis::metrics::Unit::Count,
                       say);
 }
 
@@ -68,7 +70,7 @@ RemediesText::Row remedyRow(const Remedies& found, const Remedy& remedy, const L
     RemediesText::Row row{isBaseline ? say("unchanged") : remedyLabel(remedy, say),
                           say(remedy.variable.text)};
     std::vector<std::string> worse;
-    for (const auto column : incidents::allColumns) {
+    for (const auto column : explain::incidents::allColumns) {
         if (column != Column::Successes
             && remedy.impact.of(column) > found.baseline.impact.of(column)) {
             worse.push_back(say("{a} {b} instead of {c}",
@@ -87,7 +89,8 @@ RemediesText::Row remedyRow(const Remedies& found, const Remedy& remedy, const L
     for (std::size_t i = 0; i < costMeasures.size(); ++i) {
         const auto& cost = remedy.costs[i];
         row.cells.push_back(
-            cost ? figureText(*cost, measure::definitionOf(costMeasures[i]).unit, say) : "");
+            cost ? figureText(*cost, analysis::metrics::definitionOf(costMeasures[i]).unit, say)
+                 : "");
     }
     return row;
 }
@@ -147,7 +150,8 @@ std::vector<std::string> remediesRemarks(const Remedies& found, const Language& 
 RemediesText remediesText(const Remedies& found, const Language& say)
 {
     const auto timeText = [&](Instant at) {
-        return figureText(static_cast<double>((at - Instant()).count()), measure::Unit::Time, say);
+        return figureText(static_cast<double>((at - Instant()).count()),
+                          analysis::metrics::Unit::Time, say);
     };
     RemediesText text{
         remediesAnswer(found, say),
@@ -165,4 +169,4 @@ RemediesText remediesText(const Remedies& found, const Language& say)
     return text;
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

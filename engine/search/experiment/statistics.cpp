@@ -5,7 +5,7 @@
 #include <numbers>
 #include <numeric>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
 /// The largest k for which fewer than k successes in n trials have at most the chance `tail`.
@@ -145,4 +145,4 @@ SignTest signTest(std::vector<double> gains, double chance)
             intervalAtRank(gains, sequentialRank(gains.size(), chance))};
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -5,7 +5,7 @@
 #include <span>
 #include <vector>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 /// The chance that a statement of an experiment is wrong.
 constexpr double risk = 0.05;
@@ -57,4 +57,4 @@ std::size_t fewestSeeds(std::size_t comparisons);
 
 SignTest signTest(std::vector<double> gains, double chance);
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -9,7 +9,7 @@
 #include "engine/sim/lines.h"
 #include "engine/trace/index.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
 /// The events of that instant up to `last`, without the narration that a rerun lacks.
@@ -34,17 +34,17 @@ std::map<std::string, std::string> rolesByName(const session::Runner& run)
 }
 
 /// With names in the place of roles and queries.
-acts::Act withVictims(acts::Act act, const session::Runner& run)
+faults::actions::Act withVictims(faults::actions::Act act, const session::Runner& run)
 {
     const auto& about = run.plan().about;
     const auto isName = [&](const auto* who) {
         return about.names().find(who->words.text).has_value();
     };
-    if (!std::holds_alternative<acts::Request>(act)
-        && !std::ranges::all_of(scenario::referencesIn(act), isName)) {
+    if (!std::holds_alternative<faults::actions::Request>(act)
+        && !std::ranges::all_of(scenario::parser::referencesIn(act), isName)) {
         if (const auto action =
-                scenario::actionOf(act, {&run.plan(), &run.cluster(), &run.world()})) {
-            act = acts::parseAct(sim::toLine(*action, about.names(), about.card.timers))
+                scenario::parser::actionOf(act, {&run.plan(), &run.cluster(), &run.world()})) {
+            act = faults::actions::parseAct(sim::toLine(*action, about.names(), about.card.timers))
                       .value_or(act);
         }
     }
@@ -67,10 +67,10 @@ std::vector<std::string> keyOwnersHitIn(const TimedRun& timed)
     }
     bool isHit = false;
     for (auto step : timed.steps) {
-        if (std::holds_alternative<acts::Request>(step.act)) {
+        if (std::holds_alternative<faults::actions::Request>(step.act)) {
             return {};
         }
-        for (const auto* who : scenario::referencesIn(step.act)) {
+        for (const auto* who : scenario::parser::referencesIn(step.act)) {
             isHit = isHit || std::ranges::count(owners, who->words.text) > 0;
         }
     }
@@ -88,10 +88,11 @@ public:
         }
     }
 
-    acts::Act apply(const TimedRun::Step& step, acts::Act act, const session::Runner& run)
+    faults::actions::Act apply(const TimedRun::Step& step, faults::actions::Act act,
+                               const session::Runner& run)
     {
-        const auto verb = acts::verbOf(act);
-        const auto references = scenario::referencesIn(act);
+        const auto verb = faults::actions::verbOf(act);
+        const auto references = scenario::parser::referencesIn(act);
         for (auto* who : references) {
             const auto original = who->words.text;
             if (mends(act)) {
@@ -105,19 +106,20 @@ public:
             who->words.text = mapped(original);
         }
         std::erase_if(m_victims, [&](const Victim& each) {
-            return each.second == acts::Verb::Other || (references.empty() && each.second == verb);
+            return each.second == faults::actions::Verb::Other
+                || (references.empty() && each.second == verb);
         });
         return act;
     }
 
 private:
     /// A node of the original run, and the verb until which it keeps its counterpart.
-    using Victim = std::pair<std::string, acts::Verb>;
+    using Victim = std::pair<std::string, faults::actions::Verb>;
 
     /// Other for an act that does not last.
-    static acts::Verb repairOf(acts::Verb verb)
+    static faults::actions::Verb repairOf(faults::actions::Verb verb)
     {
-        using acts::Verb;
+        using faults::actions::Verb;
         switch (verb) {
         case Verb::Crash:
             return Verb::Restart;
@@ -178,7 +180,8 @@ private:
 class RerunDriver
 {
 public:
-    RerunDriver(const scenario::PlanPtr& plan, std::uint64_t maxEvents, const Progress& progress)
+    RerunDriver(const scenario::parser::PlanPtr& plan, std::uint64_t maxEvents,
+                const Progress& progress)
         : m_trace(std::make_shared<trace::Trace>(plan->about))
         , m_sink(*m_trace)
         , m_output{&m_sink, m_trace}
@@ -212,10 +215,10 @@ public:
         }
     }
 
-    Result<void> perform(const acts::Act& act)
+    Result<void> perform(const faults::actions::Act& act)
     {
         const auto text = lineOf(act);
-        const auto line = scenario::planLine(m_run.plan(), {.statement = act});
+        const auto line = scenario::parser::planLine(m_run.plan(), {.statement = act});
         auto done = line ? m_run.intervene(*line, m_output) : Result<void>(line.error());
         m_text += done ? text : "";
         return done;
@@ -224,18 +227,19 @@ public:
     Rerun finish()
     {
         m_trace->losses().assign(session::lostWritesOf(m_run.monitor(), m_run.world()).losses);
-        return {m_trace, m_text + lineOf(scenario::Stop{}), m_run.failures().size()};
+        return {m_trace, m_text + lineOf(scenario::parser::Stop{}), m_run.failures().size()};
     }
 
 private:
     /// A line with a time comes before all steps of that instant, so a later one names its event.
-    [[nodiscard]] std::string lineOf(scenario::Statement statement) const
+    [[nodiscard]] std::string lineOf(scenario::parser::Statement statement) const
     {
-        using scenario::When;
+        using scenario::parser::When;
         const auto when = m_steppedAt == m_run.now() && m_run.last()
             ? When{When::Kind::Event, m_run.now() - (*m_trace)[m_run.last()].at, m_run.last()}
             : When{When::Kind::At, m_run.now() - Instant()};
-        return toText(scenario::Line{.when = when, .statement = std::move(statement)}) + "\n";
+        return toText(scenario::parser::Line{.when = when, .statement = std::move(statement)})
+            + "\n";
     }
 
     std::shared_ptr<trace::Trace> m_trace;
@@ -270,9 +274,10 @@ Result<TimedRun> timedRunOf(const session::RunSoFar& run, Instant end, const Pro
     std::unique_ptr<session::Runner> moment;
     for (EventId id(1); id <= last; ++id.value) {
         const auto& event = events[id];
-        const auto act = event.kind == trace::Kind::Act ? acts::writtenActOf(event) : std::nullopt;
-        if (act && std::holds_alternative<acts::MessageAction>(*act)) {
-            timed.leftOut.push_back(acts::toText(*act));
+        const auto act =
+            event.kind == trace::Kind::Act ? faults::actions::writtenActOf(event) : std::nullopt;
+        if (act && std::holds_alternative<faults::actions::MessageAction>(*act)) {
+            timed.leftOut.push_back(faults::actions::toText(*act));
         } else if (act) {
             const EventId before(id.value - 1);
             moment = source->view.runAt(before, std::move(moment), progress.cancelled);
@@ -288,10 +293,10 @@ Result<TimedRun> timedRunOf(const session::RunSoFar& run, Instant end, const Pro
     return timed;
 }
 
-Result<Rerun> rerun(const TimedRun& timed, const scenario::Plan& cluster, std::uint64_t seedOffset,
-                    Faults faults, const Progress& progress)
+Result<Rerun> rerun(const TimedRun& timed, const scenario::parser::Plan& cluster,
+                    std::uint64_t seedOffset, Faults faults, const Progress& progress)
 {
-    const auto plan = std::make_shared<scenario::Plan>(cluster);
+    const auto plan = std::make_shared<scenario::parser::Plan>(cluster);
     plan->about.seed = plan->settings.seed += seedOffset;
     assign(plan->scenario.cluster.settings, "seed", std::to_string(plan->settings.seed));
     // A setting that floods the network must not hold up the others.
@@ -305,9 +310,9 @@ Result<Rerun> rerun(const TimedRun& timed, const scenario::Plan& cluster, std::u
             return reached.error();
         }
         auto act = step.act;
-        if (auto* reseed = std::get_if<acts::Reseed>(&act)) {
+        if (auto* reseed = std::get_if<faults::actions::Reseed>(&act)) {
             reseed->seed += seedOffset;
-        } else if (auto* partition = std::get_if<acts::Partition>(&act)) {
+        } else if (auto* partition = std::get_if<faults::actions::Partition>(&act)) {
             leaveLargestGroupUnnamed(*partition, timed.cluster->about);
         }
         // A repair can be needless: a full disk crashes a node only if it writes.
@@ -320,4 +325,4 @@ Result<Rerun> rerun(const TimedRun& timed, const scenario::Plan& cluster, std::u
     return ended ? Result<Rerun>(driver.finish()) : ended.error();
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -5,7 +5,7 @@
 
 #include <map>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 /// The acts of a simulation with their times, whether lines or clicks made them. Unlike
 /// designOfRun(), it adds and moves nothing: the run's own settings and seed repeat the run.
@@ -15,12 +15,12 @@ struct TimedRun
     {
         Instant at{};
         std::uint64_t position = 0; ///< how many events of that instant came before it
-        acts::Act act{}; ///< a fault has the names of the nodes that it hit
+        faults::actions::Act act{}; ///< a fault has the names of the nodes that it hit
         bool isFault = false; ///< or a repair
         std::map<std::string, std::string> roles{}; ///< by name, where roles change hands
     };
 
-    scenario::PlanPtr cluster{}; ///< of the cluster line alone
+    scenario::parser::PlanPtr cluster{}; ///< of the cluster line alone
     std::vector<Step> steps{};
     std::vector<std::string> leftOut{}; ///< acts on single messages
     Instant end{};
@@ -47,7 +47,7 @@ enum class Faults : std::uint8_t { Kept, LeftOut };
 /// Does the acts on another cluster, with `seedOffset` added to each seed. A fault hits the node
 /// that has the role of its first victim, and the repair follows that node. The error says that an
 /// act does not apply, that the run has too many events, or that this was cancelled.
-Result<Rerun> rerun(const TimedRun&, const scenario::Plan& cluster, std::uint64_t seedOffset,
-                    Faults, const Progress&);
+Result<Rerun> rerun(const TimedRun&, const scenario::parser::Plan& cluster,
+                    std::uint64_t seedOffset, Faults, const Progress&);
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

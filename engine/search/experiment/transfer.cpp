@@ -11,13 +11,13 @@
 #include <numeric>
 #include <set>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
 using namespace std::chrono_literals;
-using acts::Verb;
-using scenario::When;
-using LineIs = script::LineState::Is;
+using faults::actions::Verb;
+using scenario::parser::When;
+using LineIs = scenario::interpreter::LineState::Is;
 
 When atTime(Instant at)
 {
@@ -25,10 +25,11 @@ When atTime(Instant at)
 }
 
 /// Another run has other messages under way, and other timers.
-bool isTransferable(const acts::Act& act)
+bool isTransferable(const faults::actions::Act& act)
 {
-    return !std::holds_alternative<acts::MessageAction>(act)
-        && !std::holds_alternative<acts::Fire>(act) && !std::holds_alternative<acts::Reseed>(act);
+    return !std::holds_alternative<faults::actions::MessageAction>(act)
+        && !std::holds_alternative<faults::actions::Fire>(act)
+        && !std::holds_alternative<faults::actions::Reseed>(act);
 }
 
 /// nullptr unless the nodes are equals, whose roles change hands.
@@ -51,10 +52,11 @@ std::optional<std::string> soleRoleIn(const session::Runner& run)
     return sole == roles.end() ? std::nullopt : std::optional(sole->second);
 }
 
-scenario::Until untilRole(const describe::FieldShape& field, const std::string& role,
-                          Duration within)
+scenario::parser::Until untilRole(const describe::FieldShape& field, const std::string& role,
+                                  Duration within)
 {
-    return {acts::SourceText{fmt::format("any(up and {} == {})", field.name, role)}, within};
+    return {faults::actions::SourceText{fmt::format("any(up and {} == {})", field.name, role)},
+            within};
 }
 
 /// A scenario that has run to the end of its lines and of its clicks.
@@ -63,18 +65,19 @@ class PastRun
 public:
     static Result<PastRun> of(const std::string& text, const Progress& progress)
     {
-        auto parsed = scenario::parseScenario(text);
-        const auto saved =
-            parsed ? session::realigned(scenario::prepare(std::move(*parsed))) : parsed.error();
+        auto parsed = scenario::parser::parseScenario(text);
+        const auto saved = parsed
+            ? session::realigned(scenario::parser::prepare(std::move(*parsed)))
+            : parsed.error();
         if (!saved) {
             return saved.error();
         }
-        auto plan = std::make_shared<scenario::Plan>(**saved);
+        auto plan = std::make_shared<scenario::parser::Plan>(**saved);
         const auto end = plan->interventions.empty()
             ? EventId()
             : plan->interventions.back().line.when.value_or(When()).event;
         std::erase_if(plan->interventions, [](const auto& each) {
-            return std::holds_alternative<scenario::Stop>(each.line.statement);
+            return std::holds_alternative<scenario::parser::Stop>(each.line.statement);
         });
         session::Simulation simulation(plan);
         const auto& run = simulation.run();
@@ -111,13 +114,14 @@ private:
     std::unique_ptr<session::Runner> m_moment;
 };
 
-std::map<EventId, acts::Act> actsAfter(const trace::Trace& events, EventId after)
+std::map<EventId, faults::actions::Act> actsAfter(const trace::Trace& events, EventId after)
 {
-    std::map<EventId, acts::Act> all;
+    std::map<EventId, faults::actions::Act> all;
     trace::forEach(events, EventId(after.value + 1), EventId(events.size()),
                    [&](EventId id, const trace::Event& event) {
-                       if (auto act = event.kind == trace::Kind::Act ? acts::writtenActOf(event)
-                                                                     : std::nullopt) {
+                       if (auto act = event.kind == trace::Kind::Act
+                               ? faults::actions::writtenActOf(event)
+                               : std::nullopt) {
                            all.emplace(id, std::move(*act));
                        }
                    });
@@ -144,7 +148,7 @@ public:
     Design design() &&
     {
         m_keepsNames = std::ranges::any_of(m_plan.lines, [](const auto& each) {
-            return formOf<acts::Fire>(each.line) != nullptr;
+            return formOf<faults::actions::Fire>(each.line) != nullptr;
         });
         keepScript();
         m_keepsNames = false;
@@ -171,7 +175,7 @@ private:
         bool isHarmed = false; ///< by a fault that is not mended yet
     };
 
-    void add(scenario::Statement statement, std::optional<When> when = {})
+    void add(scenario::parser::Statement statement, std::optional<When> when = {})
     {
         m_design.lines.push_back({{.when = when, .statement = std::move(statement)}});
     }
@@ -197,9 +201,9 @@ private:
         for (std::size_t i = 0; i < m_plan.lines.size(); ++i) {
             const auto& line = m_plan.lines[i].line;
             const auto& state = m_past.end().lines()[i];
-            const bool isAct = std::holds_alternative<acts::Act>(line.statement);
-            const bool waits = std::holds_alternative<scenario::Until>(line.statement)
-                || std::holds_alternative<scenario::RunFor>(line.statement);
+            const bool isAct = std::holds_alternative<faults::actions::Act>(line.statement);
+            const bool waits = std::holds_alternative<scenario::parser::Until>(line.statement)
+                || std::holds_alternative<scenario::parser::RunFor>(line.statement);
             if (state.is == LineIs::Ahead || ((isAct || waits) && state.at > click)
                 || (isAct && state.is == LineIs::Failed)) {
                 return;
@@ -214,29 +218,30 @@ private:
             } else if (waits) {
                 keepWait(line, m_past.timeOf(state.at));
             } else if (line.when && state.at <= click) {
-                add(scenario::RunFor{1ns}, line.when);
+                add(scenario::parser::RunFor{1ns}, line.when);
             } else if (line.when && !m_plan.interventions.empty()) {
                 return;
             }
         }
     }
 
-    void keepWait(scenario::Line line, Instant ended)
+    void keepWait(scenario::parser::Line line, Instant ended)
     {
         const auto took = std::max<Duration>(ended - std::exchange(m_reached, ended), 1ns);
-        if (auto* until = std::get_if<scenario::Until>(&line.statement)) {
+        if (auto* until = std::get_if<scenario::parser::Until>(&line.statement)) {
             until->within = std::chrono::ceil<std::chrono::seconds>(4 * took + 3s);
             const auto isNamed = [&](const node::Member& member) {
                 return until->query && until->query->text.find(member.name) != std::string::npos;
             };
             // The `let` lines are not kept.
             const bool needsLet = until->query
-                && !query::Query::parse(until->query->text,
-                                        query::Context::of(m_plan.about, query::Scope::Both));
+                && !analysis::query::Query::parse(until->query->text,
+                                                  analysis::query::Context::of(
+                                                      m_plan.about, analysis::query::Scope::Both));
             if (needsLet
                 || (!m_keepsNames && !changingRoles(m_past.end()).empty()
                     && std::ranges::any_of(m_plan.about.members, isNamed))) {
-                line.statement = scenario::RunFor{took};
+                line.statement = scenario::parser::RunFor{took};
                 m_lostWait = true;
             }
         }
@@ -248,17 +253,18 @@ private:
         const auto id = m_acts.begin()->first;
         auto act = std::move(m_acts.extract(id).mapped());
         m_reached = m_past.timeOf(id);
-        if (!isTransferable(act) && !(m_keepsNames && std::holds_alternative<acts::Fire>(act))) {
-            m_design.leftOut.push_back(acts::toText(act));
+        if (!isTransferable(act)
+            && !(m_keepsNames && std::holds_alternative<faults::actions::Fire>(act))) {
+            m_design.leftOut.push_back(faults::actions::toText(act));
             return;
         }
         const bool isTraffic = !isFault(m_plan.about, m_past.events()[id]);
         m_hasFault = m_hasFault || !isTraffic;
-        if (auto* partition = std::get_if<acts::Partition>(&act)) {
+        if (auto* partition = std::get_if<faults::actions::Partition>(&act)) {
             leaveLargestGroupUnnamed(*partition, m_plan.about);
         }
         const auto first = m_design.lines.size();
-        const auto references = scenario::referencesIn(act);
+        const auto references = scenario::parser::referencesIn(act);
         for (auto* who : references) {
             if (auto* alias = aliasOf(*who, mends(act), m_past.before(id))) {
                 *who = {{alias->name}};
@@ -273,10 +279,11 @@ private:
     }
 
     /// Adds a `let` line if the node needs a new name. nullptr: the reference can stay.
-    Alias* aliasOf(const acts::NodeReference& who, bool isMended, const session::Runner& run)
+    Alias* aliasOf(const faults::actions::NodeReference& who, bool isMended,
+                   const session::Runner& run)
     {
         const bool isName = !who.query && m_plan.about.names().find(who.words.text);
-        const auto hit = scenario::nodeOf(who, {&m_plan, &run.cluster()});
+        const auto hit = scenario::parser::nodeOf(who, {&m_plan, &run.cluster()});
         if (!hit || m_keepsNames || (isMended && !isName)) {
             return nullptr;
         }
@@ -291,8 +298,8 @@ private:
         if (role.empty()) {
             return nullptr;
         }
-        scenario::Let let{{fmt::format("{}_{}", role, ++m_named[role])},
-                          isName ? acts::NodeReference{{role}} : who};
+        scenario::parser::Let let{{fmt::format("{}_{}", role, ++m_named[role])},
+                                  isName ? faults::actions::NodeReference{{role}} : who};
         for (const auto& [id, alias] : m_aliases) {
             if (isName && alias.isHarmed && id != *hit && !isSoleRole(roles, role)) {
                 let.except.push_back({{alias.name}});
@@ -309,17 +316,17 @@ private:
     bool provideLoad()
     {
         auto& lines = m_design.lines;
-        const auto proposal = scenario::proposalFor(m_design.cluster);
-        const auto usual = scenario::readAct(m_plan, proposal.loadLine(proposal.rate));
+        const auto proposal = scenario::parser::proposalFor(m_design.cluster);
+        const auto usual = scenario::parser::readAct(m_plan, proposal.loadLine(proposal.rate));
         const bool adds = usual && std::ranges::none_of(lines, [](const RunLine& each) {
-                              return formOf<acts::Load>(each.line) != nullptr;
+                              return formOf<faults::actions::Load>(each.line) != nullptr;
                           });
         if (adds) {
             lines.insert(lines.begin(), RunLine{usual->line});
         }
         auto clients = m_plan.settings.clients;
         for (const auto& each : lines) {
-            if (const auto* load = formOf<acts::Load>(each.line);
+            if (const auto* load = formOf<faults::actions::Load>(each.line);
                 load != nullptr && valueOf(load->settings, "loop") == "open") {
                 clients = std::max(clients, clientsFor(*load));
             }
@@ -337,8 +344,8 @@ private:
         auto& lines = m_design.lines;
         const auto* field = roleFieldOf(m_plan.about.card);
         const auto next = std::ranges::find_if(lines, [](const RunLine& each) {
-            return formOf<acts::Load>(each.line) == nullptr
-                && formOf<acts::Request>(each.line) == nullptr;
+            return formOf<faults::actions::Load>(each.line) == nullptr
+                && formOf<faults::actions::Request>(each.line) == nullptr;
         });
         if (field == nullptr || next == lines.begin() || next == lines.end()) {
             return;
@@ -348,7 +355,7 @@ private:
             return when.kind == When::Kind::After ? before + when.time
                                                   : std::max(before, when.time);
         };
-        const auto* run = std::get_if<scenario::RunFor>(&next->line.statement);
+        const auto* run = std::get_if<scenario::parser::RunFor>(&next->line.statement);
         const Duration due = std::accumulate(lines.begin(), next + 1, Duration(), timeAfter)
             + (run != nullptr ? run->time : Duration());
         const Duration patience = due - timeAfter({}, lines.front());
@@ -363,7 +370,7 @@ private:
         }
         next->line.when = atTime(Instant(due));
         if (run != nullptr) {
-            next->line.statement = scenario::RunFor{1ns};
+            next->line.statement = scenario::parser::RunFor{1ns};
         }
         const auto when = std::exchange(lines.front().line.when, std::nullopt);
         lines.insert(lines.begin(),
@@ -374,7 +381,7 @@ private:
     void addEnd(bool hasLoad)
     {
         const auto runFor = [this](Duration time) {
-            add(scenario::RunFor{time});
+            add(scenario::parser::RunFor{time});
             m_reached += time;
         };
         if (m_hasFault || !hasLoad) {
@@ -385,15 +392,15 @@ private:
         const auto& members = m_plan.about.members;
         const auto worker = std::ranges::find(members, members.back().role, &node::Member::role);
         runFor(4s);
-        add(acts::Act(
-            acts::NodeAction{Verb::Crash, {{soleRoleIn(m_past.end()).value_or(worker->name)}}}));
+        add(faults::actions::Act(faults::actions::NodeAction{
+            Verb::Crash, {{soleRoleIn(m_past.end()).value_or(worker->name)}}}));
         m_design.lines.back().isProposed = true;
         runFor(4s);
     }
 
     PastRun& m_past;
-    const scenario::Plan& m_plan;
-    std::map<EventId, acts::Act> m_acts; ///< that are left
+    const scenario::parser::Plan& m_plan;
+    std::map<EventId, faults::actions::Act> m_acts; ///< that are left
     Design m_design;
     std::map<NodeId, Alias> m_aliases;
     std::map<std::string, int> m_named; ///< how many names each role has given
@@ -412,8 +419,8 @@ std::vector<RunLine> linesUpTo(PastRun& past, EventId act)
     for (std::size_t i = 0; i < run.lines().size() && run.lines()[i].is != LineIs::Ahead; ++i) {
         const auto& line = run.plan().lines[i].line;
         const bool isOver = run.lines()[i].is != LineIs::Waiting
-            || std::holds_alternative<scenario::Expect>(line.statement);
-        if (isOver && !std::holds_alternative<scenario::Stop>(line.statement)) {
+            || std::holds_alternative<scenario::parser::Expect>(line.statement);
+        if (isOver && !std::holds_alternative<scenario::parser::Stop>(line.statement)) {
             lines.push_back({line});
             if (!run.lines()[i].decidedAt) {
                 lines.back().line.length.reset(); // its end is one of the later acts
@@ -426,17 +433,18 @@ std::vector<RunLine> linesUpTo(PastRun& past, EventId act)
         }
     }
     lines.push_back({{.when = When{When::Kind::Event, past.timeOf(act) - past.timeOf(fork), fork},
-                      .statement = acts::Act(acts::Reseed{1})}});
+                      .statement = faults::actions::Act(faults::actions::Reseed{1})}});
     return lines;
 }
 
 /// As in the single what-if, a later act hits the nodes that it has hit.
-acts::Act withNamesOf(acts::Act act, const session::Runner& run)
+faults::actions::Act withNamesOf(faults::actions::Act act, const session::Runner& run)
 {
-    for (auto* who : scenario::referencesIn(act)) {
-        if (const auto hit = scenario::nodeOf(*who, {&run.plan(), &run.cluster()}); hit
-            && acts::verbOf(act) != Verb::Restart && acts::verbOf(act) != Verb::Resume
-            && acts::verbOf(act) != Verb::Start) {
+    for (auto* who : scenario::parser::referencesIn(act)) {
+        if (const auto hit = scenario::parser::nodeOf(*who, {&run.plan(), &run.cluster()}); hit
+            && faults::actions::verbOf(act) != Verb::Restart
+            && faults::actions::verbOf(act) != Verb::Resume
+            && faults::actions::verbOf(act) != Verb::Start) {
             *who = {{run.plan().about.nameOf(*hit)}};
         }
     }
@@ -482,9 +490,9 @@ std::map<NodeId, std::string> changingRoles(const session::Runner& run)
     return different.size() > 1 ? roles : std::map<NodeId, std::string>();
 }
 
-void leaveLargestGroupUnnamed(acts::Partition& partition, const trace::About& about)
+void leaveLargestGroupUnnamed(faults::actions::Partition& partition, const trace::About& about)
 {
-    const auto isMember = [&](const acts::NodeReference& who) {
+    const auto isMember = [&](const faults::actions::NodeReference& who) {
         return std::ranges::count(about.members, who.words.text, &node::Member::name) > 0;
     };
     auto& groups = partition.groups;
@@ -524,8 +532,9 @@ Result<Design> designOfFork(const std::string& scenario, const session::WhatIf& 
         {{.when = When{When::Kind::Event, {}, omitted}, .statement = whatIf.omitted},
          Setting{"act", "with"}});
     std::multimap<Instant, RunLine> later;
-    const auto add = [&](const acts::Act& act, Instant at, const char* value) {
-        const scenario::Line line{.when = atTime(std::max(at, forkAt + 1ns)), .statement = act};
+    const auto add = [&](const faults::actions::Act& act, Instant at, const char* value) {
+        const scenario::parser::Line line{.when = atTime(std::max(at, forkAt + 1ns)),
+                                          .statement = act};
         const auto [first, last] = later.equal_range(at);
         const auto twin = std::find_if(first, last, [&](const auto& each) {
             return each.second.line == line && each.second.only && each.second.only->value != value;
@@ -542,7 +551,7 @@ Result<Design> designOfFork(const std::string& scenario, const session::WhatIf& 
         }
         add(withNamesOf(act, past->before(id)), past->timeOf(id), "with");
         if (!isTransferable(act)) {
-            design.leftOut.push_back(acts::toText(act));
+            design.leftOut.push_back(faults::actions::toText(act));
         }
     }
     for (const auto& [id, act] : actsAfter(whatIf.run.trace(), whatIf.fork)) {
@@ -551,8 +560,8 @@ Result<Design> designOfFork(const std::string& scenario, const session::WhatIf& 
     for (const auto& each : later) {
         design.lines.push_back(each.second);
     }
-    design.lines.push_back(
-        {{.when = atTime(std::max(whatIf.run.end, forkAt + 1s)), .statement = scenario::Stop{}}});
+    design.lines.push_back({{.when = atTime(std::max(whatIf.run.end, forkAt + 1s)),
+                             .statement = scenario::parser::Stop{}}});
     design.measure.name = tellingMeasure(design, progress);
     return design;
 }
@@ -569,7 +578,7 @@ Result<Design> readDesign(const std::string& text, const std::string& file,
     const auto click = std::find_if(lines.rbegin(), lines.rend(), [](const RunLine& each) {
         return isAtEvent(each.line) && !each.only;
     });
-    if (click == lines.rend() || formOf<acts::Reseed>(click->line) != nullptr) {
+    if (click == lines.rend() || formOf<faults::actions::Reseed>(click->line) != nullptr) {
         return design;
     }
     if (std::ranges::any_of(lines, [](const RunLine& each) { return each.only.has_value(); })) {
@@ -589,7 +598,7 @@ Result<Design> readDesign(const std::string& text, const std::string& file,
     return design;
 }
 
-std::vector<std::string> targetsOf(const scenario::Plan& cluster)
+std::vector<std::string> targetsOf(const scenario::parser::Plan& cluster)
 {
     std::vector<std::string> targets;
     if (const auto* field = roleFieldOf(cluster.about.card)) {
@@ -603,4 +612,4 @@ std::vector<std::string> targetsOf(const scenario::Plan& cluster)
     return targets;
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -3,7 +3,7 @@
 #include "engine/search/experiment/experiment.h"
 #include "engine/session/replay/what_if.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 /// Turns the scenario of one run into lines that mean the same under other seeds and settings.
 /// Clicks become times, and nodes become the roles that they had. It varies nothing yet.
@@ -16,12 +16,12 @@ Result<Design> designOfFork(const std::string& scenario, const session::WhatIf&,
 Result<Design> readDesign(const std::string& text, const std::string& file, const Progress&);
 
 /// The roles and the members that a fault can be aimed at.
-std::vector<std::string> targetsOf(const scenario::Plan& cluster);
+std::vector<std::string> targetsOf(const scenario::parser::Plan& cluster);
 
 /// The roles of the running members, where these are won and lost.
 std::map<NodeId, std::string> changingRoles(const session::Runner&);
 
 /// Members that are not named form a group, also in a cluster of another size.
-void leaveLargestGroupUnnamed(acts::Partition&, const trace::About&);
+void leaveLargestGroupUnnamed(faults::actions::Partition&, const trace::About&);
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
 Result<void> spellOutRanges(Variation& variation, const std::function<bool(std::string)>& isValue)
@@ -73,7 +73,7 @@ Result<void> sharePercent(Variation& variation, const std::function<bool(std::st
 } // namespace
 
 Result<void> spellOutValues(Variation& variation, const Variable& variable,
-                            const scenario::Plan& cluster)
+                            const scenario::parser::Plan& cluster)
 {
     // The values of a load are checked later. None of them is a range.
     const bool isChecked =
@@ -88,4 +88,4 @@ Result<void> spellOutValues(Variation& variation, const Variable& variable,
     return done && isChecked ? sharePercent(variation, isValue) : done;
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

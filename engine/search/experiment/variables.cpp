@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <set>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
 using describe::ShapeKind;
@@ -82,7 +82,7 @@ Texts candidatesOfParameter(const describe::Value& own)
         : magnitudesAround(own.kind(), magnitudeOf(own));
 }
 
-Texts candidatesOf(const Variable& variable, const scenario::Plan& cluster)
+Texts candidatesOf(const Variable& variable, const scenario::parser::Plan& cluster)
 {
     static const std::map<std::string, Texts> usual{
         {"nodes", {"3", "5", "7"}},
@@ -116,19 +116,19 @@ Texts candidatesOf(const Variable& variable, const scenario::Plan& cluster)
         return magnitudesAround(ShapeKind::Duration, static_cast<double>(time->count()) / 2);
     }
     if (name == "load.rate") {
-        const auto rate = scenario::parseRate(variable.own);
+        const auto rate = scenario::parser::parseRate(variable.own);
         return magnitudesAround(ShapeKind::Real, rate ? *rate : 100);
     }
     Texts values;
-    if (name == acts::geographySetting) {
-        for (const auto& each : acts::geographies) {
+    if (name == faults::actions::geographySetting) {
+        for (const auto& each : faults::actions::geographies) {
             values.emplace_back(each.name);
         }
     }
     return values;
 }
 
-std::vector<Variable> singleVariables(const Design& design, const scenario::Plan& cluster)
+std::vector<Variable> singleVariables(const Design& design, const scenario::parser::Plan& cluster)
 {
     std::vector<Variable> all;
     std::set<std::string> known{"seed"};
@@ -154,7 +154,8 @@ std::vector<Variable> singleVariables(const Design& design, const scenario::Plan
         if (each.only) {
             add(Variable::Of::Lines, each.only->key, "", "");
         }
-        if (const auto* load = formOf<acts::Load>(each.line); load != nullptr && !load->stop) {
+        if (const auto* load = formOf<faults::actions::Load>(each.line);
+            load != nullptr && !load->stop) {
             const auto rate = rateOf(*load);
             add(Variable::Of::Load, "rate", "", rate ? fmt::format("{}/s", *rate) : "");
             for (const auto* key : {"keys", "distribution", "mix", "arrivals", "length", "seed"}) {
@@ -170,11 +171,11 @@ void applyToLoads(const Variable& variable, const std::string& value, std::uint3
                   Design& design)
 {
     const auto& key = variable.card.parameters.front();
-    const auto own = scenario::parseRate(variable.own);
-    const auto wanted = scenario::parseRate(value);
+    const auto own = scenario::parser::parseRate(variable.own);
+    const auto wanted = scenario::parser::parseRate(value);
     const auto factor = key == "rate" && own && wanted ? *wanted / *own : 0;
     for (auto& each : design.lines) {
-        if (auto* load = formOf<acts::Load>(each.line); load != nullptr && !load->stop) {
+        if (auto* load = formOf<faults::actions::Load>(each.line); load != nullptr && !load->stop) {
             const auto rate = factor * rateOf(*load).value_or(0);
             assign(load->settings, key, rate > 0 ? fmt::format("{:.10g}/s", rate) : value);
         }
@@ -188,11 +189,11 @@ void applyToLoads(const Variable& variable, const std::string& value, std::uint3
 bool hasFaults(const Design& design)
 {
     return std::ranges::any_of(design.lines, [&](const RunLine& each) {
-        return std::holds_alternative<acts::Act>(each.line.statement)
+        return std::holds_alternative<faults::actions::Act>(each.line.statement)
             && (!each.isProposed || design.takesProposal)
-            && formOf<acts::Load>(each.line) == nullptr
-            && formOf<acts::Request>(each.line) == nullptr
-            && formOf<acts::Reseed>(each.line) == nullptr;
+            && formOf<faults::actions::Load>(each.line) == nullptr
+            && formOf<faults::actions::Request>(each.line) == nullptr
+            && formOf<faults::actions::Reseed>(each.line) == nullptr;
     });
 }
 
@@ -202,39 +203,39 @@ bool tellsOfRegions(const std::string& key)
 }
 
 /// The cluster with the parameters that tell a protocol of its regions, as a new run has them.
-scenario::Cluster withRegionsTold(scenario::Cluster cluster)
+scenario::parser::Cluster withRegionsTold(scenario::parser::Cluster cluster)
 {
     const auto tells = [](const Setting& each) { return tellsOfRegions(each.key); };
     std::erase_if(cluster.settings, tells);
-    std::ranges::copy_if(scenario::proposalFor(cluster).parameters,
+    std::ranges::copy_if(scenario::parser::proposalFor(cluster).parameters,
                          std::back_inserter(cluster.settings), tells);
     return cluster;
 }
 
 } // namespace
 
-std::optional<double> rateOf(const acts::Load& load)
+std::optional<double> rateOf(const faults::actions::Load& load)
 {
     const auto text = valueOf(load.settings, "rate");
-    const auto rate = scenario::parseRate(
+    const auto rate = scenario::parser::parseRate(
         text.empty() && valueOf(load.settings, "think").empty() ? "100/s" : text);
     return rate ? std::optional(*rate) : std::nullopt;
 }
 
-std::uint32_t clientsFor(const acts::Load& load)
+std::uint32_t clientsFor(const faults::actions::Load& load)
 {
     return static_cast<std::uint32_t>(std::lround(std::min(rateOf(load).value_or(0), 64.0)));
 }
 
-Result<scenario::PlanPtr> clusterOf(const Design& design)
+Result<scenario::parser::PlanPtr> clusterOf(const Design& design)
 {
-    scenario::Scenario bare;
+    scenario::parser::Scenario bare;
     bare.file = design.file;
     bare.cluster = design.cluster;
-    return scenario::prepare(std::move(bare));
+    return scenario::parser::prepare(std::move(bare));
 }
 
-std::vector<Variable> variablesOf(const Design& design, const scenario::Plan& cluster)
+std::vector<Variable> variablesOf(const Design& design, const scenario::parser::Plan& cluster)
 {
     auto singles = singleVariables(design, cluster);
     const auto single = [&](const std::string& name) {
@@ -264,7 +265,7 @@ std::vector<Variable> variablesOf(const Design& design, const scenario::Plan& cl
 }
 
 Result<std::string> canonicalValue(const Variable& variable, const std::string& value,
-                                   const scenario::Plan& cluster)
+                                   const scenario::parser::Plan& cluster)
 {
     const auto& key = variable.card.parameters.front();
     auto text = value;
@@ -281,7 +282,7 @@ Result<std::string> canonicalValue(const Variable& variable, const std::string& 
         }
         text = parameterText(*parsed);
     } else if (variable.of == Variable::Of::Load && key == "rate" && value != "max") {
-        const auto rate = scenario::parseRate(value);
+        const auto rate = scenario::parser::parseRate(value);
         if (!rate) {
             return rate.error();
         }
@@ -290,8 +291,8 @@ Result<std::string> canonicalValue(const Variable& variable, const std::string& 
     return {boost::system::in_place_value, std::move(text)};
 }
 
-void applyValue(const Variable& variable, const std::string& value, const scenario::Plan& cluster,
-                Design& design)
+void applyValue(const Variable& variable, const std::string& value,
+                const scenario::parser::Plan& cluster, Design& design)
 {
     std::erase_if(design.lines, [&](const RunLine& each) {
         return each.only && each.only->key == variable.card.name && each.only->value != value;
@@ -323,7 +324,8 @@ void applyValue(const Variable& variable, const std::string& value, const scenar
     }
 }
 
-std::vector<std::string> proposedValues(const Variable& variable, const scenario::Plan& cluster)
+std::vector<std::string> proposedValues(const Variable& variable,
+                                        const scenario::parser::Plan& cluster)
 {
     Texts values;
     for (const auto& candidate : candidatesOf(variable, cluster)) {
@@ -339,7 +341,7 @@ std::vector<std::string> proposedValues(const Variable& variable, const scenario
     }
     if (!variable.own.empty() && std::ranges::count(values, variable.own) == 0) {
         const auto size = [](const std::string& text) {
-            const auto delay = faults::parseLatency(text);
+            const auto delay = faults::network::parseLatency(text);
             return delay ? delay->typical.count() : std::strtoll(text.c_str(), nullptr, 10);
         };
         values.insert(
@@ -350,4 +352,4 @@ std::vector<std::string> proposedValues(const Variable& variable, const scenario
     return values;
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -3,7 +3,7 @@
 #include "engine/scenario/parser/plan.h"
 #include "engine/search/experiment/design.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 /// Something that an experiment can vary.
 struct Variable
@@ -18,26 +18,27 @@ struct Variable
 };
 
 /// The plan of the cluster line alone.
-Result<scenario::PlanPtr> clusterOf(const Design&);
+Result<scenario::parser::PlanPtr> clusterOf(const Design&);
 
 /// Those with words come first. The measures that they propose see the design's faults.
-std::vector<Variable> variablesOf(const Design&, const scenario::Plan& cluster);
+std::vector<Variable> variablesOf(const Design&, const scenario::parser::Plan& cluster);
 
 /// The one way to write that value. The error says that it is no value of this type.
 Result<std::string> canonicalValue(const Variable&, const std::string& value,
-                                   const scenario::Plan& cluster);
+                                   const scenario::parser::Plan& cluster);
 
 /// Sets it, and what moves with it. Requires a canonical value.
-void applyValue(const Variable&, const std::string& value, const scenario::Plan& cluster, Design&);
+void applyValue(const Variable&, const std::string& value, const scenario::parser::Plan& cluster,
+                Design&);
 
 /// A few values around its own, with which the cluster can start.
-std::vector<std::string> proposedValues(const Variable&, const scenario::Plan& cluster);
+std::vector<std::string> proposedValues(const Variable&, const scenario::parser::Plan& cluster);
 
 /// Requests per second; nothing if the answers set the pace.
-std::optional<double> rateOf(const acts::Load&);
+std::optional<double> rateOf(const faults::actions::Load&);
 
 /// The clients that an open load needs, so that a slow case does not measure the line in front of
 /// them: one for each request of a second, up to 64.
-std::uint32_t clientsFor(const acts::Load&);
+std::uint32_t clientsFor(const faults::actions::Load&);
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -10,10 +10,10 @@
 #include <set>
 #include <sstream>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
-using picture::grouped;
+using render::grouped;
 
 std::string threeDigits(double number)
 {
@@ -23,20 +23,23 @@ std::string threeDigits(double number)
 /// Nothing for a value that has no place in an order.
 std::optional<double> sizeOfValue(const std::string& value)
 {
-    if (const auto time = parseFigure(value.substr(0, value.find("..")), measure::Unit::Time)) {
+    if (const auto time =
+            parseFigure(value.substr(0, value.find("..")), analysis::metrics::Unit::Time)) {
         return *time;
     }
-    const auto number =
-        parseFigure(value, value.ends_with("/s") ? measure::Unit::PerSecond : measure::Unit::Share);
+    const auto number = parseFigure(value,
+                                    value.ends_with("/s") ? analysis::metrics::Unit::PerSecond
+                                                          : analysis::metrics::Unit::Share);
     return number ? std::optional(*number) : std::nullopt;
 }
 
 /// "eu-us 40 ms"; empty for one site.
 std::string distancesText(const std::string& geography, const Language& say)
 {
-    const auto* known = std::ranges::find(acts::geographies, geography, &acts::Geography::name);
-    std::istringstream words(known == acts::geographies.end() ? geography
-                                                              : std::string(known->regions));
+    const auto* known = std::ranges::find(faults::actions::geographies, geography,
+                                          &faults::actions::Geography::name);
+    std::istringstream words(
+        known == faults::actions::geographies.end() ? geography : std::string(known->regions));
     std::vector<std::string> pairs;
     for (std::string word; words >> word;) {
         if (const auto sign = word.find('='); sign != std::string::npos) {
@@ -65,7 +68,7 @@ std::string fullCaseText(const Experiment& experiment, const Case& which, const 
     }
     const auto& card = experiment.variables.front().card;
     const auto& value = which.values.front().value;
-    const bool isBare = card.name != acts::geographySetting
+    const bool isBare = card.name != faults::actions::geographySetting
         && settingText(experiment, 0, value, say) == valueText(value, say);
     return isBare ? (card.words.empty() ? card.name : say(card.words)) + " " + text : text;
 }
@@ -170,7 +173,7 @@ private:
         const auto& incidence = m_experiment.measure.incidence;
         const bool counts = !incidence.empty() && without.aboveZero < without.ranked.size();
         return m_say("With “{a}”, {b}; without it, {c}.",
-                     {scenario::toText(act->line.statement),
+                     {scenario::parser::toText(act->line.statement),
                       counts
                           ? m_say(incidence, {grouped(with.aboveZero), grouped(with.ranked.size())})
                           : m_say("{a} for {b}",
@@ -437,8 +440,8 @@ private:
                 : valueText(sim::settingText(m_experiment.cluster->settings, key), m_say);
         };
         const bool changes = std::ranges::any_of(design.lines, [](const RunLine& each) {
-            return formOf<acts::Link>(each.line) != nullptr
-                || formOf<acts::SetDisk>(each.line) != nullptr;
+            return formOf<faults::actions::Link>(each.line) != nullptr
+                || formOf<faults::actions::SetDisk>(each.line) != nullptr;
         });
         auto text = withDistances(m_say(
             "Simulated: network delay {a}, loss {b}, bandwidth {c}, regions: {d}, disk delay {e}.",
@@ -525,19 +528,19 @@ std::string listText(std::vector<std::string> items, const Language& say)
     return text;
 }
 
-std::string figureText(double figure, measure::Unit unit, const Language& say)
+std::string figureText(double figure, analysis::metrics::Unit unit, const Language& say)
 {
     if (figure == never) {
         return say("never");
     }
-    if (const auto size = std::abs(figure); unit == measure::Unit::Time) {
+    if (const auto size = std::abs(figure); unit == analysis::metrics::Unit::Time) {
         return size >= 999.5e6 || size == 0 ? threeDigits(figure / 1e9) + " s"
             : size >= 999.5e3               ? threeDigits(figure / 1e6) + " ms"
                                             : threeDigits(figure / 1e3) + " µs";
     }
-    return unit == measure::Unit::Share
+    return unit == analysis::metrics::Unit::Share
         ? threeDigits(figure * 100) + " %"
-        : threeDigits(figure) + (unit == measure::Unit::PerSecond ? "/s" : "");
+        : threeDigits(figure) + (unit == analysis::metrics::Unit::PerSecond ? "/s" : "");
 }
 
 std::string valueText(const std::string& value, const Language& say)
@@ -549,8 +552,9 @@ std::string valueText(const std::string& value, const Language& say)
         return toText(*time);
     }
     auto words = value;
-    if (const auto* known = std::ranges::find(acts::geographies, value, &acts::Geography::name);
-        known != acts::geographies.end()) {
+    if (const auto* known = std::ranges::find(faults::actions::geographies, value,
+                                              &faults::actions::Geography::name);
+        known != faults::actions::geographies.end()) {
         words = known->title;
         words[0] = ascii::toLower(words[0]);
     }
@@ -561,7 +565,7 @@ std::string settingText(const Experiment& experiment, std::size_t variation,
                         const std::string& value, const Language& say)
 {
     if (const auto* act = lineInQuestion(experiment.design)) {
-        const auto line = scenario::toText(act->line.statement);
+        const auto line = scenario::parser::toText(act->line.statement);
         return value == "with" ? "“" + line + "”" : say("no “{a}”", {line});
     }
     const auto& variable = experiment.variables[variation];
@@ -570,9 +574,9 @@ std::string settingText(const Experiment& experiment, std::size_t variation,
     if (value == "true" || value == "false" || (variation > 0 && parseDuration(value))) {
         return (card.words.empty() ? card.name : say(card.words)) + " " + text;
     }
-    return acts::isNumber(value) || value == "none"                 ? card.name + "=" + value
-        : variable.of == Variable::Of::Lines && acts::isName(value) ? "“" + text + "”"
-                                                                    : text;
+    return faults::actions::isNumber(value) || value == "none" ? card.name + "=" + value
+        : variable.of == Variable::Of::Lines && faults::actions::isName(value) ? "“" + text + "”"
+                                                                               : text;
 }
 
 std::string caseText(const Experiment& experiment, const Case& which, const Language& say)
@@ -644,4 +648,4 @@ Telling tellingOf(const Study& study, const Language& say)
     return Teller(study, say).telling();
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -3,13 +3,13 @@
 #include "engine/render/drawing/words.h"
 #include "engine/search/experiment/outcome.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 /// English by default.
 struct Language
 {
     language::Phrases own{}; ///< resources/experiments/words.LANGUAGE.txt
-    picture::Words protocol{};
+    render::Words protocol{};
     std::string code = "en";
 
     /// Translates a text, and fills its places {a}, {b}, … in that order.
@@ -38,7 +38,7 @@ struct Language
 std::string listText(std::vector<std::string> items, const Language&);
 
 /// Three significant digits: "350 ms", "5.2 %", "never".
-std::string figureText(double, measure::Unit, const Language&);
+std::string figureText(double, analysis::metrics::Unit, const Language&);
 
 /// "150 ms", "on", "two regions"
 std::string valueText(const std::string& value, const Language&);
@@ -69,4 +69,4 @@ struct Telling
 
 Telling tellingOf(const Study&, const Language&);
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

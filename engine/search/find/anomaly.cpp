@@ -5,22 +5,23 @@
 #include "engine/session/runner/linearizability.h"
 #include "engine/session/runner/lost_writes.h"
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
-Result<void> checkJudgeable(Anomaly anomaly, const scenario::Plan& plan)
+Result<void> checkJudgeable(Anomaly anomaly, const scenario::parser::Plan& plan)
 {
     if (anomaly == Anomaly::LostWrite) {
-        return scenario::checkWatchesWrites(plan);
+        return scenario::parser::checkWatchesWrites(plan);
     }
-    if (anomaly != Anomaly::None && !history::hasHistory(plan.about)) {
+    if (anomaly != Anomaly::None && !analysis::history::hasHistory(plan.about)) {
         return fail("the requests of " + plan.about.card.id
                     + " are not about keys and values, so its runs have no history to judge");
     }
     return {};
 }
 
-judge::Verdict judgeAnomaly(Anomaly anomaly, const sim::World& world, const judge::Monitor& monitor,
-                            const trace::TracePtr& trace)
+analysis::checkers::Verdict judgeAnomaly(Anomaly anomaly, const sim::World& world,
+                                         const analysis::checkers::Monitor& monitor,
+                                         const trace::TracePtr& trace)
 {
     if (anomaly == Anomaly::LostWrite) {
         return session::lostWritesOf(monitor, world).verdict;
@@ -33,4 +34,4 @@ judge::Verdict judgeAnomaly(Anomaly anomaly, const sim::World& world, const judg
     return session::linearizabilityOf(trace, world.last(), mostSteps).verdict;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

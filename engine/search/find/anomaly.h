@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// What clients can suffer although no invariant breaks.
 enum class Anomaly : std::uint8_t { None, LostWrite, NotLinearizable, ErasedWrite };
@@ -29,10 +29,11 @@ constexpr Anomaly anomalyOf(std::string_view line)
 }
 
 /// The error says why no run of this protocol can be judged for it.
-Result<void> checkJudgeable(Anomaly, const scenario::Plan&);
+Result<void> checkJudgeable(Anomaly, const scenario::parser::Plan&);
 
 /// Broken if the run so far has the anomaly. Only NotLinearizable needs the trace.
-judge::Verdict judgeAnomaly(Anomaly, const sim::World&, const judge::Monitor&,
-                            const trace::TracePtr&);
+analysis::checkers::Verdict judgeAnomaly(Anomaly, const sim::World&,
+                                         const analysis::checkers::Monitor&,
+                                         const trace::TracePtr&);
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -2,7 +2,7 @@
 
 #include <array>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 std::span<const BudgetCard> budgetCards()
 {
@@ -27,4 +27,4 @@ std::span<const BudgetCard> budgetCards()
     return cards;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -4,7 +4,7 @@
 #include <span>
 #include <string_view>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// How often each kind of act may happen in one run of a search. Repairs (heal, resume, a healthy
 /// disk) do not count.
@@ -43,4 +43,4 @@ struct BudgetCard
 /// One card for each member of Budget, in order.
 std::span<const BudgetCard> budgetCards();
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

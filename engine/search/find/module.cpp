@@ -2,7 +2,7 @@
 
 extern "C" const void* lightconeModule()
 {
-    namespace find = lightcone::find;
+    namespace find = lightcone::search::find;
     static constexpr find::Module module{find::search, find::shrink, find::reenact,
                                          find::budgetCards};
     return &module;

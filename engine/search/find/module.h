@@ -4,7 +4,7 @@
 #include "engine/search/find/search.h"
 #include "engine/search/find/shrink.h"
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// The functions of the search, for a program that loads it with modules::load().
 struct Module
@@ -12,9 +12,9 @@ struct Module
     static constexpr const char* name = "find";
 
     decltype(&find::search) search;
-    Result<Lesson> (*shrink)(const scenario::PlanPtr&, const Progress&);
+    Result<Lesson> (*shrink)(const scenario::parser::PlanPtr&, const Progress&);
     decltype(&find::reenact) reenact;
     decltype(&find::budgetCards) budgetCards;
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

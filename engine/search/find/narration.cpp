@@ -15,11 +15,11 @@
 #include <memory>
 #include <set>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 /// What is true right after a line.
-struct StateAfterLine : acts::Aftermath
+struct StateAfterLine : faults::actions::Aftermath
 {
     std::string news{}; ///< the new leaders before the line, or else the changes of roles
 };
@@ -28,7 +28,7 @@ struct StateAfterLine : acts::Aftermath
 class Roles
 {
 public:
-    explicit Roles(const scenario::Plan& plan)
+    explicit Roles(const scenario::parser::Plan& plan)
         : m_plan(plan)
     {
         const auto& state = plan.protocol->card().state;
@@ -57,7 +57,7 @@ public:
         std::string text;
         for (const auto& [node, role] : m_now) {
             if (m_told[node] != role) {
-                text += lesson::roleNews(m_plan.about.nameOf(node), role);
+                text += scenario::pacing::roleNews(m_plan.about.nameOf(node), role);
                 m_told[node] = role;
             }
         }
@@ -65,7 +65,7 @@ public:
     }
 
 private:
-    const scenario::Plan& m_plan;
+    const scenario::parser::Plan& m_plan;
     std::string m_field;
     std::map<NodeId, std::string> m_now;
     std::map<NodeId, std::string> m_told;
@@ -95,10 +95,10 @@ public:
             if (m_told.emplace(epoch, leader).second) {
                 const auto field = state->fieldWith(describe::Facet::Epoch);
                 const auto epochName =
-                    picture::Words().named(field ? state->fields[*field].name : "term");
-                text += lesson::leaderNews(about.nameOf(leader),
-                                           state->fieldWith(describe::Facet::Votes).has_value(),
-                                           epochName, epoch);
+                    render::Words().named(field ? state->fields[*field].name : "term");
+                text += scenario::pacing::leaderNews(
+                    about.nameOf(leader), state->fieldWith(describe::Facet::Votes).has_value(),
+                    epochName, epoch);
             }
         }
         return present.hasLeaders ? std::optional(text) : std::nullopt;
@@ -117,21 +117,22 @@ private:
     }
 
     const trace::Trace& m_trace;
-    episodes::Finder m_finder;
+    explain::episodes::Finder m_finder;
     std::set<std::pair<std::uint64_t, NodeId>> m_told;
 };
 
-bool disturbsMessages(const faults::Network& network)
+bool disturbsMessages(const faults::network::Network& network)
 {
     return network.isChanged() || std::ranges::any_of(network.rules(), [](const auto& active) {
                return active.rule.limit == 0 || active.decided < active.rule.limit
-                   || active.rule.action == faults::RuleAction::Hold;
+                   || active.rule.action == faults::network::RuleAction::Hold;
            });
 }
 
-std::string messageNamedIn(const scenario::Statement& statement, const trace::Trace& trace)
+std::string messageNamedIn(const scenario::parser::Statement& statement, const trace::Trace& trace)
 {
-    const auto* act = std::get_if<scenario::MessageAction>(std::get_if<scenario::Act>(&statement));
+    const auto* act = std::get_if<scenario::parser::MessageAction>(
+        std::get_if<scenario::parser::Act>(&statement));
     if (act == nullptr || !act->message || act->message.value > trace.size()) {
         return "A message";
     }
@@ -142,7 +143,7 @@ std::string messageNamedIn(const scenario::Statement& statement, const trace::Tr
         : "A message";
 }
 
-std::vector<StateAfterLine> statesAfterLines(const scenario::PlanPtr& plan)
+std::vector<StateAfterLine> statesAfterLines(const scenario::parser::PlanPtr& plan)
 {
     std::vector<StateAfterLine> all;
     const auto trace = std::make_shared<trace::Trace>(plan->about);
@@ -153,10 +154,11 @@ std::vector<StateAfterLine> statesAfterLines(const scenario::PlanPtr& plan)
     LeaderNews leaders(recorded.trace);
     const auto& lines = run.lines();
     while (!run.over() && run.last().value < mostEvents && run.advance(output)) {
-        while (all.size() < lines.size() && lines[all.size()].is != script::LineState::Is::Ahead) {
+        while (all.size() < lines.size()
+               && lines[all.size()].is != scenario::interpreter::LineState::Is::Ahead) {
             const auto& statement = plan->lines[all.size()].line.statement;
-            const bool isTold = std::holds_alternative<scenario::Act>(statement)
-                || std::holds_alternative<scenario::Stop>(statement);
+            const bool isTold = std::holds_alternative<scenario::parser::Act>(statement)
+                || std::holds_alternative<scenario::parser::Stop>(statement);
             const auto& network = run.world().network();
             const auto won = isTold ? leaders.upTo(run.last(), run.now()) : "";
             all.push_back({{network.hasCuts(), disturbsMessages(network),
@@ -195,16 +197,17 @@ std::string narrated(const Draft& draft, const Symptom& breach, bool explained)
     for (std::size_t i = 0; i < draft.lines.size(); ++i) {
         auto line = draft.lines[i];
         std::string sentence;
-        if (const auto* act = std::get_if<scenario::Act>(&line.statement)) {
-            sentence = acts::narrationOf(*act, after[i]);
-        } else if (std::holds_alternative<scenario::Stop>(line.statement) && breach.isInvariant) {
+        if (const auto* act = std::get_if<scenario::parser::Act>(&line.statement)) {
+            sentence = faults::actions::narrationOf(*act, after[i]);
+        } else if (std::holds_alternative<scenario::parser::Stop>(line.statement)
+                   && breach.isInvariant) {
             sentence = fmt::format("This breaks {}: {}.", breach.what, breach.how);
         }
         if (!sentence.empty()) {
             // At the time of the act, so that nothing is told before it happens.
-            const scenario::Say say{after[i].news + sentence};
-            text += toText(scenario::Line{{}, 1, line.when, say}) + "\n";
-            if (line.when && line.when->kind == scenario::When::Kind::After) {
+            const scenario::parser::Say say{after[i].news + sentence};
+            text += toText(scenario::parser::Line{{}, 1, line.when, say}) + "\n";
+            if (line.when && line.when->kind == scenario::parser::When::Kind::After) {
                 line.when.reset(); // The sentence has waited already.
             }
         }
@@ -213,4 +216,4 @@ std::string narrated(const Draft& draft, const Symptom& breach, bool explained)
     return text;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

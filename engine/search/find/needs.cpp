@@ -6,21 +6,23 @@
 #include <array>
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
-using Settings = std::vector<scenario::Setting>;
+using Settings = std::vector<scenario::parser::Setting>;
 
 /// How often a fault that the mistake needs may happen in one run.
 constexpr std::uint32_t neededAmount = 2;
 
 /// Concurrent requests need several clients. A scenario that sets `clients` or has a load keeps its
 /// own.
-Settings withClients(Settings added, const scenario::Scenario& scenario)
+Settings withClients(Settings added, const scenario::parser::Scenario& scenario)
 {
     const auto isClients = [](const auto& setting) { return setting.key == "clients"; };
-    const bool loaded = std::ranges::any_of(scenario.lines, [](const scenario::Line& line) {
-        return std::get_if<scenario::Load>(std::get_if<scenario::Act>(&line.statement)) != nullptr;
+    const bool loaded = std::ranges::any_of(scenario.lines, [](const scenario::parser::Line& line) {
+        return std::get_if<scenario::parser::Load>(
+                   std::get_if<scenario::parser::Act>(&line.statement))
+            != nullptr;
     });
     if (!loaded && std::ranges::none_of(scenario.cluster.settings, isClients)
         && std::ranges::none_of(added, isClients)) {
@@ -50,7 +52,7 @@ std::optional<SearchContext> contextWith(const Settings& added, const SearchCont
                                          const Search& goal)
 {
     const std::array known{written.plan->protocol};
-    const auto plan = added.empty() ? Result<scenario::PlanPtr>(written.plan)
+    const auto plan = added.empty() ? Result<scenario::parser::PlanPtr>(written.plan)
                                     : prepare(written.plan->scenario, added, known);
     auto context = plan ? contextOf(*plan, goal) : plan.error();
     return context && context->past.acts.size() >= written.past.acts.size()
@@ -77,9 +79,10 @@ Result<CompletedSearch> completed(const SearchContext& written, Search goal)
         const std::array known{written.plan->protocol};
         if (hunts) {
             choices.push_back(
-                settingsForMistake(scenario.cluster, scenario::Needs::Helpful, known));
+                settingsForMistake(scenario.cluster, scenario::parser::Needs::Helpful, known));
         }
-        choices.push_back(settingsForMistake(scenario.cluster, scenario::Needs::Necessary, known));
+        choices.push_back(
+            settingsForMistake(scenario.cluster, scenario::parser::Needs::Necessary, known));
     }
     choices.emplace_back();
     for (const auto& added : choices) {
@@ -97,4 +100,4 @@ Result<CompletedSearch> completed(const SearchContext& written, Search goal)
     return contextOf(written.plan, goal).error();
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

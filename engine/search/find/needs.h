@@ -5,7 +5,7 @@
 #include "engine/search/find/random/walk.h"
 #include "engine/search/find/search.h"
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// A search with what the scenario's known mistake needs, and with clients for added requests.
 struct CompletedSearch
@@ -19,4 +19,4 @@ struct CompletedSearch
 /// the scenario as it is written.
 Result<CompletedSearch> completed(const SearchContext& written, Search);
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -10,11 +10,11 @@
 #include <map>
 #include <memory>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
-using script::statementOf;
-using LineIs = script::LineState::Is;
+using scenario::interpreter::statementOf;
+using LineIs = scenario::interpreter::LineState::Is;
 
 /// Gives acts times that keep them behind the events that they followed.
 class ActClock
@@ -45,14 +45,14 @@ bool isRemark(trace::Kind kind)
 }
 
 /// The messages that lines name by the number of their event. In a search that number differs.
-std::map<EventId, std::string> numberedMessagesOf(const scenario::Plan& plan)
+std::map<EventId, std::string> numberedMessagesOf(const scenario::parser::Plan& plan)
 {
     std::map<EventId, std::string> messages;
     for (const auto* lines : {&plan.lines, &plan.interventions}) {
         for (const auto& line : *lines) {
-            const auto* act =
-                std::get_if<scenario::MessageAction>(statementOf<scenario::Act>(line));
-            if (act != nullptr && !act->name && act->verb != acts::Verb::Pick) {
+            const auto* act = std::get_if<scenario::parser::MessageAction>(
+                statementOf<scenario::parser::Act>(line));
+            if (act != nullptr && !act->name && act->verb != faults::actions::Verb::Pick) {
                 messages.try_emplace(act->message);
             }
         }
@@ -63,11 +63,11 @@ std::map<EventId, std::string> numberedMessagesOf(const scenario::Plan& plan)
 /// "drop Vote from n2 to n1 number 1" for "drop #17".
 std::string withMessageName(std::string text, const std::map<EventId, std::string>& names)
 {
-    const auto read = names.empty() ? std::nullopt : acts::parseAct(text);
-    const auto* act = read ? std::get_if<acts::MessageAction>(&*read) : nullptr;
+    const auto read = names.empty() ? std::nullopt : faults::actions::parseAct(text);
+    const auto* act = read ? std::get_if<faults::actions::MessageAction>(&*read) : nullptr;
     const auto name = act != nullptr ? names.find(act->message) : names.end();
     if (act != nullptr && name != names.end() && !name->second.empty()
-        && act->verb != acts::Verb::Pick) {
+        && act->verb != faults::actions::Verb::Pick) {
         const auto number = fmt::format("#{}", act->message.value);
         text.replace(text.find(number), number.size(), name->second);
     }
@@ -78,28 +78,29 @@ std::optional<Error> unreachedLineOf(const session::Runner& run)
 {
     const auto& plan = run.plan();
     const auto failures = run.failures();
-    const auto errorAt = [&](const scenario::PlannedLine& line, std::string message) {
+    const auto errorAt = [&](const scenario::parser::PlannedLine& line, std::string message) {
         return Error{std::move(message), plan.scenario.file, line.line.place.line,
                      line.line.place.column};
     };
-    const auto failureOf = [&](const scenario::PlannedLine& line) {
-        return std::ranges::find(failures, line.line.place.line, &judge::Verdict::line);
+    const auto failureOf = [&](const scenario::parser::PlannedLine& line) {
+        return std::ranges::find(failures, line.line.place.line,
+                                 &analysis::checkers::Verdict::line);
     };
-    const scenario::PlannedLine* failedWait = nullptr;
+    const scenario::parser::PlannedLine* failedWait = nullptr;
     for (std::size_t i = 0; i < plan.lines.size(); ++i) {
         const auto& line = plan.lines[i];
         const auto is = run.lines()[i].is;
-        const bool acts = statementOf<scenario::Act>(line) != nullptr;
-        if (statementOf<scenario::Stop>(line) != nullptr) {
+        const bool acts = statementOf<scenario::parser::Act>(line) != nullptr;
+        if (statementOf<scenario::parser::Stop>(line) != nullptr) {
             break;
         }
         if (is == LineIs::Failed && acts) {
             return errorAt(line, failureOf(line)->text);
         }
-        if (is == LineIs::Failed && statementOf<scenario::Until>(line) != nullptr) {
+        if (is == LineIs::Failed && statementOf<scenario::parser::Until>(line) != nullptr) {
             failedWait = &line;
         } else if (failedWait != nullptr
-                   && (acts || statementOf<scenario::RunFor>(line) != nullptr)) {
+                   && (acts || statementOf<scenario::parser::RunFor>(line) != nullptr)) {
             return errorAt(line,
                            fmt::format("'{}' is never reached, because '{}' in line {} fails",
                                        line.text, failedWait->text, failedWait->line.place.line));
@@ -107,7 +108,7 @@ std::optional<Error> unreachedLineOf(const session::Runner& run)
     }
     for (std::size_t i = 0; i < plan.interventions.size(); ++i) {
         const auto& line = plan.interventions[i];
-        if (statementOf<scenario::Act>(line) == nullptr) {
+        if (statementOf<scenario::parser::Act>(line) == nullptr) {
             continue;
         }
         if (const auto failure = failureOf(line); failure != failures.end()) {
@@ -124,7 +125,7 @@ std::optional<Error> unreachedLineOf(const session::Runner& run)
 
 } // namespace
 
-Result<Past> pastOf(const scenario::PlanPtr& plan, const PastOptions& options)
+Result<Past> pastOf(const scenario::parser::PlanPtr& plan, const PastOptions& options)
 {
     const auto trace = std::make_shared<trace::Trace>(plan->about);
     const session::RunOutput output{trace.get(), trace};
@@ -181,4 +182,4 @@ std::string nameInScenario(const sim::Packet& packet, const sim::World& world)
                        number);
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// An executed act and its time since the start of the run.
 struct TimedAct
@@ -37,9 +37,9 @@ struct PastOptions
 };
 
 /// Runs the scenario once and notes its acts.
-Result<Past> pastOf(const scenario::PlanPtr&, const PastOptions& = {});
+Result<Past> pastOf(const scenario::parser::PlanPtr&, const PastOptions& = {});
 
 /// The name of a message under way in a scenario: "Prepare from tm1 to p1 number 1".
 std::string nameInScenario(const sim::Packet&, const sim::World&);
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -3,29 +3,29 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 /// A draft with more acts gets no control run for each of them.
 constexpr std::size_t mostSingleControls = 200;
 
-bool isActLine(const scenario::Line& line)
+bool isActLine(const scenario::parser::Line& line)
 {
-    return std::holds_alternative<scenario::Act>(line.statement);
+    return std::holds_alternative<scenario::parser::Act>(line.statement);
 }
 
-bool isFaultLine(const scenario::Line& line)
+bool isFaultLine(const scenario::parser::Line& line)
 {
-    return isActLine(line) && actOfKind<scenario::Request>(line) == nullptr
-        && actOfKind<scenario::Load>(line) == nullptr;
+    return isActLine(line) && actOfKind<scenario::parser::Request>(line) == nullptr
+        && actOfKind<scenario::parser::Load>(line) == nullptr;
 }
 
 /// Whether the failure shows by itself that something has happened.
 bool needsAnEvent(const Draft& draft, const Symptom& breach)
 {
-    using When = scenario::Expect::When;
+    using When = scenario::parser::Expect::When;
     const auto& first = draft.lines.front();
-    const auto* expect = std::get_if<scenario::Expect>(&first.statement);
+    const auto* expect = std::get_if<scenario::parser::Expect>(&first.statement);
     const bool watchesAll = expect != nullptr && !first.when
         && toText(first.statement) == breach.what
         && (expect->when == When::Never || expect->when == When::Always);
@@ -57,7 +57,8 @@ Reason::Reason(const Draft& draft, const Attempt& attempt, Symptom breach)
         if (isActLine(line) && draft.lines.size() <= mostSingleControls) {
             tryControl({Control::Of::Line, line.place.line});
         }
-        if (actOfKind<scenario::Request>(line) != nullptr && !attempt.trial.unserved.contains(i)) {
+        if (actOfKind<scenario::parser::Request>(line) != nullptr
+            && !attempt.trial.unserved.contains(i)) {
             m_served.push_back(line.place.line);
         }
     }
@@ -76,12 +77,12 @@ Reason::Reason(const Draft& draft, const Attempt& attempt, Symptom breach)
 bool Reason::mayExplain(const Draft& draft) const
 {
     return std::ranges::all_of(m_controls, [&](const Control& control) {
-        const auto isIt = [&](const scenario::Line& line) {
+        const auto isIt = [&](const scenario::parser::Line& line) {
             return line.place.line == control.line;
         };
         const auto& settings = draft.cluster.settings;
         return control.of == Control::Of::Setting
-            ? std::ranges::count(settings, control.setting, &scenario::Setting::key) > 0
+            ? std::ranges::count(settings, control.setting, &scenario::parser::Setting::key) > 0
             : control.of != Control::Of::Line || std::ranges::any_of(draft.lines, isIt);
     });
 }
@@ -102,12 +103,14 @@ bool Reason::holdsWithout(Draft draft, const Control& control, std::size_t& tria
 {
     switch (control.of) {
     case Control::Of::Line:
-        std::erase_if(draft.lines,
-                      [&](const scenario::Line& line) { return line.place.line == control.line; });
+        std::erase_if(draft.lines, [&](const scenario::parser::Line& line) {
+            return line.place.line == control.line;
+        });
         break;
     case Control::Of::Setting:
-        std::erase_if(draft.cluster.settings,
-                      [&](const scenario::Setting& each) { return each.key == control.setting; });
+        std::erase_if(draft.cluster.settings, [&](const scenario::parser::Setting& each) {
+            return each.key == control.setting;
+        });
         break;
     case Control::Of::Faults:
         std::erase_if(draft.lines, isFaultLine);
@@ -121,4 +124,4 @@ bool Reason::holdsWithout(Draft draft, const Control& control, std::size_t& tria
     return attempt.trial.held;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// Why a line of a scenario fails. Many lines also fail in a cluster in which nothing happens, so
 /// the failure alone does not show that a shorter draft tells the same story. The reason is found
@@ -47,4 +47,4 @@ private:
     std::vector<std::size_t> m_served; ///< the requests that got their answer
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

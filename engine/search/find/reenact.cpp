@@ -18,7 +18,7 @@
 #include <map>
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using namespace std::chrono_literals;
@@ -52,13 +52,13 @@ Result<RecordedSymptom> failureOf(const trace::TracePtr& trace, EventId last, co
             return RecordedSymptom{{invariants[event.tag].name}, id};
         }
     }
-    if (history::hasHistory(trace->about())) {
-        history::TraceHistory seen(trace);
+    if (analysis::history::hasHistory(trace->about())) {
+        analysis::history::TraceHistory seen(trace);
         seen.grow(last);
         const auto history = seen.history();
-        const auto judged =
-            judge::checkLinearizability(history, judge::modelFor(history),
-                                        {.stop = work.cancelled, .memory = std::size_t{512} << 20});
+        const auto judged = analysis::checkers::checkLinearizability(
+            history, analysis::checkers::modelFor(history),
+            {.stop = work.cancelled, .memory = std::size_t{512} << 20});
         if (const auto* key = judged ? judged->worst(history) : nullptr) {
             const auto& culprit = history.operations()[key->culprit.value()];
             return RecordedSymptom{{std::string(expectsLinearizable), false},
@@ -126,39 +126,41 @@ private:
     [[nodiscard]] std::string faultOf(const trace::Event& event) const
     {
         const auto& about = m_trace.about();
-        const auto line = [&](acts::Verb verb) {
-            return acts::lineOf(verb, about.nameOf(event.node));
+        const auto line = [&](faults::actions::Verb verb) {
+            return faults::actions::lineOf(verb, about.nameOf(event.node));
         };
         switch (event.kind) {
         case trace::Kind::Crash:
-            return line(acts::Verb::Crash);
+            return line(faults::actions::Verb::Crash);
         case trace::Kind::Restart:
-            return line(acts::Verb::Restart);
+            return line(faults::actions::Verb::Restart);
         case trace::Kind::Pause:
-            return line(acts::Verb::Pause);
+            return line(faults::actions::Verb::Pause);
         case trace::Kind::Resume:
-            return line(acts::Verb::Resume);
+            return line(faults::actions::Verb::Resume);
         case trace::Kind::Start: {
             const auto member = std::ranges::find(about.members, event.node, &node::Member::id);
-            return member != about.members.end() && member->spare ? line(acts::Verb::Start) : "";
+            return member != about.members.end() && member->spare
+                ? line(faults::actions::Verb::Start)
+                : "";
         }
         default:
             break;
         }
-        const auto act = acts::writtenActOf(event);
+        const auto act = faults::actions::writtenActOf(event);
         return act && isRepeatable(*act) ? trace::textOf(event) : "";
     }
 
-    static bool isRepeatable(const scenario::Act& act)
+    static bool isRepeatable(const scenario::parser::Act& act)
     {
-        if (const auto* onNode = std::get_if<scenario::NodeAction>(&act)) {
-            return onNode->verb == acts::Verb::Isolate;
+        if (const auto* onNode = std::get_if<scenario::parser::NodeAction>(&act)) {
+            return onNode->verb == faults::actions::Verb::Isolate;
         }
-        if (const auto* onMessage = std::get_if<scenario::MessageAction>(&act)) {
+        if (const auto* onMessage = std::get_if<scenario::parser::MessageAction>(&act)) {
             return onMessage->name.has_value(); // Event numbers differ in another run.
         }
-        return !std::holds_alternative<scenario::Request>(act)
-            && !std::holds_alternative<scenario::Load>(act);
+        return !std::holds_alternative<scenario::parser::Request>(act)
+            && !std::holds_alternative<scenario::parser::Load>(act);
     }
 
     std::string requestOf(const trace::Event& event)
@@ -167,8 +169,9 @@ private:
             return {};
         }
         const auto number = m_clients.try_emplace(event.node, m_clients.size()).first->second;
-        const auto cause = event.cause ? acts::writtenActOf(m_trace[event.cause]) : std::nullopt;
-        const auto* asked = cause ? std::get_if<scenario::Request>(&*cause) : nullptr;
+        const auto cause =
+            event.cause ? faults::actions::writtenActOf(m_trace[event.cause]) : std::nullopt;
+        const auto* asked = cause ? std::get_if<scenario::parser::Request>(&*cause) : nullptr;
         const auto& about = m_trace.about();
         auto line = sim::toLine(sim::Request{clientId(1), event.payload, {}}, about.names(), {});
         line += fmt::format(" from c{}", number % mostClientsReenacted + 1);
@@ -256,4 +259,4 @@ Result<Lesson> reenact(const trace::TracePtr& trace, EventId last, const Progres
                                   breach.what));
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

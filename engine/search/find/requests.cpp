@@ -9,7 +9,7 @@
 #include <iterator>
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 using describe::Facet;
 using describe::ShapeKind;
@@ -37,14 +37,16 @@ bool hasName(const node::RequestCard& request)
     });
 }
 
-std::vector<Value> requestsOf(const scenario::Load& load, const scenario::Plan& plan)
+std::vector<Value> requestsOf(const scenario::parser::Load& load,
+                              const scenario::parser::Plan& plan)
 {
     std::vector<Value> requests;
-    const auto given = std::ranges::find(load.settings, "mix", &scenario::Setting::key);
+    const auto given = std::ranges::find(load.settings, "mix", &scenario::parser::Setting::key);
     if (given == load.settings.end()) {
         return requests;
     }
-    if (const auto mix = scenario::parseMix(given->value, *plan.protocol, plan.about.names())) {
+    if (const auto mix =
+            scenario::parser::parseMix(given->value, *plan.protocol, plan.about.names())) {
         for (const auto& share : *mix) {
             requests.push_back(share.sample);
         }
@@ -53,15 +55,15 @@ std::vector<Value> requestsOf(const scenario::Load& load, const scenario::Plan& 
 }
 
 /// The requests of the scenario's `request` and `load` lines.
-std::vector<Value> requestsOf(const scenario::Plan& plan)
+std::vector<Value> requestsOf(const scenario::parser::Plan& plan)
 {
     std::vector<Value> requests;
     for (const auto& line : plan.lines) {
-        const auto* act = std::get_if<scenario::Act>(&line.line.statement);
-        if (const auto* load = std::get_if<scenario::Load>(act)) {
+        const auto* act = std::get_if<scenario::parser::Act>(&line.line.statement);
+        if (const auto* load = std::get_if<scenario::parser::Load>(act)) {
             std::ranges::move(requestsOf(*load, plan), std::back_inserter(requests));
-        } else if (const auto* request = std::get_if<scenario::Request>(act)) {
-            if (const auto body = scenario::requestOf(request->words, plan)) {
+        } else if (const auto* request = std::get_if<scenario::parser::Request>(act)) {
+            if (const auto body = scenario::parser::requestOf(request->words, plan)) {
                 requests.push_back((*body)->describe());
             }
         }
@@ -70,12 +72,13 @@ std::vector<Value> requestsOf(const scenario::Plan& plan)
 }
 
 /// The different samples for one kind of request.
-std::vector<Value> samplesOf(const node::RequestCard& request, const scenario::Plan& plan,
+std::vector<Value> samplesOf(const node::RequestCard& request, const scenario::parser::Plan& plan,
                              const std::vector<Value>& own)
 {
     constexpr std::size_t mostSamples = 16;
     const auto plain = withoutSample(plan.protocol->card(), request);
-    const auto sample = scenario::requestOf(scenario::SourceText{request.sample}, plan);
+    const auto sample =
+        scenario::parser::requestOf(scenario::parser::SourceText{request.sample}, plan);
     std::vector<Value> samples{sample ? (*sample)->describe() : plain};
     const auto add = [&](const Value& value) {
         if (value.alternativeIndex() == plain.alternativeIndex() && samples.size() < mostSamples
@@ -105,14 +108,14 @@ void collectKeys(const Value& value, Facet facet, std::vector<std::string>& keys
 
 } // namespace
 
-std::string mixFor(const scenario::Plan& plan)
+std::string mixFor(const scenario::parser::Plan& plan)
 {
     std::string mix;
     for (const auto& request : plan.protocol->card().requests) {
         if (mix.empty()) {
             // This cluster may not know the sample's name. In braces, a request has its defaults.
-            const bool plain =
-                hasName(request) && scenario::requestOf(scenario::SourceText{request.name}, plan);
+            const bool plain = hasName(request)
+                && scenario::parser::requestOf(scenario::parser::SourceText{request.name}, plan);
             mix = (plain ? "{" + request.name + "}" : request.name) + ":1";
         } else if (request.readOnly) {
             mix += " " + request.name + ":1";
@@ -230,7 +233,7 @@ private:
     Dice& m_dice;
 };
 
-Result<Requests> Requests::make(const scenario::PlanPtr& plan,
+Result<Requests> Requests::make(const scenario::parser::PlanPtr& plan,
                                 const std::vector<std::string>& names)
 {
     const auto& card = plan->protocol->card();
@@ -242,7 +245,7 @@ Result<Requests> Requests::make(const scenario::PlanPtr& plan,
                 known.push_back(request.name);
             }
             return fail("'" + name + "' is not a request of " + card.id + ": "
-                        + scenario::suggestion(name, known));
+                        + scenario::parser::suggestion(name, known));
         }
     }
     Requests requests;
@@ -279,4 +282,4 @@ node::PayloadPtr Requests::body(std::size_t kind, std::uint32_t number, Dice& di
     return body ? std::move(*body) : nullptr;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// Random requests, made from the samples on a protocol's card and from the scenario's requests.
 class Requests
@@ -20,7 +20,8 @@ class Requests
 public:
     /// names: the requests that clients may send. If empty, all requests are allowed except
     /// heuristic decisions, which override the protocol. The error names an unknown request.
-    static Result<Requests> make(const scenario::PlanPtr&, const std::vector<std::string>& names);
+    static Result<Requests> make(const scenario::parser::PlanPtr&,
+                                 const std::vector<std::string>& names);
 
     /// The number of different requests.
     [[nodiscard]] std::size_t size() const { return m_samples.size(); }
@@ -35,13 +36,13 @@ public:
 private:
     class Variation;
 
-    scenario::PlanPtr m_plan;
+    scenario::parser::PlanPtr m_plan;
     std::vector<std::vector<describe::Value>> m_samples; ///< of each kind
     std::vector<bool> m_readOnly; ///< of each kind
     std::vector<std::string> m_keys; ///< the keys of the samples
 };
 
 /// The mix for a load that a search adds: the card's first request, and all that only read.
-std::string mixFor(const scenario::Plan&);
+std::string mixFor(const scenario::parser::Plan&);
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// Reads a flag, an enumerator or a whole number of a node's state without describing the state.
 class ScalarField
@@ -40,4 +40,4 @@ private:
     std::ptrdiff_t m_offset = 0;
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

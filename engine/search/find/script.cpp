@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 Script::Script(const Space& space)
     : m_space(space)
@@ -69,4 +69,4 @@ void Script::perform(const sim::Action& action, std::string text)
     }
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// Repeats moves in a whole simulated world, and writes the lines that cause them. A rule holds
 /// all messages, and a line delivers each.
@@ -26,4 +26,4 @@ private:
     std::vector<TimedAct> m_acts;
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -14,7 +14,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using Clock = std::chrono::steady_clock;
@@ -87,12 +87,13 @@ WalkResult undisturbedRun(const SearchContext& context, std::uint64_t seed)
 }
 
 /// The scenario with a first line that fails when the question holds.
-Result<scenario::PlanPtr> watchingFor(const std::string& line, const scenario::Plan& plan)
+Result<scenario::parser::PlanPtr> watchingFor(const std::string& line,
+                                              const scenario::parser::Plan& plan)
 {
     Draft draft{plan.scenario.cluster, {}};
     draft.add(line, std::nullopt);
     draft.lines.insert(draft.lines.end(), plan.scenario.lines.begin(), plan.scenario.lines.end());
-    const auto parsed = scenario::parseScenario(textOf(draft));
+    const auto parsed = scenario::parser::parseScenario(textOf(draft));
     const std::array known{plan.protocol};
     return parsed ? prepare(*parsed, {}, known) : parsed.error();
 }
@@ -171,7 +172,7 @@ private:
             ? Symptom{"expect never " + written.question->text(), false}
             : Symptom{m_goal.invariant};
         const auto plan = written.question ? watchingFor(wanted.what, *written.plan)
-                                           : Result<scenario::PlanPtr>(written.plan);
+                                           : Result<scenario::parser::PlanPtr>(written.plan);
         const auto trial = plan ? tryOut(*plan, &wanted) : Trial{};
         if (trial.breach && isNews(*trial.breach)) {
             add(true, [&] {
@@ -402,7 +403,7 @@ private:
     const Progress& m_work;
     const std::function<void(const Counterexample&)>& m_found;
     std::uint64_t m_seed;
-    session::ThreadPool m_pool;
+    support::ThreadPool m_pool;
     Findings m_findings;
     std::unordered_set<std::uint64_t> m_known;
     std::optional<Moment> m_fresh; ///< the start of a run with the current seed
@@ -420,7 +421,8 @@ private:
 
 } // namespace
 
-Result<Findings> search(const scenario::PlanPtr& plan, const Search& goal, const Progress& work,
+Result<Findings> search(const scenario::parser::PlanPtr& plan, const Search& goal,
+                        const Progress& work,
                         const std::function<void(const Counterexample&)>& found)
 {
     const auto written = contextOf(plan, goal);
@@ -440,4 +442,4 @@ Result<Findings> search(const scenario::PlanPtr& plan, const Search& goal, const
     return findings;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 enum class Strategy : std::uint8_t {
     Automatic, ///< random, and from time to time one of the others
@@ -117,7 +117,7 @@ struct Findings
 /// requests, and searches for a run that fails. The same plan, search and `steps` find the same
 /// runs with any number of threads. A cancelled search returns its findings so far. `found` is
 /// called immediately for each finding.
-Result<Findings> search(const scenario::PlanPtr&, const Search&, const Progress& = {},
+Result<Findings> search(const scenario::parser::PlanPtr&, const Search&, const Progress& = {},
                         const std::function<void(const Counterexample&)>& found = {});
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

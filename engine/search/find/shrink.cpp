@@ -10,24 +10,24 @@
 #include <chrono>
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using namespace std::chrono_literals;
-using scenario::When;
+using scenario::parser::When;
 
 constexpr std::size_t mostTrials = 4000;
 
-std::optional<Duration> timeOf(const scenario::Line& line)
+std::optional<Duration> timeOf(const scenario::parser::Line& line)
 {
     const bool fixed = line.when && line.when->kind == When::Kind::At;
     return fixed ? std::optional(line.when->time) : std::nullopt;
 }
 
-bool isNarration(const scenario::Line& line)
+bool isNarration(const scenario::parser::Line& line)
 {
-    return std::holds_alternative<scenario::Say>(line.statement)
-        || std::holds_alternative<scenario::Ask>(line.statement);
+    return std::holds_alternative<scenario::parser::Say>(line.statement)
+        || std::holds_alternative<scenario::parser::Ask>(line.statement);
 }
 
 /// Tries simpler scenarios and keeps those that fail in the same way.
@@ -108,7 +108,7 @@ private:
     static void dropUnreached(Draft& draft, std::size_t reached)
     {
         const auto waits = reached < draft.lines.size()
-            && std::holds_alternative<scenario::Stop>(draft.lines.back().statement);
+            && std::holds_alternative<scenario::parser::Stop>(draft.lines.back().statement);
         draft.lines.erase(draft.lines.begin() + static_cast<std::ptrdiff_t>(reached),
                           draft.lines.end() - (waits ? 1 : 0));
     }
@@ -158,15 +158,16 @@ private:
     void simplifyActs()
     {
         for (std::size_t i = 0; i < m_best.lines.size(); ++i) {
-            for (const auto end : {&scenario::Request::from, &scenario::Request::to}) {
-                tryWith(i, [&](scenario::Line& line) {
-                    auto* request = actOfKind<scenario::Request>(line);
+            for (const auto end :
+                 {&scenario::parser::Request::from, &scenario::parser::Request::to}) {
+                tryWith(i, [&](scenario::parser::Line& line) {
+                    auto* request = actOfKind<scenario::parser::Request>(line);
                     return request != nullptr
                         && std::exchange(request->*end, std::nullopt).has_value();
                 });
             }
-            tryWith(i, [&](scenario::Line& line) {
-                auto* rule = actOfKind<scenario::AddRule>(line);
+            tryWith(i, [&](scenario::parser::Line& line) {
+                auto* rule = actOfKind<scenario::parser::AddRule>(line);
                 return rule != nullptr && std::exchange(rule->times, 1U).value_or(0) > 1;
             });
         }
@@ -223,14 +224,16 @@ private:
                                                  5ms, 1ms,   100us, 10us, 1us};
         for (std::size_t i = 0; i < m_best.lines.size(); ++i) {
             const auto time = timeOf(m_best.lines[i]);
-            if (!time || std::holds_alternative<scenario::Stop>(m_best.lines[i].statement)) {
+            if (!time
+                || std::holds_alternative<scenario::parser::Stop>(m_best.lines[i].statement)) {
                 continue;
             }
             const auto earliest = i > 0 ? timeOf(m_best.lines[i - 1]).value_or(0s) : Duration{};
             const auto next = i + 1 < m_best.lines.size() ? timeOf(m_best.lines[i + 1]) : time;
             // An earlier look would show a cluster that has had less time to react.
-            const auto* expect = std::get_if<scenario::Expect>(&m_best.lines[i].statement);
-            const bool looks = expect != nullptr && expect->when == scenario::Expect::When::Now;
+            const auto* expect = std::get_if<scenario::parser::Expect>(&m_best.lines[i].statement);
+            const bool looks =
+                expect != nullptr && expect->when == scenario::parser::Expect::When::Now;
             const auto latest = looks && next == time ? Duration::max() : next.value_or(*time);
             for (const auto grid : grids) {
                 if (*time % grid == 0ns) {
@@ -251,7 +254,7 @@ private:
         auto next = m_best;
         Duration last{};
         for (auto& line : next.lines) {
-            const bool delivers = actOfKind<scenario::MessageAction>(line) != nullptr;
+            const bool delivers = actOfKind<scenario::parser::MessageAction>(line) != nullptr;
             if (timeOf(line)) {
                 last = line.when->time = std::max(line.when->time, delivers ? last + gap : last);
             }
@@ -261,7 +264,7 @@ private:
 
     bool moveTo(std::size_t line, Duration time)
     {
-        return tryWith(line, [&](scenario::Line& each) {
+        return tryWith(line, [&](scenario::parser::Line& each) {
             each.when->time = time;
             return true;
         });
@@ -271,7 +274,7 @@ private:
     void endSoon()
     {
         if (m_best.lines.empty()
-            || !std::holds_alternative<scenario::Stop>(m_best.lines.back().statement)) {
+            || !std::holds_alternative<scenario::parser::Stop>(m_best.lines.back().statement)) {
             return;
         }
         const auto at = m_breach.at.time_since_epoch();
@@ -309,14 +312,14 @@ private:
     Draft m_best;
     Symptom m_breach;
     std::optional<Reason> m_reason;
-    scenario::PlanPtr m_plan;
+    scenario::parser::PlanPtr m_plan;
 };
 
 /// "put x 1" for "put key=x value=1", where both mean the same.
-void usePlainWords(Draft& draft, const scenario::Plan& plan)
+void usePlainWords(Draft& draft, const scenario::parser::Plan& plan)
 {
     for (auto& line : draft.lines) {
-        auto* request = actOfKind<scenario::Request>(line);
+        auto* request = actOfKind<scenario::parser::Request>(line);
         const auto meant = request != nullptr ? requestOf(request->words, plan) : fail({});
         if (!meant) {
             continue;
@@ -328,7 +331,7 @@ void usePlainWords(Draft& draft, const scenario::Plan& plan)
             if (at == std::string::npos) {
                 continue;
             }
-            scenario::SourceText plainer{request->words.text};
+            scenario::parser::SourceText plainer{request->words.text};
             plainer.text.replace(at, name.size(), " ");
             const auto same = requestOf(plainer, plan);
             if (same && (*same)->describe() == value) {
@@ -348,7 +351,7 @@ std::optional<Lesson> lessonOf(const std::string& text, const Symptom& wanted)
 
 /// The scenario's acts at fixed times, without waits and narration. A line that fails begins where
 /// it began.
-std::optional<Draft> flatDraftOf(const scenario::PlanPtr& plan, const Symptom& breach,
+std::optional<Draft> flatDraftOf(const scenario::parser::PlanPtr& plan, const Symptom& breach,
                                  std::optional<std::size_t> failed)
 {
     const auto past = pastOf(plan, {.line = failed});
@@ -392,7 +395,7 @@ std::optional<Lesson> shrink(const Draft& draft, const Symptom& breach, const Pr
     return Lesson{holds ? std::move(told) : textOf(best), shrinker.breach()};
 }
 
-Lesson shrink(const scenario::PlanPtr& plan, const Trial& trial, const Progress& work)
+Lesson shrink(const scenario::parser::PlanPtr& plan, const Trial& trial, const Progress& work)
 {
     const auto& breach = trial.breach.value();
     const auto flat =
@@ -401,7 +404,7 @@ Lesson shrink(const scenario::PlanPtr& plan, const Trial& trial, const Progress&
     if (!lesson && plan->interventions.empty()) {
         // The scenario fails only with its original waits.
         Draft draft{plan->scenario.cluster, plan->scenario.lines};
-        std::erase_if(draft.lines, [&](const scenario::Line& line) {
+        std::erase_if(draft.lines, [&](const scenario::parser::Line& line) {
             return isNarration(line) && toText(line.statement) != breach.what;
         });
         lesson = shrink(draft, breach, work);
@@ -409,7 +412,7 @@ Lesson shrink(const scenario::PlanPtr& plan, const Trial& trial, const Progress&
     return lesson.value_or(Lesson{plan->about.scenario, breach});
 }
 
-Result<Lesson> shrink(const scenario::PlanPtr& plan, const Progress& work)
+Result<Lesson> shrink(const scenario::parser::PlanPtr& plan, const Progress& work)
 {
     const Symptom anyInvariant;
     for (const auto* wanted : {&anyInvariant, static_cast<const Symptom*>(nullptr)}) {
@@ -430,4 +433,4 @@ Result<Lesson> shrink(const scenario::PlanPtr& plan, const Progress& work)
     return fail("the scenario does not fail, so there is nothing to shrink");
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

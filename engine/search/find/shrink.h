@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// A scenario that shows a breach.
 struct Lesson
@@ -24,13 +24,13 @@ struct Lesson
 std::optional<Lesson> shrink(const Draft&, const Symptom&, const Progress& = {});
 
 /// The same for a scenario and its trial, which has a breach.
-Lesson shrink(const scenario::PlanPtr&, const Trial&, const Progress& = {});
+Lesson shrink(const scenario::parser::PlanPtr&, const Trial&, const Progress& = {});
 
 /// The same for any failing scenario. A broken invariant comes before a line that fails. Returns an
 /// error if the scenario does not fail.
-Result<Lesson> shrink(const scenario::PlanPtr&, const Progress& = {});
+Result<Lesson> shrink(const scenario::parser::PlanPtr&, const Progress& = {});
 
 /// The draft as it is. Nothing if it does not show the breach.
 std::optional<Lesson> repeat(const Draft&, const Symptom&);
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -8,7 +8,7 @@
 #include <optional>
 #include <variant>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// The kinds of messages that members have recently sent to each other. A rule for one of them
 /// will probably meet a message. A rule for a random type between random nodes rarely does.
@@ -50,4 +50,4 @@ private:
     std::array<Flow, 32> m_flows{}; ///< a hash table in which newer flows replace older ones
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

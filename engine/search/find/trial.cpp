@@ -7,16 +7,16 @@
 #include <algorithm>
 #include <memory>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 /// Whether the run needs its history: for queries about events and for `at #N` lines.
-bool needsHistory(const scenario::Plan& plan)
+bool needsHistory(const scenario::parser::Plan& plan)
 {
     return !plan.interventions.empty()
-        || std::ranges::any_of(plan.lines, [](const scenario::PlannedLine& line) {
-               const auto* expect = std::get_if<scenario::Expect>(&line.line.statement);
-               using When = scenario::Expect::When;
+        || std::ranges::any_of(plan.lines, [](const scenario::parser::PlannedLine& line) {
+               const auto* expect = std::get_if<scenario::parser::Expect>(&line.line.statement);
+               using When = scenario::parser::Expect::When;
                return (expect != nullptr
                        && (expect->when == When::Linearizable
                            || expect->when == When::NoWriteErased))
@@ -27,8 +27,10 @@ bool needsHistory(const scenario::Plan& plan)
 std::optional<Symptom> brokenInvariant(const session::Runner& run, const Symptom* wanted)
 {
     const auto verdicts = run.monitor().checks();
-    const auto isBroken = [](const judge::Check& each) { return each.verdict.isBroken(); };
-    auto found = std::ranges::find_if(verdicts, [&](const judge::Check& each) {
+    const auto isBroken = [](const analysis::checkers::Check& each) {
+        return each.verdict.isBroken();
+    };
+    auto found = std::ranges::find_if(verdicts, [&](const analysis::checkers::Check& each) {
         return isBroken(each) && (wanted == nullptr || each.card.name == wanted->what);
     });
     if (found == verdicts.end()) {
@@ -52,10 +54,10 @@ public:
         const auto& lines = run.lines();
         for (; m_next < lines.size() && lines[m_next].is != Is::Ahead; ++m_next) {
             const auto& line = run.plan().lines[m_next];
-            if (std::holds_alternative<scenario::Act>(line.line.statement)) {
+            if (std::holds_alternative<scenario::parser::Act>(line.line.statement)) {
                 trial.stuck = lines[m_next].is == Is::Failed ? std::optional(m_next) : trial.stuck;
             } else if (m_wanted == nullptr
-                           ? !std::holds_alternative<scenario::Say>(line.line.statement)
+                           ? !std::holds_alternative<scenario::parser::Say>(line.line.statement)
                            : m_wanted->what == line.text) {
                 m_open.push_back(m_next);
                 if (m_wanted != nullptr && m_wanted->afterRepairs
@@ -85,14 +87,15 @@ public:
     [[nodiscard]] bool hasHeld() const { return m_held || !m_open.empty(); }
 
 private:
-    using Is = script::LineState::Is;
+    using Is = scenario::interpreter::LineState::Is;
 
     static bool wasJudged(const session::Runner& run, std::size_t line)
     {
         const auto number = run.plan().lines[line].line.place.line;
-        return std::ranges::none_of(run.failures(), [number](const judge::Verdict& failure) {
-            return failure.line == number && !failure.isBroken();
-        });
+        return std::ranges::none_of(run.failures(),
+                                    [number](const analysis::checkers::Verdict& failure) {
+                                        return failure.line == number && !failure.isBroken();
+                                    });
     }
 
     const Symptom* m_wanted;
@@ -120,9 +123,10 @@ std::set<std::size_t> unservedLinesOf(const session::Runner& run, const trace::T
 
 void Draft::add(const std::string& text, std::optional<Instant> at)
 {
-    if (auto line = scenario::parseLine(text)) {
+    if (auto line = scenario::parser::parseLine(text)) {
         if (at) {
-            line->when = scenario::When{scenario::When::Kind::At, at->time_since_epoch()};
+            line->when =
+                scenario::parser::When{scenario::parser::When::Kind::At, at->time_since_epoch()};
         }
         lines.push_back(std::move(*line));
     }
@@ -131,14 +135,14 @@ void Draft::add(const std::string& text, std::optional<Instant> at)
 void Draft::set(const std::string& key, std::uint64_t value)
 {
     auto& all = cluster.settings;
-    const auto given = std::ranges::find(all, key, &scenario::Setting::key);
-    (given != all.end() ? *given : all.emplace_back(scenario::Setting{key, {}})).value =
+    const auto given = std::ranges::find(all, key, &scenario::parser::Setting::key);
+    (given != all.end() ? *given : all.emplace_back(scenario::parser::Setting{key, {}})).value =
         std::to_string(value);
 }
 
-Result<scenario::PlanPtr> planOfText(const std::string& text)
+Result<scenario::parser::PlanPtr> planOfText(const std::string& text)
 {
-    const auto parsed = scenario::parseScenario(text);
+    const auto parsed = scenario::parser::parseScenario(text);
     return parsed ? prepare(*parsed) : parsed.error();
 }
 
@@ -151,7 +155,7 @@ std::string textOf(const Draft& draft)
     return text;
 }
 
-Trial tryOut(const scenario::PlanPtr& plan, const Symptom* wanted)
+Trial tryOut(const scenario::parser::PlanPtr& plan, const Symptom* wanted)
 {
     const bool judgesInvariants = wanted == nullptr || wanted->isInvariant;
     std::shared_ptr<trace::Trace> trace;
@@ -178,8 +182,8 @@ Trial tryOut(const scenario::PlanPtr& plan, const Symptom* wanted)
         trial.unserved = unservedLinesOf(run, *trace);
     }
     trial.reached = static_cast<std::size_t>(
-        std::ranges::count_if(run.lines(), [](const script::LineState& line) {
-            return line.is != script::LineState::Is::Ahead;
+        std::ranges::count_if(run.lines(), [](const scenario::interpreter::LineState& line) {
+            return line.is != scenario::interpreter::LineState::Is::Ahead;
         }));
     return trial;
 }
@@ -187,7 +191,7 @@ Trial tryOut(const scenario::PlanPtr& plan, const Symptom* wanted)
 Attempt tryPossibleLines(Draft& draft, const Symptom& wanted)
 {
     for (std::size_t trials = 1;; ++trials) {
-        const auto parsed = scenario::parseScenario(textOf(draft));
+        const auto parsed = scenario::parser::parseScenario(textOf(draft));
         const auto plan = parsed ? prepare(*parsed) : fail({});
         Attempt attempt{.trials = trials};
         std::optional<std::size_t> useless;
@@ -205,4 +209,4 @@ Attempt tryPossibleLines(Draft& draft, const Symptom& wanted)
     }
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// What a search looks for, and a smaller run must show again: an invariant that breaks, or a line
 /// that fails.
@@ -36,8 +36,8 @@ struct Symptom
 /// A scenario that is being written, without comments. Each statement has one line of its own.
 struct Draft
 {
-    scenario::Cluster cluster{};
-    std::vector<scenario::Line> lines{};
+    scenario::parser::Cluster cluster{};
+    std::vector<scenario::parser::Line> lines{};
 
     /// Parses the text and appends it as a line at that time. Ignores a text with a syntax error.
     void add(const std::string& text, std::optional<Instant> at);
@@ -49,13 +49,13 @@ struct Draft
 std::string textOf(const Draft&);
 
 /// Parses and prepares the text of a scenario.
-Result<scenario::PlanPtr> planOfText(const std::string&);
+Result<scenario::parser::PlanPtr> planOfText(const std::string&);
 
 /// The line's act if it is of that kind, otherwise nullptr.
 template <class Kind>
 auto* actOfKind(auto& line)
 {
-    return std::get_if<Kind>(std::get_if<scenario::Act>(&line.statement));
+    return std::get_if<Kind>(std::get_if<scenario::parser::Act>(&line.statement));
 }
 
 /// A run up to the first breach or to its end.
@@ -73,11 +73,11 @@ struct Trial
 
 /// Runs a scenario. If the wanted breach is a failing line, other breaches are ignored. If it is an
 /// invariant, the run ends at the first violated invariant. Lines count as in Plan::lines.
-Trial tryOut(const scenario::PlanPtr&, const Symptom* wanted = nullptr);
+Trial tryOut(const scenario::parser::PlanPtr&, const Symptom* wanted = nullptr);
 
 struct Attempt
 {
-    scenario::PlanPtr plan{}; ///< nullptr if the draft is no scenario
+    scenario::parser::PlanPtr plan{}; ///< nullptr if the draft is no scenario
     Trial trial{};
     std::size_t trials = 0;
 
@@ -93,4 +93,4 @@ Attempt tryPossibleLines(Draft&, const Symptom& wanted);
 /// A trial ends after this many events.
 constexpr std::uint64_t mostEvents = 3'000'000;
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

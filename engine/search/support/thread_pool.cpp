@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::session {
+namespace lightcone::search::support {
 
 ThreadPool::ThreadPool(unsigned size)
     : m_size(size != 0 ? size : processorCount())
@@ -75,4 +75,4 @@ void ThreadPool::serve(unsigned thread)
     }
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::search::support

@@ -9,7 +9,7 @@
 #include <thread>
 #include <vector>
 
-namespace lightcone::session {
+namespace lightcone::search::support {
 
 /// The threads of a search or an experiment. They stay from one batch to the next: memory that
 /// outlives its thread is slow to free and to use again.
@@ -49,4 +49,4 @@ private:
     std::vector<std::jthread> m_threads; ///< started when a batch has jobs for them
 };
 
-} // namespace lightcone::session
+} // namespace lightcone::search::support

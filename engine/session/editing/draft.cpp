@@ -13,15 +13,15 @@ namespace {
 /// Whether a manual act has no meaning without the numbers of events.
 bool needsEventNumbers(const DraftLine& line)
 {
-    const auto* act =
-        std::get_if<acts::MessageAction>(line.pinned ? &*line.pinned : line.as<acts::Act>());
+    const auto* act = std::get_if<faults::actions::MessageAction>(
+        line.pinned ? &*line.pinned : line.as<faults::actions::Act>());
     return (act != nullptr && !act->name) || (line.isManual() && line.begin == Instant::max());
 }
 
-void rewriteDraftLine(DraftLine& line, const scenario::Line& wanted)
+void rewriteDraftLine(DraftLine& line, const scenario::parser::Line& wanted)
 {
     if (line.line != wanted) {
-        line.text = scenario::respelled(line.text, wanted);
+        line.text = scenario::parser::respelled(line.text, wanted);
         line.line = wanted;
     }
 }
@@ -33,7 +33,8 @@ void DraftLine::setTime(std::optional<Instant> at)
     auto wanted = line.value();
     wanted.when.reset();
     if (at) {
-        wanted.when = scenario::When{scenario::When::Kind::At, at->time_since_epoch()};
+        wanted.when =
+            scenario::parser::When{scenario::parser::When::Kind::At, at->time_since_epoch()};
     }
     rewriteDraftLine(*this, wanted);
 }
@@ -45,16 +46,16 @@ void DraftLine::setLength(std::optional<Duration> length)
     rewriteDraftLine(*this, wanted);
 }
 
-void DraftLine::setStatement(scenario::Statement statement)
+void DraftLine::setStatement(scenario::parser::Statement statement)
 {
     auto wanted = line.value();
     wanted.statement = std::move(statement);
     rewriteDraftLine(*this, wanted);
 }
 
-std::optional<Instant> startOfLine(const scenario::Line& line, std::optional<Instant> clock)
+std::optional<Instant> startOfLine(const scenario::parser::Line& line, std::optional<Instant> clock)
 {
-    if (line.when && line.when->kind == scenario::When::Kind::At) {
+    if (line.when && line.when->kind == scenario::parser::When::Kind::At) {
         return std::max(clock.value_or(Instant{}), Instant(line.when->time));
     }
     return clock && line.when ? saturatedSum(*clock, line.when->time) : clock;
@@ -125,10 +126,10 @@ Draft::Lines::iterator Draft::ownRepairOf(EventId fault)
         return m_lines.end();
     }
     return std::find_if(line, m_lines.end(), [&](const DraftLine& each) {
-        const auto* act = each.as<acts::Act>();
+        const auto* act = each.as<faults::actions::Act>();
         return act != nullptr && !each.event
-            && (*act == scenario::repairOf(*line->pinned)
-                || *act == scenario::repairOf(*line->as<acts::Act>()));
+            && (*act == scenario::parser::repairOf(*line->pinned)
+                || *act == scenario::parser::repairOf(*line->as<faults::actions::Act>()));
     });
 }
 
@@ -143,7 +144,7 @@ void Draft::moveTo(Lines::iterator line, Instant at)
         if (each == line || !each->isScripted()) {
             continue;
         }
-        const bool isLater = each->end > at || each->as<scenario::Stop>() != nullptr;
+        const bool isLater = each->end > at || each->as<scenario::parser::Stop>() != nullptr;
         target = isLater && target == m_lines.end() ? each : target;
         isInOrder = isInOrder && isBelow == isLater;
     }
@@ -157,10 +158,10 @@ void Draft::moveTo(Lines::iterator line, Instant at)
     line->setTime(at);
 }
 
-Draft::Lines::iterator Draft::insert(const acts::Act& act, Instant at)
+Draft::Lines::iterator Draft::insert(const faults::actions::Act& act, Instant at)
 {
-    const scenario::Line manual{.when = scenario::When{scenario::When::Kind::Event},
-                                .statement = act};
+    const scenario::parser::Line manual{
+        .when = scenario::parser::When{scenario::parser::When::Kind::Event}, .statement = act};
     const auto line = m_lines.insert(m_lines.end(), {.line = manual, .pinned = act});
     moveTo(line, at);
     return line;
@@ -232,15 +233,16 @@ void Draft::pinFrom(Instant from)
     scheduleFrom(from);
     std::set<std::string> names;
     for (auto* line : script()) {
-        if (const auto* let = line->as<scenario::Let>(); let != nullptr && line->begin < from) {
+        if (const auto* let = line->as<scenario::parser::Let>();
+            let != nullptr && line->begin < from) {
             names.insert(let->name.text);
         } else if (let != nullptr) {
             names.erase(let->name.text);
         } else if (line->pinned && line->begin >= from) {
-            auto written = *line->as<acts::Act>();
+            auto written = *line->as<faults::actions::Act>();
             auto act = *line->pinned;
-            const auto old = scenario::referencesIn(written);
-            const auto now = scenario::referencesIn(act);
+            const auto old = scenario::parser::referencesIn(written);
+            const auto now = scenario::parser::referencesIn(act);
             for (std::size_t i = 0; i < std::min(old.size(), now.size()); ++i) {
                 if (names.contains(old[i]->words.text)) {
                     *now[i] = *old[i];
@@ -263,17 +265,17 @@ void Draft::keepTimes()
             line->setTime(std::nullopt);
         }
         auto start = startOfLine(*line->line, clock);
-        const bool runs = line->as<scenario::RunFor>() != nullptr;
-        const bool isTimed = line->needsTime || line->as<acts::Act>() != nullptr
-            || line->as<scenario::Stop>() != nullptr;
+        const bool runs = line->as<scenario::parser::RunFor>() != nullptr;
+        const bool isTimed = line->needsTime || line->as<faults::actions::Act>() != nullptr
+            || line->as<scenario::parser::Stop>() != nullptr;
         if (start ? start != line->begin && !(runs && start <= line->end) : isTimed) {
             line->setTime(line->begin);
             start = line->begin;
         }
         if (runs && start) {
-            line->setStatement(scenario::RunFor{line->end - *start});
+            line->setStatement(scenario::parser::RunFor{line->end - *start});
         }
-        const bool mayDiffer = line->as<scenario::Until>() != nullptr
+        const bool mayDiffer = line->as<scenario::parser::Until>() != nullptr
             && (line->end > m_changed || line->begin >= m_changed);
         clock = start && !mayDiffer ? std::optional(line->end) : std::nullopt;
     }

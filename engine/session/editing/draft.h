@@ -15,12 +15,12 @@ struct SimulationView;
 struct DraftLine
 {
     std::string text{}; ///< whole physical lines
-    std::optional<scenario::Line> line{};
+    std::optional<scenario::parser::Line> line{};
     std::string comment{}; ///< the comment lines right above it, which move with it
     Instant begin = Instant::max(); ///< max: not known
     Instant end = Instant::max(); ///< later than `begin` only for `run` and `until`
     EventId event{}; ///< its Act event
-    std::optional<acts::Act> pinned{}; ///< its act with the names of what it hit
+    std::optional<faults::actions::Act> pinned{}; ///< its act with the names of what it hit
     std::string obsolete{}; ///< why the run has left it out
     bool lostRepair = false; ///< the run has left out the end of its `for`
     bool needsTime = false; ///< it gets an `at` even if it is no act
@@ -33,17 +33,18 @@ struct DraftLine
     }
     [[nodiscard]] bool isManual() const
     {
-        return line && line->when && line->when->kind == scenario::When::Kind::Event;
+        return line && line->when && line->when->kind == scenario::parser::When::Kind::Event;
     }
     [[nodiscard]] bool isScripted() const { return line && !isManual(); }
     [[nodiscard]] bool waits() const
     {
-        return as<scenario::RunFor>() != nullptr || as<scenario::Until>() != nullptr;
+        return as<scenario::parser::RunFor>() != nullptr
+            || as<scenario::parser::Until>() != nullptr;
     }
 
     void setTime(std::optional<Instant>);
     void setLength(std::optional<Duration>);
-    void setStatement(scenario::Statement);
+    void setStatement(scenario::parser::Statement);
 };
 
 /// The text of a run while it is being edited. README.md has the rules.
@@ -83,7 +84,7 @@ public:
 
 private:
     // draft_reading.cpp
-    void split(const scenario::Scenario&);
+    void split(const scenario::parser::Scenario&);
     void readScript(const Runner&, const SimulationView&);
     void readManualActs(const SimulationView&);
     Result<void> readTargets(const SimulationView&, const Progress&);
@@ -94,7 +95,7 @@ private:
     void scheduleFrom(Instant);
     void pinFrom(Instant);
     void moveTo(Lines::iterator, Instant);
-    Lines::iterator insert(const acts::Act&, Instant);
+    Lines::iterator insert(const faults::actions::Act&, Instant);
     Lines::iterator find(EventId);
     Lines::iterator ownRepairOf(EventId fault);
 
@@ -119,10 +120,10 @@ private:
 };
 
 /// When a line begins if the one before it is done at `clock`; nothing if that is not known.
-std::optional<Instant> startOfLine(const scenario::Line&, std::optional<Instant> clock);
+std::optional<Instant> startOfLine(const scenario::parser::Line&, std::optional<Instant> clock);
 
 /// Whether `heal` ends this fault.
-bool cutsLinks(const acts::Act&);
+bool cutsLinks(const faults::actions::Act&);
 
 /// The Act event of the act whose events end with `last`.
 EventId actEventBefore(const trace::Trace&, EventId last);

@@ -25,8 +25,8 @@ Error noLineMade(EventId event)
 
 void swapNodesOf(DraftLine& line, const std::string& one, const std::string& other)
 {
-    auto act = line.pinned.value_or(*line.as<acts::Act>());
-    for (auto* who : scenario::referencesIn(act)) {
+    auto act = line.pinned.value_or(*line.as<faults::actions::Act>());
+    for (auto* who : scenario::parser::referencesIn(act)) {
         auto& name = who->words.text;
         name = name == one ? other : name == other ? one : name;
     }
@@ -34,17 +34,17 @@ void swapNodesOf(DraftLine& line, const std::string& one, const std::string& oth
     line.setStatement(act);
 }
 
-bool addsRule(const acts::Act& act)
+bool addsRule(const faults::actions::Act& act)
 {
-    return std::holds_alternative<acts::AddRule>(act);
+    return std::holds_alternative<faults::actions::AddRule>(act);
 }
 
 } // namespace
 
-bool cutsLinks(const acts::Act& act)
+bool cutsLinks(const faults::actions::Act& act)
 {
-    const auto repair = scenario::repairOf(act);
-    return repair && std::holds_alternative<acts::LinkAction>(*repair);
+    const auto repair = scenario::parser::repairOf(act);
+    return repair && std::holds_alternative<faults::actions::LinkAction>(*repair);
 }
 
 Result<void> Draft::edit(const FaultEdit& edit)
@@ -76,7 +76,7 @@ Result<void> Draft::apply(const DeleteFault& remove)
     const auto old = faultOf(*line);
     for (const auto each : {ownRepairOf(remove.fault), line}) {
         if (each != m_lines.end()) {
-            *each = {each->comment + scenario::commentsOf(each->text)};
+            *each = {each->comment + scenario::parser::commentsOf(each->text)};
         }
     }
     m_repairs.erase(remove.fault);
@@ -119,7 +119,7 @@ Result<void> Draft::apply(const ChangeFault& change)
     }
     if (changesNode) {
         if (repair != m_lines.end() && repair->line && !repair->pinned) {
-            repair->pinned = scenario::repairOf(old.act);
+            repair->pinned = scenario::parser::repairOf(old.act);
         }
         for (const auto each : {line, repair}) {
             if (each != m_lines.end() && each->line) {
@@ -139,14 +139,14 @@ Result<void> Draft::setEnd(Lines::iterator fault, std::optional<Instant> to)
     if (repair != m_lines.end() || !to) {
         fault->setLength(std::nullopt);
         if (repair != m_lines.end() && !to) {
-            *repair = {repair->comment + scenario::commentsOf(repair->text)};
+            *repair = {repair->comment + scenario::parser::commentsOf(repair->text)};
         } else if (to && (!repair->event || to != (*m_trace)[repair->event].at)) {
             moveTo(repair, *to);
         }
         return {};
     }
     nameRule(*fault);
-    const auto ending = scenario::repairOf(*fault->pinned);
+    const auto ending = scenario::parser::repairOf(*fault->pinned);
     if (!ending) {
         return fail("no act ends this fault");
     }
@@ -165,11 +165,12 @@ void Draft::separateCuts(const DraftLine& fault, Instant to)
     const auto sharesLinks = [&](const EditableFault& other) {
         return other.event != fault.event && cutsLinks(other.act) && other.from < to
             && other.to.value_or(Instant::max()) > fault.begin
-            && (verbOf(other.act) != acts::Verb::Cut || verbOf(*fault.pinned) != acts::Verb::Cut);
+            && (verbOf(other.act) != faults::actions::Verb::Cut
+                || verbOf(*fault.pinned) != faults::actions::Verb::Cut);
     };
     const auto replaceByLengths = [&](EventId event) {
         const auto repair = find(event);
-        if (repair == m_lines.end() || verbOf(*repair->pinned) != acts::Verb::Heal) {
+        if (repair == m_lines.end() || verbOf(*repair->pinned) != faults::actions::Verb::Heal) {
             return;
         }
         for (const auto& each : m_faults) {
@@ -182,7 +183,7 @@ void Draft::separateCuts(const DraftLine& fault, Instant to)
                 line->setLength(std::max(repair->begin - line->begin, Duration(1)));
             }
         }
-        *repair = {repair->comment + scenario::commentsOf(repair->text)};
+        *repair = {repair->comment + scenario::parser::commentsOf(repair->text)};
     };
     for (const auto& other : m_faults) {
         const auto line = find(other.event);
@@ -196,7 +197,7 @@ void Draft::separateCuts(const DraftLine& fault, Instant to)
             replaceByLengths(m_repairs.at(other.event));
         } else if (const auto own = ownRepairOf(fault.event);
                    own != m_lines.end() && to != Instant::max()) {
-            *own = {own->comment + scenario::commentsOf(own->text)};
+            *own = {own->comment + scenario::parser::commentsOf(own->text)};
         }
     }
 }
@@ -205,11 +206,11 @@ void Draft::separateCuts(const DraftLine& fault, Instant to)
 /// fault that it has ended gets a repair of its own.
 void Draft::narrowRepairs(const DraftLine& fault, Instant to)
 {
-    const auto isOfLinks = [](const acts::Act& act) {
-        const auto repair = scenario::repairOf(act);
+    const auto isOfLinks = [](const faults::actions::Act& act) {
+        const auto repair = scenario::parser::repairOf(act);
         return repair
-            && (std::holds_alternative<acts::LinkAction>(*repair)
-                || std::holds_alternative<acts::Link>(*repair));
+            && (std::holds_alternative<faults::actions::LinkAction>(*repair)
+                || std::holds_alternative<faults::actions::Link>(*repair));
     };
     if (!isOfLinks(*fault.pinned)) {
         return;
@@ -217,7 +218,7 @@ void Draft::narrowRepairs(const DraftLine& fault, Instant to)
     if (cutsLinks(*fault.pinned)) {
         separateCuts(fault, to);
     }
-    const acts::Act healAll = acts::LinkAction{acts::Verb::Heal};
+    const faults::actions::Act healAll = faults::actions::LinkAction{faults::actions::Verb::Heal};
     const auto own = ownRepairOf(fault.event);
     std::set<EventId> narrowed;
     for (const auto& other : m_faults) {
@@ -225,7 +226,7 @@ void Draft::narrowRepairs(const DraftLine& fault, Instant to)
             continue;
         }
         if (own != m_lines.end() && other.from <= to && (!other.to || other.to > to)) {
-            own->setStatement(*scenario::repairOf(*fault.pinned));
+            own->setStatement(*scenario::parser::repairOf(*fault.pinned));
         }
         const auto line = other.to ? find(m_repairs.at(other.event)) : m_lines.end();
         if (line == m_lines.end() || line->pinned != healAll || line->begin <= fault.begin
@@ -233,16 +234,16 @@ void Draft::narrowRepairs(const DraftLine& fault, Instant to)
             continue;
         }
         if (narrowed.insert(line->event).second) {
-            line->setStatement(*scenario::repairOf(other.act));
+            line->setStatement(*scenario::parser::repairOf(other.act));
         } else {
-            insert(*scenario::repairOf(other.act), line->begin);
+            insert(*scenario::parser::repairOf(other.act), line->begin);
         }
     }
 }
 
 void Draft::nameRule(DraftLine& line)
 {
-    auto* rule = std::get_if<acts::AddRule>(&line.pinned.value());
+    auto* rule = std::get_if<faults::actions::AddRule>(&line.pinned.value());
     if (rule == nullptr || !rule->name.empty()) {
         return;
     }
@@ -262,7 +263,7 @@ void Draft::nameRemovedRules()
         if (addsRule(fault.act) && line != m_lines.end() && repair != m_lines.end()
             && repair->begin >= m_changed) {
             nameRule(*line);
-            repair->pinned = scenario::repairOf(*line->pinned);
+            repair->pinned = scenario::parser::repairOf(*line->pinned);
             repair->setStatement(repair->pinned.value());
         }
     }

@@ -13,7 +13,7 @@ namespace lightcone::session {
 namespace {
 
 /// A line runs before the steps of its instant, so an act that came after one needs a later time.
-Instant timeOfManualAct(const trace::Trace& trace, const scenario::When& when)
+Instant timeOfManualAct(const trace::Trace& trace, const scenario::parser::When& when)
 {
     const auto at = saturatedSum(when.event ? trace[when.event].at : Instant{}, when.time);
     for (auto id = when.event; id && trace[id].at == at && at != Instant{}; --id.value) {
@@ -25,7 +25,7 @@ Instant timeOfManualAct(const trace::Trace& trace, const scenario::When& when)
     return at;
 }
 
-std::optional<acts::MessageName> nameOfMessage(EventId message, const sim::World& world)
+std::optional<faults::actions::MessageName> nameOfMessage(EventId message, const sim::World& world)
 {
     const auto packets = world.packets();
     const auto found = std::ranges::find(packets, message, &sim::Packet::name);
@@ -37,25 +37,27 @@ std::optional<acts::MessageName> nameOfMessage(EventId message, const sim::World
             && each.payload->name() == found->payload->name();
     });
     const auto nodes = world.everyone();
-    return acts::MessageName{std::string(found->payload->name()),
-                             {{world.nameOf(nodes[found->from])}},
-                             {{world.nameOf(nodes[found->to])}},
-                             static_cast<std::uint32_t>(older + 1)};
+    return faults::actions::MessageName{std::string(found->payload->name()),
+                                        {{world.nameOf(nodes[found->from])}},
+                                        {{world.nameOf(nodes[found->to])}},
+                                        static_cast<std::uint32_t>(older + 1)};
 }
 
 /// `begin` is known, and the line has not failed.
-Instant endOfLine(const DraftLine& line, const script::LineState& state, const trace::Trace& trace)
+Instant endOfLine(const DraftLine& line, const scenario::interpreter::LineState& state,
+                  const trace::Trace& trace)
 {
-    using Is = script::LineState::Is;
-    if (const auto* run = line.as<scenario::RunFor>()) {
+    using Is = scenario::interpreter::LineState::Is;
+    if (const auto* run = line.as<scenario::parser::RunFor>()) {
         return saturatedSum(line.begin, run->time);
     }
-    const auto* until = line.as<scenario::Until>();
+    const auto* until = line.as<scenario::parser::Until>();
     if (until == nullptr) {
         return line.begin;
     }
     if (state.is == Is::NotJudged) {
-        return saturatedSum(line.begin, until->within.value_or(script::Options{}.longestWait));
+        return saturatedSum(line.begin,
+                            until->within.value_or(scenario::interpreter::Options{}.longestWait));
     }
     return state.is == Is::Held ? std::max(line.begin, state.at ? trace[state.at].at : Instant{})
                                 : Instant::max();
@@ -73,7 +75,7 @@ EventId actEventBefore(const trace::Trace& trace, EventId last)
 
 Result<Draft> Draft::of(const RunSoFar& run, const SimulationView& view, const Progress& progress)
 {
-    const auto parsed = scenario::parseScenario(withMarks(view.plan->about.scenario, {}));
+    const auto parsed = scenario::parser::parseScenario(withMarks(view.plan->about.scenario, {}));
     if (!parsed) {
         return parsed.error();
     }
@@ -98,7 +100,7 @@ Result<Draft> Draft::of(const RunSoFar& run, const SimulationView& view, const P
     return draft;
 }
 
-void Draft::split(const scenario::Scenario& scenario)
+void Draft::split(const scenario::parser::Scenario& scenario)
 {
     std::string_view rest = scenario.text;
     std::size_t number = 0;
@@ -130,7 +132,7 @@ void Draft::readManualActs(const SimulationView& view)
 {
     Lines manual;
     for (const auto& each : *view.interventions) {
-        if (std::holds_alternative<scenario::Stop>(each.line.statement)) {
+        if (std::holds_alternative<scenario::parser::Stop>(each.line.statement)) {
             continue;
         }
         const auto written = std::ranges::find_if(
@@ -158,21 +160,21 @@ void Draft::readManualActs(const SimulationView& view)
 
 void Draft::readScript(const Runner& run, const SimulationView& view)
 {
-    using Is = script::LineState::Is;
+    using Is = scenario::interpreter::LineState::Is;
     const auto lines = script();
     Instant clock{};
     bool isCut = false;
     for (std::size_t i = 0; i < lines.size(); ++i) {
         auto& line = *lines[i];
         const auto& state = run.lines()[i];
-        const bool isAct = line.as<acts::Act>() != nullptr;
+        const bool isAct = line.as<faults::actions::Act>() != nullptr;
         line.begin = startOfLine(*line.line, clock).value();
         if (isCut || (view.scriptEnd && i >= view.scriptEnd->line)) {
             line.obsolete = "the run has left it out";
         } else if (state.is == Is::Failed
-                   && (isAct || line.waits() || line.as<scenario::Let>() != nullptr)) {
+                   && (isAct || line.waits() || line.as<scenario::parser::Let>() != nullptr)) {
             line.obsolete = "it has failed";
-        } else if (line.as<scenario::Stop>() != nullptr && line.begin < m_end) {
+        } else if (line.as<scenario::parser::Stop>() != nullptr && line.begin < m_end) {
             line.obsolete = "the run has gone on";
         } else if (isAct && state.is == Is::Done) {
             line.event = actEventBefore(*m_trace, state.at);
@@ -180,7 +182,7 @@ void Draft::readScript(const Runner& run, const SimulationView& view)
         }
         isCut = !line.obsolete.empty();
         line.end = endOfLine(line, state, *m_trace);
-        clock = line.as<scenario::Stop>() != nullptr ? Instant::max() : line.end;
+        clock = line.as<scenario::parser::Stop>() != nullptr ? Instant::max() : line.end;
     }
     for (std::size_t i = 0; (isCut || m_leftScript) && i < lines.size(); ++i) {
         lines[i]->lostRepair = lines[i]->event && !run.lines()[i].decidedAt;
@@ -193,7 +195,8 @@ Result<void> Draft::readTargets(const SimulationView& view, const Progress& prog
     const auto& about = m_trace->about();
     std::unique_ptr<Runner> run;
     for (auto& line : m_lines) {
-        line.pinned = line.event ? acts::writtenActOf((*m_trace)[line.event]) : std::nullopt;
+        line.pinned =
+            line.event ? faults::actions::writtenActOf((*m_trace)[line.event]) : std::nullopt;
         if (!line.pinned) {
             line.event = {};
             continue;
@@ -205,16 +208,16 @@ Result<void> Draft::readTargets(const SimulationView& view, const Progress& prog
             run = view.runAt(EventId(line.event.value - 1), std::move(run));
             return *run;
         };
-        for (auto* who : scenario::referencesIn(*line.pinned)) {
+        for (auto* who : scenario::parser::referencesIn(*line.pinned)) {
             const auto& word = who->words.text;
             if (who->query
                 || (!about.names().find(word) && findRegion(about.regions, word) == nullptr)) {
-                const auto node = scenario::nodeOf(*who, {view.plan, &before().cluster()});
-                *who = node ? acts::NodeReference{{about.nameOf(*node)}} : *who;
+                const auto node = scenario::parser::nodeOf(*who, {view.plan, &before().cluster()});
+                *who = node ? faults::actions::NodeReference{{about.nameOf(*node)}} : *who;
             }
         }
-        auto* act = std::get_if<acts::MessageAction>(&*line.pinned);
-        if (act != nullptr && !act->name && act->verb != acts::Verb::Pick) {
+        auto* act = std::get_if<faults::actions::MessageAction>(&*line.pinned);
+        if (act != nullptr && !act->name && act->verb != faults::actions::Verb::Pick) {
             act->name = nameOfMessage(act->message, before().world());
             act->message = act->name ? EventId{} : act->message;
         }
@@ -224,7 +227,7 @@ Result<void> Draft::readTargets(const SimulationView& view, const Progress& prog
 
 void Draft::readFaults()
 {
-    analysis::Conditions conditions(*m_trace);
+    analysis::requests::Conditions conditions(*m_trace);
     std::set<EventId> all;
     std::set<EventId> lasting;
     forEach(*m_trace, EventId(1), EventId(m_trace->size()),
@@ -261,7 +264,7 @@ void Draft::readFaults()
 EditableFault Draft::faultOf(const DraftLine& line) const
 {
     EditableFault fault{line.event, line.pinned.value(), {}, (*m_trace)[line.event].at};
-    for (const auto* who : scenario::referencesIn(fault.act)) {
+    for (const auto* who : scenario::parser::referencesIn(fault.act)) {
         const auto& members = m_trace->about().members;
         const auto member = std::ranges::find(members, who->words.text, &node::Member::name);
         if (member != members.end()) {

@@ -11,8 +11,8 @@ namespace lightcone::session {
 /// A fault of a simulated run that an act has made.
 struct EditableFault
 {
-    EventId event{}; ///< its Act event, as in analysis::Condition::fault
-    acts::Act act{}; ///< with names in the place of roles and queries
+    EventId event{}; ///< its Act event, as in analysis::requests::Condition::fault
+    faults::actions::Act act{}; ///< with names in the place of roles and queries
     std::vector<NodeId> nodes{}; ///< the members that `act` names
     Instant from{};
     std::optional<Instant> to{}; ///< nothing if no act has ended it
@@ -38,7 +38,7 @@ struct DeleteFault
 
 struct AddFault
 {
-    acts::Act act{};
+    faults::actions::Act act{};
     Instant from{};
     std::optional<Instant> to{};
     friend bool operator==(const AddFault&, const AddFault&) = default;

@@ -14,16 +14,17 @@
 namespace lightcone::session {
 namespace {
 
-Result<scenario::PlanPtr> planOfText(const std::string& text, scenario::Protocols known)
+Result<scenario::parser::PlanPtr> planOfText(const std::string& text,
+                                             scenario::parser::Protocols known)
 {
-    auto parsed = scenario::parseScenario(text);
+    auto parsed = scenario::parser::parseScenario(text);
     return parsed ? prepare(std::move(*parsed), {}, known) : parsed.error();
 }
 
 /// Continues with another plan from the last keyframe that its changes do not touch; nullptr if
 /// there is none.
 std::unique_ptr<Simulation> resumeWithPlan(const SimulationView& view,
-                                           const scenario::PlanPtr& plan)
+                                           const scenario::parser::PlanPtr& plan)
 {
     for (EventId event(view.events); event && event >= view.inherited;) {
         const auto frame = view.keyframes->before(event);
@@ -91,7 +92,8 @@ public:
     {
         for (auto i = m_lines.size(); i-- > 1;) {
             const auto& line = *m_lines[i];
-            const bool isTimed = line.as<acts::Act>() != nullptr || startOfLine(*line.line, {});
+            const bool isTimed =
+                line.as<faults::actions::Act>() != nullptr || startOfLine(*line.line, {});
             m_due[i - 1] = isTimed && line.begin <= draft.end() ? line.begin : m_due[i];
         }
     }
@@ -105,8 +107,8 @@ public:
             if (is == Is::Ahead || (is == Is::Waiting && line->waits())) {
                 return next > m_due[m_index] ? line : nullptr;
             }
-            if (is == Is::Failed && line->as<scenario::Expect>() == nullptr
-                && line->as<scenario::Ask>() == nullptr) {
+            if (is == Is::Failed && line->as<scenario::parser::Expect>() == nullptr
+                && line->as<scenario::parser::Ask>() == nullptr) {
                 return line;
             }
         }
@@ -120,7 +122,7 @@ public:
     }
 
 private:
-    using Is = script::LineState::Is;
+    using Is = scenario::interpreter::LineState::Is;
 
     const Runner& m_run;
     std::vector<DraftLine*> m_lines;
@@ -140,8 +142,8 @@ Result<void> resolveConflict(Draft& draft, DraftLine* line, const std::string& f
 }
 
 /// Simulates from the start, so that all keyframes have this plan.
-Result<EditedRun> runWholePlan(const RunSoFar& old, const scenario::PlanPtr& plan, Instant end,
-                               bool toLastLine, const Progress& progress)
+Result<EditedRun> runWholePlan(const RunSoFar& old, const scenario::parser::PlanPtr& plan,
+                               Instant end, bool toLastLine, const Progress& progress)
 {
     Simulation simulation(plan);
     const auto& run = simulation.run();
@@ -161,15 +163,15 @@ Result<EditedRun> runWholePlan(const RunSoFar& old, const scenario::PlanPtr& pla
 }
 
 /// Whether views can keep what they know of the nodes and of the lesson.
-bool continuesStory(const trace::About& old, const scenario::Scenario& edited)
+bool continuesStory(const trace::About& old, const scenario::parser::Scenario& edited)
 {
-    const auto narrates = [](const scenario::Scenario& scenario) {
+    const auto narrates = [](const scenario::parser::Scenario& scenario) {
         return scenario.stage || std::ranges::any_of(scenario.lines, [](const auto& line) {
-                   return std::holds_alternative<scenario::Say>(line.statement)
-                       || std::holds_alternative<scenario::Ask>(line.statement);
+                   return std::holds_alternative<scenario::parser::Say>(line.statement)
+                       || std::holds_alternative<scenario::parser::Ask>(line.statement);
                });
     };
-    const auto before = scenario::parseScenario(old.scenario);
+    const auto before = scenario::parser::parseScenario(old.scenario);
     return before && before->cluster == edited.cluster && !narrates(*before) && !narrates(edited);
 }
 
@@ -181,7 +183,7 @@ struct RunEditor::Base
     SimulationView view;
     Draft draft;
 
-    [[nodiscard]] Result<scenario::PlanPtr> planOf(const std::string& text) const
+    [[nodiscard]] Result<scenario::parser::PlanPtr> planOf(const std::string& text) const
     {
         return planOfText(text, std::array{view.plan->protocol});
     }
@@ -261,7 +263,7 @@ Result<EditedRun> RunEditor::preview(const FaultEdit& edit, const Progress& prog
     const auto number = draft.editedLine();
     std::size_t index = 0;
     for (const auto& each : simulation->run().plan().scenario.lines) {
-        const bool isManual = each.when && each.when->kind == scenario::When::Kind::Event;
+        const bool isManual = each.when && each.when->kind == scenario::parser::When::Kind::Event;
         if (number != 0 && each.place.line >= number) {
             edited.line = each.place.line;
             edited.fault = isManual ? EventId(each.when->event.value + 1)
@@ -303,10 +305,11 @@ Result<EditedRun> runEditedText(const RunSoFar& old, const std::string& text,
     }
     auto end = old.end;
     for (const auto& line : (*plan)->lines) {
-        if (script::statementOf<acts::Act>(line) != nullptr) {
+        if (scenario::interpreter::statementOf<faults::actions::Act>(line) != nullptr) {
             end = old.end;
-        } else if (script::statementOf<scenario::RunFor>(line) != nullptr
-                   || script::statementOf<scenario::Until>(line) != nullptr) {
+        } else if (scenario::interpreter::statementOf<scenario::parser::RunFor>(line) != nullptr
+                   || scenario::interpreter::statementOf<scenario::parser::Until>(line)
+                       != nullptr) {
             end = Instant::min();
         }
     }

@@ -32,10 +32,11 @@ public:
     }
 
     /// `after`: the text before it.
-    [[nodiscard]] lesson::Focus focusOf(const std::vector<scenario::Subject>& subjects,
-                                        EventId after, EventId text) const
+    [[nodiscard]] scenario::pacing::Focus
+    focusOf(const std::vector<scenario::parser::Subject>& subjects, EventId after,
+            EventId text) const
     {
-        lesson::Focus focus;
+        scenario::pacing::Focus focus;
         const auto state = subjects.empty() ? trace::ClusterState() : stateAt(text);
         for (const auto& subject : subjects) {
             const auto nodes = nodesOf(subject.what, state);
@@ -44,11 +45,12 @@ public:
                 if (!nodes.empty() && !others.empty()) {
                     focus.add({{}, {{nodes.front(), others.front()}}});
                 }
-            } else if (subject.what.query && !parse(subject.what.words.text, query::Scope::Node)) {
-                const auto query = parse(subject.what.words.text, query::Scope::Events);
+            } else if (subject.what.query
+                       && !parse(subject.what.words.text, analysis::query::Scope::Node)) {
+                const auto query = parse(subject.what.words.text, analysis::query::Scope::Events);
                 const auto events =
                     query ? newestMatches(*query, m_trace, after, text) : std::vector<EventId>();
-                focus.add(lesson::focusOn(*m_trace, events, text));
+                focus.add(scenario::pacing::focusOn(*m_trace, events, text));
             } else {
                 focus.add({nodes});
             }
@@ -56,9 +58,10 @@ public:
         return focus;
     }
 
-    void decide(const scenario::Ask& ask, LineResult& line) const
+    void decide(const scenario::parser::Ask& ask, LineResult& line) const
     {
-        const auto query = ask.when ? parse(ask.when->text, query::Scope::Both) : std::nullopt;
+        const auto query =
+            ask.when ? parse(ask.when->text, analysis::query::Scope::Both) : std::nullopt;
         if (!query || (query->asksCluster() && !m_states)) {
             return;
         }
@@ -70,12 +73,12 @@ public:
              ++id) {
             events.emplace_back(id);
         }
-        query::EventFilter filter(*query, m_trace);
+        analysis::query::EventFilter filter(*query, m_trace);
         if (query->asksEvents()) {
             filter.pass(line.at);
         }
         const auto goesOn = [&](EventId id, const trace::ClusterState& state) {
-            const query::RecordedCluster nodes(state);
+            const analysis::query::RecordedCluster nodes(state);
             const bool holds = query->asksEvents() ? filter.next(&nodes) : query->holds(nodes);
             line.decidedAt = holds ? id : EventId();
             return !holds;
@@ -93,15 +96,16 @@ private:
         return m_states ? m_states->at(event) : trace::ClusterState();
     }
 
-    [[nodiscard]] std::optional<query::Query> parse(const std::string& text,
-                                                    query::Scope scope) const
+    [[nodiscard]] std::optional<analysis::query::Query> parse(const std::string& text,
+                                                              analysis::query::Scope scope) const
     {
-        auto query = query::Query::parse(text, query::Context::of(m_trace->about(), scope));
+        auto query = analysis::query::Query::parse(
+            text, analysis::query::Context::of(m_trace->about(), scope));
         return query ? std::optional(std::move(*query)) : std::nullopt;
     }
 
     /// A name, a query about nodes, or a role.
-    [[nodiscard]] std::vector<NodeId> nodesOf(const scenario::NodeReference& who,
+    [[nodiscard]] std::vector<NodeId> nodesOf(const scenario::parser::NodeReference& who,
                                               const trace::ClusterState& state) const
     {
         const auto& words = who.words.text;
@@ -114,8 +118,9 @@ private:
         if (!who.query && client != about.clients.end()) {
             return {clientId(static_cast<std::uint32_t>(client - about.clients.begin()) + 1)};
         }
-        const auto query = parse(who.query ? words : "up and role == " + words, query::Scope::Node);
-        const query::RecordedCluster cluster(state);
+        const auto query =
+            parse(who.query ? words : "up and role == " + words, analysis::query::Scope::Node);
+        const analysis::query::RecordedCluster cluster(state);
         std::vector<NodeId> nodes;
         for (std::size_t i = 0; query && i < cluster.size(); ++i) {
             if (query->holdsFor(cluster, i)) {
@@ -152,8 +157,8 @@ std::optional<RealLesson> realLessonAt(const std::filesystem::path& file)
         return std::nullopt;
     }
     const auto text = scenarioTextOf(file.string());
-    auto read = text ? scenario::parseScenario(*text, file.string()) : text.error();
-    if (!read || !scenario::isRealSystem(*read)) {
+    auto read = text ? scenario::parser::parseScenario(*text, file.string()) : text.error();
+    if (!read || !scenario::parser::isRealSystem(*read)) {
         return std::nullopt;
     }
     const auto twin = folder / "twins" / file.filename();
@@ -166,25 +171,27 @@ bool isTwin(const std::filesystem::path& file)
         && isFileThere(file.parent_path().parent_path() / file.filename());
 }
 
-std::optional<scenario::Scenario> realScenarioOf(const Recording& recording)
+std::optional<scenario::parser::Scenario> realScenarioOf(const Recording& recording)
 {
     const auto& about = recording.trace->about();
-    if (std::ranges::count(scenario::realSystems, about.card.id) == 0) {
+    if (std::ranges::count(scenario::parser::realSystems, about.card.id) == 0) {
         return std::nullopt;
     }
-    auto read = scenario::parseScenario(about.scenario);
-    return read && scenario::isRealSystem(*read) ? std::optional(std::move(*read)) : std::nullopt;
+    auto read = scenario::parser::parseScenario(about.scenario);
+    return read && scenario::parser::isRealSystem(*read) ? std::optional(std::move(*read))
+                                                         : std::nullopt;
 }
 
-std::vector<LineResult> textsIn(const Recording& recording, const scenario::Scenario& scenario)
+std::vector<LineResult> textsIn(const Recording& recording,
+                                const scenario::parser::Scenario& scenario)
 {
     const RecordedQueries queries(recording);
     std::vector<LineResult> texts;
     EventId before;
     bool ended = false;
     for (const auto& line : scenario.lines) {
-        const auto* say = std::get_if<scenario::Say>(&line.statement);
-        const auto* ask = std::get_if<scenario::Ask>(&line.statement);
+        const auto* say = std::get_if<scenario::parser::Say>(&line.statement);
+        const auto* ask = std::get_if<scenario::parser::Ask>(&line.statement);
         if (say == nullptr && ask == nullptr) {
             continue;
         }

@@ -15,7 +15,7 @@ namespace lightcone::session {
 /// What belongs to such a lesson's NAME.scenario.
 struct RealLesson
 {
-    scenario::Scenario scenario;
+    scenario::parser::Scenario scenario;
     std::filesystem::path recording; ///< recordings/NAME.lightcone: one run of it
     std::filesystem::path twin; ///< twins/NAME.scenario: the same story, simulated; may be empty
 };
@@ -27,11 +27,11 @@ std::optional<RealLesson> realLessonAt(const std::filesystem::path&);
 bool isTwin(const std::filesystem::path&);
 
 /// The scenario of a recording of a real system; nothing for other runs.
-std::optional<scenario::Scenario> realScenarioOf(const Recording&);
+std::optional<scenario::parser::Scenario> realScenarioOf(const Recording&);
 
 /// The scenario's texts and questions as they came in the recording, with what they are about and
 /// the events that decide them. A question has an empty `given`: the reader answers it while the
 /// recording is told.
-std::vector<LineResult> textsIn(const Recording&, const scenario::Scenario&);
+std::vector<LineResult> textsIn(const Recording&, const scenario::parser::Scenario&);
 
 } // namespace lightcone::session

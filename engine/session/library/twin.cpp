@@ -8,10 +8,10 @@ namespace lightcone::session {
 namespace {
 
 /// None if there is none after that event.
-EventId nextActWith(acts::Verb verb, const trace::Trace& trace, EventId after)
+EventId nextActWith(faults::actions::Verb verb, const trace::Trace& trace, EventId after)
 {
     for (EventId id(after.value + 1); id.value <= trace.size(); ++id.value) {
-        if (acts::actOf(trace.about(), trace[id]).verb == verb) {
+        if (faults::actions::actOf(trace.about(), trace[id]).verb == verb) {
             return id;
         }
     }
@@ -24,24 +24,24 @@ Result<Recording> recordTwin(const std::string& path, const trace::Trace& real,
                              const Progress& progress)
 {
     const auto text = scenarioTextOf(path);
-    auto twin = text ? scenario::parseScenario(*text, path) : text.error();
+    auto twin = text ? scenario::parser::parseScenario(*text, path) : text.error();
     if (!twin) {
         return twin.error();
     }
     EventId matched;
     for (auto& line : twin->lines) {
-        const auto* act = std::get_if<scenario::Act>(&line.statement);
+        const auto* act = std::get_if<scenario::parser::Act>(&line.statement);
         const auto same = act != nullptr && !line.when
-            ? nextActWith(acts::verbOf(*act), real, matched)
+            ? nextActWith(faults::actions::verbOf(*act), real, matched)
             : EventId();
         if (same) {
             matched = same;
             line.when.emplace();
-            line.when->kind = scenario::When::Kind::At;
+            line.when->kind = scenario::parser::When::Kind::At;
             line.when->time = real[same].at - Instant();
         }
     }
-    const auto plan = scenario::prepare(std::move(*twin));
+    const auto plan = scenario::parser::prepare(std::move(*twin));
     return plan ? recordScenario(*plan, progress) : plan.error();
 }
 

@@ -157,8 +157,8 @@ void BranchingSession::step(std::uint64_t steps)
 Result<void> BranchingSession::runUntil(std::string_view query)
 {
     const auto view = published()->current();
-    auto parsed =
-        query::Query::parse(query, query::Context::of(view->trace->about(), query::Scope::Both));
+    auto parsed = analysis::query::Query::parse(
+        query, analysis::query::Context::of(view->trace->about(), analysis::query::Scope::Both));
     if (!parsed) {
         return parsed.error();
     }

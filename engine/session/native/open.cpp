@@ -35,7 +35,7 @@ bool namesBranches(std::string_view text)
     return text.find("\n#: branch ") != std::string_view::npos;
 }
 
-std::optional<scenario::Scenario> smallScenarioIn(const std::string& path)
+std::optional<scenario::parser::Scenario> smallScenarioIn(const std::string& path)
 {
     // A pipe has no size, and is left unread for the next reader.
     std::error_code error;
@@ -45,19 +45,20 @@ std::optional<scenario::Scenario> smallScenarioIn(const std::string& path)
     }
     std::string text(size, '\0');
     std::ifstream(path, std::ios::binary).read(text.data(), static_cast<std::streamsize>(size));
-    auto read = scenario::parseScenario(text, path);
+    auto read = scenario::parser::parseScenario(text, path);
     return read ? std::optional(std::move(*read)) : std::nullopt;
 }
 
 } // namespace
 
-Result<std::unique_ptr<Session>> openScenario(std::string_view text, std::string file,
-                                              const std::vector<scenario::Setting>& overrides)
+Result<std::unique_ptr<Session>>
+openScenario(std::string_view text, std::string file,
+             const std::vector<scenario::parser::Setting>& overrides)
 {
     if (overrides.empty() && namesBranches(text)) {
         return openSaved(text, file, {});
     }
-    auto scenario = scenario::parseScenario(text, std::move(file));
+    auto scenario = scenario::parser::parseScenario(text, std::move(file));
     if (!scenario) {
         return scenario.error();
     }
@@ -69,7 +70,7 @@ Result<std::unique_ptr<Session>> openScenario(std::string_view text, std::string
 }
 
 Result<std::unique_ptr<Session>> openFile(const std::string& path,
-                                          const std::vector<scenario::Setting>& overrides,
+                                          const std::vector<scenario::parser::Setting>& overrides,
                                           const Progress& progress)
 {
     std::ifstream in(path, std::ios::binary);
@@ -103,17 +104,17 @@ Result<std::unique_ptr<Session>> openFile(const std::string& path,
     return openScenario(*text, path, overrides);
 }
 
-std::optional<scenario::Scenario> programScenarioIn(const std::string& path)
+std::optional<scenario::parser::Scenario> programScenarioIn(const std::string& path)
 {
     auto read = smallScenarioIn(path);
-    return read && read->cluster.protocol == scenario::programCluster ? std::move(read)
-                                                                      : std::nullopt;
+    return read && read->cluster.protocol == scenario::parser::programCluster ? std::move(read)
+                                                                              : std::nullopt;
 }
 
-std::optional<scenario::Scenario> systemScenarioIn(const std::string& path)
+std::optional<scenario::parser::Scenario> systemScenarioIn(const std::string& path)
 {
     auto read = smallScenarioIn(path);
-    return read && scenario::isRealSystem(*read) ? std::move(read) : std::nullopt;
+    return read && scenario::parser::isRealSystem(*read) ? std::move(read) : std::nullopt;
 }
 
 } // namespace lightcone::session

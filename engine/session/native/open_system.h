@@ -8,6 +8,6 @@
 namespace lightcone::session {
 
 /// The scenario in the file if it starts a real system; nothing for all other files.
-std::optional<scenario::Scenario> systemScenarioIn(const std::string& path);
+std::optional<scenario::parser::Scenario> systemScenarioIn(const std::string& path);
 
 } // namespace lightcone::session

@@ -8,7 +8,7 @@
 
 namespace lightcone::session {
 
-std::unique_ptr<Session> simulatedSession(const scenario::PlanPtr& plan)
+std::unique_ptr<Session> simulatedSession(const scenario::parser::PlanPtr& plan)
 {
     auto opening = Opening::of(
         "main",

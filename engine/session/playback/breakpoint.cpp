@@ -6,7 +6,7 @@
 
 namespace lightcone::session {
 
-Breakpoint::Breakpoint(query::Query query, const trace::TracePtr& trace)
+Breakpoint::Breakpoint(analysis::query::Query query, const trace::TracePtr& trace)
     : m_query(std::move(query))
 {
     if (m_query.asksEvents()) {
@@ -14,14 +14,14 @@ Breakpoint::Breakpoint(query::Query query, const trace::TracePtr& trace)
     }
 }
 
-void Breakpoint::pass(EventId last, const query::Cluster* states)
+void Breakpoint::pass(EventId last, const analysis::query::Cluster* states)
 {
     if (m_filter) {
         m_filter->pass(last, states);
     }
 }
 
-Result<bool> Breakpoint::reached(EventId last, const query::Cluster* states)
+Result<bool> Breakpoint::reached(EventId last, const analysis::query::Cluster* states)
 {
     bool holds = false;
     std::optional<Error> problem;

@@ -13,7 +13,7 @@ namespace lightcone::session {
 class Breakpoint
 {
 public:
-    Breakpoint(query::Query, const trace::TracePtr&);
+    Breakpoint(analysis::query::Query, const trace::TracePtr&);
 
     /// Whether the query needs the nodes' states. If not, `states` may be nullptr in the calls
     /// below.
@@ -23,14 +23,14 @@ public:
     [[nodiscard]] bool asksPastStates() const { return m_query.asksPastStates(); }
 
     /// Records the events up to `last` as history. They do not trigger the breakpoint.
-    void pass(EventId last, const query::Cluster* states);
+    void pass(EventId last, const analysis::query::Cluster* states);
 
     /// Whether the query holds after `last`. The error says why it cannot be evaluated.
-    [[nodiscard]] Result<bool> reached(EventId last, const query::Cluster* states);
+    [[nodiscard]] Result<bool> reached(EventId last, const analysis::query::Cluster* states);
 
 private:
-    query::Query m_query;
-    std::optional<query::EventFilter> m_filter; ///< only for a query about events
+    analysis::query::Query m_query;
+    std::optional<analysis::query::EventFilter> m_filter; ///< only for a query about events
 };
 
 } // namespace lightcone::session

@@ -59,7 +59,7 @@ void Playback::approach(const trace::TracePtr& trace, EventId last, Instant now,
     const auto mostCarried = std::chrono::milliseconds(20) + m_minSleep;
     carryOver(now, m_factor, mostCarried);
     m_next = next;
-    m_factor = lesson::factorAt(*trace, last, next);
+    m_factor = scenario::pacing::factorAt(*trace, last, next);
 }
 
 Duration Playback::sleepBefore(Instant next) const
@@ -94,7 +94,8 @@ void Playback::countStep()
     }
 }
 
-void Playback::judge(const trace::TracePtr& trace, EventId last, const query::Cluster* states)
+void Playback::judge(const trace::TracePtr& trace, EventId last,
+                     const analysis::query::Cluster* states)
 {
     if (!m_running || !m_goal.query) {
         return;

@@ -10,7 +10,7 @@
 
 namespace lightcone::session {
 
-/// The pace without a factor of its own: lesson::factorAt() finds one for each moment.
+/// The pace without a factor of its own: scenario::pacing::factorAt() finds one for each moment.
 constexpr Pace lessonPace{Pace::Kind::Scaled, 0};
 
 /// How far a run goes on.
@@ -20,7 +20,7 @@ struct Goal
     Kind kind = Kind::Play;
     std::uint64_t steps = 0; ///< for Steps: how many are left
     std::optional<Duration> time{}; ///< for Until: this or the query
-    std::optional<query::Query> query{};
+    std::optional<analysis::query::Query> query{};
 };
 
 /// Whether the current branch runs, how fast, and where it stops. The session starts it. The source
@@ -74,7 +74,7 @@ public:
 
     /// Stops if the goal's query holds after `last`, or cannot be judged. `states` may be nullptr
     /// unless asksStates(). The trace may be a new one with the same events.
-    void judge(const trace::TracePtr&, EventId last, const query::Cluster* states);
+    void judge(const trace::TracePtr&, EventId last, const analysis::query::Cluster* states);
     [[nodiscard]] bool asksStates() const;
 
     /// The breakpoint, if it must be shown the states at earlier events before it can judge.

@@ -30,7 +30,8 @@ std::uint64_t ownEventsAt(const trace::Trace& trace, EventId last, Instant at)
     return count;
 }
 
-bool changesNetwork(const faults::Network& network, const faults::NetworkFault& fault)
+bool changesNetwork(const faults::network::Network& network,
+                    const faults::network::NetworkFault& fault)
 {
     auto changed = network;
     changed.apply(fault);
@@ -47,18 +48,18 @@ bool isIdleIn(const sim::World& world, const sim::Action& action)
 {
     return std::visit(
         [&]<class Action>(const Action& each) {
-            if constexpr (std::is_constructible_v<faults::NetworkFault, Action>) {
+            if constexpr (std::is_constructible_v<faults::network::NetworkFault, Action>) {
                 return !changesNetwork(world.network(), each);
             } else if constexpr (std::is_same_v<Action, sim::OnRegion>) {
                 return std::ranges::all_of(world.partsOf(each), [&](const sim::Action& part) {
                     return isIdleIn(world, part);
                 });
             } else if constexpr (std::is_same_v<Action, sim::SetCpu>) {
-                return each.condition == faults::CpuCondition{}
+                return each.condition == faults::network::CpuCondition{}
                 && world.cpuOf(each.node) == each.condition;
             } else if constexpr (std::is_same_v<Action, sim::SetDisk>) {
-                return each.condition.kind == faults::DiskKind::Healthy
-                    && world.diskOf(each.node).kind == faults::DiskKind::Healthy;
+                return each.condition.kind == faults::network::DiskKind::Healthy
+                    && world.diskOf(each.node).kind == faults::network::DiskKind::Healthy;
             } else {
                 return false;
             }
@@ -71,7 +72,7 @@ bool isIdleIn(const sim::World& world, const sim::Action& action)
 /// An act of the run as it was, with the nodes that its roles and queries selected then.
 struct PastAct
 {
-    scenario::Act act;
+    scenario::parser::Act act;
     sim::Action action;
     bool wasIdle = false;
     std::uint32_t rule = 0; ///< the id of the rule that it added or removed
@@ -97,8 +98,9 @@ public:
         if (!line) {
             return line.error();
         }
-        const auto& act = std::get<scenario::Act>(line->line.statement);
-        const auto action = scenario::actionOf(act, {&m_run->plan(), &m_run->cluster(), &world});
+        const auto& act = std::get<scenario::parser::Act>(line->line.statement);
+        const auto action =
+            scenario::parser::actionOf(act, {&m_run->plan(), &m_run->cluster(), &world});
         if (!action) {
             return action.error();
         }
@@ -107,15 +109,17 @@ public:
     }
 
 private:
-    [[nodiscard]] scenario::Act withNames(scenario::Act act, const sim::Action& action) const
+    [[nodiscard]] scenario::parser::Act withNames(scenario::parser::Act act,
+                                                  const sim::Action& action) const
     {
         const auto& about = m_run->plan().about;
-        if (auto* request = std::get_if<scenario::Request>(&act)) {
+        if (auto* request = std::get_if<scenario::parser::Request>(&act)) {
             if (const auto to = std::get<sim::Request>(action).to) {
-                request->to = scenario::NodeReference{{about.nameOf(to)}};
+                request->to = scenario::parser::NodeReference{{about.nameOf(to)}};
             }
-        } else if (!std::holds_alternative<scenario::Load>(act)) {
-            act = acts::parseAct(toLine(action, about.names(), about.card.timers)).value_or(act);
+        } else if (!std::holds_alternative<scenario::parser::Load>(act)) {
+            act = faults::actions::parseAct(toLine(action, about.names(), about.card.timers))
+                      .value_or(act);
         }
         return act;
     }
@@ -179,7 +183,7 @@ public:
             return line.error();
         }
         const auto action =
-            scenario::actionOf(*act, {&run().plan(), &run().cluster(), &run().world()});
+            scenario::parser::actionOf(*act, {&run().plan(), &run().cluster(), &run().world()});
         if (action && !past.wasIdle && isIdleIn(run().world(), *action)) {
             return fail("it would change nothing");
         }
@@ -190,21 +194,22 @@ private:
     [[nodiscard]] const Runner& run() const { return m_simulation.run(); }
 
     /// Messages and rules have other numbers here.
-    [[nodiscard]] Result<scenario::Act> counterpartOf(const PastAct& past) const
+    [[nodiscard]] Result<scenario::parser::Act> counterpartOf(const PastAct& past) const
     {
         auto act = past.act;
-        if (auto* onMessage = std::get_if<scenario::MessageAction>(&act)) {
+        if (auto* onMessage = std::get_if<scenario::parser::MessageAction>(&act)) {
             onMessage->message = messageLike(m_past[onMessage->message]);
             if (!onMessage->message) {
                 return fail("no such message is under way");
             }
-        } else if (auto* remove = std::get_if<scenario::RemoveRule>(&act);
+        } else if (auto* remove = std::get_if<scenario::parser::RemoveRule>(&act);
                    remove != nullptr && past.rule != 0) {
             const auto& rules = run().world().network().rules();
             const auto earlier =
                 std::ranges::lower_bound(m_omittedRules, past.rule) - m_omittedRules.begin();
             const auto id = past.rule - static_cast<std::uint32_t>(earlier);
-            const auto rule = std::ranges::find(rules, id, &faults::Network::ActiveRule::id);
+            const auto rule =
+                std::ranges::find(rules, id, &faults::network::Network::ActiveRule::id);
             if (std::ranges::binary_search(m_omittedRules, past.rule) || rule == rules.end()) {
                 return fail("there is no such message rule");
             }
@@ -293,14 +298,15 @@ Result<WhatIf> Reruns::run(const Variant& variant, const Progress& progress) con
         const auto at = past.trace()[each.event].at;
         auto done = again.approach(at, EventId(each.event.value - 1), betweenActs);
         if (done && variant.seed != 0 && &each == &all.front()) {
-            done = again.perform({acts::Reseed{variant.seed}, sim::Reseed{variant.seed}});
+            done =
+                again.perform({faults::actions::Reseed{variant.seed}, sim::Reseed{variant.seed}});
         }
         if (!done) {
             return done.error();
         }
         // A later seed of the past run would give all variants the same chance again.
         if (std::ranges::count(variant.omitted, each.event) > 0
-            || (variant.seed != 0 && std::holds_alternative<acts::Reseed>(each.act))) {
+            || (variant.seed != 0 && std::holds_alternative<faults::actions::Reseed>(each.act))) {
             again.omit(each);
         } else if (done = again.perform(each); !done) {
             whatIf.skipped.push_back({each.event, at, toText(each.act), done.error().message});

@@ -25,7 +25,7 @@ struct WhatIf
 {
     RunSoFar run{}; ///< up to the end of the run as it was
     EventId fork{}; ///< the last event that both share
-    scenario::Act omitted{}; ///< with the names of its nodes
+    scenario::parser::Act omitted{}; ///< with the names of its nodes
     std::vector<SkippedAct> skipped{};
 };
 

@@ -19,11 +19,11 @@ namespace {
 class WriteFinder
 {
 public:
-    WriteFinder(const history::History& history, const node::Rescue& rescue)
+    WriteFinder(const analysis::history::History& history, const node::Rescue& rescue)
         : m_rescue(&rescue)
     {
         for (const auto& each : history.operations()) {
-            if (each.action != history::Action::Read) {
+            if (each.action != analysis::history::Action::Read) {
                 auto& latest = m_latestEnd[{each.key, each.value}];
                 latest = std::max(latest, each.ended());
             }
@@ -31,36 +31,40 @@ public:
     }
 
     /// A disk also has a write if its value is that of one which may have come later.
-    bool has(const node::Disk& disk, const history::Operation& write)
+    bool has(const node::Disk& disk, const analysis::history::Operation& write)
     {
         const auto& values = valuesOn(disk);
         const auto value = values.find(write.key);
-        const auto found = m_latestEnd.find(
-            {write.key, value == values.end() ? history::Datum() : history::Datum(value->second)});
+        const auto found =
+            m_latestEnd.find({write.key,
+                              value == values.end() ? analysis::history::Datum()
+                                                    : analysis::history::Datum(value->second)});
         return found != m_latestEnd.end() && found->second > write.invoked;
     }
 
 private:
-    using Values = std::map<history::SmallText, history::SmallText>;
+    using Values = std::map<analysis::history::SmallText, analysis::history::SmallText>;
 
     const Values& valuesOn(const node::Disk& disk)
     {
         const auto [known, isNew] = m_values.try_emplace(&disk);
         if (const auto contents = isNew ? m_rescue->contents(disk) : std::nullopt) {
             for (const auto& [key, value] : *contents) {
-                known->second.emplace(history::datum(key), history::datum(value));
+                known->second.emplace(analysis::history::datum(key),
+                                      analysis::history::datum(value));
             }
         }
         return known->second;
     }
 
     const node::Rescue* m_rescue;
-    std::map<std::pair<history::SmallText, history::Datum>, std::uint64_t> m_latestEnd;
+    std::map<std::pair<analysis::history::SmallText, analysis::history::Datum>, std::uint64_t>
+        m_latestEnd;
     std::map<const node::Disk*, Values> m_values;
 };
 
 /// A copy from before the acknowledgement does not count: to its node, the write may have failed.
-bool wentWithADisk(const history::Operation& write, const sim::Backups& backups,
+bool wentWithADisk(const analysis::history::Operation& write, const sim::Backups& backups,
                    WriteFinder& finder)
 {
     std::vector<sim::Slot> tooEarly;
@@ -83,11 +87,11 @@ bool wentWithADisk(const history::Operation& write, const sim::Backups& backups,
     return false;
 }
 
-bool isAmongDiscarded(const history::Operation& write, const sim::World& world)
+bool isAmongDiscarded(const analysis::history::Operation& write, const sim::World& world)
 {
     const auto isSame = [&](const std::string& key, const std::string& value) {
-        return history::SmallText(history::datum(key)) == write.key
-            && history::SmallText(history::datum(value)) == *write.value;
+        return analysis::history::SmallText(analysis::history::datum(key)) == write.key
+            && analysis::history::SmallText(analysis::history::datum(value)) == *write.value;
     };
     for (sim::Slot member = 0; member < world.sights().size(); ++member) {
         for (const auto& each : world.recovery().backups()->discardedBy(member)) {
@@ -104,25 +108,27 @@ bool isAmongDiscarded(const history::Operation& write, const sim::World& world)
 
 /// A history does not trust the answers of a store with siblings. But those of writes have no
 /// doubt.
-history::History withAcknowledgedSiblings(history::History history, const trace::Trace& trace)
+analysis::history::History withAcknowledgedSiblings(analysis::history::History history,
+                                                    const trace::Trace& trace)
 {
     for (std::size_t i = 0; i < history.operations().size(); ++i) {
         auto& write = history.operation(i);
-        if (write.action == history::Action::Write && write.ending == history::Ending::Unknown
-            && write.reply && trace[write.reply].payload) {
+        if (write.action == analysis::history::Action::Write
+            && write.ending == analysis::history::Ending::Unknown && write.reply
+            && trace[write.reply].payload) {
             const auto answer = trace[write.reply].payload->describe();
             const auto* outcome = answer.held().find("outcome");
             const bool isDone = outcome != nullptr && outcome->name() == "done";
-            write.ending = isDone ? history::Ending::Ok : write.ending;
+            write.ending = isDone ? analysis::history::Ending::Ok : write.ending;
         }
     }
     return history;
 }
 
 /// A history lacks the requests of a protocol's own, such as putOver. They may replace any value.
-std::set<history::SmallText> keysOfOtherRequests(const trace::Trace& trace, EventId last)
+std::set<analysis::history::SmallText> keysOfOtherRequests(const trace::Trace& trace, EventId last)
 {
-    std::set<history::SmallText> keys;
+    std::set<analysis::history::SmallText> keys;
     trace::forEach(trace, EventId(1), last, [&](EventId, const trace::Event& event) {
         if (event.kind != trace::Kind::Request || !event.payload) {
             return;
@@ -130,8 +136,8 @@ std::set<history::SmallText> keysOfOtherRequests(const trace::Trace& trace, Even
         const auto request = event.payload->describe();
         const auto* key = request.held().find("key");
         if (key != nullptr && key->held().kind() == describe::ShapeKind::Text
-            && !history::operationOf(request)) {
-            keys.emplace(history::datum(key->held().asText()));
+            && !analysis::history::operationOf(request)) {
+            keys.emplace(analysis::history::datum(key->held().asText()));
         }
     });
     return keys;
@@ -139,9 +145,9 @@ std::set<history::SmallText> keysOfOtherRequests(const trace::Trace& trace, Even
 
 } // namespace
 
-judge::Verdict judgeErasedWrites(const trace::TracePtr& trace, const sim::World& world)
+analysis::checkers::Verdict judgeErasedWrites(const trace::TracePtr& trace, const sim::World& world)
 {
-    using judge::Verdict;
+    using analysis::checkers::Verdict;
     if (world.recovery().backups() == nullptr) {
         return Verdict::holds(0, "no disk was saved");
     }
@@ -149,18 +155,19 @@ judge::Verdict judgeErasedWrites(const trace::TracePtr& trace, const sim::World&
     const auto keepsKeys = [&](const node::Sight& each) {
         return rescue.contents(*each.disk).has_value();
     };
-    if (!history::hasHistory(trace->about()) || std::ranges::none_of(world.sights(), keepsKeys)) {
+    if (!analysis::history::hasHistory(trace->about())
+        || std::ranges::none_of(world.sights(), keepsKeys)) {
         return Verdict::notJudged("the requests of this protocol are not about keys and values");
     }
-    history::TraceHistory gathered(trace);
+    analysis::history::TraceHistory gathered(trace);
     gathered.grow(world.last());
     const auto history = withAcknowledgedSiblings(gathered.history(), *trace);
     const auto unknown = keysOfOtherRequests(*trace, world.last());
     WriteFinder finder(history, rescue);
     std::uint64_t examined = 0;
     for (const auto& write : history.operations()) {
-        if (write.action == history::Action::Read || !write.value || write.missed
-            || write.ending != history::Ending::Ok || unknown.contains(write.key)) {
+        if (write.action == analysis::history::Action::Read || !write.value || write.missed
+            || write.ending != analysis::history::Ending::Ok || unknown.contains(write.key)) {
             continue;
         }
         ++examined;

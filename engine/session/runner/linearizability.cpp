@@ -14,10 +14,10 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-std::shared_ptr<const picture::Linearization> placesOf(const history::History& history,
-                                                       const judge::Judgement& judgement)
+std::shared_ptr<const render::Linearization>
+placesOf(const analysis::history::History& history, const analysis::checkers::Judgement& judgement)
 {
-    auto places = std::make_shared<picture::Linearization>();
+    auto places = std::make_shared<render::Linearization>();
     const auto& operations = history.operations();
     for (const auto& key : judgement.keys) {
         EventId before;
@@ -28,43 +28,45 @@ std::shared_ptr<const picture::Linearization> placesOf(const history::History& h
                 before = request;
             }
         }
-        if (key.standing == judge::Standing::Broken) {
+        if (key.standing == analysis::checkers::Standing::Broken) {
             const auto& culprit = operations[*key.culprit];
             places->impossible.push_back({culprit.request, culprit.reply});
         }
     }
-    std::ranges::sort(places->points, {}, &picture::Linearization::Point::request);
-    std::ranges::sort(places->impossible, {}, &picture::Linearization::Impossible::request);
+    std::ranges::sort(places->points, {}, &render::Linearization::Point::request);
+    std::ranges::sort(places->impossible, {}, &render::Linearization::Impossible::request);
     return places;
 }
 
-Linearizability judged(const history::History& history, const judge::SearchLimits& limits,
-                       const trace::Trace& trace, EventId last)
+Linearizability judged(const analysis::history::History& history,
+                       const analysis::checkers::SearchLimits& limits, const trace::Trace& trace,
+                       EventId last)
 {
-    using judge::Verdict;
+    using analysis::checkers::Verdict;
     Linearizability found{.applies = true, .operations = history.operations().size()};
-    auto judgement = judge::checkLinearizability(history, judge::Model::Kv, limits);
+    auto judgement =
+        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, limits);
     if (!judgement) {
         found.verdict = Verdict::notJudged(judgement.error().message);
         return found;
     }
-    judge::weighOutsideWrites(*judgement, history, trace, last);
-    if (history.incomplete() && judgement->standing == judge::Standing::NotJudged) {
+    analysis::checkers::weighOutsideWrites(*judgement, history, trace, last);
+    if (history.incomplete() && judgement->standing == analysis::checkers::Standing::NotJudged) {
         found.verdict =
             Verdict::notJudged("events of the run were lost, so operations may be missing");
         return found;
     }
     found.places = placesOf(history, *judgement);
-    found.verdict = judge::verdictOf(history, *judgement);
+    found.verdict = analysis::checkers::verdictOf(history, *judgement);
     // Any order explains answers that the history does not understand.
     const auto isOther = [](const auto& each) { return std::string_view(each.error) == ":other"; };
-    if (judgement->standing == judge::Standing::Holds
+    if (judgement->standing == analysis::checkers::Standing::Holds
         && std::ranges::any_of(history.operations(), isOther)) {
         found.verdict =
             Verdict::notJudged("some answers are not single values, so they cannot be judged");
-    } else if (judgement->standing == judge::Standing::NotJudged) {
+    } else if (judgement->standing == analysis::checkers::Standing::NotJudged) {
         found.verdict.text =
-            std::ranges::any_of(judgement->keys, &judge::KeyJudgement::lackedMemory)
+            std::ranges::any_of(judgement->keys, &analysis::checkers::KeyJudgement::lackedMemory)
             ? "it takes too much memory for this window; lightcone-cli check has a --memory for it"
             : "it takes too long for this window; lightcone-cli check has a --timeout for it";
     }
@@ -75,9 +77,9 @@ LinearizabilityPtr initialOf(const trace::TracePtr& trace)
 {
     const auto lacks = [](const char* why) {
         return std::make_shared<const Linearizability>(
-            Linearizability{.verdict = judge::Verdict::notJudged(why)});
+            Linearizability{.verdict = analysis::checkers::Verdict::notJudged(why)});
     };
-    if (!trace || !history::hasHistory(trace->about())) {
+    if (!trace || !analysis::history::hasHistory(trace->about())) {
         return lacks("the requests of this protocol are not about keys and values");
     }
     if (!trace::capabilitiesOf(trace->about()).seesRequests) {
@@ -94,9 +96,9 @@ Linearizability linearizabilityOf(const trace::TracePtr& trace, EventId last,
     if (const auto initial = initialOf(trace); !initial->applies) {
         return *initial;
     }
-    history::TraceHistory gathered(trace);
+    analysis::history::TraceHistory gathered(trace);
     gathered.grow(last);
-    judge::SearchLimits limits;
+    analysis::checkers::SearchLimits limits;
     limits.steps = mostSteps;
     limits.memory = LinearizabilityLimits{}.memory;
     return judged(gathered.history(), limits, *trace, last);
@@ -155,7 +157,7 @@ bool LinearizabilityChecker::settled() const
 
 void LinearizabilityChecker::run()
 {
-    std::optional<history::TraceHistory> gathered;
+    std::optional<analysis::history::TraceHistory> gathered;
     std::uint64_t version = 0;
     std::unique_lock lock(m_mutex);
     while (true) {
@@ -175,9 +177,9 @@ void LinearizabilityChecker::run()
         lock.unlock();
         const auto before = gathered->size();
         const bool news = gathered->grow(EventId(events))
-            || (wasBroken && judge::hasOutsideWrite(*trace, before, EventId(events)));
+            || (wasBroken && analysis::checkers::hasOutsideWrite(*trace, before, EventId(events)));
         const auto deadline = begun + m_limits.longest;
-        judge::SearchLimits limits;
+        analysis::checkers::SearchLimits limits;
         limits.memory = m_limits.memory;
         limits.stop = [&] {
             const std::scoped_lock asking(m_mutex);

@@ -22,11 +22,11 @@ struct Linearizability
     bool pending = false; ///< the first judgement has not ended
 
     /// Its events are the answer and the request of the first impossible operation.
-    judge::Verdict verdict{};
+    analysis::checkers::Verdict verdict{};
     std::uint64_t events = 0; ///< the number of events that were judged
     std::uint64_t operations = 0;
 
-    std::shared_ptr<const picture::Linearization> places{}; ///< nullptr while nothing is known
+    std::shared_ptr<const render::Linearization> places{}; ///< nullptr while nothing is known
 };
 using LinearizabilityPtr = std::shared_ptr<const Linearizability>;
 

@@ -41,10 +41,11 @@ void addIfAcknowledged(const node::Loss& loss, const std::function<bool(RequestI
     }
 }
 
-LostWrites lostWritesOf(const judge::Monitor& monitor, const sim::World& world)
+LostWrites lostWritesOf(const analysis::checkers::Monitor& monitor, const sim::World& world)
 {
     const auto wasDone = [&](RequestId request) { return world.clients().wasDone(request); };
-    LostWrites found{{}, judge::Verdict::holds(monitor.steps(), "no step was observed")};
+    LostWrites found{{},
+                     analysis::checkers::Verdict::holds(monitor.steps(), "no step was observed")};
     for (std::size_t i = 0; i < monitor.invariants().size(); ++i) {
         const auto* witness = dynamic_cast<const node::LossWitness*>(monitor.invariants()[i].get());
         if (witness == nullptr) {
@@ -55,16 +56,17 @@ LostWrites lostWritesOf(const judge::Monitor& monitor, const sim::World& world)
         }
         const auto verdict = monitor.checkAt(i).verdict;
         const bool isSuspended =
-            verdict.standing() == judge::Standing::NotJudged && !verdict.isVacuous();
+            verdict.standing() == analysis::checkers::Standing::NotJudged && !verdict.isVacuous();
         auto why = verdict.isBroken() ? "'" + verdict.rule + "' is broken"
             : isSuspended             ? verdict.text
                                       : witness->whyBlind();
         if (!why.empty()) {
-            found.verdict = judge::Verdict::notJudged(std::move(why));
+            found.verdict = analysis::checkers::Verdict::notJudged(std::move(why));
         }
     }
     if (!found.losses.empty()) {
-        found.verdict = judge::Verdict::broken(found.losses.front().text, found.losses.front().at);
+        found.verdict =
+            analysis::checkers::Verdict::broken(found.losses.front().text, found.losses.front().at);
     }
     return found;
 }

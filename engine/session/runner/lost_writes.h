@@ -14,7 +14,7 @@ namespace lightcone::session {
 struct LostWrites
 {
     std::vector<trace::Loss> losses{}; ///< of writes that a client was told are done
-    judge::Verdict
+    analysis::checkers::Verdict
         verdict{}; ///< not judged if there may be losses that the witnesses have not seen
 };
 
@@ -22,6 +22,6 @@ struct LostWrites
 void addIfAcknowledged(const node::Loss&, const std::function<bool(RequestId)>& wasDone,
                        std::vector<trace::Loss>&);
 
-LostWrites lostWritesOf(const judge::Monitor&, const sim::World&);
+LostWrites lostWritesOf(const analysis::checkers::Monitor&, const sim::World&);
 
 } // namespace lightcone::session

@@ -30,10 +30,10 @@ bool isPlainRecording(const std::string& path)
 }
 
 /// Stage lines are no events, so a lesson can change them without a new recording.
-void takeStageLines(Recording& recording, const scenario::Scenario& lesson)
+void takeStageLines(Recording& recording, const scenario::parser::Scenario& lesson)
 {
     auto about = recording.trace->about();
-    const auto recorded = scenario::parseScenario(about.scenario);
+    const auto recorded = scenario::parser::parseScenario(about.scenario);
     if (recorded && (lesson.stage || recorded->stage) && recorded->cluster == lesson.cluster
         && recorded->lines == lesson.lines) {
         about.scenario = lesson.text;
@@ -41,7 +41,7 @@ void takeStageLines(Recording& recording, const scenario::Scenario& lesson)
     }
 }
 
-Result<Replayed> replayWithPlan(const Recording& recording, const scenario::PlanPtr& plan,
+Result<Replayed> replayWithPlan(const Recording& recording, const scenario::parser::PlanPtr& plan,
                                 const Progress& work)
 {
     Simulation simulation(plan);
@@ -86,18 +86,18 @@ Result<std::string> scenarioTextOf(const std::string& path)
     return Result<std::string>(boost::system::in_place_value, std::move(text));
 }
 
-Result<scenario::PlanPtr> planOf(const std::string& path,
-                                 const std::vector<scenario::Setting>& overrides)
+Result<scenario::parser::PlanPtr> planOf(const std::string& path,
+                                         const std::vector<scenario::parser::Setting>& overrides)
 {
     const auto text = scenarioTextOf(path);
     if (!text) {
         return text.error();
     }
-    auto scenario = scenario::parseScenario(*text, path);
+    auto scenario = scenario::parser::parseScenario(*text, path);
     return scenario ? realigned(prepare(std::move(*scenario), overrides)) : scenario.error();
 }
 
-Result<Recording> recordScenario(const scenario::PlanPtr& plan, const Progress& work)
+Result<Recording> recordScenario(const scenario::parser::PlanPtr& plan, const Progress& work)
 {
     Simulation simulation(plan);
     std::uint64_t nextReport = betweenReports;
@@ -164,7 +164,7 @@ Result<Replayed> replay(const Recording& recording, const Progress& work)
     if (about.scenario.empty()) {
         return fail("the run was not simulated, so it cannot be repeated");
     }
-    auto scenario = scenario::parseScenario(about.scenario, about.origin);
+    auto scenario = scenario::parser::parseScenario(about.scenario, about.origin);
     if (!scenario) {
         return scenario.error();
     }

@@ -27,7 +27,7 @@ struct Recording
 
 /// Runs a scenario until its last line is done. The error is the scenario's, or says that the work
 /// was cancelled.
-Result<Recording> recordScenario(const scenario::PlanPtr&, const Progress& = {});
+Result<Recording> recordScenario(const scenario::parser::PlanPtr&, const Progress& = {});
 
 constexpr std::uint64_t mostScenarioBytes = 1 << 20;
 
@@ -35,8 +35,8 @@ constexpr std::uint64_t mostScenarioBytes = 1 << 20;
 Result<std::string> scenarioTextOf(const std::string& path);
 
 /// Reads and prepares a scenario file.
-Result<scenario::PlanPtr> planOf(const std::string& path,
-                                 const std::vector<scenario::Setting>& overrides = {});
+Result<scenario::parser::PlanPtr>
+planOf(const std::string& path, const std::vector<scenario::parser::Setting>& overrides = {});
 
 /// Opens a .lightcone file, or runs a .scenario.
 Result<Recording> openRecording(const std::string& path, const Progress& = {});

@@ -14,29 +14,33 @@
 
 namespace lightcone::session {
 
-using script::statementOf;
+using scenario::interpreter::statementOf;
 
 namespace {
 
 thread_local LineFollower lineFollower = nullptr;
 
 /// The line that waits or is due; after the end, the last one.
-std::size_t runningLineOf(const scenario::Plan& plan, const std::vector<script::LineState>& states)
+std::size_t runningLineOf(const scenario::parser::Plan& plan,
+                          const std::vector<scenario::interpreter::LineState>& states)
 {
-    using Is = script::LineState::Is;
+    using Is = scenario::interpreter::LineState::Is;
     if (states.empty()) {
         return plan.scenario.cluster.firstLine;
     }
-    const auto hasBegun = [](const script::LineState& state) { return state.is != Is::Ahead; };
+    const auto hasBegun = [](const scenario::interpreter::LineState& state) {
+        return state.is != Is::Ahead;
+    };
     const auto next =
         static_cast<std::size_t>(std::ranges::partition_point(states, hasBegun) - states.begin());
     const bool waits = next > 0 && states[next - 1].is == Is::Waiting
-        && (statementOf<scenario::RunFor>(plan.lines[next - 1]) != nullptr
-            || statementOf<scenario::Until>(plan.lines[next - 1]) != nullptr);
+        && (statementOf<scenario::parser::RunFor>(plan.lines[next - 1]) != nullptr
+            || statementOf<scenario::parser::Until>(plan.lines[next - 1]) != nullptr);
     return plan.lines[waits || next == states.size() ? next - 1 : next].line.place.line;
 }
 
-void tellLine(const scenario::Plan& plan, const std::vector<script::LineState>& states)
+void tellLine(const scenario::parser::Plan& plan,
+              const std::vector<scenario::interpreter::LineState>& states)
 {
     if (const auto follower = lineFollower) {
         follower(plan.scenario.file, runningLineOf(plan, states));
@@ -44,7 +48,7 @@ void tellLine(const scenario::Plan& plan, const std::vector<script::LineState>& 
 }
 
 /// Building the world is the work of the cluster line.
-scenario::PlanPtr atClusterLine(scenario::PlanPtr plan)
+scenario::parser::PlanPtr atClusterLine(scenario::parser::PlanPtr plan)
 {
     tellLine(*plan, {});
     return plan;
@@ -57,13 +61,13 @@ void followLines(LineFollower follower)
     lineFollower = follower;
 }
 
-Runner::Runner(scenario::PlanPtr plan)
+Runner::Runner(scenario::parser::PlanPtr plan)
     : m_plan(atClusterLine(std::move(plan)))
     , m_world(*m_plan->protocol, m_plan->setup, m_plan->settings)
     , m_monitor(*m_plan->protocol, m_plan->setup)
     , m_script(m_plan->lines)
     , m_interventions(
-          std::make_shared<const std::vector<scenario::PlannedLine>>(m_plan->interventions))
+          std::make_shared<const std::vector<scenario::parser::PlannedLine>>(m_plan->interventions))
     , m_paused(m_plan->setup->members.size(), false)
 {
 
@@ -84,12 +88,13 @@ Runner::Runner(scenario::PlanPtr plan)
     m_script.settle(port);
 }
 
-Runner::Runner(scenario::PlanPtr plan, sim::World world, judge::Monitor monitor)
+Runner::Runner(scenario::parser::PlanPtr plan, sim::World world,
+               analysis::checkers::Monitor monitor)
     : m_plan(std::move(plan))
     , m_world(std::move(world))
     , m_monitor(std::move(monitor))
     , m_script(m_plan->lines)
-    , m_interventions(std::make_shared<const std::vector<scenario::PlannedLine>>())
+    , m_interventions(std::make_shared<const std::vector<scenario::parser::PlannedLine>>())
     , m_paused(m_plan->setup->members.size(), false)
 {
 }
@@ -110,7 +115,7 @@ Runner::Runner(const Runner& other)
 {
 }
 
-std::unique_ptr<Runner> Runner::withPlan(scenario::PlanPtr plan) const
+std::unique_ptr<Runner> Runner::withPlan(scenario::parser::PlanPtr plan) const
 {
     const auto& acts = plan->interventions;
     const auto ahead = std::ranges::find_if(
@@ -123,7 +128,7 @@ std::unique_ptr<Runner> Runner::withPlan(scenario::PlanPtr plan) const
     }
     auto run = std::make_unique<Runner>(*this);
     run->m_script.adopt(plan->lines);
-    run->m_interventions = std::make_shared<const std::vector<scenario::PlannedLine>>(acts);
+    run->m_interventions = std::make_shared<const std::vector<scenario::parser::PlannedLine>>(acts);
     run->m_plan = std::move(plan);
     return run;
 }
@@ -243,10 +248,10 @@ void Runner::moved(const RunOutput& output)
     m_moved = last();
 }
 
-const query::Cluster& Runner::cluster() const
+const analysis::query::Cluster& Runner::cluster() const
 {
     if (!m_cluster) {
-        m_cluster = std::make_unique<query::RunningCluster>();
+        m_cluster = std::make_unique<analysis::query::RunningCluster>();
         m_clusterFresh = false;
         m_stepped = {};
     }
@@ -263,8 +268,8 @@ void Runner::performLine(const RunOutput& output)
     const auto& line = *m_script.dueLine(now());
     // An act that needs a running node comes after the first steps of all.
     if (!m_awaitsBoots && booting()
-        && (statementOf<scenario::Let>(line) != nullptr
-            || (statementOf<scenario::Act>(line) != nullptr && whyNot(line)))) {
+        && (statementOf<scenario::parser::Let>(line) != nullptr
+            || (statementOf<scenario::parser::Act>(line) != nullptr && whyNot(line)))) {
         m_script.answered();
         m_awaitsBoots = true;
         return;
@@ -277,26 +282,26 @@ void Runner::performIntervention(const RunOutput& output)
 {
     const auto& line = (*m_interventions)[m_nextIntervention++];
     const auto failed = [&](std::string why) {
-        m_script.fail(line, judge::Verdict::broken(std::move(why), last()));
+        m_script.fail(line, analysis::checkers::Verdict::broken(std::move(why), last()));
     };
     WorldPort port(*this, output);
     if (line.line.when->event != last()) {
         failed(fmt::format("'{}' was never executed: no step ends at event {}", toText(line.line),
                            line.line.when->event.value));
-    } else if (statementOf<scenario::Stop>(line) != nullptr) {
+    } else if (statementOf<scenario::parser::Stop>(line) != nullptr) {
         m_script.setStopped(true);
-    } else if (statementOf<scenario::Act>(line) != nullptr) {
+    } else if (statementOf<scenario::parser::Act>(line) != nullptr) {
         if (const auto done = m_script.act(line, port); !done) {
             failed("cannot " + line.text + ": " + done.error().message);
         }
-    } else if (const auto* say = statementOf<scenario::Say>(line)) {
+    } else if (const auto* say = statementOf<scenario::parser::Say>(line)) {
         m_script.tell(*say, port);
     }
 }
 
-Result<void> Runner::intervene(scenario::PlannedLine line, const RunOutput& output)
+Result<void> Runner::intervene(scenario::parser::PlannedLine line, const RunOutput& output)
 {
-    const auto* act = std::get_if<scenario::Act>(&line.line.statement);
+    const auto* act = std::get_if<scenario::parser::Act>(&line.line.statement);
     if (act == nullptr) {
         return fail("only actions on the cluster can be done by hand, not '" + line.text + "'");
     }
@@ -308,52 +313,53 @@ Result<void> Runner::intervene(scenario::PlannedLine line, const RunOutput& outp
     if (auto done = m_script.act(line, port); !done) {
         return done;
     }
-    line.line.when = scenario::When{scenario::When::Kind::Event, later, at};
+    line.line.when = scenario::parser::When{scenario::parser::When::Kind::Event, later, at};
     auto interventions = *m_interventions;
     interventions.resize(m_nextIntervention);
     interventions.push_back(std::move(line));
     m_nextIntervention = interventions.size();
-    m_interventions =
-        std::make_shared<const std::vector<scenario::PlannedLine>>(std::move(interventions));
+    m_interventions = std::make_shared<const std::vector<scenario::parser::PlannedLine>>(
+        std::move(interventions));
     m_script.setStopped(false);
     moved(output);
     return {};
 }
 
-std::optional<std::string> Runner::whyNot(const scenario::PlannedLine& line) const
+std::optional<std::string> Runner::whyNot(const scenario::parser::PlannedLine& line) const
 {
-    const auto* act = std::get_if<scenario::Act>(&line.line.statement);
+    const auto* act = std::get_if<scenario::parser::Act>(&line.line.statement);
     if (act == nullptr) {
         return "only actions on the cluster can be done by hand";
     }
-    const auto action = actionOf(scenario::withNodes(*act, m_named, m_plan->about),
-                                 scenario::BindingContext{m_plan.get(), &cluster(), &m_world});
+    const auto action =
+        actionOf(scenario::parser::withNodes(*act, m_named, m_plan->about),
+                 scenario::parser::BindingContext{m_plan.get(), &cluster(), &m_world});
     return action ? m_world.whyNot(*action) : action.error().message;
 }
 
-std::vector<judge::Verdict> Runner::failures() const
+std::vector<analysis::checkers::Verdict> Runner::failures() const
 {
     auto all = m_script.failures();
     for (const auto& each :
-         m_monitor.anyBroken() ? m_monitor.checks() : std::vector<judge::Check>()) {
+         m_monitor.anyBroken() ? m_monitor.checks() : std::vector<analysis::checkers::Check>()) {
         if (each.verdict.isBroken() && !m_script.expectsBroken(each.card.name)) {
             all.push_back(
-                judge::Verdict::broken("'" + each.card.name + "' was broken: " + each.verdict.text,
-                                       each.recorded)
+                analysis::checkers::Verdict::broken(
+                    "'" + each.card.name + "' was broken: " + each.verdict.text, each.recorded)
                     .on(each.card.name));
         }
     }
     return all;
 }
 
-std::vector<script::Remark> Runner::remarks() const
+std::vector<scenario::interpreter::Remark> Runner::remarks() const
 {
     auto all = m_script.remarks(over(), &m_world.network(), last());
     auto lost = lostWritesOf(m_monitor, m_world);
     for (auto& loss : lost.losses) {
         all.push_back({0, loss.at, std::move(loss.text)});
     }
-    std::ranges::stable_sort(all, {}, &script::Remark::at);
+    std::ranges::stable_sort(all, {}, &scenario::interpreter::Remark::at);
     return all;
 }
 

@@ -29,7 +29,7 @@ struct RunOutput
     trace::TracePtr history{};
 };
 
-using Interventions = std::shared_ptr<const std::vector<scenario::PlannedLine>>;
+using Interventions = std::shared_ptr<const std::vector<scenario::parser::PlannedLine>>;
 
 /// Executes a scenario: the world, its checks and the position in the lines. A copy is a snapshot;
 /// a copy that continues is a branch. The same plan and interventions always give the same events.
@@ -37,29 +37,29 @@ using Interventions = std::shared_ptr<const std::vector<scenario::PlannedLine>>;
 class Runner
 {
 public:
-    explicit Runner(scenario::PlanPtr);
+    explicit Runner(scenario::parser::PlanPtr);
     Runner(const Runner&);
     Runner& operator=(const Runner&) = delete;
 
     /// Continues in an existing world, with invariants that have seen its past. The plan has no
     /// lines.
-    Runner(scenario::PlanPtr plan, sim::World world, judge::Monitor monitor);
+    Runner(scenario::parser::PlanPtr plan, sim::World world, analysis::checkers::Monitor monitor);
     ~Runner() = default;
 
     /// A copy that continues with another plan for the same cluster; nullptr unless that plan is
     /// known to make the same events up to here.
-    [[nodiscard]] std::unique_ptr<Runner> withPlan(scenario::PlanPtr) const;
+    [[nodiscard]] std::unique_ptr<Runner> withPlan(scenario::parser::PlanPtr) const;
 
     /// Saves time where a run is repeated in which no invariant breaks.
     void dropInvariants() { m_monitor = {}; }
 
-    [[nodiscard]] const scenario::Plan& plan() const { return *m_plan; }
-    [[nodiscard]] const scenario::PlanPtr& planPtr() const { return m_plan; }
+    [[nodiscard]] const scenario::parser::Plan& plan() const { return *m_plan; }
+    [[nodiscard]] const scenario::parser::PlanPtr& planPtr() const { return m_plan; }
     [[nodiscard]] const sim::World& world() const { return m_world; }
-    [[nodiscard]] const judge::Monitor& monitor() const { return m_monitor; }
+    [[nodiscard]] const analysis::checkers::Monitor& monitor() const { return m_monitor; }
 
     /// The current nodes, for queries. Valid until the run continues.
-    [[nodiscard]] const query::Cluster& cluster() const;
+    [[nodiscard]] const analysis::query::Cluster& cluster() const;
 
     /// Whether members have yet to make their first step, at the very beginning of the run.
     [[nodiscard]] bool booting() const;
@@ -84,10 +84,10 @@ public:
 
     /// Executes a line that the user entered, and drops later interventions. The error says why it
     /// cannot be done; then nothing has changed.
-    Result<void> intervene(scenario::PlannedLine, const RunOutput&);
+    Result<void> intervene(scenario::parser::PlannedLine, const RunOutput&);
 
     /// Why this line cannot be executed now; nothing if it can.
-    [[nodiscard]] std::optional<std::string> whyNot(const scenario::PlannedLine&) const;
+    [[nodiscard]] std::optional<std::string> whyNot(const scenario::parser::PlannedLine&) const;
 
     /// All interventions, past and future.
     [[nodiscard]] const Interventions& interventions() const { return m_interventions; }
@@ -100,8 +100,14 @@ public:
     }
 
     /// One state for each of Plan::lines.
-    [[nodiscard]] const std::vector<script::LineState>& lines() const { return m_script.lines(); }
-    [[nodiscard]] std::vector<script::LineReport> report() const { return m_script.report(over()); }
+    [[nodiscard]] const std::vector<scenario::interpreter::LineState>& lines() const
+    {
+        return m_script.lines();
+    }
+    [[nodiscard]] std::vector<scenario::interpreter::LineReport> report() const
+    {
+        return m_script.report(over());
+    }
 
     /// The line with the newest question, until a later line is executed.
     [[nodiscard]] std::optional<std::size_t> asked() const { return m_script.asked(); }
@@ -110,23 +116,26 @@ public:
     /// Skips all lines that are left. Expectations that have begun are still judged, so the run is
     /// that of the scenario without those lines.
     void leaveScript() { m_script.leave(last()); }
-    [[nodiscard]] const std::optional<script::ScriptEnd>& scriptEnd() const
+    [[nodiscard]] const std::optional<scenario::interpreter::ScriptEnd>& scriptEnd() const
     {
         return m_script.end();
     }
 
     /// Repeats what another run of the same events did.
-    void leaveScript(const script::ScriptEnd& end) { m_script.leave(end); }
+    void leaveScript(const scenario::interpreter::ScriptEnd& end) { m_script.leave(end); }
 
     /// The newest text, question or verdict.
-    [[nodiscard]] const script::LessonStop& newestStop() const { return m_script.newestStop(); }
+    [[nodiscard]] const scenario::interpreter::LessonStop& newestStop() const
+    {
+        return m_script.newestStop();
+    }
 
     /// Failed lines, and at the end of the run also invariants that were broken unexpectedly.
-    [[nodiscard]] std::vector<judge::Verdict> failures() const;
+    [[nodiscard]] std::vector<analysis::checkers::Verdict> failures() const;
 
     /// The remarks so far, by event. An idle rule has one when it is removed or the scenario is
     /// over. The cost does not depend on the length of the run.
-    [[nodiscard]] std::vector<script::Remark> remarks() const;
+    [[nodiscard]] std::vector<scenario::interpreter::Remark> remarks() const;
 
 private:
     struct Next
@@ -144,12 +153,12 @@ private:
     void performLine(const RunOutput&);
     void performIntervention(const RunOutput&);
 
-    scenario::PlanPtr m_plan;
+    scenario::parser::PlanPtr m_plan;
     sim::World m_world;
-    judge::Monitor m_monitor;
+    analysis::checkers::Monitor m_monitor;
 
-    script::Script m_script;
-    scenario::NamedNodes m_named;
+    scenario::interpreter::Script m_script;
+    scenario::parser::NamedNodes m_named;
     bool m_awaitsBoots = false; ///< an act needs nodes that have not started yet
 
     Interventions m_interventions;
@@ -159,7 +168,7 @@ private:
     EventId m_observed{}; ///< the newest step that the invariants were shown
     EventId m_moved{}; ///< the newest event when the queries were last evaluated
 
-    mutable std::unique_ptr<query::RunningCluster> m_cluster;
+    mutable std::unique_ptr<analysis::query::RunningCluster> m_cluster;
     mutable bool m_clusterFresh = false;
     mutable NodeId m_stepped{};
 };

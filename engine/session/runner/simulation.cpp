@@ -53,7 +53,7 @@ StatePtr SimulationView::stateAt(EventId event, const Runner& run) const
     return state;
 }
 
-Simulation::Simulation(const scenario::PlanPtr& plan)
+Simulation::Simulation(const scenario::parser::PlanPtr& plan)
     : m_trace(std::make_shared<trace::Trace>(plan->about))
     , m_lanes(m_trace->lanes(), plan->protocol->card().state)
     , m_run(std::make_unique<Runner>(plan))
@@ -83,7 +83,7 @@ Simulation::Simulation(const SimulationView& from, std::unique_ptr<Runner> at, s
     auto done = *m_run->interventions();
     done.resize(m_run->interventionsDone());
     m_run->setInterventions(
-        std::make_shared<const std::vector<scenario::PlannedLine>>(std::move(done)));
+        std::make_shared<const std::vector<scenario::parser::PlannedLine>>(std::move(done)));
 }
 
 SimulationView Simulation::view() const
@@ -131,14 +131,14 @@ void Simulation::addKeyframe()
     constexpr std::uint64_t bytesForAnEvent = 64;
     constexpr std::uint64_t leastParts = 8;
     const auto states = encodedSize(m_run->world().sights()) + m_run->world().bytesBesideMembers();
-    const auto bytes = states + m_run->lines().size() * sizeof(script::LineState)
+    const auto bytes = states + m_run->lines().size() * sizeof(scenario::interpreter::LineState)
         + m_run->world().openRequests() * sizeof(node::Client::Operation);
     const auto last = m_run->last();
     m_keyframes->add(last, std::make_shared<const Runner>(*m_run), states);
     m_paidFor = EventId(last.value + std::min(bytes / bytesForAnEvent, last.value / leastParts));
 }
 
-Result<void> Simulation::intervene(scenario::PlannedLine line)
+Result<void> Simulation::intervene(scenario::parser::PlannedLine line)
 {
     const auto before = m_run->last();
     auto done = m_run->intervene(std::move(line), output());
@@ -175,7 +175,7 @@ void Simulation::watchLanes(EventId before)
     }
 }
 
-std::unique_ptr<Simulation> openedSimulation(const scenario::PlanPtr& plan)
+std::unique_ptr<Simulation> openedSimulation(const scenario::parser::PlanPtr& plan)
 {
     auto simulation = std::make_unique<Simulation>(plan);
     const auto opensAt = readMarks(plan->scenario.text).opensAt;
@@ -189,7 +189,7 @@ std::unique_ptr<Simulation> openedSimulation(const scenario::PlanPtr& plan)
     return simulation;
 }
 
-std::string scenarioOf(const scenario::Plan& plan, const SimulationView& view)
+std::string scenarioOf(const scenario::parser::Plan& plan, const SimulationView& view)
 {
     const auto& interventions = *view.interventions;
     const EventId end(view.events);
@@ -198,7 +198,7 @@ std::string scenarioOf(const scenario::Plan& plan, const SimulationView& view)
          ++i) {
         // Marked as an intervention, the line is left out of the text.
         auto& left = script.lines.emplace_back(plan.lines[i].line);
-        left.when = scenario::When{scenario::When::Kind::Event};
+        left.when = scenario::parser::When{scenario::parser::When::Kind::Event};
     }
     // Leaving the script also leaves out the end of each fault that still lasts.
     std::unique_ptr<Runner> run;
@@ -215,7 +215,7 @@ std::string scenarioOf(const scenario::Plan& plan, const SimulationView& view)
     auto text = textOf(script, false);
     for (const auto& intervention : interventions) {
         if (intervention.line.when->event < end
-            && !std::holds_alternative<scenario::Stop>(intervention.line.statement)) {
+            && !std::holds_alternative<scenario::parser::Stop>(intervention.line.statement)) {
             text += toText(intervention.line) + "\n";
         }
     }

@@ -21,8 +21,8 @@ struct SimulationView
     std::shared_ptr<const Keyframes<Runner>> keyframes{};
     Interventions interventions{};
     std::uint64_t events = 0; ///< the number of events whose interventions are known
-    const scenario::Plan* plan = nullptr; ///< lives as long as the keyframes
-    std::optional<script::ScriptEnd> scriptEnd{};
+    const scenario::parser::Plan* plan = nullptr; ///< lives as long as the keyframes
+    std::optional<scenario::interpreter::ScriptEnd> scriptEnd{};
     EventId inherited{}; ///< the last event that a run of another kind made
 
     /// The run at the end of the step that makes this event. `from`, if given and early enough,
@@ -43,7 +43,7 @@ class Simulation
 {
 public:
     /// Starts a new run.
-    explicit Simulation(const scenario::PlanPtr&);
+    explicit Simulation(const scenario::parser::PlanPtr&);
 
     /// Continues a run of another kind: the trace up to `at` is kept but cannot be repeated here.
     Simulation(const trace::Trace& past, std::unique_ptr<Runner> at, std::string origin);
@@ -62,15 +62,15 @@ public:
     [[nodiscard]] std::optional<Instant> nextAt() const { return m_run->nextAt(output()); }
     bool advance();
     void waitUntil(Instant at) { m_run->waitUntil(at); }
-    Result<void> intervene(scenario::PlannedLine);
+    Result<void> intervene(scenario::parser::PlannedLine);
     void answered() { m_run->answered(); }
     void leaveScript() { m_run->leaveScript(); }
 
     /// Replaces the interventions; those that are done must stay.
-    void setInterventions(std::vector<scenario::PlannedLine> all)
+    void setInterventions(std::vector<scenario::parser::PlannedLine> all)
     {
         m_run->setInterventions(
-            std::make_shared<const std::vector<scenario::PlannedLine>>(std::move(all)));
+            std::make_shared<const std::vector<scenario::parser::PlannedLine>>(std::move(all)));
     }
     [[nodiscard]] std::size_t frameSize() const { return m_keyframes->frameSize(); }
 
@@ -88,9 +88,9 @@ private:
 };
 
 /// The scenario with all interventions, notes and arrows of the branch; it replays the run.
-std::string scenarioOf(const scenario::Plan&, const SimulationView&);
+std::string scenarioOf(const scenario::parser::Plan&, const SimulationView&);
 
 /// A new run. If the scenario names an event at which it opens, the run is already at its end.
-std::unique_ptr<Simulation> openedSimulation(const scenario::PlanPtr&);
+std::unique_ptr<Simulation> openedSimulation(const scenario::parser::PlanPtr&);
 
 } // namespace lightcone::session

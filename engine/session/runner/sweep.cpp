@@ -69,7 +69,7 @@ private:
 void count(const trace::Trace& trace, SweepRow& row)
 {
     const describe::NodeNames names = trace.about().names();
-    for (const auto& request : analysis::Model(trace).requests()) {
+    for (const auto& request : analysis::requests::Model(trace).requests()) {
         if (request.isDone() && trace[request.end].payload) {
             row.answers.push_back(describe::brief(trace[request.end].payload->describe(), names));
         } else {
@@ -95,7 +95,7 @@ void count(const trace::Trace& trace, SweepRow& row)
 class Sweeper
 {
 public:
-    Sweeper(scenario::PlanPtr plan, const SweepRequest& request, const Progress& work)
+    Sweeper(scenario::parser::PlanPtr plan, const SweepRequest& request, const Progress& work)
         : m_plan(std::move(plan))
         , m_request(&request)
         , m_work(&work)
@@ -112,8 +112,8 @@ public:
         std::vector<Moment> moments;
         {
             Simulation simulation(m_plan);
-            auto row =
-                undisturbed(simulation, std::get<scenario::Act>(crash->line.statement), moments);
+            auto row = undisturbed(simulation,
+                                   std::get<scenario::parser::Act>(crash->line.statement), moments);
             if (!row) {
                 return row.error();
             }
@@ -145,7 +145,7 @@ public:
     }
 
 private:
-    Result<SweepRow> undisturbed(Simulation& simulation, const scenario::Act& crash,
+    Result<SweepRow> undisturbed(Simulation& simulation, const scenario::parser::Act& crash,
                                  std::vector<Moment>& moments) const
     {
         Gauge gauge(*m_request);
@@ -165,7 +165,7 @@ private:
                 continue;
             }
             const auto action =
-                scenario::actionOf(crash, {m_plan.get(), &simulation.run().cluster()});
+                scenario::parser::actionOf(crash, {m_plan.get(), &simulation.run().cluster()});
             const auto* victim = action ? std::get_if<sim::Crash>(&*action) : nullptr;
             if (victim == nullptr) {
                 continue; // No node matches at this moment.
@@ -274,27 +274,27 @@ private:
         return gauge.problem() ? Result<void>(*gauge.problem()) : Result<void>();
     }
 
-    scenario::PlanPtr m_plan;
+    scenario::parser::PlanPtr m_plan;
     const SweepRequest* m_request;
     const Progress* m_work;
 };
 
 } // namespace
 
-Result<SweepColumn> sweepColumn(const scenario::Plan& plan, std::string_view text)
+Result<SweepColumn> sweepColumn(const scenario::parser::Plan& plan, std::string_view text)
 {
     const auto colon = text.find(": ");
     const auto question = colon == std::string_view::npos ? text : text.substr(colon + 2);
-    auto query =
-        query::Query::parse(question, query::Context::of(plan.about, query::Scope::Cluster));
+    auto query = analysis::query::Query::parse(
+        question, analysis::query::Context::of(plan.about, analysis::query::Scope::Cluster));
     if (!query) {
         return query.error();
     }
     return SweepColumn{std::string(text.substr(0, colon)), std::move(*query)};
 }
 
-Result<std::vector<SweepRow>> sweep(const scenario::PlanPtr& plan, const SweepRequest& request,
-                                    const Progress& work)
+Result<std::vector<SweepRow>> sweep(const scenario::parser::PlanPtr& plan,
+                                    const SweepRequest& request, const Progress& work)
 {
     return Sweeper(plan, request, work).run();
 }

@@ -18,9 +18,9 @@ namespace lightcone::session {
 struct SweepColumn
 {
     std::string label;
-    query::Query query;
+    analysis::query::Query query;
 };
-Result<SweepColumn> sweepColumn(const scenario::Plan&, std::string_view text);
+Result<SweepColumn> sweepColumn(const scenario::parser::Plan&, std::string_view text);
 
 /// Repeats a scenario, each time with a crash at another moment.
 struct SweepRequest
@@ -44,13 +44,13 @@ struct SweepRow
     std::vector<bool> ends{};
     std::uint64_t messages = 0;
     std::uint64_t forcedWrites = 0;
-    std::vector<judge::Verdict> failures{};
+    std::vector<analysis::checkers::Verdict> failures{};
 };
 
 /// The first run has no crash. Then one run follows for each crash point: each step of the node and
 /// each change of its disk, from the first request on. Fails if the SweepRequest is invalid or the
 /// work was cancelled.
-Result<std::vector<SweepRow>> sweep(const scenario::PlanPtr&, const SweepRequest&,
+Result<std::vector<SweepRow>> sweep(const scenario::parser::PlanPtr&, const SweepRequest&,
                                     const Progress& = {});
 
 } // namespace lightcone::session

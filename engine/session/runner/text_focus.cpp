@@ -6,13 +6,13 @@
 
 namespace lightcone::session {
 
-lesson::Focus focusOfSubjects(const scenario::Plan& plan, const scenario::PlannedLine& line,
-                              const std::vector<scenario::Subject>& subjects,
-                              const query::Cluster& cluster,
-                              const std::function<lesson::Focus(const query::Query&)>& ofEvents)
+scenario::pacing::Focus focusOfSubjects(
+    const scenario::parser::Plan& plan, const scenario::parser::PlannedLine& line,
+    const std::vector<scenario::parser::Subject>& subjects, const analysis::query::Cluster& cluster,
+    const std::function<scenario::pacing::Focus(const analysis::query::Query&)>& ofEvents)
 {
-    lesson::Focus focus;
-    const scenario::BindingContext context{&plan, &cluster};
+    scenario::pacing::Focus focus;
+    const scenario::parser::BindingContext context{&plan, &cluster};
     for (std::size_t i = 0; i < subjects.size(); ++i) {
         const auto& subject = subjects[i];
         const auto& query = line.about[i];
@@ -33,18 +33,18 @@ lesson::Focus focusOfSubjects(const scenario::Plan& plan, const scenario::Planne
     return focus;
 }
 
-std::vector<EventId> newestMatches(const query::Query& query, const trace::TracePtr& trace,
-                                   EventId after, EventId last)
+std::vector<EventId> newestMatches(const analysis::query::Query& query,
+                                   const trace::TracePtr& trace, EventId after, EventId last)
 {
     std::vector<EventId> found;
-    query::EventFilter filter(query, trace);
+    analysis::query::EventFilter filter(query, trace);
     filter.pass(after);
     while (filter.judged() < last.value) {
         if (filter.next()) {
             found.emplace_back(filter.judged());
         }
     }
-    const auto old = found.size() - std::min(found.size(), lesson::mostEvents);
+    const auto old = found.size() - std::min(found.size(), scenario::pacing::mostEvents);
     found.erase(found.begin(), found.begin() + static_cast<std::ptrdiff_t>(old));
     return found;
 }

@@ -10,12 +10,13 @@ namespace lightcone::session {
 
 /// What the subjects of a text name at this moment. A thing that does not exist now is left out.
 /// ofEvents: the focus of a query about events.
-lesson::Focus focusOfSubjects(const scenario::Plan&, const scenario::PlannedLine&,
-                              const std::vector<scenario::Subject>&, const query::Cluster&,
-                              const std::function<lesson::Focus(const query::Query&)>& ofEvents);
+scenario::pacing::Focus focusOfSubjects(
+    const scenario::parser::Plan&, const scenario::parser::PlannedLine&,
+    const std::vector<scenario::parser::Subject>&, const analysis::query::Cluster&,
+    const std::function<scenario::pacing::Focus(const analysis::query::Query&)>& ofEvents);
 
 /// The newest events after one, and up to another, for which a query holds.
-std::vector<EventId> newestMatches(const query::Query&, const trace::TracePtr&, EventId after,
-                                   EventId last);
+std::vector<EventId> newestMatches(const analysis::query::Query&, const trace::TracePtr&,
+                                   EventId after, EventId last);
 
 } // namespace lightcone::session

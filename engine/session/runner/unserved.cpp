@@ -19,7 +19,7 @@ using trace::Kind;
 /// A scenario line that issued client requests. It is looked up by its Act event.
 struct RequestLine
 {
-    const scenario::PlannedLine* line = nullptr;
+    const scenario::parser::PlannedLine* line = nullptr;
     bool isLoad = false;
     bool begun = false; ///< a client has started one of its requests
 };
@@ -33,8 +33,8 @@ public:
     {
         const auto& plan = run.plan();
         for (std::size_t i = 0; i < plan.lines.size(); ++i) {
-            if (run.lines()[i].is == script::LineState::Is::Done
-                && std::holds_alternative<scenario::Act>(plan.lines[i].line.statement)) {
+            if (run.lines()[i].is == scenario::interpreter::LineState::Is::Done
+                && std::holds_alternative<scenario::parser::Act>(plan.lines[i].line.statement)) {
                 add(plan.lines[i], actBefore(run.lines()[i].at));
             }
         }
@@ -46,7 +46,7 @@ public:
 
     std::vector<Unserved> find()
     {
-        const analysis::Model model(*m_trace);
+        const analysis::requests::Model model(*m_trace);
         for (const auto& request : model.ended()) {
             see(request);
         }
@@ -74,12 +74,13 @@ private:
         return event;
     }
 
-    void add(const scenario::PlannedLine& line, EventId act)
+    void add(const scenario::parser::PlannedLine& line, EventId act)
     {
-        const auto* statement = std::get_if<scenario::Act>(&line.line.statement);
-        const auto* load = statement != nullptr ? std::get_if<scenario::Load>(statement) : nullptr;
+        const auto* statement = std::get_if<scenario::parser::Act>(&line.line.statement);
+        const auto* load =
+            statement != nullptr ? std::get_if<scenario::parser::Load>(statement) : nullptr;
         const bool asks = statement != nullptr
-            && (std::holds_alternative<scenario::Request>(*statement) || load != nullptr);
+            && (std::holds_alternative<scenario::parser::Request>(*statement) || load != nullptr);
         if (!asks || !act || act.value > m_trace->size()) {
             return;
         }
@@ -91,7 +92,7 @@ private:
         }
     }
 
-    void see(const analysis::Request& request)
+    void see(const analysis::requests::Request& request)
     {
         const auto act = (*m_trace)[request.first].cause;
         const auto asking = m_requestLines.find(act);
@@ -105,7 +106,7 @@ private:
                 count(act, {Unserved::How::Open}, request.begin,
                       "nobody had answered when the run ended");
             }
-        } else if (request.outcome != analysis::Outcome::Succeeded) {
+        } else if (request.outcome != analysis::requests::Outcome::Succeeded) {
             Unserved unserved;
             unserved.how = request.isDone()               ? Unserved::How::Failed
                 : request.answer == node::Answer::Refused ? Unserved::How::Refused

@@ -17,7 +17,8 @@ namespace {
 std::optional<Bytes> forgettable(const sim::World& world, const sim::Action& action)
 {
     const auto* crash = std::get_if<sim::Crash>(&action);
-    if (crash == nullptr || world.diskOf(crash->node).kind != faults::DiskKind::Forgetful) {
+    if (crash == nullptr
+        || world.diskOf(crash->node).kind != faults::network::DiskKind::Forgetful) {
         return std::nullopt;
     }
     Bytes bytes;
@@ -41,12 +42,12 @@ EventId Runner::WorldPort::newestChange() const
     return last();
 }
 
-std::shared_ptr<const lesson::Focus> Runner::WorldPort::focusOf(const scenario::PlannedLine& line,
-                                                                EventId after)
+std::shared_ptr<const scenario::pacing::Focus>
+Runner::WorldPort::focusOf(const scenario::parser::PlannedLine& line, EventId after)
 {
-    const auto* say = script::statementOf<scenario::Say>(line);
+    const auto* say = scenario::interpreter::statementOf<scenario::parser::Say>(line);
     auto subjects =
-        say != nullptr ? say->about : std::get<scenario::Ask>(line.line.statement).about;
+        say != nullptr ? say->about : std::get<scenario::parser::Ask>(line.line.statement).about;
     if (subjects.empty()) {
         return nullptr;
     }
@@ -54,20 +55,22 @@ std::shared_ptr<const lesson::Focus> Runner::WorldPort::focusOf(const scenario::
     for (std::size_t i = 0; !namedNodes().empty() && i < subjects.size(); ++i) {
         auto& [what, to] = subjects[i];
         if (auto& query = meant.about[i]) {
-            const auto scope = query->asksEvents() ? query::Scope::Events : query::Scope::Node;
-            const auto read = scenario::queryWithNames(query->text(), namedNodes(), about(), scope);
+            const auto scope =
+                query->asksEvents() ? analysis::query::Scope::Events : analysis::query::Scope::Node;
+            const auto read =
+                scenario::parser::queryWithNames(query->text(), namedNodes(), about(), scope);
             query = read ? *read : query;
         } else {
-            what = scenario::withNode(what, namedNodes(), about());
-            to = to ? scenario::withNode(*to, namedNodes(), about()) : to;
+            what = scenario::parser::withNode(what, namedNodes(), about());
+            to = to ? scenario::parser::withNode(*to, namedNodes(), about()) : to;
         }
     }
-    return std::make_shared<const lesson::Focus>(
-        focusOfSubjects(m_runner.plan(), meant, subjects, nodes(), [&](const query::Query& query) {
+    return std::make_shared<const scenario::pacing::Focus>(focusOfSubjects(
+        m_runner.plan(), meant, subjects, nodes(), [&](const analysis::query::Query& query) {
             check(m_output.history != nullptr,
                   "a query about events is asked where there is a history");
             const auto events = newestMatches(query, m_output.history, after, last());
-            return lesson::focusOn(*m_output.history, events, last());
+            return scenario::pacing::focusOn(*m_output.history, events, last());
         }));
 }
 
@@ -82,9 +85,10 @@ EventId Runner::WorldPort::record(trace::Kind kind, std::string text, std::uint8
     return last();
 }
 
-Result<void> Runner::WorldPort::nameNode(const scenario::Let& let)
+Result<void> Runner::WorldPort::nameNode(const scenario::parser::Let& let)
 {
-    const auto named = scenario::nodeToName(let, m_runner.m_named, {&m_runner.plan(), &nodes()});
+    const auto named =
+        scenario::parser::nodeToName(let, m_runner.m_named, {&m_runner.plan(), &nodes()});
     if (!named) {
         return named.error();
     }
@@ -92,20 +96,20 @@ Result<void> Runner::WorldPort::nameNode(const scenario::Let& let)
     return {};
 }
 
-Result<void> Runner::WorldPort::perform(const scenario::PlannedLine& line)
+Result<void> Runner::WorldPort::perform(const scenario::parser::PlannedLine& line)
 {
     auto& world = m_runner.m_world;
-    const auto& written = std::get<scenario::Act>(line.line.statement);
-    const auto meant = scenario::withNodes(written, m_runner.m_named, about());
+    const auto& written = std::get<scenario::parser::Act>(line.line.statement);
+    const auto meant = scenario::parser::withNodes(written, m_runner.m_named, about());
     const auto action =
-        actionOf(meant, scenario::BindingContext{&m_runner.plan(), &nodes(), &world});
+        actionOf(meant, scenario::parser::BindingContext{&m_runner.plan(), &nodes(), &world});
     if (!action) {
         return action.error();
     }
     const EventId act(last().value + 1);
     const auto disk = forgettable(world, *action);
-    if (auto done =
-            world.apply(*action, meant == written ? line.text : acts::toText(meant), m_output.sink);
+    if (auto done = world.apply(
+            *action, meant == written ? line.text : faults::actions::toText(meant), m_output.sink);
         !done) {
         return done;
     }
@@ -133,25 +137,25 @@ Result<void> Runner::WorldPort::perform(const scenario::PlannedLine& line)
     return {};
 }
 
-bool Runner::WorldPort::isBroken(const scenario::PlannedLine& line)
+bool Runner::WorldPort::isBroken(const scenario::parser::PlannedLine& line)
 {
     const auto& monitor = m_runner.m_monitor;
     return monitor.anyBroken()
         && (!line.invariant || monitor.checkAt(*line.invariant).verdict.isBroken());
 }
 
-std::optional<judge::Verdict> Runner::WorldPort::judgeHistory(EventId end)
+std::optional<analysis::checkers::Verdict> Runner::WorldPort::judgeHistory(EventId end)
 {
     check(m_output.history != nullptr, "operations are judged where there is a history");
     return linearizabilityOf(m_output.history, end).verdict;
 }
 
-judge::Verdict Runner::WorldPort::judgeWrites()
+analysis::checkers::Verdict Runner::WorldPort::judgeWrites()
 {
     return lostWritesOf(m_runner.m_monitor, m_runner.m_world).verdict;
 }
 
-judge::Verdict Runner::WorldPort::judgeErasures()
+analysis::checkers::Verdict Runner::WorldPort::judgeErasures()
 {
     check(m_output.history != nullptr, "operations are judged where there is a history");
     return judgeErasedWrites(m_output.history, m_runner.m_world);

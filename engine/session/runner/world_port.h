@@ -6,7 +6,7 @@
 namespace lightcone::session {
 
 /// The simulated world as a script sees it, during one call.
-class Runner::WorldPort final : public script::NamingPort
+class Runner::WorldPort final : public scenario::interpreter::NamingPort
 {
 public:
     WorldPort(Runner& runner, const RunOutput& output)
@@ -18,31 +18,31 @@ public:
     [[nodiscard]] Instant now() const override { return m_runner.now(); }
     [[nodiscard]] EventId last() const override { return m_runner.last(); }
     trace::TracePtr trace() override { return m_output.history; }
-    const query::Cluster& nodes() override { return m_runner.cluster(); }
+    const analysis::query::Cluster& nodes() override { return m_runner.cluster(); }
     [[nodiscard]] EventId newestChange() const override;
     [[nodiscard]] std::size_t openRequests() const override
     {
         return m_runner.m_world.openRequests();
     }
     [[nodiscard]] bool canGoOn() const override { return m_runner.m_world.nextDue().has_value(); }
-    std::shared_ptr<const lesson::Focus> focusOf(const scenario::PlannedLine&,
-                                                 EventId after) override;
+    std::shared_ptr<const scenario::pacing::Focus> focusOf(const scenario::parser::PlannedLine&,
+                                                           EventId after) override;
     EventId record(trace::Kind, std::string text, std::uint8_t detail, EventId cause) override;
-    Result<void> perform(const scenario::PlannedLine&) override;
-    Result<void> nameNode(const scenario::Let&) override;
-    [[nodiscard]] const scenario::NamedNodes& namedNodes() const override
+    Result<void> perform(const scenario::parser::PlannedLine&) override;
+    Result<void> nameNode(const scenario::parser::Let&) override;
+    [[nodiscard]] const scenario::parser::NamedNodes& namedNodes() const override
     {
         return m_runner.m_named;
     }
     [[nodiscard]] const trace::About& about() const override { return m_runner.plan().about; }
-    [[nodiscard]] const faults::Network* network() const override
+    [[nodiscard]] const faults::network::Network* network() const override
     {
         return &m_runner.m_world.network();
     }
-    bool isBroken(const scenario::PlannedLine&) override;
-    std::optional<judge::Verdict> judgeHistory(EventId) override;
-    judge::Verdict judgeWrites() override;
-    judge::Verdict judgeErasures() override;
+    bool isBroken(const scenario::parser::PlannedLine&) override;
+    std::optional<analysis::checkers::Verdict> judgeHistory(EventId) override;
+    analysis::checkers::Verdict judgeWrites() override;
+    analysis::checkers::Verdict judgeErasures() override;
 
 private:
     Runner& m_runner;

@@ -7,11 +7,13 @@
 
 namespace lightcone::session {
 
-scenario::PlanPtr withStepsOf(const scenario::PlanPtr& plan, std::string_view release)
+scenario::parser::PlanPtr withStepsOf(const scenario::parser::PlanPtr& plan,
+                                      std::string_view release)
 {
     const std::string key(node::releaseParameter);
     if (plan->protocol == nullptr || node::changesSince(plan->protocol->card(), release).empty()
-        || std::ranges::count(plan->scenario.cluster.settings, key, &scenario::Setting::key) != 0) {
+        || std::ranges::count(plan->scenario.cluster.settings, key, &scenario::parser::Setting::key)
+            != 0) {
         return plan;
     }
     // The defaults of that release may contradict a setting that it did not have.
@@ -20,9 +22,9 @@ scenario::PlanPtr withStepsOf(const scenario::PlanPtr& plan, std::string_view re
     return old ? *old : plan;
 }
 
-std::vector<scenario::PlanPtr> withStepsOfEachRelease(const scenario::PlanPtr& plan)
+std::vector<scenario::parser::PlanPtr> withStepsOfEachRelease(const scenario::parser::PlanPtr& plan)
 {
-    std::vector<scenario::PlanPtr> plans{plan};
+    std::vector<scenario::parser::PlanPtr> plans{plan};
     for (const auto release : node::releasesWithOtherSteps(plan->about.card)) {
         if (auto old = withStepsOf(plan, release); old != plan) {
             plans.push_back(std::move(old));

@@ -17,12 +17,12 @@ constexpr EventId longestRealigned(5 * lastMarkedEvent.value);
 /// How far a plan repeats the saved run.
 struct Agreement
 {
-    scenario::PlanPtr plan;
+    scenario::parser::PlanPtr plan;
     EventId same{}; ///< the last event whose fingerprint is the saved one
     std::string difference{}; ///< the beginning of a sentence; empty if there is none
 };
 
-Agreement agreementOf(const scenario::PlanPtr& plan, const SavedMarks& marks)
+Agreement agreementOf(const scenario::parser::PlanPtr& plan, const SavedMarks& marks)
 {
     Simulation simulation(plan);
     const auto& trace = *simulation.trace();
@@ -43,7 +43,7 @@ Agreement agreementOf(const scenario::PlanPtr& plan, const SavedMarks& marks)
 
 /// With the steps of the session's release. If it names none, with those of the newest release that
 /// repeats most of it.
-Agreement bestAgreement(const scenario::PlanPtr& plan, const SavedMarks& marks)
+Agreement bestAgreement(const scenario::parser::PlanPtr& plan, const SavedMarks& marks)
 {
     if (!marks.release.empty()) {
         return agreementOf(withStepsOf(plan, marks.release), marks);
@@ -65,7 +65,7 @@ Agreement bestAgreement(const scenario::PlanPtr& plan, const SavedMarks& marks)
 class Realignment
 {
 public:
-    Realignment(const scenario::PlanPtr& plan, const SavedMarks& marks)
+    Realignment(const scenario::parser::PlanPtr& plan, const SavedMarks& marks)
         : m_marks(marks)
         , m_simulation(plan)
     {
@@ -73,7 +73,7 @@ public:
     }
 
     /// Returns the line at its new place, after executing it.
-    scenario::Line place(scenario::PlannedLine planned)
+    scenario::parser::Line place(scenario::parser::PlannedLine planned)
     {
         auto& when = *planned.line.when;
         const auto anchor = m_marks.steps.find(when.event);
@@ -87,8 +87,8 @@ public:
         if (const auto next = m_simulation.nextAt()) {
             when.time = std::min(when.time, *next - lastInstant());
         }
-        if (auto* act = std::get_if<scenario::MessageAction>(
-                std::get_if<scenario::Act>(&planned.line.statement));
+        if (auto* act = std::get_if<scenario::parser::MessageAction>(
+                std::get_if<scenario::parser::Act>(&planned.line.statement));
             act != nullptr && !act->name) {
             act->message = messageLike(act->message);
         }
@@ -202,7 +202,7 @@ private:
 
 } // namespace
 
-Result<scenario::PlanPtr> realigned(Result<scenario::PlanPtr> prepared)
+Result<scenario::parser::PlanPtr> realigned(Result<scenario::parser::PlanPtr> prepared)
 {
     if (!prepared) {
         return prepared;
@@ -233,15 +233,15 @@ Result<scenario::PlanPtr> realigned(Result<scenario::PlanPtr> prepared)
         each.event = realignment.eventLike(each.event);
         each.to = realignment.eventLike(each.to);
     }
-    auto parsed = scenario::parseScenario(withMarks(text, moved), plan->scenario.file);
+    auto parsed = scenario::parser::parseScenario(withMarks(text, moved), plan->scenario.file);
     const auto again =
         parsed ? prepare(std::move(*parsed), {}, std::array{plan->protocol}) : parsed.error();
     if (!again) {
         return again.error();
     }
-    auto result = std::make_shared<scenario::Plan>(**again);
+    auto result = std::make_shared<scenario::parser::Plan>(**again);
     result->notice = difference + "; what was done by hand happens at the corresponding steps";
-    return scenario::PlanPtr(std::move(result));
+    return scenario::parser::PlanPtr(std::move(result));
 }
 
 } // namespace lightcone::session

@@ -8,6 +8,6 @@ namespace lightcone::session {
 /// saved; another build or an edit can change that. If not, the result says from where it differs
 /// (Plan::notice), and has what the user did at the steps that correspond to the saved ones. Any
 /// other plan is returned as it is.
-Result<scenario::PlanPtr> realigned(Result<scenario::PlanPtr>);
+Result<scenario::parser::PlanPtr> realigned(Result<scenario::parser::PlanPtr>);
 
 } // namespace lightcone::session

@@ -34,7 +34,7 @@ void forEachLine(std::string_view text, Visit visit)
 /// A scenario without its interventions and marks; empty if it cannot be read.
 std::string storyOf(const std::string& text)
 {
-    const auto parsed = scenario::parseScenario(text);
+    const auto parsed = scenario::parser::parseScenario(text);
     return parsed ? withMarks(textOf(*parsed, false), {}) : std::string();
 }
 
@@ -58,7 +58,7 @@ bool readBranchHead(std::string_view words, std::size_t place, SavedBranch& bran
 
 /// The run of the parent at the fork, if the branch has the same past; otherwise nullptr.
 std::unique_ptr<Runner> commonPast(const Simulation& parent, EventId at,
-                                   const std::vector<scenario::PlannedLine>& acts)
+                                   const std::vector<scenario::parser::PlannedLine>& acts)
 {
     const auto view = parent.view();
     if (at.value > view.events) {
@@ -80,7 +80,8 @@ Result<void> runToSavedEnd(RestoredBranch& branch, const RestoredBranch* parent,
 {
     auto acts = branch.plan->interventions;
     EventId end;
-    if (!acts.empty() && script::statementOf<scenario::Stop>(acts.back()) != nullptr) {
+    if (!acts.empty()
+        && scenario::interpreter::statementOf<scenario::parser::Stop>(acts.back()) != nullptr) {
         end = acts.back().line.when->event;
         acts.pop_back();
     } else if (const auto marks = readMarks(branch.plan->scenario.text); !marks.steps.empty()) {
@@ -135,7 +136,7 @@ bool runsAsSaved(const trace::Trace& trace, const SavedMarks& marks)
 Result<void> restoreBranch(RestoredBranch& branch, const RestoredBranch* parent,
                            const std::string& file, const Progress& progress)
 {
-    auto parsed = scenario::parseScenario(branch.saved.scenario, file);
+    auto parsed = scenario::parser::parseScenario(branch.saved.scenario, file);
     auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
     if (!plan) {
         return plan.error();
@@ -257,7 +258,7 @@ Result<std::vector<RestoredBranch>> restoreBranches(std::string_view text, const
                                                     const Progress& progress)
 {
     // An error in the file's own lines comes first, because the other branches depend on them.
-    auto parsed = scenario::parseScenario(text, file);
+    auto parsed = scenario::parser::parseScenario(text, file);
     const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
     auto saved = plan ? readBranches(text, file) : plan.error();
     if (!saved) {

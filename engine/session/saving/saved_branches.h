@@ -36,7 +36,7 @@ std::string workIn(std::string_view text);
 struct RestoredBranch
 {
     SavedBranch saved;
-    scenario::PlanPtr plan{};
+    scenario::parser::PlanPtr plan{};
     std::unique_ptr<Simulation> simulation{};
     bool ownStory = false; ///< it runs another scenario than its parent
     std::string notice{}; ///< why it is not as it was saved; empty if it is

@@ -143,7 +143,7 @@ std::string openingAt(std::string_view scenario, const trace::Trace& trace, Even
 }
 
 SavedMarks marksOf(const trace::Trace& trace,
-                   const std::vector<scenario::PlannedLine>& interventions, EventId end)
+                   const std::vector<scenario::parser::PlannedLine>& interventions, EventId end)
 {
     SavedMarks marks{trace.annotations().upTo(end)};
     const auto markStep = [&](EventId id) {
@@ -158,8 +158,8 @@ SavedMarks marksOf(const trace::Trace& trace,
     };
     for (const auto& each : interventions) {
         markStep(each.line.when->event);
-        if (const auto* act = std::get_if<scenario::MessageAction>(
-                std::get_if<scenario::Act>(&each.line.statement));
+        if (const auto* act = std::get_if<scenario::parser::MessageAction>(
+                std::get_if<scenario::parser::Act>(&each.line.statement));
             act != nullptr && !act->name) {
             markEvent(act->message);
         }

@@ -43,8 +43,8 @@ std::string withMarks(std::string_view scenario, const SavedMarks&);
 std::string openingAt(std::string_view scenario, const trace::Trace&, EventId);
 
 /// The marks for a run up to `end`.
-SavedMarks marksOf(const trace::Trace&, const std::vector<scenario::PlannedLine>& interventions,
-                   EventId end);
+SavedMarks marksOf(const trace::Trace&,
+                   const std::vector<scenario::parser::PlannedLine>& interventions, EventId end);
 
 /// Covers the events after `after` up to `last`; of a long range, only its end.
 std::uint32_t fingerprintOf(const trace::Trace&, EventId after, EventId last);

@@ -45,7 +45,7 @@ struct SourceView
     std::shared_ptr<const trace::StateSource> states{}; ///< nullptr if unknown
     EventId last{}; ///< the newest event that is shown
     Instant now{};
-    scenario::PlanPtr plan{}; ///< nullptr if the simulator does not know its protocol
+    scenario::parser::PlanPtr plan{}; ///< nullptr if the simulator does not know its protocol
     Answers answers{};
     std::vector<LiveNode> nodes{};
 

@@ -121,7 +121,7 @@ void PolledRecord::take(const Poll& poll)
             return each.life == trace::Life::NotStarted
                 && !trace::isRemoved(*m_run.trace(), each.id, m_run.last());
         })) {
-        const query::RecordedCluster cluster(state);
+        const analysis::query::RecordedCluster cluster(state);
         m_stretches.judge(&cluster);
     }
 }

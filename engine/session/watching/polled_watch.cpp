@@ -44,7 +44,7 @@ void PolledWatch::start(Playback& playback)
     for (EventId event; breakpoint != nullptr && event < m_head;) {
         event = endOfPoll(*trace, EventId(event.value + 1), m_head);
         const auto state = run().states()->at(event);
-        const query::RecordedCluster cluster(state);
+        const analysis::query::RecordedCluster cluster(state);
         breakpoint->pass(event, &cluster);
     }
 }
@@ -82,7 +82,7 @@ bool PolledWatch::walk(Playback& playback)
     m_head = next;
     if (playback.goal().query) {
         const auto state = run().states()->at(m_head);
-        const query::RecordedCluster cluster(state);
+        const analysis::query::RecordedCluster cluster(state);
         playback.judge(trace, m_head, &cluster);
     }
     playback.countStep();

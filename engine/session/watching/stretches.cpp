@@ -71,7 +71,7 @@ bool Stretches::isNew(EventId event, const std::string& why)
     return true;
 }
 
-void Stretches::setTrigger(Trigger trigger, std::optional<query::Query> query)
+void Stretches::setTrigger(Trigger trigger, std::optional<analysis::query::Query> query)
 {
     m_status.trigger = std::move(trigger);
     m_status.problem.clear();
@@ -92,7 +92,7 @@ void Stretches::arm()
     }
 }
 
-void Stretches::judge(const query::Cluster* states)
+void Stretches::judge(const analysis::query::Cluster* states)
 {
     if (!m_trigger) {
         return;

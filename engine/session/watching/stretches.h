@@ -44,10 +44,10 @@ public:
     void finishRebuild();
 
     /// query: the trigger's, parsed.
-    void setTrigger(Trigger, std::optional<query::Query> query);
+    void setTrigger(Trigger, std::optional<analysis::query::Query> query);
 
     /// Call this after each step. `states` may be nullptr unless asksStates().
-    void judge(const query::Cluster* states);
+    void judge(const analysis::query::Cluster* states);
     [[nodiscard]] bool asksStates() const { return m_trigger && m_trigger->asksStates(); }
 
     void keep(EventId, std::string why);
@@ -94,7 +94,7 @@ private:
     std::function<Writer(const Stretch&)> m_writerOf;
     trace::TracePtr m_trace;
     RecorderStatus m_status;
-    std::optional<query::Query> m_query;
+    std::optional<analysis::query::Query> m_query;
     std::optional<Breakpoint> m_trigger;
     bool m_held = false; ///< the query held after the last step
     unsigned m_triggered = 0;

@@ -28,11 +28,12 @@ public:
 
     Result<void> setTrigger(const Trigger& trigger) override
     {
-        std::optional<query::Query> query;
+        std::optional<analysis::query::Query> query;
         if (!trigger.query.empty()) {
             const auto trace = m_live->reportedTrace();
-            auto parsed = query::Query::parse(
-                trigger.query, query::Context::of(trace->about(), query::Scope::Both));
+            auto parsed = analysis::query::Query::parse(
+                trigger.query,
+                analysis::query::Context::of(trace->about(), analysis::query::Scope::Both));
             if (!parsed) {
                 return parsed.error();
             }

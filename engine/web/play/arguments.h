@@ -36,7 +36,7 @@ struct Arguments
             : std::nullopt;
     }
 
-    [[nodiscard]] picture::Point point(std::size_t place) const
+    [[nodiscard]] render::Point point(std::size_t place) const
     {
         return {static_cast<double>(number(place).value_or(0)),
                 static_cast<double>(number(place + 1).value_or(0))};

@@ -15,7 +15,7 @@ namespace lightcone::web {
 
 namespace {
 
-using picture::Subject;
+using render::Subject;
 
 constexpr std::size_t mostListedEpisodes = 30;
 
@@ -27,7 +27,7 @@ public:
         , m_session(*page.session)
         , m_about(m_session.about())
         , m_state(m_session.state())
-        , m_staging(picture::stagingOf(page.stage.words()))
+        , m_staging(render::stagingOf(page.stage.words()))
     {
     }
 
@@ -85,10 +85,11 @@ private:
     }
 
     /// As buttons, or as the options of a list.
-    void offer(acts::Menu group, const acts::MenuTarget& target, Block* list = nullptr)
+    void offer(faults::actions::Menu group, const faults::actions::MenuTarget& target,
+               Block* list = nullptr)
     {
-        for (const auto& each :
-             offeredIn(group, target, acts::Surface::Page, m_page.wording.pictures.phrases.get())) {
+        for (const auto& each : offeredIn(group, target, faults::actions::Surface::Page,
+                                          m_page.wording.pictures.phrases.get())) {
             if (list != nullptr) {
                 list->options.emplace_back(each.line, each.label);
             } else {
@@ -105,13 +106,13 @@ private:
         }
         const auto& words = m_page.wording.pictures;
         const auto& all = m_page.outline.entries;
-        episodes::Wording newest;
+        explain::episodes::Wording newest;
         if (const auto* incident =
-                all.empty() ? nullptr : std::get_if<incidents::Incident>(&all.back())) {
+                all.empty() ? nullptr : std::get_if<explain::incidents::Incident>(&all.back())) {
             const auto text = textOf(*incident, m_about, words);
             newest = {text.headline, text.summary};
         } else if (!all.empty()) {
-            newest = wordingOf(std::get<episodes::Episode>(all.back()), m_about, words);
+            newest = wordingOf(std::get<explain::episodes::Episode>(all.back()), m_about, words);
         }
         m_blocks.push_back(
             {"present",
@@ -189,20 +190,20 @@ private:
                      const std::vector<std::string>& sentences)
     {
         m_blocks.push_back({tone == describe::Tone::Bad ? "episode bad" : "episode",
-                            episodes::instantText(at, m_about) + "  " + title,
+                            explain::episodes::instantText(at, m_about) + "  " + title,
                             fmt::format("show {}", event.value)});
         m_blocks.push_back({"note", fmt::to_string(fmt::join(sentences, " "))});
     }
 
-    void add(const episodes::Episode& episode)
+    void add(const explain::episodes::Episode& episode)
     {
         const auto wording = wordingOf(episode, m_about, m_page.wording.pictures);
-        const auto focus = episodes::focusOf(episode, *m_session.branch().trace);
+        const auto focus = explain::episodes::focusOf(episode, *m_session.branch().trace);
         addHeadline(episode.from, wording.title, wording.tone,
                     focus.event ? focus.event : episode.event, wording.lines);
     }
 
-    void add(const incidents::Incident& incident)
+    void add(const explain::incidents::Incident& incident)
     {
         const auto& words = m_page.wording.pictures;
         const auto text = textOf(incident, m_about, words);
@@ -214,8 +215,8 @@ private:
         if (text.lines.size() > mostListedEpisodes) {
             m_blocks.push_back(
                 {"note",
-                 picture::fill(words.more,
-                               {std::to_string(text.lines.size() - mostListedEpisodes)})});
+                 render::fill(words.more,
+                              {std::to_string(text.lines.size() - mostListedEpisodes)})});
         }
         m_blocks.push_back({"note", text.typical});
         if (!m_page.costs || &incident != m_page.newestIncident()) {
@@ -254,14 +255,14 @@ private:
 
     void addNodeMenu(NodeId node)
     {
-        using Kind = course::MenuGroup::Kind;
+        using Kind = lessons::MenuGroup::Kind;
         if (m_state->node(node) == nullptr || isClient(node)) {
             return;
         }
         m_blocks.push_back({"name", m_page.nameOf(node)});
         Block more{.kind = "list", .text = m_page.own("More…"), .input = "act"};
         for (const auto& group :
-             course::nodeMenuOf(m_about, *m_state, node, m_page.stage.words())) {
+             lessons::nodeMenuOf(m_about, *m_state, node, m_page.stage.words())) {
             for (const auto& [line, label] : group.acts) {
                 if (group.kind == Kind::Bar) {
                     offer(label, line);
@@ -287,17 +288,17 @@ private:
             && !m_about.card.pictures.algorithm.empty();
     }
 
-    [[nodiscard]] picture::AccountSource accountSource() const
+    [[nodiscard]] render::AccountSource accountSource() const
     {
         const auto& branch = m_session.branch();
         return {*branch.trace, branch.states.get(), m_session.end().event, m_page.stage.words()};
     }
 
     /// A menu has room for one line of each of the main parts.
-    void addAccount(const picture::Account& account)
+    void addAccount(const render::Account& account)
     {
-        for (const auto part : {picture::Account::Part::Lead, picture::Account::Part::Fate}) {
-            const auto line = std::ranges::find(account.lines, part, &picture::Account::Line::part);
+        for (const auto part : {render::Account::Part::Lead, render::Account::Part::Fate}) {
+            const auto line = std::ranges::find(account.lines, part, &render::Account::Line::part);
             if (line != account.lines.end()) {
                 m_blocks.push_back({"note", line->head + line->text});
             }
@@ -312,18 +313,17 @@ private:
         const auto from = m_about.nameOf(link.node);
         const auto to = m_about.nameOf(link.peer);
         m_blocks.push_back({"name", m_page.nameOf(link.node) + " – " + m_page.nameOf(link.peer)});
-        course::isCut(*m_state, link.node, link.peer)
+        lessons::isCut(*m_state, link.node, link.peer)
             ? offer(m_page.own("Heal"), "heal " + from + " " + to)
             : offer(m_page.own("Cut"), "cut " + from + " " + to);
         if (link.kind == Subject::Kind::Flight) {
-            offer(acts::Menu::Message, {fmt::format("#{}", link.event.value)});
+            offer(faults::actions::Menu::Message, {fmt::format("#{}", link.event.value)});
         }
         Block more{.kind = "list", .text = m_page.own("More…"), .input = "act"};
-        offer(acts::Menu::Link, {from + " " + to}, &more);
+        offer(faults::actions::Menu::Link, {from + " " + to}, &more);
         m_blocks.push_back(std::move(more));
         if (tells() && link.event <= m_session.end().event) {
-            if (const auto message =
-                    picture::messageBehind(*m_session.branch().trace, link.event)) {
+            if (const auto message = render::messageBehind(*m_session.branch().trace, link.event)) {
                 addAccount(accountOfMessage(accountSource(), message));
             }
         }
@@ -333,7 +333,7 @@ private:
     const PageSession& m_session;
     const trace::About& m_about;
     session::StatePtr m_state;
-    const picture::Staging& m_staging;
+    const render::Staging& m_staging;
     Blocks m_blocks;
 };
 
@@ -366,11 +366,11 @@ Blocks tabsOf(const PageState& page)
     return blocks;
 }
 
-const incidents::Incident* PageState::newestIncident() const
+const explain::incidents::Incident* PageState::newestIncident() const
 {
-    const incidents::Incident* newest = nullptr;
+    const explain::incidents::Incident* newest = nullptr;
     for (const auto& entry : outline.entries) {
-        const auto* incident = std::get_if<incidents::Incident>(&entry);
+        const auto* incident = std::get_if<explain::incidents::Incident>(&entry);
         newest = incident != nullptr ? incident : newest;
     }
     return newest;

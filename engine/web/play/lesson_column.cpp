@@ -9,9 +9,9 @@ namespace lightcone::web {
 
 namespace {
 
-using Phase = course::LessonMachine::Phase;
+using Phase = lessons::LessonMachine::Phase;
 
-/// By course::Entry::Kind.
+/// By lessons::Entry::Kind.
 constexpr std::array classesOfEntries{"earlier", "answer", "wrong", "standing", "text",
                                       "choice",  "button", "link",  "heading",  "item",
                                       "note",    "wrong",  "note"};
@@ -21,7 +21,7 @@ Block barOf(std::string_view kind, std::string text, double share)
     return {.kind = kind, .text = std::move(text), .value = fmt::format("{:.0f}", 100 * share)};
 }
 
-void addFigures(Blocks& blocks, const course::ComparedChoices& compared)
+void addFigures(Blocks& blocks, const lessons::ComparedChoices& compared)
 {
     for (const auto& figure : compared.figures) {
         blocks.push_back({"heading", figure.title});
@@ -42,9 +42,9 @@ void addFigures(Blocks& blocks, const course::ComparedChoices& compared)
     }
 }
 
-course::ColumnHost hostOf(const PageState& page)
+lessons::ColumnHost hostOf(const PageState& page)
 {
-    course::ColumnHost host{page.stage.words()};
+    lessons::ColumnHost host{page.stage.words()};
     host.plays = true; // a text that changed at each pause would move the tools below it
     for (const auto& text : page.lesson.learned) {
         host.learned.push_back(page.wording.told(text));
@@ -65,7 +65,7 @@ void addMistakes(Blocks& blocks, const PageState& page)
     const auto& known = page.session->about().card.mistakes;
     std::vector<std::size_t> suggested;
     for (std::size_t i = 0; i < known.size(); ++i) {
-        const scenario::Setting setting{"mistake", known[i].name};
+        const scenario::parser::Setting setting{"mistake", known[i].name};
         if (page.lesson.text.find("mistake=" + known[i].name) != std::string::npos
             && std::ranges::count(page.lesson.cluster.settings, setting) == 0) {
             suggested.push_back(i);
@@ -91,7 +91,7 @@ std::vector<std::string> PageState::answers() const
 
 std::pair<Blocks, Blocks> narrationOf(const PageState& page)
 {
-    using Kind = course::Entry::Kind;
+    using Kind = lessons::Entry::Kind;
     const auto& machine = page.machine();
     const auto column = columnOf(machine, hostOf(page));
     Blocks blocks;
@@ -105,7 +105,7 @@ std::pair<Blocks, Blocks> narrationOf(const PageState& page)
             blocks.push_back({.kind = "choice",
                               .text = text,
                               .input = input,
-                              .value = {course::keyOfChoice(page.answers(), choice++)}});
+                              .value = {lessons::keyOfChoice(page.answers(), choice++)}});
         } else {
             const bool isPast = kind == Kind::Text && machine.phase() == Phase::Moving;
             const bool closes =
@@ -116,7 +116,7 @@ std::pair<Blocks, Blocks> narrationOf(const PageState& page)
                      text, input});
         }
     }
-    const bool isSolved = machine.trial().status.state == course::TaskStatus::State::Solved;
+    const bool isSolved = machine.trial().status.state == lessons::TaskStatus::State::Solved;
     if (isSolved) {
         blocks.push_back({"button", page.own("Save the session"), "save"});
     }
@@ -128,11 +128,11 @@ std::pair<Blocks, Blocks> narrationOf(const PageState& page)
 
 Blocks offersOf(const PageState& page)
 {
-    using Kind = course::OfferGroup::Kind;
+    using Kind = lessons::OfferGroup::Kind;
     const auto& trial = page.machine().trial();
     // Free play needs the room for its tools. Back leads to the offers again.
     if (page.isFree() && page.choices.showsEverything && !trial.task && !trial.comparison
-        && trial.mode == course::Trial::Mode::FreePlay && !page.mistake) {
+        && trial.mode == lessons::Trial::Mode::FreePlay && !page.mistake) {
         return {};
     }
     // The column is read from the top, so the controls, which appear first, stand there.

@@ -13,7 +13,7 @@ namespace lightcone::web {
 
 namespace {
 
-using picture::Rect;
+using render::Rect;
 using std::chrono::milliseconds;
 using Picture = LiveStage::Picture;
 
@@ -62,9 +62,9 @@ bool LiveStage::follow(const PageSession& session, const Choices& choices)
 /// A large stage shows all that the lesson asks for. A small one shows two pictures, or one.
 std::array<Rect, 4> LiveStage::placesFor(const trace::About& about, const Choices& choices)
 {
-    const auto& staged = picture::stagingOf(m_words);
+    const auto& staged = render::stagingOf(m_words);
     const std::array isStaged{staged.nodesPicture,
-                              staged.boardPicture && !picture::boardsOf(about).empty(),
+                              staged.boardPicture && !render::boardsOf(about).empty(),
                               staged.timelinePicture};
     m_tabs.clear();
     std::ranges::copy_if(std::span(allPictures).first(3), std::back_inserter(m_tabs),
@@ -80,7 +80,7 @@ std::array<Rect, 4> LiveStage::placesFor(const trace::About& about, const Choice
     }
     const auto has = [&](Picture each) { return std::ranges::count(wanted, each) > 0; };
     const bool sharesHeight = has(Picture::Timeline) && wanted.size() > 1;
-    const double band = picture::gaugeBandHeight(staged);
+    const double band = render::gaugeBandHeight(staged);
     const double needed = band + (sharesHeight || (isNarrow && wanted.size() > 1) ? 420 : 300);
     const double room = choices.height - (m_tabs.empty() ? 0 : tabsHeight);
 
@@ -94,11 +94,11 @@ std::array<Rect, 4> LiveStage::placesFor(const trace::About& about, const Choice
         : has(Picture::Timeline)      ? 0
                                       : height;
 
-    picture::Staging shownNow;
+    render::Staging shownNow;
     shownNow.nodesPicture = has(Picture::Nodes);
     shownNow.boardPicture = has(Picture::Board);
     shownNow.timelinePicture = has(Picture::Timeline);
-    const auto places = picture::placePictures(about, width, upper, &shownNow);
+    const auto places = render::placePictures(about, width, upper, &shownNow);
     return {places.nodes, places.board, Rect{0, upper, width, height - upper},
             Rect{0, height, width, band}};
 }
@@ -121,8 +121,8 @@ Moment LiveStage::momentOf(const PageSession& session, const Choices& choices, D
     return {.event = cursor.event,
             .now = cursor.instant,
             .falling = moving - m_recent.front().second,
-            .lit = machine.isTelling() ? picture::Lit{focus.nodes, focus.links, focus.messages}
-                                       : picture::Lit{},
+            .lit = machine.isTelling() ? render::Lit{focus.nodes, focus.links, focus.messages}
+                                       : render::Lit{},
             .covered = machine.covered(),
             .selected = choices.selected,
             .replay = replay};
@@ -136,7 +136,7 @@ void LiveStage::redraw(Picture which, const Scene& scene, const Choices& choices
         m_cards = scene.cards(each.place);
     } else if (which == Picture::Board) {
         auto board = scene.board(each.place, choices.board, &m_algorithm);
-        if (glides && !m_boardBefore && picture::changes(each.drawing, board.drawing)) {
+        if (glides && !m_boardBefore && render::changes(each.drawing, board.drawing)) {
             m_boardBefore = std::move(each.drawing);
             m_glided = {};
         }
@@ -151,18 +151,18 @@ void LiveStage::redraw(Picture which, const Scene& scene, const Choices& choices
 }
 
 /// The drawing with what lies above it for a moment.
-picture::Drawing LiveStage::painted(Picture which, const Choices& choices) const
+render::Drawing LiveStage::painted(Picture which, const Choices& choices) const
 {
     const auto& own = shown(which).drawing;
     if (which == Picture::Board && m_boardBefore) {
-        return picture::blend(*m_boardBefore, own,
-                              std::chrono::duration<double>(m_glided) / glideTime);
+        return render::blend(*m_boardBefore, own,
+                             std::chrono::duration<double>(m_glided) / glideTime);
     }
     auto drawing = own;
     if (which == Picture::Nodes && choices.drag) {
-        drawing.add(picture::LineItem{within(which, choices.drag->front()),
-                                      within(which, choices.drag->back()),
-                                      {picture::Ink::Bad, 4, picture::Dash::Dashed}});
+        drawing.add(render::LineItem{within(which, choices.drag->front()),
+                                     within(which, choices.drag->back()),
+                                     {render::Ink::Bad, 4, render::Dash::Dashed}});
     }
     return drawing;
 }
@@ -174,10 +174,10 @@ std::string LiveStage::draw(const PageSession& session, const Choices& choices, 
     const auto moment = momentOf(session, choices, passed);
     const auto state = session.state();
     const auto places = placesFor(m_trace->about(), choices);
-    const picture::SvgMeasure measure;
+    const render::SvgMeasure measure;
     const Scene scene(m_trace, moment, *state, *m_index, measure, m_words,
                       m_words.staging ? m_director->gaugesAt(*state, moment.now)
-                                      : std::vector<picture::Gauge>());
+                                      : std::vector<render::Gauge>());
     const bool stands =
         !session.plays() && !session.machine().isOnItsWay() && !session.machine().isRepeating();
     m_algorithm.isPlaying = session.plays();
@@ -238,13 +238,13 @@ bool LiveStage::needsTime() const
     return m_boardBefore || std::ranges::any_of(m_shown, &Shown::isStale);
 }
 
-picture::Point LiveStage::within(Picture which, picture::Point point) const
+render::Point LiveStage::within(Picture which, render::Point point) const
 {
     const auto& place = shown(which).place;
     return {point.x / m_scale - place.x, point.y / m_scale - place.y};
 }
 
-picture::Subject LiveStage::subjectAt(picture::Point point) const
+render::Subject LiveStage::subjectAt(render::Point point) const
 {
     for (const auto which : allPictures) {
         const auto& each = shown(which);
@@ -256,7 +256,7 @@ picture::Subject LiveStage::subjectAt(picture::Point point) const
         // A finger that is on a card means the card, also where a message passes.
         for (const auto& [node, card] : m_cards.nodes) {
             if (which == Picture::Nodes && card.contains(inside)) {
-                return {.kind = picture::Subject::Kind::Node, .node = node};
+                return {.kind = render::Subject::Kind::Node, .node = node};
             }
         }
         return each.drawing.hit(inside, touchSlack);
@@ -264,7 +264,7 @@ picture::Subject LiveStage::subjectAt(picture::Point point) const
     return {};
 }
 
-EventId LiveStage::tapRule(picture::Point point)
+EventId LiveStage::tapRule(render::Point point)
 {
     const auto control = m_algorithm.controlAt(within(Picture::Board, point));
     if (!control || shown(Picture::Board).place.height <= 0) {
@@ -285,10 +285,10 @@ std::optional<Rect> LiveStage::cardOf(NodeId node) const
                 card->height * m_scale};
 }
 
-std::optional<picture::Split> LiveStage::splitAlong(picture::Point from, picture::Point to) const
+std::optional<render::Split> LiveStage::splitAlong(render::Point from, render::Point to) const
 {
     return shown(Picture::Nodes).place.height > 0
-        ? picture::splitAlong(m_cards, within(Picture::Nodes, from), within(Picture::Nodes, to))
+        ? render::splitAlong(m_cards, within(Picture::Nodes, from), within(Picture::Nodes, to))
         : std::nullopt;
 }
 

@@ -27,7 +27,7 @@ public:
         std::optional<Picture> tab{}; ///< on a small stage; none: as many pictures as fit
         std::size_t board = 0;
         NodeId selected{};
-        std::optional<std::array<picture::Point, 2>> drag{};
+        std::optional<std::array<render::Point, 2>> drag{};
     };
 
     explicit LiveStage(const Wording& wording)
@@ -42,23 +42,23 @@ public:
     [[nodiscard]] bool needsTime() const;
 
     // Of the last draw():
-    [[nodiscard]] const picture::Words& words() const { return m_words; }
+    [[nodiscard]] const render::Words& words() const { return m_words; }
     [[nodiscard]] bool hasStageLines() const { return m_director && !m_director->empty(); }
     /// The pictures among which a small stage lets people choose.
     [[nodiscard]] const std::vector<Picture>& tabs() const { return m_tabs; }
-    [[nodiscard]] picture::Subject subjectAt(picture::Point) const;
+    [[nodiscard]] render::Subject subjectAt(render::Point) const;
     /// A tap on the algorithm. Returns the step to which it leads, if any.
-    EventId tapRule(picture::Point);
-    [[nodiscard]] std::optional<picture::Rect> cardOf(NodeId) const;
+    EventId tapRule(render::Point);
+    [[nodiscard]] std::optional<render::Rect> cardOf(NodeId) const;
     /// The members on each side of a line; nothing unless it passes between two of them.
-    [[nodiscard]] std::optional<picture::Split> splitAlong(picture::Point from,
-                                                           picture::Point to) const;
+    [[nodiscard]] std::optional<render::Split> splitAlong(render::Point from,
+                                                          render::Point to) const;
 
 private:
     struct Shown
     {
-        picture::Rect place{}; ///< before scaling; empty if it is not shown
-        picture::Drawing drawing{};
+        render::Rect place{}; ///< before scaling; empty if it is not shown
+        render::Drawing drawing{};
         EventId event{};
         Instant now{};
         bool ages = true; ///< it changes with the instant, not only with the event
@@ -68,11 +68,11 @@ private:
     };
 
     bool follow(const PageSession&, const Choices&);
-    std::array<picture::Rect, 4> placesFor(const trace::About&, const Choices&);
+    std::array<render::Rect, 4> placesFor(const trace::About&, const Choices&);
     [[nodiscard]] Moment momentOf(const PageSession&, const Choices&, Duration passed);
     void redraw(Picture, const Scene&, const Choices&, bool glides);
-    [[nodiscard]] picture::Drawing painted(Picture, const Choices&) const;
-    [[nodiscard]] picture::Point within(Picture, picture::Point) const;
+    [[nodiscard]] render::Drawing painted(Picture, const Choices&) const;
+    [[nodiscard]] render::Point within(Picture, render::Point) const;
     Shown& shown(Picture which) { return m_shown.at(static_cast<std::size_t>(which)); }
     [[nodiscard]] const Shown& shown(Picture which) const
     {
@@ -81,16 +81,16 @@ private:
 
     const Wording& m_wording;
     trace::TracePtr m_trace;
-    std::optional<picture::TimelineIndex> m_index;
-    std::optional<scenario::StageDirector> m_director;
-    picture::Words m_words;
+    std::optional<render::TimelineIndex> m_index;
+    std::optional<scenario::parser::StageDirector> m_director;
+    render::Words m_words;
     std::array<Shown, 4> m_shown;
     std::vector<Picture> m_tabs;
 
-    picture::AlgorithmView m_algorithm;
+    render::AlgorithmView m_algorithm;
     double m_scale = 1;
-    picture::TopologyLayout m_cards;
-    std::optional<picture::Drawing> m_boardBefore; ///< while the board glides away from it
+    render::TopologyLayout m_cards;
+    std::optional<render::Drawing> m_boardBefore; ///< while the board glides away from it
     Duration m_glided{};
     Duration m_wall{};
     std::deque<std::pair<Duration, Instant>> m_recent; ///< the run's time at recent frames

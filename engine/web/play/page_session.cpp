@@ -12,7 +12,7 @@ namespace lightcone::web {
 
 namespace {
 
-using course::LessonCursor;
+using lessons::LessonCursor;
 using std::chrono::milliseconds;
 
 constexpr std::size_t mostPageBranches = 200;
@@ -39,7 +39,7 @@ std::string tookTooLong()
 /// Refuses a branch before it runs.
 Result<void> checkBranchOfPage(const session::SavedBranch& branch, std::string_view protocol)
 {
-    const auto parsed = scenario::parseScenario(branch.scenario);
+    const auto parsed = scenario::parser::parseScenario(branch.scenario);
     if (!parsed) {
         return parsed.error();
     }
@@ -52,14 +52,14 @@ Result<void> checkBranchOfPage(const session::SavedBranch& branch, std::string_v
         std::max(marks.steps.empty() ? EventId{} : marks.steps.rbegin()->first,
                  marks.fingerprints.empty() ? EventId{} : marks.fingerprints.rbegin()->first);
     for (const auto& line : parsed->lines) {
-        if (line.when && line.when->kind == scenario::When::Kind::Event) {
+        if (line.when && line.when->kind == scenario::parser::When::Kind::Event) {
             last = std::max(last, line.when->event);
         }
     }
     // A run stops at the end of the slice in which it reaches the limit.
     if (last.value > mostPageEvents + mostPageEvents / 10) {
         return fail(fmt::format("expected a run of at most {} events, found {}",
-                                picture::grouped(mostPageEvents), picture::grouped(last.value)));
+                                render::grouped(mostPageEvents), render::grouped(last.value)));
     }
     return {};
 }
@@ -87,11 +87,11 @@ Result<void> checkSessionOfPage(std::string_view text, std::string_view protocol
 
 } // namespace
 
-Result<course::Grades> gradeInPage(const scenario::PlanPtr& lesson, std::string_view text)
+Result<lessons::Grades> gradeInPage(const scenario::parser::PlanPtr& lesson, std::string_view text)
 {
     const auto work = cancelledAfter(2 * longestWork); // it runs each attempt twice
     const auto fits = checkSessionOfPage(text, lesson->scenario.cluster.protocol);
-    auto grades = fits ? course::grade(lesson, text, {}, work) : fits.error();
+    auto grades = fits ? lessons::grade(lesson, text, {}, work) : fits.error();
     return !grades && work.cancelled() ? fail(tookTooLong()) : grades;
 }
 
@@ -140,9 +140,9 @@ session::StatePtr PageSession::state() const
     return m_view->current()->stateAt(cursor().event, [] { return false; });
 }
 
-void PageSession::execute(const course::LessonCommand& command)
+void PageSession::execute(const lessons::LessonCommand& command)
 {
-    using Kind = course::LessonCommand::Kind;
+    using Kind = lessons::LessonCommand::Kind;
     switch (command.kind) {
     case Kind::StartPlayback:
         startPlayback();
@@ -273,7 +273,7 @@ void PageSession::replay(Duration time)
 {
     const auto last = end();
     const auto reached = m_pace == session::lessonPace
-        ? lesson::replayedUntil({branch().trace}, m_cursor.instant, last.instant, time)
+        ? scenario::pacing::replayedUntil({branch().trace}, m_cursor.instant, last.instant, time)
         : m_cursor.instant + std::chrono::duration_cast<Duration>(time * m_pace.factor);
     m_cursor = {std::max(m_cursor.event, eventAt(*branch().trace, reached)), reached,
                 reached >= last.instant};
@@ -289,7 +289,7 @@ bool PageSession::isFull()
     }
     m_problem = fmt::format("This run has reached {} events, which is the limit of a page. Save "
                             "it, and go on in Lightcone.",
-                            picture::grouped(mostPageEvents));
+                            render::grouped(mostPageEvents));
     return true;
 }
 
@@ -343,7 +343,7 @@ void PageSession::setMoves(bool moves)
 
 void PageSession::jumpTo(std::size_t stop)
 {
-    using Phase = course::LessonMachine::Phase;
+    using Phase = lessons::LessonMachine::Phase;
     m_machine.setMoves(false);
     m_machine.tell();
     settle();

@@ -18,7 +18,7 @@ constexpr std::uint64_t mostPageEvents = 500'000;
 Result<session::RestoredTree> restoreForPage(std::string_view text, std::string_view protocol);
 
 /// Grades a session within the limits of a page.
-Result<course::Grades> gradeInPage(const scenario::PlanPtr& lesson, std::string_view text);
+Result<lessons::Grades> gradeInPage(const scenario::parser::PlanPtr& lesson, std::string_view text);
 
 /// The session of a playable page, with its lesson and its cursor. It has no thread: a function
 /// returns when its work is done, and the run plays only during advance().
@@ -28,15 +28,15 @@ public:
     explicit PageSession(session::RestoredTree);
 
     /// Call settle() after an input to it.
-    [[nodiscard]] course::LessonMachine& machine() { return m_machine; }
-    [[nodiscard]] const course::LessonMachine& machine() const { return m_machine; }
+    [[nodiscard]] lessons::LessonMachine& machine() { return m_machine; }
+    [[nodiscard]] const lessons::LessonMachine& machine() const { return m_machine; }
     [[nodiscard]] const session::SessionView& view() const { return *m_view; }
     [[nodiscard]] const session::Branch& branch() const { return m_view->snapshot.branch(); }
     [[nodiscard]] const trace::About& about() const { return branch().trace->about(); }
 
     /// The end of the run, as far as the lesson has uncovered it.
-    [[nodiscard]] course::LessonCursor end() const;
-    [[nodiscard]] course::LessonCursor cursor() const;
+    [[nodiscard]] lessons::LessonCursor end() const;
+    [[nodiscard]] lessons::LessonCursor cursor() const;
     /// The cluster at the cursor.
     [[nodiscard]] session::StatePtr state() const;
 
@@ -74,7 +74,7 @@ public:
     void act(std::string_view line);
 
 private:
-    void execute(const course::LessonCommand&);
+    void execute(const lessons::LessonCommand&);
     void finishCommand();
     void report();
     void runJobs();
@@ -86,10 +86,10 @@ private:
 
     session::SessionCore m_core;
     session::SessionViewPtr m_view;
-    course::LessonMachine m_machine;
-    course::LessonCursor m_cursor;
-    std::optional<course::LessonCursor> m_limit;
-    std::vector<course::LessonJob> m_jobs;
+    lessons::LessonMachine m_machine;
+    lessons::LessonCursor m_cursor;
+    std::optional<lessons::LessonCursor> m_limit;
+    std::vector<lessons::LessonJob> m_jobs;
     Duration m_sinceJobs{};
     session::Pace m_pace = session::lessonPace;
     bool m_plays = false;

@@ -13,21 +13,22 @@ namespace lightcone::web {
 struct PageState
 {
     Wording wording{};
-    scenario::Scenario lesson{}; ///< the page's own scenario, without anybody's acts
+    scenario::parser::Scenario lesson{}; ///< the page's own scenario, without anybody's acts
     bool hasNext = false; ///< the page links to another lesson
     std::unique_ptr<PageSession> session{};
     LiveStage stage{wording};
     LiveStage::Choices choices{};
-    picture::Subject selected{};
+    render::Subject selected{};
     std::optional<std::size_t> mistake{}; ///< that the current branch shows, of the card's
     bool hasTraffic = false;
-    episodes::Story story{}; ///< only while showsStory()
-    incidents::Outline outline{}; ///< of `story`
-    std::optional<incidents::Measurement> costs{}; ///< of the newest incident, while the run stands
-    std::pair<trace::TracePtr, incidents::Incident> measured{}; ///< by `costs`
+    explain::episodes::Story story{}; ///< only while showsStory()
+    explain::incidents::Outline outline{}; ///< of `story`
+    std::optional<explain::incidents::Measurement>
+        costs{}; ///< of the newest incident, while the run stands
+    std::pair<trace::TracePtr, explain::incidents::Incident> measured{}; ///< by `costs`
     std::string notice{};
 
-    [[nodiscard]] const course::LessonMachine& machine() const { return session->machine(); }
+    [[nodiscard]] const lessons::LessonMachine& machine() const { return session->machine(); }
     [[nodiscard]] bool isLesson() const;
     /// Whether the reader drives the run, and not the lesson.
     [[nodiscard]] bool isFree() const { return !machine().isTelling() && !machine().isOnItsWay(); }
@@ -38,12 +39,12 @@ struct PageState
     [[nodiscard]] std::string own(std::string_view pattern,
                                   std::initializer_list<std::string_view> values = {}) const
     {
-        return picture::fill(wording.own(pattern), values);
+        return render::fill(wording.own(pattern), values);
     }
     [[nodiscard]] std::string nameOf(NodeId) const;
 
     /// nullptr if there is none.
-    [[nodiscard]] const incidents::Incident* newestIncident() const;
+    [[nodiscard]] const explain::incidents::Incident* newestIncident() const;
     /// Begins `costs` anew if the newest incident has changed.
     void chooseTable(const session::Branch& shown, bool isWanted);
     /// Of the open question, translated.

@@ -15,7 +15,7 @@ namespace lightcone::web {
 
 namespace {
 
-using picture::Subject;
+using render::Subject;
 
 constexpr std::size_t mostDescribedParts = 40;
 constexpr std::size_t mostDescribedMessages = 8;
@@ -31,8 +31,8 @@ void addPrimitive(std::string& json, const Primitive& each, double opacity)
 {
     json.append(json.empty() ? "[\"" : ",[\"").append(each.tag).append("\",");
     json += each.text ? jsonText(each.text->text) : "\"\"";
-    const auto fill = each.fill.value_or(picture::Fill{.opacity = 0});
-    const auto stroke = each.stroke.value_or(picture::Stroke{.opacity = 0});
+    const auto fill = each.fill.value_or(render::Fill{.opacity = 0});
+    const auto stroke = each.stroke.value_or(render::Stroke{.opacity = 0});
     addNumber(json, static_cast<int>(fill.ink));
     addNumber(json, scaled(fill.opacity * opacity, 100));
     addNumber(json, static_cast<int>(stroke.ink));
@@ -49,20 +49,20 @@ void addPrimitive(std::string& json, const Primitive& each, double opacity)
     json += ']';
 }
 
-std::string messageInWords(const trace::Trace& trace, EventId id, const picture::Words& words)
+std::string messageInWords(const trace::Trace& trace, EventId id, const render::Words& words)
 {
     const auto& event = trace[id];
-    return fmt::format("{} → {} {}", course::shownName(trace.about(), event.node, words),
-                       course::shownName(trace.about(), event.peer, words),
-                       picture::labelOf(trace, id, words).text);
+    return fmt::format("{} → {} {}", lessons::shownName(trace.about(), event.node, words),
+                       lessons::shownName(trace.about(), event.peer, words),
+                       render::labelOf(trace, id, words).text);
 }
 
 /// Texts belong together if they stand for the same node, or else on the same line.
-std::vector<std::string> wordsByPart(const picture::Drawing& drawing)
+std::vector<std::string> wordsByPart(const render::Drawing& drawing)
 {
     std::vector<std::pair<std::int64_t, std::string>> parts;
     for (const auto& item : drawing.items) {
-        const auto* text = std::get_if<picture::TextItem>(&item.shape);
+        const auto* text = std::get_if<render::TextItem>(&item.shape);
         if (text == nullptr || text->text.empty() || item.subject.kind == Subject::Kind::Flight) {
             continue;
         }
@@ -100,7 +100,7 @@ std::string jsonText(std::string_view text)
     return json + '"';
 }
 
-std::string shapesAsJson(const picture::Drawing& drawing)
+std::string shapesAsJson(const render::Drawing& drawing)
 {
     std::string json;
     for (const auto& item : drawing.items) {
@@ -111,9 +111,9 @@ std::string shapesAsJson(const picture::Drawing& drawing)
     return "[" + json + "]";
 }
 
-std::string descriptionOf(const picture::Drawing& drawing, bool isTimeline,
+std::string descriptionOf(const render::Drawing& drawing, bool isTimeline,
                           const trace::Trace& trace, const trace::ClusterState& state,
-                          const picture::Words& words)
+                          const render::Words& words)
 {
     auto parts = isTimeline ? std::vector<std::string>() : wordsByPart(drawing);
     std::set<EventId> messages;
@@ -128,9 +128,9 @@ std::string descriptionOf(const picture::Drawing& drawing, bool isTimeline,
     }
     for (const auto& link : state.links) {
         if (hasLinks && link.cut) {
-            parts.push_back(picture::fill(words.cut,
-                                          {course::shownName(trace.about(), link.from, words),
-                                           course::shownName(trace.about(), link.to, words)}));
+            parts.push_back(render::fill(words.cut,
+                                         {lessons::shownName(trace.about(), link.from, words),
+                                          lessons::shownName(trace.about(), link.to, words)}));
         }
     }
     parts.resize(std::min(parts.size(), mostDescribedParts));

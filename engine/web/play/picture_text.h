@@ -14,10 +14,10 @@ namespace lightcone::web {
 std::string jsonText(std::string_view);
 
 /// README.md in this folder has the format.
-std::string shapesAsJson(const picture::Drawing&);
+std::string shapesAsJson(const render::Drawing&);
 
 /// The words of the drawing, by what they belong to. For a timeline, its newest messages.
-std::string descriptionOf(const picture::Drawing&, bool isTimeline, const trace::Trace&,
-                          const trace::ClusterState&, const picture::Words&);
+std::string descriptionOf(const render::Drawing&, bool isTimeline, const trace::Trace&,
+                          const trace::ClusterState&, const render::Words&);
 
 } // namespace lightcone::web

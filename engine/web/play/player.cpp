@@ -19,8 +19,8 @@ namespace lightcone::web {
 
 namespace {
 
-using course::LessonMachine;
-using picture::Subject;
+using lessons::LessonMachine;
+using render::Subject;
 using std::chrono::milliseconds;
 
 /// While a run moves, the texts and buttons follow it this often.
@@ -49,13 +49,13 @@ Result<Wording> wordingIn(const boost::json::object& opening)
             return added.error();
         }
     }
-    auto narration = scenario::Narration::parse(textAt(opening, "narration"));
+    auto narration = scenario::parser::Narration::parse(textAt(opening, "narration"));
     const auto own = narration ? wording.own.add(textAt(opening, "pageWords")) : narration.error();
     if (!own) {
         return own.error();
     }
     wording.narration = std::move(*narration);
-    wording.pictures = phrases->empty() ? picture::Words() : picture::Words::in(std::move(phrases));
+    wording.pictures = phrases->empty() ? render::Words() : render::Words::in(std::move(phrases));
     return wording;
 }
 
@@ -63,15 +63,15 @@ Result<Wording> wordingIn(const boost::json::object& opening)
 
 bool PageState::isLesson() const
 {
-    return std::ranges::any_of(lesson.lines, [](const scenario::Line& line) {
-        return std::holds_alternative<scenario::Say>(line.statement)
-            || std::holds_alternative<scenario::Ask>(line.statement);
+    return std::ranges::any_of(lesson.lines, [](const scenario::parser::Line& line) {
+        return std::holds_alternative<scenario::parser::Say>(line.statement)
+            || std::holds_alternative<scenario::parser::Ask>(line.statement);
     });
 }
 
 std::string PageState::nameOf(NodeId node) const
 {
-    return course::shownName(session->about(), node, stage.words());
+    return lessons::shownName(session->about(), node, stage.words());
 }
 
 class Player::Page : PageState
@@ -119,10 +119,10 @@ private:
     bool m_hasInput = true; ///< since the last frame
     bool m_isStarting = true; ///< no frame has been drawn
     std::size_t m_place = 0; ///< in the story, at the last frame
-    picture::Point m_tapped{};
+    render::Point m_tapped{};
     Duration m_sinceColumn{};
-    session::StoryReader m_reader;
-    scenario::LoadWatch m_loads;
+    explain::episodes::StoryReader m_reader;
+    scenario::parser::LoadWatch m_loads;
     trace::TracePtr m_loadsOf;
     std::map<std::string_view, std::string> m_sent; ///< the parts of the column, by their names
     std::string m_once; ///< further members of the next frame
@@ -132,9 +132,10 @@ Result<void> Player::Page::open(const boost::json::object& opening)
 {
     const auto text = textAt(opening, "scenario");
     auto words = wordingIn(opening);
-    const auto parsed = words ? scenario::parseScenario(text) : words.error();
-    auto own = parsed ? scenario::parseScenario(session::withMarks(textOf(*parsed, false), {}))
-                      : parsed.error();
+    const auto parsed = words ? scenario::parser::parseScenario(text) : words.error();
+    auto own = parsed
+        ? scenario::parser::parseScenario(session::withMarks(textOf(*parsed, false), {}))
+        : parsed.error();
     if (!own) {
         return own.error();
     }
@@ -187,8 +188,8 @@ void Player::Page::restart()
 /// Begins the lesson with what the grader finds in the student's work.
 void Player::Page::resume(const std::string& work, std::string_view attempt)
 {
-    const auto plan = scenario::prepare(lesson).value();
-    const auto grades = work.empty() ? course::Grades() : gradeInPage(plan, work);
+    const auto plan = scenario::parser::prepare(lesson).value();
+    const auto grades = work.empty() ? lessons::Grades() : gradeInPage(plan, work);
     const auto begun =
         grades ? begin(begunAgain(*plan, work, *grades, !attempt.empty())) : grades.error();
     if (begun) {
@@ -244,7 +245,7 @@ void Player::Page::playFreely()
 void Player::Page::showMistake(std::size_t number)
 {
     const auto name = session->about().card.mistakes.at(number).name;
-    const auto plan = scenario::prepare(lesson, {{"mistake", name}});
+    const auto plan = scenario::parser::prepare(lesson, {{"mistake", name}});
     if (!plan) {
         notice = plan.error().message;
     } else if (machine().hasEnded()) {
@@ -288,7 +289,7 @@ void Player::Page::act(std::string_view line)
 void Player::Page::switchTraffic()
 {
     readRun();
-    const auto lines = scenario::trafficSwitchLines(hasTraffic);
+    const auto lines = scenario::parser::trafficSwitchLines(hasTraffic);
     const auto line = std::ranges::find_if(lines, [this](const auto& each) {
         return session->view().current()->read(each).has_value();
     });
@@ -377,7 +378,7 @@ bool Player::Page::takeForStage(std::string_view verb, const Arguments& argument
     } else if (verb == "drop") {
         choices.drag.reset();
         if (const auto sides = stage.splitAlong(arguments.point(0), arguments.point(2))) {
-            act(picture::partitionLine(session->about(), *sides));
+            act(render::partitionLine(session->about(), *sides));
         }
     } else {
         return false;
@@ -415,13 +416,14 @@ void Player::Page::openRun(std::string_view text, bool isLink)
 
 void Player::Page::openWithSettings(std::string_view settings)
 {
-    auto line = scenario::parseScenario(fmt::format("cluster {} {}", lesson.cluster.protocol,
-                                                    settings.substr(0, settings.find('\n'))));
+    auto line = scenario::parser::parseScenario(fmt::format(
+        "cluster {} {}", lesson.cluster.protocol, settings.substr(0, settings.find('\n'))));
     auto other = lesson;
     other.cluster.settings = line ? line->cluster.settings : other.cluster.settings;
     const auto plan =
-        line ? scenario::prepare(std::move(other), line->cluster.settings) : line.error();
-    auto parsed = plan ? scenario::parseScenario(textOf((*plan)->scenario, false)) : plan.error();
+        line ? scenario::parser::prepare(std::move(other), line->cluster.settings) : line.error();
+    auto parsed =
+        plan ? scenario::parser::parseScenario(textOf((*plan)->scenario, false)) : plan.error();
     if (parsed) {
         lesson = std::move(*parsed);
         restart();
@@ -437,10 +439,10 @@ void Player::Page::share()
     const auto& trace = *session->branch().trace;
     const auto cursor = session->cursor();
     const auto later = cursor.instant - (cursor.event ? trace[cursor.event].at : Instant{});
-    const auto link =
-        fmt::format("{}{} {}\n{}", linkHead, later / std::chrono::microseconds(1),
-                    stage.words().staging ? 1 : 0,
-                    scenario::withoutSolutions(session::openingAt(text, trace, cursor.event)));
+    const auto link = fmt::format(
+        "{}{} {}\n{}", linkHead, later / std::chrono::microseconds(1),
+        stage.words().staging ? 1 : 0,
+        scenario::parser::withoutSolutions(session::openingAt(text, trace, cursor.event)));
     m_once += R"(,"link":)" + boost::json::serialize(boost::json::string(link));
 }
 
@@ -455,7 +457,7 @@ void Player::Page::save()
     // Free play, or an attempt at another task, may have solved a task too.
     if (machine().isNarrating() && !machine().offers().tasks.empty()
         && progressOf(machine()) != "solved") {
-        if (const auto grades = gradeInPage(scenario::prepare(lesson).value(), text)) {
+        if (const auto grades = gradeInPage(scenario::parser::prepare(lesson).value(), text)) {
             session->machine().remember({grades->tasks});
         }
     }
@@ -510,7 +512,7 @@ void Player::Page::press(std::string_view key)
     } else if (key == "Home" || key == "End") {
         take(isFree() ? "seek" : "step", {key == "Home" ? "0" : "1000"});
     } else if (const auto choice =
-                   key.size() == 1 ? course::choiceOfKey(answers(), key[0]) : std::nullopt) {
+                   key.size() == 1 ? lessons::choiceOfKey(answers(), key[0]) : std::nullopt) {
         take("answer", {std::to_string(*choice)});
     }
 }
@@ -565,14 +567,15 @@ void Player::Page::readRun()
     if (showsStory()) {
         while (!m_reader.read(shown)) { }
         story = m_reader.story();
-        outline = incidents::outlineOf(m_reader.finder(), story);
+        outline = explain::incidents::outlineOf(m_reader.finder(), story);
     }
     chooseTable(shown, showsStory() && !session->plays());
 }
 
 bool Player::Page::isMeasuring() const
 {
-    return costs && isFree() && costs->table().state == incidents::CostTable::State::Measuring;
+    return costs && isFree()
+        && costs->table().state == explain::incidents::CostTable::State::Measuring;
 }
 
 std::string Player::Page::clockText() const
@@ -613,7 +616,7 @@ void Player::Page::addColumn(std::string& json)
     }
     const auto stops = telling.story().stops().size();
     const auto around =
-        stage.cardOf(choices.selected).value_or(picture::Rect{m_tapped.x, m_tapped.y - 12, 0, 24});
+        stage.cardOf(choices.selected).value_or(render::Rect{m_tapped.x, m_tapped.y - 12, 0, 24});
     json += fmt::format(
         R"(,"parts":{{{}}},"mode":"{}","step":{},"progress":"{}","menuAt":[{},{},{}])", changed,
         isFree()                   ? "free"

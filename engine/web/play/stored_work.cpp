@@ -14,10 +14,10 @@ constexpr std::string_view attemptHead = "#: attempt ";
 
 } // namespace
 
-std::string attemptLineOf(const course::Trial& trial)
+std::string attemptLineOf(const lessons::Trial& trial)
 {
-    if (!trial.task || trial.mode != course::Trial::Mode::FreePlay || !trial.counts
-        || trial.status.state != course::TaskStatus::State::Open) {
+    if (!trial.task || trial.mode != lessons::Trial::Mode::FreePlay || !trial.counts
+        || trial.status.state != lessons::TaskStatus::State::Open) {
         return {};
     }
     return fmt::format("{}{} {} \n", attemptHead, *trial.task, fmt::join(trial.chosen, " "));
@@ -48,7 +48,7 @@ std::size_t resumeAttempt(PageSession& session, std::string_view line)
     return stops;
 }
 
-std::string progressOf(const course::LessonMachine& machine)
+std::string progressOf(const lessons::LessonMachine& machine)
 {
     const auto tasks = machine.offers().tasks.size();
     bool isSolved = tasks > 0;
@@ -58,13 +58,13 @@ std::string progressOf(const course::LessonMachine& machine)
     return isSolved ? "solved" : machine.hasEnded() ? "read" : "";
 }
 
-std::string achievementOf(const course::LessonMachine& machine)
+std::string achievementOf(const lessons::LessonMachine& machine)
 {
     std::string achieved(machine.firstAnswers().size(), 'a');
     for (std::size_t i = 0; i < machine.offers().tasks.size(); ++i) {
         achieved += machine.isSolved(i) ? "t" : "";
     }
-    achieved += machine.trial().mode == course::Trial::Mode::Solution ? "s" : "";
+    achieved += machine.trial().mode == lessons::Trial::Mode::Solution ? "s" : "";
     return achieved + std::to_string(machine.trial().status.step);
 }
 

@@ -12,19 +12,19 @@ namespace lightcone::web {
 class PageSession;
 
 /// Empty unless an attempt is under way that can still solve its task.
-std::string attemptLineOf(const course::Trial&);
+std::string attemptLineOf(const lessons::Trial&);
 
 /// Takes that line from the front of what the browser kept, if it is there.
 std::string_view takeAttemptLine(std::string_view& stored);
 
-/// The session is one of course::begunAgain() that has kept its current branch. Returns the number
+/// The session is one of lessons::begunAgain() that has kept its current branch. Returns the number
 /// of the lesson's stops.
 std::size_t resumeAttempt(PageSession&, std::string_view line);
 
 /// "read" at the lesson's end, and "solved" once all its tasks are.
-std::string progressOf(const course::LessonMachine&);
+std::string progressOf(const lessons::LessonMachine&);
 
 /// A text that changes whenever the session may get other grades than before.
-std::string achievementOf(const course::LessonMachine&);
+std::string achievementOf(const lessons::LessonMachine&);
 
 } // namespace lightcone::web

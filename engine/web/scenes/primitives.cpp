@@ -20,13 +20,13 @@ struct PrimitiveList
                        stroked ? std::optional(item.stroke) : std::nullopt});
     }
 
-    void operator()(const picture::LineItem& line)
+    void operator()(const render::LineItem& line)
     {
         auto end = line.to;
         const double length = std::hypot(end.x - line.from.x, end.y - line.from.y);
         if (line.arrow && length >= 2) {
-            const picture::Point along{(end.x - line.from.x) / length,
-                                       (end.y - line.from.y) / length};
+            const render::Point along{(end.x - line.from.x) / length,
+                                      (end.y - line.from.y) / length};
             const double reach = std::min(8 + line.stroke.width, length);
             const double half = 2.4 + line.stroke.width / 2;
             end = {end.x - along.x * reach, end.y - along.y * reach};
@@ -34,12 +34,12 @@ struct PrimitiveList
                 {"polygon",
                  {line.to.x, line.to.y, end.x - along.y * half, end.y + along.x * half,
                   end.x + along.y * half, end.y - along.x * half},
-                 picture::Fill{line.stroke.ink, std::min(1.0, line.stroke.opacity + 0.1)}});
+                 render::Fill{line.stroke.ink, std::min(1.0, line.stroke.opacity + 0.1)}});
         }
         all.push_back({"line", {line.from.x, line.from.y, end.x, end.y}, {}, line.stroke});
     }
 
-    void operator()(const picture::PathItem& path)
+    void operator()(const render::PathItem& path)
     {
         std::vector<double> points;
         for (const auto& point : path.points) {
@@ -49,7 +49,7 @@ struct PrimitiveList
                 path.stroke.width > 0);
     }
 
-    void operator()(const picture::RectItem& item)
+    void operator()(const render::RectItem& item)
     {
         const double width = std::max(item.rect.width, 0.0);
         const double height = std::max(item.rect.height, 0.0);
@@ -57,14 +57,14 @@ struct PrimitiveList
         addArea("rect", {item.rect.x, item.rect.y, width, height, radius}, item, item.stroked);
     }
 
-    void operator()(const picture::EllipseItem& item)
+    void operator()(const render::EllipseItem& item)
     {
         addArea("ellipse",
                 {item.centre.x, item.centre.y, std::max(item.rx, 0.0), std::max(item.ry, 0.0)},
                 item, item.stroked);
     }
 
-    void operator()(const picture::ArcItem& arc)
+    void operator()(const render::ArcItem& arc)
     {
         const double sweep = std::clamp(arc.sweep, -359.5, 359.5);
         all.push_back({"path",
@@ -73,13 +73,13 @@ struct PrimitiveList
                        arc.stroke});
     }
 
-    void operator()(const picture::TextItem& text)
+    void operator()(const render::TextItem& text)
     {
         all.push_back(
-            {"text", {text.at.x, text.at.y}, picture::Fill{text.ink, text.opacity}, {}, text});
+            {"text", {text.at.x, text.at.y}, render::Fill{text.ink, text.opacity}, {}, text});
     }
 
-    void operator()(const picture::MarkItem& mark)
+    void operator()(const render::MarkItem& mark)
     {
         for (const auto& shape : shapesOf(mark)) {
             std::visit(*this, shape);
@@ -89,7 +89,7 @@ struct PrimitiveList
 
 } // namespace
 
-std::vector<Primitive> primitivesOf(const picture::Shape& shape)
+std::vector<Primitive> primitivesOf(const render::Shape& shape)
 {
     PrimitiveList list;
     std::visit(list, shape);

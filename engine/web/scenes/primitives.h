@@ -15,12 +15,12 @@ struct Primitive
 {
     std::string_view tag; ///< as in SVG; "path" is an arc
     std::vector<double> place{};
-    std::optional<picture::Fill> fill{};
-    std::optional<picture::Stroke> stroke{};
-    std::optional<picture::TextItem> text{};
+    std::optional<render::Fill> fill{};
+    std::optional<render::Stroke> stroke{};
+    std::optional<render::TextItem> text{};
 };
 
-std::vector<Primitive> primitivesOf(const picture::Shape&);
+std::vector<Primitive> primitivesOf(const render::Shape&);
 
 /// The value in units of 1/factor. Numbers far outside any picture are clamped.
 std::int64_t scaled(double value, double factor);

@@ -17,8 +17,8 @@ Moment Moment::at(const Story& story, const Step& step)
 }
 
 Scene::Scene(trace::TracePtr trace, const Moment& moment, const trace::ClusterState& state,
-             const picture::TimelineIndex& index, const picture::TextMeasure& measure,
-             const picture::Words& words, std::vector<picture::Gauge> gauges)
+             const render::TimelineIndex& index, const render::TextMeasure& measure,
+             const render::Words& words, std::vector<render::Gauge> gauges)
     : m_trace(std::move(trace))
     , m_moment(moment)
     , m_state(state)
@@ -29,9 +29,9 @@ Scene::Scene(trace::TracePtr trace, const Moment& moment, const trace::ClusterSt
 {
 }
 
-picture::TopologyOptions Scene::optionsFor(const picture::Rect& place) const
+render::TopologyOptions Scene::optionsFor(const render::Rect& place) const
 {
-    picture::TopologyOptions options;
+    render::TopologyOptions options;
     options.width = place.width;
     options.height = place.height;
     options.now = m_moment.now;
@@ -54,53 +54,52 @@ picture::TopologyOptions Scene::optionsFor(const picture::Rect& place) const
     return options;
 }
 
-picture::Drawing Scene::nodes(const picture::Rect& place) const
+render::Drawing Scene::nodes(const render::Rect& place) const
 {
     const auto& trace = *m_trace;
-    return picture::topology(trace.about(), m_state, &trace, optionsFor(place), m_measure);
+    return render::topology(trace.about(), m_state, &trace, optionsFor(place), m_measure);
 }
 
-picture::TopologyLayout Scene::cards(const picture::Rect& place) const
+render::TopologyLayout Scene::cards(const render::Rect& place) const
 {
-    return picture::placeNodes(m_trace->about(), m_state, optionsFor(place));
+    return render::placeNodes(m_trace->about(), m_state, optionsFor(place));
 }
 
-picture::Board Scene::board(const picture::Rect& place, std::size_t which,
-                            picture::AlgorithmView* view) const
-{
-    const auto& trace = *m_trace;
-    return picture::board(trace.about(), m_state, &trace, optionsFor(place), m_measure, which,
-                          view);
-}
-
-picture::Drawing Scene::gauges(const picture::Rect& place) const
-{
-    return picture::gaugeBand(m_gauges, stagingOf(m_words), place.width, m_measure);
-}
-
-picture::Drawing Scene::stage(const picture::Rect& place) const
+render::Board Scene::board(const render::Rect& place, std::size_t which,
+                           render::AlgorithmView* view) const
 {
     const auto& trace = *m_trace;
-    return picture::stage(trace.about(), m_state, &trace, optionsFor(place), m_measure);
+    return render::board(trace.about(), m_state, &trace, optionsFor(place), m_measure, which, view);
 }
 
-picture::Drawing Scene::timeline(const picture::Rect& place) const
+render::Drawing Scene::gauges(const render::Rect& place) const
 {
-    picture::RecentOptions options;
+    return render::gaugeBand(m_gauges, stagingOf(m_words), place.width, m_measure);
+}
+
+render::Drawing Scene::stage(const render::Rect& place) const
+{
+    const auto& trace = *m_trace;
+    return render::stage(trace.about(), m_state, &trace, optionsFor(place), m_measure);
+}
+
+render::Drawing Scene::timeline(const render::Rect& place) const
+{
+    render::RecentOptions options;
     options.width = place.width;
     options.height = place.height;
     options.last = m_moment.event;
     options.now = m_moment.now;
     options.lit = m_moment.lit;
     options.words = m_words;
-    if (picture::stagingOf(m_words).shows("order")) {
+    if (render::stagingOf(m_words).shows("order")) {
         options.linearization = session::linearizabilityOf(m_trace, m_moment.event).places;
     }
-    return picture::recentSteps(m_index, options, m_measure);
+    return render::recentSteps(m_index, options, m_measure);
 }
 
 Result<void> forEachScene(const Story& story, std::span<const Moment> moments,
-                          const picture::TextMeasure& measure, const Progress& progress,
+                          const render::TextMeasure& measure, const Progress& progress,
                           const std::function<void(std::size_t, const Scene&)>& see)
 {
     std::vector<EventId> events;
@@ -109,8 +108,8 @@ Result<void> forEachScene(const Story& story, std::span<const Moment> moments,
             events.push_back(moment.event);
         }
     }
-    picture::TimelineIndex index(story.recording.trace);
-    scenario::StageDirector director(
+    render::TimelineIndex index(story.recording.trace);
+    scenario::parser::StageDirector director(
         story.recording.trace, [&](const std::string& text) { return story.wording.told(text); });
     const bool isStaged = story.isLesson && !director.empty();
     auto words = story.wording.pictures;
@@ -119,7 +118,7 @@ Result<void> forEachScene(const Story& story, std::span<const Moment> moments,
         index.grow(event);
         for (; next < moments.size() && moments[next].event == event; ++next) {
             const auto& moment = moments[next];
-            std::vector<picture::Gauge> gauges;
+            std::vector<render::Gauge> gauges;
             if (isStaged) {
                 director.setFinished(moment.isClosing);
                 if (auto staging = director.stagingAt(event); staging != words.staging) {

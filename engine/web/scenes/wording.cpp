@@ -34,14 +34,14 @@ Result<Wording> Wording::of(const Source& source, std::string_view protocol)
     if (const auto added = wording.own.add(own, file.string()); !added) {
         return added.error();
     }
-    auto narration = scenario::Narration::beside(source.file, name);
+    auto narration = scenario::parser::Narration::beside(source.file, name);
     if (!narration) {
         return narration.error();
     }
     wording.language = name;
     wording.narration = std::move(*narration);
     std::vector<Error> skipped;
-    wording.pictures = picture::Words::in(std::make_shared<const language::Phrases>(
+    wording.pictures = render::Words::in(std::make_shared<const language::Phrases>(
         language::phrasesOf(source.resources / "scenarios", isPlainName(protocol) ? protocol : "",
                             name, skipped, modules::lessonsOf(protocol))));
     return wording;

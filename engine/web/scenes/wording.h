@@ -15,8 +15,8 @@ struct Wording
 {
     std::string language = "en";
     language::Phrases own{}; ///< the page's own words: buttons and headings
-    scenario::Narration narration{};
-    picture::Words pictures{};
+    scenario::parser::Narration narration{};
+    render::Words pictures{};
 
     /// The error says that the language is unknown, or what is wrong with the file's translation.
     static Result<Wording> of(const Source&, std::string_view protocol);

@@ -87,7 +87,7 @@ EMSCRIPTEN_KEEPALIVE const char* nextFrame(int microseconds)
 EMSCRIPTEN_KEEPALIVE const char* hashOfTrace()
 {
     return guarded([] {
-        auto parsed = scenario::parseScenario(argument);
+        auto parsed = scenario::parser::parseScenario(argument);
         const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
         const auto run = plan ? session::recordScenario(*plan) : plan.error();
         return run ? succeeded(fmt::format(R"({{"hash":"{:016x}"}})", traceHash(*run->trace)))
@@ -119,7 +119,7 @@ std::optional<std::uint64_t> session::memoryLeft(const std::filesystem::path&)
     return mostMemory - static_cast<std::size_t>(mallinfo().uordblks);
 }
 
-namespace scenario {
+namespace scenario::parser {
 extern constinit const std::span<const std::string_view> realSystems{};
 }
 

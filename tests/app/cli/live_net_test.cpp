@@ -22,8 +22,8 @@ class LiveCliTest : public CliTest
 {
 protected:
     LiveCliTest()
-        : cluster(std::make_unique<cluster::testing::Loopback>(
-            io, cluster::testing::Loopback::Plan{"raft", {{"nodes", "3"}}, true, {}}))
+        : cluster(std::make_unique<real::cluster::testing::Loopback>(
+            io, real::cluster::testing::Loopback::Plan{"raft", {{"nodes", "3"}}, true, {}}))
         , alive(io.get_executor())
         , runner([this] { io.run(); })
     {
@@ -41,7 +41,7 @@ protected:
     }
 
     boost::asio::io_context io;
-    std::unique_ptr<cluster::testing::Loopback> cluster;
+    std::unique_ptr<real::cluster::testing::Loopback> cluster;
     boost::asio::executor_work_guard<boost::asio::io_context::executor_type> alive;
     std::thread runner;
     std::string addresses;
@@ -115,8 +115,8 @@ TEST_F(LiveCliTest, WatchOfALargeStoreBeginsOnce)
 TEST_F(LiveCliTest, HealEndsOneFaultOrAll)
 {
     boost::asio::post(io, [&host = cluster->daemons.at(NodeId(2))->host()] {
-        host.injectFault(faults::Pause{NodeId(2)}, "ann", "pause n2").value();
-        host.injectFault(faults::AddRule{}, "ann", "rule hold any").value();
+        host.injectFault(faults::network::Pause{NodeId(2)}, "ann", "pause n2").value();
+        host.injectFault(faults::network::AddRule{}, "ann", "rule hold any").value();
     });
     const auto& control = cluster->members.front().control;
     EXPECT_THAT(cli("status " + control + " --json").out, HasSubstr("resume n2"));
@@ -130,7 +130,7 @@ TEST_F(LiveCliTest, HealEndsOneFaultOrAll)
     boost::asio::post(io, [this] {
         cluster->daemons.at(NodeId(2))
             ->host()
-            .injectFault(faults::AddRule{}, "ann", "rule hold any")
+            .injectFault(faults::network::AddRule{}, "ann", "rule hold any")
             .value();
         cluster->stop(NodeId(3));
     });

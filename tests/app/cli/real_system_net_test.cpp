@@ -64,7 +64,7 @@ TEST_F(RealSystemCli, RecordsARunThatOpensWithoutTheSystem)
 
 TEST_F(RealSystemCli, CheckOnlySuspectsWhatAnotherClientMayHaveDone)
 {
-    judge::StoreRun run;
+    analysis::checkers::StoreRun run;
     const auto checked = [&](const std::string& flags) {
         EXPECT_TRUE(trace::formats::saveLightcone(at("a.lightcone"), *run.trace, run.last()));
         return with({}, "check " + at("a.lightcone") + flags);

@@ -19,15 +19,15 @@
 namespace lightcone::test {
 
 /// A connected client; nullptr if it was rejected, which can happen while nodes start.
-inline std::unique_ptr<cluster::ClusterClient> letIn(boost::asio::io_context& io,
-                                                     const cluster::ClientPlan& plan)
+inline std::unique_ptr<real::cluster::ClusterClient> letIn(boost::asio::io_context& io,
+                                                           const real::cluster::ClientPlan& plan)
 {
-    std::unique_ptr<cluster::ClusterClient> client;
+    std::unique_ptr<real::cluster::ClusterClient> client;
     const auto opened = std::make_shared<std::optional<bool>>();
-    const bool isIn = cluster::testing::runUntil(io, [&] {
+    const bool isIn = real::cluster::testing::runUntil(io, [&] {
         if (!client) {
             opened->reset();
-            client = std::make_unique<cluster::ClusterClient>(io.get_executor(), plan);
+            client = std::make_unique<real::cluster::ClusterClient>(io.get_executor(), plan);
             client->open([opened](const Result<void>& result) { *opened = result.has_value(); });
         }
         if (*opened == false) {
@@ -50,7 +50,7 @@ public:
     /// Whether the cluster accepts clients.
     bool open()
     {
-        cluster::ClientPlan plan;
+        real::cluster::ClientPlan plan;
         plan.addresses = cluster.addresses;
         plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
         plan.settings.patience = std::chrono::seconds(60); // so that all requests are answered
@@ -70,10 +70,10 @@ public:
     /// The answer; nothing if there is none or the request was refused.
     std::optional<describe::Value> answerTo(const std::string& text)
     {
-        const auto answer = std::make_shared<std::optional<cluster::Answered>>();
+        const auto answer = std::make_shared<std::optional<real::cluster::Answered>>();
         client->submit(client->addClient(), request(text),
-                       [answer](const cluster::Answered& answered) { *answer = answered; });
-        const bool came = cluster::testing::runUntil(
+                       [answer](const real::cluster::Answered& answered) { *answer = answered; });
+        const bool came = real::cluster::testing::runUntil(
             io, [&] { return answer->has_value(); }, std::chrono::seconds(60));
         return came && (*answer)->answer == node::Answer::Done
             ? std::optional((*answer)->body->describe())
@@ -82,7 +82,7 @@ public:
 
     boost::asio::io_context io;
     RealCluster cluster;
-    std::unique_ptr<cluster::ClusterClient> client;
+    std::unique_ptr<real::cluster::ClusterClient> client;
 };
 
 } // namespace lightcone::test

@@ -59,7 +59,7 @@ protected:
     void untilStatus(const std::string& pattern)
     {
         Outcome last;
-        EXPECT_TRUE(cluster::testing::eventually([&] {
+        EXPECT_TRUE(real::cluster::testing::eventually([&] {
             last = status();
             return std::regex_search(last.output, std::regex(pattern));
         })) << pattern

@@ -17,7 +17,7 @@ namespace lightcone::node_program {
 namespace {
 
 using namespace std::chrono_literals;
-using cluster::testing::runUntil;
+using real::cluster::testing::runUntil;
 using test::RealCluster;
 
 /// a1, lb1 and lb2, b1 to b3.
@@ -73,7 +73,7 @@ protected:
 
     boost::asio::io_context io;
     std::optional<RealCluster> cluster;
-    std::unique_ptr<cluster::ClusterClient> client;
+    std::unique_ptr<real::cluster::ClusterClient> client;
     std::uint64_t begun = 0;
     std::uint64_t ended = 0;
     std::uint64_t done = 0;
@@ -86,12 +86,12 @@ private:
     {
         if (!client) {
             m_opened.reset();
-            cluster::ClientPlan plan;
+            real::cluster::ClientPlan plan;
             plan.addresses = cluster->addresses;
             plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
             plan.settings.patience = 15s;
             plan.settings.timeout = 2s;
-            client = std::make_unique<cluster::ClusterClient>(io.get_executor(), plan);
+            client = std::make_unique<real::cluster::ClusterClient>(io.get_executor(), plan);
             client->open([this](const Result<void>& result) { m_opened = result.has_value(); });
         }
         if (m_opened == false) {
@@ -107,14 +107,14 @@ private:
         }
         ++begun;
         client->submit(which, words("fetch k" + std::to_string(begun % 20)),
-                       [this, which](const cluster::Answered& answered) {
+                       [this, which](const real::cluster::Answered& answered) {
                            ++ended;
                            note(answered);
                            askAgain(which);
                        });
     }
 
-    void note(const cluster::Answered& answered)
+    void note(const real::cluster::Answered& answered)
     {
         if (answered.answer == node::Answer::Refused) {
             ++reported;
@@ -155,7 +155,7 @@ TEST_F(ServiceUnderLoad, ABalancerIsKilledAndRemembersWhatWasDrained)
     for (const auto balancer : {firstBalancer, firstBalancer + 1}) {
         client->submit(
             operating, words("drain n6"),
-            [&](const cluster::Answered& answered) {
+            [&](const real::cluster::Answered& answered) {
                 drained += answered.answer == node::Answer::Done ? 1 : 0;
             },
             NodeId(balancer));

@@ -26,16 +26,16 @@ public:
     {
     }
 
-    cluster::Answered ask(const std::string& words)
+    real::cluster::Answered ask(const std::string& words)
     {
-        return cluster::askAndWait(io, *client, request(words));
+        return real::cluster::askAndWait(io, *client, request(words));
     }
 
     std::string answerOf(const std::string& words)
     {
         const auto answered = ask(words);
         return answered.answer == Answer::Done ? describe::toText(answered.body->describe())
-                                               : cluster::whyNotDone(answered);
+                                               : real::cluster::whyNotDone(answered);
     }
 
     /// So many clients write that the session of the first one is dropped.
@@ -45,8 +45,8 @@ public:
         for (std::uint32_t i = 1; i <= kv::Store::defaultMostSessions; ++i) {
             ++*open;
             client->submit(client->addClient(), request("put other 1"),
-                           [open](const cluster::Answered&) { --*open; });
-            if (i % 64 == 0 && !cluster::testing::runUntil(io, [&] { return *open == 0; })) {
+                           [open](const real::cluster::Answered&) { --*open; });
+            if (i % 64 == 0 && !real::cluster::testing::runUntil(io, [&] { return *open == 0; })) {
                 return false;
             }
         }
@@ -54,15 +54,15 @@ public:
     }
 
     /// The only node hangs until it has been sent the request twice.
-    cluster::Answered askTwice(const std::string& words)
+    real::cluster::Answered askTwice(const std::string& words)
     {
-        const auto answer = std::make_shared<std::optional<cluster::Answered>>();
+        const auto answer = std::make_shared<std::optional<real::cluster::Answered>>();
         const auto before = client->silences();
         cluster.node(1).send(SIGSTOP);
         client->submit(0, request(words), [answer](const auto& given) { *answer = given; });
-        cluster::testing::runUntil(io, [&] { return client->silences() >= before + 2; });
+        real::cluster::testing::runUntil(io, [&] { return client->silences() >= before + 2; });
         cluster.node(1).send(SIGCONT);
-        cluster::testing::runUntil(io, [&] { return answer->has_value(); });
+        real::cluster::testing::runUntil(io, [&] { return answer->has_value(); });
         return answer->value();
     }
 };
@@ -99,7 +99,7 @@ TEST(UnknownOutcome, AfterAnUnansweredAttemptInAnExpiredSession)
     ASSERT_TRUE(run.crowdOut());
     const auto put = run.askTwice("put x 2");
     EXPECT_EQ(put.answer, Answer::Unknown);
-    EXPECT_EQ(cluster::whyNotDone(put), node::lostSession);
+    EXPECT_EQ(real::cluster::whyNotDone(put), node::lostSession);
     EXPECT_THAT(run.answerOf("cas x 1 3"), HasSubstr("outcome done")) << "in the new session";
 }
 
@@ -112,7 +112,7 @@ TEST(UnknownOutcome, ARefusalSpeaksOnlyForItsOwnAttempt)
     EXPECT_EQ(once.answer, once.tries == 1 ? Answer::Refused : Answer::Unknown);
     const auto twice = run.askTwice("campaign");
     EXPECT_EQ(twice.answer, Answer::Unknown);
-    EXPECT_EQ(cluster::whyNotDone(twice), "leads already");
+    EXPECT_EQ(real::cluster::whyNotDone(twice), "leads already");
 }
 
 const std::map<std::string, std::set<std::string>> requestsOfOperators{
@@ -127,28 +127,29 @@ const std::map<std::string, std::set<std::string>> requestsOfOperators{
 /// The requests that the nodes refuse because of this user's certificate.
 std::set<std::string> deniedTo(const test::RealCluster& nodes, const std::string& user)
 {
-    const auto file = cluster::readClusterFile(nodes.path("cluster/" + user + "/cluster.toml"));
-    cluster::ClientPlan plan;
+    const auto file =
+        real::cluster::readClusterFile(nodes.path("cluster/" + user + "/cluster.toml"));
+    real::cluster::ClientPlan plan;
     plan.addresses = nodes.addresses;
-    plan.tls = cluster::openTls(file.value().tls).value();
+    plan.tls = real::cluster::openTls(file.value().tls).value();
     plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
     plan.settings.timeout = std::chrono::seconds(5);
     plan.settings.patience = std::chrono::seconds(30);
     boost::asio::io_context io;
-    const auto client = cluster::openCluster(io, plan).value();
+    const auto client = real::cluster::openCluster(io, plan).value();
     const auto& protocol = client->protocol();
-    auto names = cluster::namesOf(client->welcome());
+    auto names = real::cluster::namesOf(client->welcome());
     // A sample may name a spare that this cluster lacks.
     names.find = [members = names.find](std::string_view name) {
         return std::optional(members(name).value_or(NodeId(99)));
     };
     std::set<std::string> denied;
     for (const auto& card : protocol.card().requests) {
-        scenario::SourceText sample;
+        scenario::parser::SourceText sample;
         sample.text = card.sample;
-        const auto request = scenario::requestOf(sample, protocol, names);
+        const auto request = scenario::parser::requestOf(sample, protocol, names);
         const auto answered = askAndWait(io, *client, request.value(), client->servers().front());
-        if (cluster::whyNotDone(answered)
+        if (real::cluster::whyNotDone(answered)
             == "clients cannot send '" + card.name + "': this needs an operator's certificate") {
             denied.insert(card.name);
         }

@@ -12,17 +12,17 @@
 namespace lightcone::node_program {
 namespace {
 
-using cluster::Rejection;
+using real::cluster::Rejection;
 using ::testing::HasSubstr;
 using namespace std::chrono_literals;
 
 /// Sends messages to a control port and keeps the answers.
-class Explorer final : public cluster::Receiver
+class Explorer final : public real::cluster::Receiver
 {
 public:
-    Result<void> onFrame(cluster::FrameKind, BytesView body) override
+    Result<void> onFrame(real::cluster::FrameKind, BytesView body) override
     {
-        words.push_back(cluster::readNodeMessage(body).value());
+        words.push_back(real::cluster::readNodeMessage(body).value());
         return {};
     }
     void onClosed(const std::string& why) override { closed = why; }
@@ -38,14 +38,14 @@ public:
         return nullptr;
     }
 
-    std::vector<cluster::NodeMessage> words;
+    std::vector<real::cluster::NodeMessage> words;
     std::string closed;
 };
 
 /// Another process has the port for a while, as after a restart. The node waits for it.
 TEST_F(NodeProgramTest, ABusyPortIsTriedAgain)
 {
-    const auto ports = cluster::PortRange::reserve(2).value();
+    const auto ports = real::cluster::PortRange::reserve(2).value();
     ASSERT_EQ(run({"init", "--no-tls", "--dir", at("c"), "--nodes", "1", "--base-port",
                    std::to_string(ports.base())})
                   .status,
@@ -61,7 +61,7 @@ TEST_F(NodeProgramTest, ABusyPortIsTriedAgain)
     const testing::Process node({LIGHTCONE_NODE_PATH, "--config", at("c/n1/node.toml")},
                                 at("said"));
     const auto says = [&](const char* what) {
-        return cluster::testing::eventually(
+        return real::cluster::testing::eventually(
             [&] { return node.output().find(what) != std::string::npos; }, 20s);
     };
     EXPECT_TRUE(says("cannot start yet")) << node.output();
@@ -74,17 +74,17 @@ class Processes : public NodeProgramTest
 protected:
     void begin(int nodes, const std::string& parameter = "grouped=true")
     {
-        ports = cluster::PortRange::reserve(nodes + 1).value();
+        ports = real::cluster::PortRange::reserve(nodes + 1).value();
         ASSERT_EQ(run({"init", "--dir", at("c"), "--nodes", std::to_string(nodes), "--base-port",
                        std::to_string(ports->base()), "--allow-faults", "--set", parameter})
                       .status,
                   0);
-        file = cluster::readClusterFile(at("c/client/cluster.toml")).value();
+        file = real::cluster::readClusterFile(at("c/client/cluster.toml")).value();
         for (const auto& member : file.members) {
             start(member.name);
         }
-        client = std::make_unique<cluster::testing::AskingClient>(
-            io, *node::findProtocol("raft"), cluster::openTls(file.tls).value());
+        client = std::make_unique<real::cluster::testing::AskingClient>(
+            io, *node::findProtocol("raft"), real::cluster::openTls(file.tls).value());
     }
 
     void start(const std::string& name)
@@ -95,7 +95,7 @@ protected:
             at("c/" + name + "/log"));
     }
 
-    cluster::testing::AskingClient::Reply ask(const std::string& words)
+    real::cluster::testing::AskingClient::Reply ask(const std::string& words)
     {
         std::vector<std::string> addresses;
         for (const auto& member : file.members) {
@@ -105,18 +105,20 @@ protected:
     }
 
     /// Connects to a node's control port with the certificate of that folder.
-    std::shared_ptr<Explorer> visit(const std::string& as, const cluster::MemberAddress& member)
+    std::shared_ptr<Explorer> visit(const std::string& as,
+                                    const real::cluster::MemberAddress& member)
     {
-        const auto cluster = cluster::readClusterFile(at("c/" + as + "/cluster.toml")).value();
+        const auto cluster =
+            real::cluster::readClusterFile(at("c/" + as + "/cluster.toml")).value();
         auto explorer = std::make_shared<Explorer>();
-        cluster::Dial::Plan plan;
-        plan.address = cluster::parseAddress(member.control).value();
-        plan.tls = cluster::openTls(cluster.tls).value();
-        plan.hello.purpose = cluster::Purpose::Control;
+        real::cluster::Dial::Plan plan;
+        plan.address = real::cluster::parseAddress(member.control).value();
+        plan.tls = real::cluster::openTls(cluster.tls).value();
+        plan.hello.purpose = real::cluster::Purpose::Control;
         bool over = false;
-        const auto dial = cluster::Dial::start(
+        const auto dial = real::cluster::Dial::start(
             io.get_executor(), plan,
-            [&](const cluster::ConnectionPtr& open, const cluster::Welcome& welcome) {
+            [&](const real::cluster::ConnectionPtr& open, const real::cluster::Welcome& welcome) {
                 connection = open;
                 members = welcome.members;
                 over = true;
@@ -126,24 +128,27 @@ protected:
                 explorer->closed = why;
                 over = true;
             });
-        EXPECT_TRUE(cluster::testing::runUntil(io, [&] { return over; }));
+        EXPECT_TRUE(real::cluster::testing::runUntil(io, [&] { return over; }));
         return explorer;
     }
 
-    void wanted(const cluster::ExplorerMessage& wanted)
+    void wanted(const real::cluster::ExplorerMessage& wanted)
     {
-        connection->send(cluster::FrameKind::Control, cluster::toBody(wanted));
+        connection->send(real::cluster::FrameKind::Control, real::cluster::toBody(wanted));
     }
 
-    bool until(const std::function<bool()>& holds) { return cluster::testing::runUntil(io, holds); }
+    bool until(const std::function<bool()>& holds)
+    {
+        return real::cluster::testing::runUntil(io, holds);
+    }
 
-    std::optional<cluster::PortRange> ports;
+    std::optional<real::cluster::PortRange> ports;
     boost::asio::io_context io;
-    cluster::ClusterFile file;
+    real::cluster::ClusterFile file;
     std::map<std::string, std::unique_ptr<testing::Process>> processes;
-    std::unique_ptr<cluster::testing::AskingClient> client;
-    cluster::ConnectionPtr connection;
-    std::vector<cluster::MemberAddress> members;
+    std::unique_ptr<real::cluster::testing::AskingClient> client;
+    real::cluster::ConnectionPtr connection;
+    std::vector<real::cluster::MemberAddress> members;
 };
 
 TEST_F(Processes, KeepsAcknowledgedWritesThroughKills)
@@ -161,7 +166,7 @@ TEST_F(Processes, KeepsAcknowledgedWritesThroughKills)
         EXPECT_THAT(ask("get x").text, HasSubstr(std::to_string(round)));
     }
     for (auto& [name, process] : processes) {
-        ASSERT_TRUE(cluster::testing::eventually(
+        ASSERT_TRUE(real::cluster::testing::eventually(
             [&, &child = *process] { return child.output().find("boot=2") != std::string::npos; }));
         process->send(SIGTERM);
     }
@@ -206,29 +211,29 @@ TEST_F(Processes, AnOperatorCrashesANodeAndAnObserverDoesNot)
     // One node knows all members.
     ASSERT_EQ(members.size(), 3u);
     EXPECT_EQ(members[2].control, file.members[2].control);
-    wanted(cluster::InjectFault{1, faults::Crash{NodeId(1)}, "crash n1"});
-    ASSERT_TRUE(until([&] { return observer->last<cluster::CommandRejected>() != nullptr; }));
-    EXPECT_THAT(observer->last<cluster::CommandRejected>()->why,
+    wanted(real::cluster::InjectFault{1, faults::network::Crash{NodeId(1)}, "crash n1"});
+    ASSERT_TRUE(until([&] { return observer->last<real::cluster::CommandRejected>() != nullptr; }));
+    EXPECT_THAT(observer->last<real::cluster::CommandRejected>()->why,
                 HasSubstr("observers cannot inject faults"));
     EXPECT_FALSE(processes["n1"]->poll());
 
     EXPECT_THAT(visit("client", first)->closed, HasSubstr("observers and operators"));
 
     auto watcher = visit("operator", first);
-    wanted(cluster::Watch{});
-    ASSERT_TRUE(until([&] { return watcher->last<cluster::Watermark>() != nullptr; }));
-    EXPECT_TRUE(watcher->last<cluster::CheckpointPart>());
-    EXPECT_EQ(watcher->last<cluster::Terms>()->whyNoFaults, "");
-    wanted(cluster::InjectFault{2, faults::Pause{NodeId(1)}, "pause n1"});
-    ASSERT_TRUE(until([&] { return watcher->last<cluster::CommandAccepted>() != nullptr; }));
-    wanted(cluster::InjectFault{3, faults::Crash{NodeId(1)}, "crash n1"});
+    wanted(real::cluster::Watch{});
+    ASSERT_TRUE(until([&] { return watcher->last<real::cluster::Watermark>() != nullptr; }));
+    EXPECT_TRUE(watcher->last<real::cluster::CheckpointPart>());
+    EXPECT_EQ(watcher->last<real::cluster::Terms>()->whyNoFaults, "");
+    wanted(real::cluster::InjectFault{2, faults::network::Pause{NodeId(1)}, "pause n1"});
+    ASSERT_TRUE(until([&] { return watcher->last<real::cluster::CommandAccepted>() != nullptr; }));
+    wanted(real::cluster::InjectFault{3, faults::network::Crash{NodeId(1)}, "crash n1"});
     ASSERT_TRUE(until([&] { return processes["n1"]->poll().has_value(); }));
     const auto status = processes["n1"]->poll();
     EXPECT_TRUE(WIFSIGNALED(*status) && WTERMSIG(*status) == SIGKILL);
     // The others continue, and it comes back.
     EXPECT_EQ(ask("put x 2").answer, node::Answer::Done);
     start("n1");
-    EXPECT_TRUE(cluster::testing::eventually([&] {
+    EXPECT_TRUE(real::cluster::testing::eventually([&] {
         return processes["n1"]->output().find("boot=2") != std::string::npos;
     })) << processes["n1"]->output();
 }
@@ -238,8 +243,8 @@ TEST_F(Processes, FullDiskEndsANodeWithStatus1)
     begin(3);
     ASSERT_EQ(ask("put x 1").answer, node::Answer::Done);
     (void)visit("operator", file.members.front());
-    wanted(cluster::InjectFault{1, faults::SetDisk{NodeId(1), {faults::DiskKind::Full}},
-                                "disk n1 full"});
+    wanted(real::cluster::InjectFault{
+        1, faults::network::SetDisk{NodeId(1), {faults::network::DiskKind::Full}}, "disk n1 full"});
     // Followers and leaders write the value.
     EXPECT_EQ(ask("put x 2").answer, node::Answer::Done);
     const auto status = processes["n1"]->wait();

@@ -65,14 +65,14 @@ TEST_F(NodeProgramTest, InitWritesCompleteFolders)
     EXPECT_THAT(made.output,
                 HasSubstr("n3  peer port 127.0.0.1:9003, control port "
                           "127.0.0.1:9103"));
-    const std::vector<std::pair<std::string, cluster::Role>> all{
-        {"n1", cluster::Role::Peer},           {"n2", cluster::Role::Peer},
-        {"n3", cluster::Role::Peer},           {"client", cluster::Role::Client},
-        {"observer", cluster::Role::Observer}, {"operator", cluster::Role::Operator}};
+    const std::vector<std::pair<std::string, real::cluster::Role>> all{
+        {"n1", real::cluster::Role::Peer},           {"n2", real::cluster::Role::Peer},
+        {"n3", real::cluster::Role::Peer},           {"client", real::cluster::Role::Client},
+        {"observer", real::cluster::Role::Observer}, {"operator", real::cluster::Role::Operator}};
     for (const auto& [name, role] : all) {
-        const auto tls =
-            cluster::openTls({at("c/" + name + "/authority.pem"),
-                              at("c/" + name + "/certificate.pem"), at("c/" + name + "/key.pem")});
+        const auto tls = real::cluster::openTls({at("c/" + name + "/authority.pem"),
+                                                 at("c/" + name + "/certificate.pem"),
+                                                 at("c/" + name + "/key.pem")});
         ASSERT_TRUE(tls) << tls.error().text();
         EXPECT_EQ((*tls)->role, role);
         EXPECT_EQ((*tls)->name, name);
@@ -81,21 +81,21 @@ TEST_F(NodeProgramTest, InitWritesCompleteFolders)
         EXPECT_EQ(modeOf(at("c/" + name)), 0700u);
     }
     EXPECT_EQ(modeOf(at("c/authority/authority.key")), 0600u);
-    const auto cluster = cluster::readClusterFile(at("c/observer/cluster.toml"));
+    const auto cluster = real::cluster::readClusterFile(at("c/observer/cluster.toml"));
     ASSERT_TRUE(cluster) << cluster.error().text();
     EXPECT_EQ(cluster->cluster, "demo");
     EXPECT_EQ(cluster->protocol, "raft");
     ASSERT_EQ(cluster->members.size(), 3u);
     EXPECT_EQ(cluster->members[1].name, "n2");
     EXPECT_EQ(cluster->members[1].control, "127.0.0.1:9102");
-    EXPECT_TRUE(cluster::openTls(cluster->tls));
+    EXPECT_TRUE(real::cluster::openTls(cluster->tls));
     EXPECT_THAT(contentsOf(at("c/n1/node.toml")), HasSubstr("heartbeat = \"20ms\""));
 }
 
 TEST_F(NodeProgramTest, InitWithoutTlsGivesEverybodyTheSameToken)
 {
     ASSERT_EQ(run({"init", "--dir", at("c"), "--no-tls"}).status, 0);
-    const auto cluster = cluster::readClusterFile(at("c/operator/cluster.toml"));
+    const auto cluster = real::cluster::readClusterFile(at("c/operator/cluster.toml"));
     ASSERT_TRUE(cluster) << cluster.error().text();
     EXPECT_GE(cluster->token.size(), 32u);
     EXPECT_EQ(contentsOf(at("c/n1/token")), cluster->token + "\n");

@@ -23,7 +23,7 @@ namespace lightcone::node_program {
 namespace {
 
 using namespace std::chrono_literals;
-using cluster::testing::runUntil;
+using real::cluster::testing::runUntil;
 using test::RealCluster;
 using ::testing::HasSubstr;
 
@@ -32,9 +32,9 @@ using ::testing::HasSubstr;
 class UnderLoad : public ::testing::Test
 {
 protected:
-    static cluster::ClientPlan clientPlan(const RealCluster& cluster)
+    static real::cluster::ClientPlan clientPlan(const RealCluster& cluster)
     {
-        cluster::ClientPlan plan;
+        real::cluster::ClientPlan plan;
         plan.addresses = cluster.addresses;
         plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
         // After a timeout, an operation may happen at any time, so timeouts should be rare.
@@ -50,26 +50,26 @@ protected:
         cluster->startAll();
         client = test::letIn(io, clientPlan(*cluster));
         ASSERT_TRUE(client) << cluster->said();
-        cluster::LoadPlan load;
+        real::cluster::LoadPlan load;
         load.clients = 6;
         load.lasts = 1h; // until it is stopped
         load.workload = workload("put:4 get:3 delete:1 cas:2", 8, "mixed");
         mixed = prepared(load);
-        mixed->onBegun = [this](const cluster::LoadOperation& each) { history.begun(each); };
-        mixed->onEnded = [this](const cluster::LoadOperation& each) { history.ended(each); };
+        mixed->onBegun = [this](const real::cluster::LoadOperation& each) { history.begun(each); };
+        mixed->onEnded = [this](const real::cluster::LoadOperation& each) { history.ended(each); };
         // Each write has its own key, so that every one can be checked.
         load.clients = 2;
         load.workload = workload("put", std::uint64_t{1} << 50, "once");
         once = prepared(load);
-        once->onEnded = [this](const cluster::LoadOperation& each) {
+        once->onEnded = [this](const real::cluster::LoadOperation& each) {
             if (each.answered.answer == node::Answer::Done) {
                 const auto put = each.body->describe().held();
                 acknowledged[put.find("key")->asText()] = put.find("value")->asText();
                 lastBy = each.answered.by;
             }
         };
-        mixed->start([this](const cluster::LoadResult&) { ++over; });
-        once->start([this](const cluster::LoadResult&) { ++over; });
+        mixed->start([this](const real::cluster::LoadResult&) { ++over; });
+        once->start([this](const real::cluster::LoadResult&) { ++over; });
         goOn(20);
     }
 
@@ -100,15 +100,16 @@ protected:
             ASSERT_EQ(valueOf(key), value) << key << " was acknowledged\n" << cluster->said();
         }
         const auto begun = std::chrono::steady_clock::now();
-        judge::SearchLimits patience;
+        analysis::checkers::SearchLimits patience;
         patience.stop = [&] { return std::chrono::steady_clock::now() - begun > 20s; };
-        const auto judgement =
-            judge::checkLinearizability(history.history(), judge::Model::Kv, patience);
+        const auto judgement = analysis::checkers::checkLinearizability(
+            history.history(), analysis::checkers::Model::Kv, patience);
         ASSERT_TRUE(judgement) << judgement.error().text();
-        ASSERT_NE(judgement->standing, judge::Standing::NotJudged);
+        ASSERT_NE(judgement->standing, analysis::checkers::Standing::NotJudged);
         const auto* worst = judgement->worst(history.history());
         if (worst != nullptr) {
-            FAIL() << judge::sentence(history.history(), *worst) << "\n" << cluster->said();
+            FAIL() << analysis::checkers::sentence(history.history(), *worst) << "\n"
+                   << cluster->said();
         }
         EXPECT_GT(history.history().operations().size(), 100U);
     }
@@ -117,21 +118,21 @@ protected:
     /// answered.
     bool readFrom(NodeId node, std::uint64_t key)
     {
-        cluster::LoadOperation read;
+        real::cluster::LoadOperation read;
         read.client = 1000; // not used by the load
         read.number = ++reads;
         read.body = get("mixed" + std::to_string(key));
-        read.begun = cluster::steadyNow();
+        read.begun = real::cluster::steadyNow();
         history.begun(read);
         // The answer may arrive after the timeout.
-        const auto answered = std::make_shared<std::optional<cluster::Answered>>();
+        const auto answered = std::make_shared<std::optional<real::cluster::Answered>>();
         client->submit(
             client->addClient(), read.body,
-            [answered](const cluster::Answered& given) { *answered = given; }, node);
+            [answered](const real::cluster::Answered& given) { *answered = given; }, node);
         runUntil(
             io, [&] { return answered->has_value(); }, 200ms);
-        read.ended = cluster::steadyNow();
-        read.answered = answered->value_or(cluster::Answered{});
+        read.ended = real::cluster::steadyNow();
+        read.answered = answered->value_or(real::cluster::Answered{});
         history.ended(read);
         return read.answered.answer == node::Answer::Done;
     }
@@ -140,10 +141,10 @@ protected:
 
     boost::asio::io_context io;
     std::optional<RealCluster> cluster;
-    std::unique_ptr<cluster::ClusterClient> client;
-    std::unique_ptr<cluster::Load> mixed;
-    std::unique_ptr<cluster::Load> once;
-    session::LoadHistory history;
+    std::unique_ptr<real::cluster::ClusterClient> client;
+    std::unique_ptr<real::cluster::Load> mixed;
+    std::unique_ptr<real::cluster::Load> once;
+    real::cluster::LoadHistory history;
     std::map<std::string, std::string> acknowledged;
     NodeId lastBy{};
     int over = 0;
@@ -154,16 +155,16 @@ private:
                                              const std::string& prefix) const
     {
         node::WorkloadPlan plan;
-        plan.mix = *scenario::parseMix(mix, client->protocol(), describe::plainNames());
+        plan.mix = *scenario::parser::parseMix(mix, client->protocol(), describe::plainNames());
         plan.keys = keys;
         plan.keyPrefix = prefix;
         plan.length = 100;
         return *node::Workload::make(client->protocol(), plan);
     }
 
-    std::unique_ptr<cluster::Load> prepared(const cluster::LoadPlan& plan)
+    std::unique_ptr<real::cluster::Load> prepared(const real::cluster::LoadPlan& plan)
     {
-        auto load = cluster::Load::prepare(io.get_executor(), *client, plan);
+        auto load = real::cluster::Load::prepare(io.get_executor(), *client, plan);
         EXPECT_TRUE(load) << load.error().text();
         return std::move(*load);
     }
@@ -184,7 +185,7 @@ private:
         if (!m_reader) {
             m_reader = client->addClient();
         }
-        client->submit(*m_reader, get(key), [&](const cluster::Answered& answered) {
+        client->submit(*m_reader, get(key), [&](const real::cluster::Answered& answered) {
             value = "nothing";
             if (answered.body) {
                 const auto described = answered.body->describe();
@@ -260,7 +261,7 @@ TEST_P(EveryKill, LosesNoAcknowledgedWrite)
         for (const auto victim : victims) {
             leadersKilled += lastBy == NodeId(victim) ? 1 : 0;
             cluster->kill(victim);
-            history.mark(cluster::steadyNow(), "kill n" + std::to_string(victim));
+            history.mark(real::cluster::steadyNow(), "kill n" + std::to_string(victim));
             ++killed;
         }
         if (count == 1 && dice.chance(0.5)) {
@@ -299,7 +300,7 @@ TEST_F(KillTest, MovingShardsLoseNothingInKills)
         ASSERT_TRUE(parsed) << parsed.error().text();
         // It does not matter whether it is answered: the decision may be made, or not, or later.
         client->submit(client->addClient(), *protocol.payload(node::PayloadRole::Request, *parsed),
-                       [](const cluster::Answered&) {});
+                       [](const real::cluster::Answered&) {});
         goOn(1 + dice.below(20));
         std::set<std::uint32_t> victims;
         const std::size_t count = dice.chance(0.7) ? 1 : 2;
@@ -308,7 +309,7 @@ TEST_F(KillTest, MovingShardsLoseNothingInKills)
         }
         for (const auto victim : victims) {
             cluster->kill(victim);
-            history.mark(cluster::steadyNow(), fmt::format("kill member {}", victim));
+            history.mark(real::cluster::steadyNow(), fmt::format("kill member {}", victim));
             ++killed;
         }
         for (const auto victim : victims) {
@@ -353,7 +354,7 @@ TEST_F(KillTest, ControlPortCutsLinks)
 {
     ASSERT_NO_FATAL_FAILURE(start("--no-tls --allow-faults"));
     const auto token = [&] {
-        return cluster::readClusterFile(cluster->path("cluster/operator/cluster.toml"))
+        return real::cluster::readClusterFile(cluster->path("cluster/operator/cluster.toml"))
             .value()
             .token;
     }();
@@ -361,7 +362,7 @@ TEST_F(KillTest, ControlPortCutsLinks)
     for (int round = 0; round < 4 && !HasFatalFailure(); ++round) {
         const auto leader = lastBy;
         const auto& control = cluster->controls[leader.value - 1];
-        ASSERT_EQ(test::injectFault(io, control, token, faults::Isolate{leader},
+        ASSERT_EQ(test::injectFault(io, control, token, faults::network::Isolate{leader},
                                     fmt::format("isolate n{}", leader.value)),
                   "");
         ASSERT_TRUE(runUntil(io, [&] { return lastBy != leader; })) << "nobody else took over\n"
@@ -370,7 +371,7 @@ TEST_F(KillTest, ControlPortCutsLinks)
         for (std::uint64_t key = 1; key <= 4; ++key) {
             EXPECT_FALSE(readFrom(leader, key)) << "who is cut off cannot know";
         }
-        ASSERT_EQ(test::injectFault(io, control, token, faults::HealAll{}, "heal"), "");
+        ASSERT_EQ(test::injectFault(io, control, token, faults::network::HealAll{}, "heal"), "");
         goOn(1 + dice.below(50));
     }
     judge();
@@ -381,12 +382,14 @@ TEST_F(KillTest, AClockThatIsSetBackBreaksNothing)
 {
     ASSERT_NO_FATAL_FAILURE(start("--no-tls --allow-faults"));
     const auto token =
-        cluster::readClusterFile(cluster->path("cluster/operator/cluster.toml")).value().token;
+        real::cluster::readClusterFile(cluster->path("cluster/operator/cluster.toml"))
+            .value()
+            .token;
     for (int round = 1; round <= 4 && !HasFatalFailure(); ++round) {
         const auto victim =
             round % 2 == 0 ? 1 + static_cast<std::uint32_t>(round % 3) : lastBy.value;
         ASSERT_EQ(test::injectFault(io, cluster->controls[victim - 1], token,
-                                    faults::SetClock{NodeId(victim), -round * 60s, 1.0},
+                                    faults::network::SetClock{NodeId(victim), -round * 60s, 1.0},
                                     fmt::format("skew n{} offset=-{}s", victim, round * 60)),
                   "");
         goOn(100);

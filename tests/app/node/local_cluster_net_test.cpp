@@ -25,19 +25,20 @@ protected:
         return holds();
     }
 
-    static bool answer(const ClusterMonitor& monitor, std::ptrdiff_t nodes)
+    static bool answer(const real::cluster::ClusterMonitor& monitor, std::ptrdiff_t nodes)
     {
         return soon([&] {
             const auto health = monitor.report().health;
             return health && !health->members.empty()
-                && std::ranges::count(health->members, "", &MemberHealth::whyDown) == nodes;
+                && std::ranges::count(health->members, "", &real::cluster::MemberHealth::whyDown)
+                == nodes;
         });
     }
 
-    LocalPlan plan{LIGHTCONE_NODE_PATH,
-                   std::filesystem::temp_directory_path()
-                       / ("lightcone_local_" + std::to_string(::getpid())),
-                   "raft", 3};
+    real::cluster::LocalPlan plan{LIGHTCONE_NODE_PATH,
+                                  std::filesystem::temp_directory_path()
+                                      / ("lightcone_local_" + std::to_string(::getpid())),
+                                  "raft", 3};
 };
 
 TEST_F(LocalNodes, AreStartedKilledAndStartedAgain)
@@ -47,10 +48,10 @@ TEST_F(LocalNodes, AreStartedKilledAndStartedAgain)
         EXPECT_THAT(why, testing::HasSubstr("node.toml"));
         ++ended;
     };
-    auto started = startLocalCluster(plan);
+    auto started = real::cluster::startLocalCluster(plan);
     ASSERT_TRUE(started) << started.error().text();
     auto keeper = std::move(started->keeper);
-    const auto monitor = monitorCluster(*started);
+    const auto monitor = real::cluster::monitorCluster(*started);
     EXPECT_TRUE(answer(*monitor, 3));
     keeper->kill("n1");
     EXPECT_TRUE(answer(*monitor, 2));
@@ -64,16 +65,18 @@ TEST_F(LocalNodes, AreStartedKilledAndStartedAgain)
     EXPECT_TRUE(soon([&] { return ended == 1; }));
     keeper.reset();
     EXPECT_TRUE(soon([&] {
-        const auto members = monitor->report().health.value_or(ClusterHealth()).members;
-        return std::ranges::count(members, "", &MemberHealth::whyDown) == 0;
+        const auto members =
+            monitor->report().health.value_or(real::cluster::ClusterHealth()).members;
+        return std::ranges::count(members, "", &real::cluster::MemberHealth::whyDown) == 0;
     }));
 }
 
 TEST_F(LocalNodes, AreSharedByASecondStart)
 {
-    const auto first = startLocalCluster(plan).value();
-    EXPECT_EQ(startLocalCluster(plan).value().keeper, first.keeper);
-    const auto held = localClusterIn(plan.directory).value_or(LocalPlan());
+    const auto first = real::cluster::startLocalCluster(plan).value();
+    EXPECT_EQ(real::cluster::startLocalCluster(plan).value().keeper, first.keeper);
+    const auto held =
+        real::cluster::localClusterIn(plan.directory).value_or(real::cluster::LocalPlan());
     EXPECT_EQ(held.protocol, "raft");
     EXPECT_EQ(held.nodes, 3);
 }
@@ -81,7 +84,8 @@ TEST_F(LocalNodes, AreSharedByASecondStart)
 TEST_F(LocalNodes, SayWhyTheyCannotBeMade)
 {
     plan.protocol = "gossip";
-    EXPECT_THAT(startLocalCluster(plan).error().message, testing::HasSubstr("gossip"));
+    EXPECT_THAT(real::cluster::startLocalCluster(plan).error().message,
+                testing::HasSubstr("gossip"));
 }
 
 } // namespace

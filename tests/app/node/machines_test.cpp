@@ -28,7 +28,7 @@ protected:
     [[nodiscard]] std::vector<std::string> places() const
     {
         std::vector<std::string> all;
-        const auto file = cluster::readClusterFile(root + "/client/cluster.toml").value();
+        const auto file = real::cluster::readClusterFile(root + "/client/cluster.toml").value();
         for (const auto& member : file.members) {
             all.push_back(member.name + " " + member.peer);
         }

@@ -54,7 +54,7 @@ protected:
     {
         std::filesystem::path newest;
         for (const auto& file : std::filesystem::directory_iterator(dataOf(node))) {
-            if (cluster::numberInName(file.path().filename().string(), kind)) {
+            if (real::cluster::numberInName(file.path().filename().string(), kind)) {
                 newest = std::max(newest, file.path());
             }
         }
@@ -149,11 +149,11 @@ TEST_P(MistakeWithALog, AReplicaWithAnotherValueStepsAside)
     untilCompared();
     nodes->kill(3);
     const auto file = newestFile(3, "checkpoint");
-    auto image = cluster::decodeCheckpoint(testing::contentsOf(file)).value();
+    auto image = real::cluster::decodeCheckpoint(testing::contentsOf(file)).value();
     const auto place = image.disk.find("right");
     ASSERT_NE(place, std::string::npos);
     image.disk.replace(place, 5, "wrong");
-    std::ofstream(file, std::ios::binary) << cluster::encodeCheckpoint(image);
+    std::ofstream(file, std::ios::binary) << real::cluster::encodeCheckpoint(image);
     nodes->start(3);
     untilStatus("alarm: n3: its data differs from that of n1 and n2 at entry .*no more part");
     EXPECT_EQ(status().status, 1);
@@ -171,8 +171,9 @@ TEST_P(MistakeWithALog, LagSnapshotsAndFailoversAreNoAlarm)
     const auto untilComparedAgain = [&](std::uint32_t node) {
         untilCompared();
         const auto from = numberOf(node, "applied");
-        EXPECT_TRUE(cluster::testing::eventually([&] { return numberOf(node, "equalAt") > from; }))
-            << load->output();
+        EXPECT_TRUE(real::cluster::testing::eventually([&] {
+            return numberOf(node, "equalAt") > from;
+        })) << load->output();
     };
     untilComparedAgain(1);
     for (const auto node : {1U, 2U, 3U}) {
@@ -184,8 +185,8 @@ TEST_P(MistakeWithALog, LagSnapshotsAndFailoversAreNoAlarm)
         } else {
             nodes->node(node).send(SIGSTOP);
         }
-        EXPECT_TRUE(
-            cluster::testing::eventually([&] { return numberOf(other, "applied") > from + 800; }));
+        EXPECT_TRUE(real::cluster::testing::eventually(
+            [&] { return numberOf(other, "applied") > from + 800; }));
         if (node == 2) {
             nodes->start(node);
         } else {
@@ -273,8 +274,9 @@ TEST_F(Mistake, OlderCopiesThatOvertakeAFrozenMemberAreNoticed)
         nodes->kill(1);
         follow("Choose one of two histories");
         EXPECT_THAT(ask("get y"), HasSubstr("value 2"));
-        EXPECT_THAT(cluster::decodeSnapshot(testing::contentsOf(at("n1.snapshot"))).value().entries,
-                    ::testing::Contains(::testing::Pair("y", "2")));
+        EXPECT_THAT(
+            real::cluster::decodeSnapshot(testing::contentsOf(at("n1.snapshot"))).value().entries,
+            ::testing::Contains(::testing::Pair("y", "2")));
     }
 }
 
@@ -377,7 +379,7 @@ TEST_F(Mistake, WithoutQuorumsAnOperatorCanAcceptOtherMembers)
     ask("put x 1");
     std::smatch name;
     ASSERT_TRUE(std::regex_search(said, name, std::regex(R"(/before-\S+snapshot)"))) << said;
-    const auto copy = cluster::decodeSnapshot(testing::contentsOf(dataOf(1) + name.str()));
+    const auto copy = real::cluster::decodeSnapshot(testing::contentsOf(dataOf(1) + name.str()));
     ASSERT_TRUE(copy && !copy->entries.empty());
     EXPECT_THAT(asked,
                 ContainsRegex(fmt::format(R"(puts {} keys? \("{}")", copy->entries.size(),
@@ -399,7 +401,7 @@ TEST_F(Mistake, ADamagedLogWithADamagedWitnessNeedsTheOperatorsWord)
     nodes->kill(2);
     const auto segment = newestFile(2, "log");
     auto log = testing::contentsOf(segment);
-    std::fill(log.begin() + cluster::segmentHeadBytes, log.end(), '\0');
+    std::fill(log.begin() + real::cluster::segmentHeadBytes, log.end(), '\0');
     std::ofstream(segment, std::ios::binary) << log;
     std::ofstream(dataOf(2) + "/witness") << "damaged";
     EXPECT_THAT(refusalOf(2), HasSubstr("after its record 0 may be lost"));
@@ -422,7 +424,7 @@ TEST_P(UnfinishedRestore, ServesNobodyUntilItEndsOrIsGivenUp)
 {
     ask("delete x");
     const auto restore = [&](std::map<std::string, std::string> entries) {
-        put("backup", cluster::encodeSnapshot({"old", "raft", 0, std::move(entries)}));
+        put("backup", real::cluster::encodeSnapshot({"old", "raft", 0, std::move(entries)}));
         return type(fmt::format("lightcone-cli restore {} backup --timeout 30s", operatorFile));
     };
     const auto expectClosed = [&] {
@@ -434,7 +436,7 @@ TEST_P(UnfinishedRestore, ServesNobodyUntilItEndsOrIsGivenUp)
         }
         untilStatus("a restore has not finished");
     };
-    const std::string tooLarge(cluster::LinkSettings{}.mostFrame - 2048, 'v');
+    const std::string tooLarge(real::cluster::LinkSettings{}.mostFrame - 2048, 'v');
     EXPECT_THAT(restore({{"a", "1"}, {"z", tooLarge}}).output, HasSubstr("some keys are missing"));
     expectClosed();
     killAll();
@@ -445,7 +447,7 @@ TEST_P(UnfinishedRestore, ServesNobodyUntilItEndsOrIsGivenUp)
     EXPECT_THAT(ask("get z"), HasSubstr("value 2"));
     untilHealthy();
 
-    const std::string key(cluster::restoreKey);
+    const std::string key(real::cluster::restoreKey);
     EXPECT_THAT(restore({{"a", "1"}, {"z", "2"}, {key, ""}}).output, HasSubstr("another restore"));
     expectClosed();
     ask("delete " + key);
@@ -530,7 +532,7 @@ TEST_F(Mistake, AScriptDoesNotChangeUnderAnOpenSaga)
     }
     nodes->start(1);
     nodes->start(2);
-    ASSERT_TRUE(cluster::testing::eventually([&] {
+    ASSERT_TRUE(real::cluster::testing::eventually([&] {
         type(fmt::format("lightcone-cli request {} 'start trip' --timeout 200ms", operatorFile));
         return ask("status 1").find("seat") != std::string::npos;
     }));

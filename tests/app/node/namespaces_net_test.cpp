@@ -130,10 +130,10 @@ protected:
                                          at("c/" + name + "/node.toml")},
                 at(name + ".log"));
         }
-        auto plan = session::readConnectPlan(at("c/operator/cluster.toml"));
+        auto plan = real::cluster::readConnectPlan(at("c/operator/cluster.toml"));
         ASSERT_TRUE(plan) << plan.error().text();
         plan->patience = 30s;
-        auto connected = session::connect(*plan, {});
+        auto connected = real::cluster::connect(*plan, {});
         ASSERT_TRUE(connected) << connected.error().text() << said();
         watched = std::move(*connected);
     }
@@ -149,7 +149,7 @@ protected:
 
     static bool eventually(const std::function<bool()>& holds)
     {
-        return cluster::testing::eventually(holds, 60s);
+        return real::cluster::testing::eventually(holds, 60s);
     }
 
     /// The first later event that fulfils the condition; none if there is none yet.

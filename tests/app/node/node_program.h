@@ -55,7 +55,7 @@ protected:
             << outcome.output;
     }
 
-    cluster::testing::TemporaryDirectory folder;
+    real::cluster::testing::TemporaryDirectory folder;
 
 private:
     int m_runs = 0;

@@ -34,8 +34,8 @@ protected:
     {
         constexpr std::size_t sector = 512;
         const auto file = testing::contentsOf(dataOf(1) + "/peers");
-        const auto record =
-            cluster::decodePeerRecord(file.substr(std::min(node * sector, file.size()), sector));
+        const auto record = real::cluster::decodePeerRecord(
+            file.substr(std::min(node * sector, file.size()), sector));
         return record ? record->data.durable : 0;
     }
 
@@ -48,7 +48,7 @@ protected:
             ask(fmt::format("put order{0} {0}", i));
         }
         untilLevel();
-        ASSERT_TRUE(cluster::testing::eventually([&] {
+        ASSERT_TRUE(real::cluster::testing::eventually([&] {
             return recordsKnownOf(2) >= ofSecond + 20 && recordsKnownOf(3) >= ofThird + 20;
         }));
     }
@@ -56,7 +56,7 @@ protected:
     void startAndStop(std::uint32_t node)
     {
         nodes->start(node);
-        ASSERT_TRUE(cluster::testing::eventually([&] { return nodes->serves(node); }));
+        ASSERT_TRUE(real::cluster::testing::eventually([&] { return nodes->serves(node); }));
         nodes->node(node).send(SIGTERM);
         ASSERT_EQ(exitStatusOf(node), 0);
     }
@@ -70,7 +70,7 @@ protected:
 
     std::map<std::string, std::string> keysIn(const std::string& snapshot)
     {
-        return cluster::decodeSnapshot(testing::contentsOf(at(snapshot))).value().entries;
+        return real::cluster::decodeSnapshot(testing::contentsOf(at(snapshot))).value().entries;
     }
 
     std::uint32_t numberOf(const std::string& name)
@@ -207,7 +207,7 @@ TEST_F(OlderCopies, UnmarkJoinsNoHistoriesOfOtherMembers)
     ASSERT_EQ(exitStatusOf(2), 2);
     succeed(commandFor("unmark", 2));
     nodes->start(2);
-    ASSERT_TRUE(cluster::testing::eventually([&] { return nodes->serves(2); }));
+    ASSERT_TRUE(real::cluster::testing::eventually([&] { return nodes->serves(2); }));
     for (const auto node : {1U, 3U}) { // each hears of the readmitted disk on a new connection
         nodes->kill(node);
         nodes->start(node);
@@ -292,18 +292,19 @@ TEST_F(OlderCopies, AMemberKeepsTheWritesThatItDiscards)
     nodes->start((leader + 1) % 3 + 1);
     ask("put y 1");
     nodes->start(leader);
-    ASSERT_TRUE(cluster::testing::eventually([&] {
+    ASSERT_TRUE(real::cluster::testing::eventually([&] {
         return nodes->node(leader).output().find("discards writes from its log")
             != std::string::npos;
     }));
     nodes->kill(leader);
-    const auto names = cluster::discardedFiles(cluster::posixFilesystem(), dataOf(leader));
+    const auto names =
+        real::cluster::discardedFiles(real::cluster::posixFilesystem(), dataOf(leader));
     ASSERT_EQ(names.size(), 1U);
     EXPECT_THAT(succeed(commandFor("inspect", leader)), HasSubstr(names[0]));
     // As if it had crashed between the record and the file.
     std::filesystem::remove(dataOf(leader) + "/" + names[0]);
     nodes->start(leader);
-    ASSERT_TRUE(cluster::testing::eventually([&] { return nodes->serves(leader); }));
+    ASSERT_TRUE(real::cluster::testing::eventually([&] { return nodes->serves(leader); }));
     const auto lines = testing::contentsOf(dataOf(leader) + "/" + names[0]);
     ask(lines.substr(0, lines.find('\n')));
     EXPECT_THAT(ask("get order"), HasSubstr("two words"));
@@ -334,7 +335,7 @@ TEST_F(OlderCopies, AnUnmarkedServiceCompensatesAgainWhatIsOpenInItsCopy)
           "saga pay() step one on a: take x 2 undo add x 2 step two on b: take y 2 pivot'",
           0);
     const auto comesTo = [&](const std::string& value) {
-        return cluster::testing::eventually(
+        return real::cluster::testing::eventually(
             [&] { return ask("get x", "--node a").find("value " + value) != std::string::npos; });
     };
     nodes->start(1);
@@ -372,7 +373,7 @@ TEST_F(OlderCopies, AShardStaysWithItsNewOwnerAfterUnmark)
         untilHealthy();
         const auto moveTo = [&](const std::string& owner) {
             ask("move 1 " + owner);
-            ASSERT_TRUE(cluster::testing::eventually(
+            ASSERT_TRUE(real::cluster::testing::eventually(
                 [&] { return ask("scan a b").find(owner) != std::string::npos; }));
         };
         ask("put a 1");

@@ -13,7 +13,7 @@ namespace lightcone::node_program {
 
 namespace {
 
-using cluster::testing::eventually;
+using real::cluster::testing::eventually;
 using ::testing::HasSubstr;
 
 /// Three processes of Raft with TLS, and an operator at the command line.
@@ -128,7 +128,8 @@ TEST_F(Operator, AWatcherFollowsANewMember)
 {
     cluster.startAll();
     untilHealthy();
-    const auto watched = session::connect(session::readConnectPlan(file).value(), {}).value();
+    const auto watched =
+        real::cluster::connect(real::cluster::readConnectPlan(file).value(), {}).value();
     const auto connected = [&] {
         const auto nodes = watched->snapshot().nodes;
         return std::ranges::count(nodes, session::LiveNode::State::Connected,
@@ -162,8 +163,8 @@ TEST_F(Operator, IsWarnedOfASlowNetwork)
     far.startAll();
     const auto where = far.path("cluster/operator/cluster.toml");
     boost::asio::io_context io;
-    const cluster::AdjustLink slow{.latency = std::chrono::milliseconds(60)};
-    const auto token = cluster::readClusterFile(where)->token;
+    const real::cluster::AdjustLink slow{.latency = std::chrono::milliseconds(60)};
+    const auto token = real::cluster::readClusterFile(where)->token;
     ASSERT_TRUE(eventually([&] {
         return test::injectFault(io, far.controls.front(), token, slow, "network").empty()
             && cli({"status", where}).output.find("\nwarning: the time-outs of ")
@@ -255,11 +256,12 @@ TEST_F(Operator, ARunningClientOutlivesAllMembersThatItKnew)
     cluster.startAll();
     untilHealthy();
     boost::asio::io_context io;
-    cluster::ClientPlan plan{cluster.addresses,
-                             cluster::openTls(cluster::readClusterFile(file)->tls).value()};
+    real::cluster::ClientPlan plan{
+        cluster.addresses,
+        real::cluster::openTls(real::cluster::readClusterFile(file)->tls).value()};
     plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
     plan.settings.patience = std::chrono::seconds(30);
-    const auto client = cluster::openCluster(io, plan).value();
+    const auto client = real::cluster::openCluster(io, plan).value();
     const auto words = describe::parse(client->protocol().card().request, "put x 1").value();
     const auto request = client->protocol().payload(node::PayloadRole::Request, words).value();
     const auto fourth = join({"add", file, freeAddress(1)}, "n4");
@@ -311,7 +313,7 @@ TEST_F(Operator, RestoresASnapshotIntoANewCluster)
 TEST_F(Operator, RenewsCertificatesBeforeAndAfterTheyExpire)
 {
     const auto root = cluster.path("cluster");
-    ASSERT_TRUE(cluster::renewCertificates(root, {{}, -std::chrono::minutes(1)}));
+    ASSERT_TRUE(real::cluster::renewCertificates(root, {{}, -std::chrono::minutes(1)}));
     expectComplaint({"--config", root + "/n1/node.toml"}, "'lightcone-cli certify' renews it");
     succeed({"certify", root, "--days", "10"});
     cluster.startAll();

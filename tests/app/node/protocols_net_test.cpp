@@ -27,10 +27,10 @@ protected:
     {
         cluster.emplace(0, "--no-tls --protocol " + card().id);
         cluster->startAll();
-        auto plan = session::readConnectPlan(cluster->path("cluster/operator/cluster.toml"));
+        auto plan = real::cluster::readConnectPlan(cluster->path("cluster/operator/cluster.toml"));
         ASSERT_TRUE(plan) << plan.error().text();
         plan->patience = 30s;
-        auto connected = session::connect(*plan, {});
+        auto connected = real::cluster::connect(*plan, {});
         ASSERT_TRUE(connected) << connected.error().text() << cluster->said();
         watched = std::move(*connected);
         for (const auto& request : card().requests) {
@@ -48,15 +48,15 @@ protected:
 
     static bool eventually(const std::function<bool()>& holds)
     {
-        return cluster::testing::eventually(holds, 60s);
+        return real::cluster::testing::eventually(holds, 60s);
     }
 
     /// Waits for this many more events, or until nothing happens any more.
     void observe(std::uint64_t events) const
     {
         const auto wanted = watched->snapshot().branch().events + events;
-        cluster::testing::eventually([&] { return watched->snapshot().branch().events >= wanted; },
-                                     100ms);
+        real::cluster::testing::eventually(
+            [&] { return watched->snapshot().branch().events >= wanted; }, 100ms);
     }
 
     /// Invariants that are no longer judged are not violated.

@@ -36,7 +36,7 @@ public:
     /// called nodes.
     explicit RealCluster(std::uint32_t count, const std::string& options = "--no-tls",
                          const std::string& sizes = {})
-        : m_ports(cluster::PortRange::reserve(static_cast<int>(count) + mostOthers).value())
+        : m_ports(real::cluster::PortRange::reserve(static_cast<int>(count) + mostOthers).value())
     {
         const auto command =
             fmt::format("{} init {} --dir {} --base-port {} {} > {} 2>&1", LIGHTCONE_NODE_PATH,
@@ -47,11 +47,12 @@ public:
         if (std::system(command.c_str()) != 0) {
             throw std::runtime_error("lightcone-node init failed: " + command);
         }
-        const auto file = cluster::readClusterFile(path("cluster/operator/cluster.toml")).value();
+        const auto file =
+            real::cluster::readClusterFile(path("cluster/operator/cluster.toml")).value();
         for (const auto& member : file.members) {
             m_names.push_back(member.name);
-            addresses.push_back(cluster::parseAddress(member.peer).value());
-            controls.push_back(cluster::parseAddress(member.control).value());
+            addresses.push_back(real::cluster::parseAddress(member.peer).value());
+            controls.push_back(real::cluster::parseAddress(member.control).value());
         }
     }
 
@@ -106,8 +107,8 @@ public:
         return all;
     }
 
-    std::vector<cluster::Address> addresses; ///< peer ports
-    std::vector<cluster::Address> controls;
+    std::vector<real::cluster::Address> addresses; ///< peer ports
+    std::vector<real::cluster::Address> controls;
 
     /// "n1", or the protocol's name for it.
     [[nodiscard]] std::string nameOf(std::uint32_t node) const { return m_names.at(node - 1); }
@@ -116,29 +117,29 @@ private:
     /// The maximum number of members that parameters do not count, such as coordinators.
     static constexpr int mostOthers = 30;
 
-    cluster::PortRange m_ports;
-    cluster::testing::TemporaryDirectory m_directory;
+    real::cluster::PortRange m_ports;
+    real::cluster::testing::TemporaryDirectory m_directory;
     std::vector<std::string> m_names; ///< of the members, by number
     std::map<std::uint32_t, std::unique_ptr<Process>> m_processes;
     std::map<std::uint32_t, std::size_t> m_saidBefore; ///< in earlier runs of the process
 };
 
 /// Injects a fault through a node's control port. Returns an empty text, or why it was rejected.
-inline std::string injectFault(boost::asio::io_context& io, const cluster::Address& control,
-                               const std::string& token, const cluster::Fault& what,
+inline std::string injectFault(boost::asio::io_context& io, const real::cluster::Address& control,
+                               const std::string& token, const real::cluster::Fault& what,
                                const std::string& line)
 {
-    struct Inbox final : cluster::Receiver
+    struct Inbox final : real::cluster::Receiver
     {
-        Result<void> onFrame(cluster::FrameKind, BytesView body) override
+        Result<void> onFrame(real::cluster::FrameKind, BytesView body) override
         {
-            const auto word = cluster::readNodeMessage(body);
+            const auto word = real::cluster::readNodeMessage(body);
             if (!word) {
                 return word.error();
             }
-            if (const auto* denied = std::get_if<cluster::CommandRejected>(&*word)) {
+            if (const auto* denied = std::get_if<real::cluster::CommandRejected>(&*word)) {
                 answer = denied->why;
-            } else if (std::holds_alternative<cluster::CommandAccepted>(*word)) {
+            } else if (std::holds_alternative<real::cluster::CommandAccepted>(*word)) {
                 answer = "";
             }
             return {};
@@ -152,22 +153,24 @@ inline std::string injectFault(boost::asio::io_context& io, const cluster::Addre
         std::optional<std::string> answer;
     };
     const auto ear = std::make_shared<Inbox>();
-    cluster::ConnectionPtr open;
-    cluster::Dial::Plan plan;
+    real::cluster::ConnectionPtr open;
+    real::cluster::Dial::Plan plan;
     plan.address = control;
-    plan.hello.purpose = cluster::Purpose::Control;
+    plan.hello.purpose = real::cluster::Purpose::Control;
     plan.hello.token = token;
-    const auto dial = cluster::Dial::start(
+    const auto dial = real::cluster::Dial::start(
         io.get_executor(), plan,
-        [&](const cluster::ConnectionPtr& connection, const cluster::Welcome&) {
+        [&](const real::cluster::ConnectionPtr& connection, const real::cluster::Welcome&) {
             open = connection;
-            connection->send(
-                cluster::FrameKind::Control,
-                cluster::toBody(cluster::ExplorerMessage(cluster::InjectFault{1, what, line})));
+            connection->send(real::cluster::FrameKind::Control,
+                             real::cluster::toBody(real::cluster::ExplorerMessage(
+                                 real::cluster::InjectFault{1, what, line})));
             return ear;
         },
-        [&](const std::string& why, std::optional<cluster::Rejection>) { ear->answer = why; });
-    if (!cluster::testing::runUntil(
+        [&](const std::string& why, std::optional<real::cluster::Rejection>) {
+            ear->answer = why;
+        });
+    if (!real::cluster::testing::runUntil(
             io, [&] { return ear->answer.has_value(); }, std::chrono::seconds(5))) {
         return "no answer";
     }

@@ -12,7 +12,7 @@ namespace lightcone::node_program {
 
 namespace {
 
-using cluster::testing::eventually;
+using real::cluster::testing::eventually;
 using ::testing::HasSubstr;
 using ::testing::Not;
 
@@ -170,8 +170,9 @@ TEST_P(BadDayOfALog, OlderCopiesThatHaveWrittenOnAreASecondHistory)
     }
     untilHealthy();
     EXPECT_THAT(ask("get x"), HasSubstr("value 2"));
-    EXPECT_THAT(cluster::decodeSnapshot(testing::contentsOf(at("n2.snapshot"))).value().entries,
-                ::testing::Contains(::testing::Pair("y", "1")));
+    EXPECT_THAT(
+        real::cluster::decodeSnapshot(testing::contentsOf(at("n2.snapshot"))).value().entries,
+        ::testing::Contains(::testing::Pair("y", "1")));
 }
 
 TEST_P(BadDayOfALog, OneOlderCopyCatchesUpAfterItsMarkIsLifted)
@@ -262,7 +263,7 @@ TEST_F(BadDay, AMemberAheadOfItsLeaderKeepsItsDataAndIsAnAlarm)
         replace(node);
     }
     for (const auto node : {2U, 3U}) {
-        ASSERT_TRUE(cluster::keepFooting(cluster::posixFilesystem(), dataOf(node), {}));
+        ASSERT_TRUE(real::cluster::keepFooting(real::cluster::posixFilesystem(), dataOf(node), {}));
         nodes->start(node);
     }
     for (const auto* next : {"n2", "n3", "n2", "n3", "n2", "n3"}) {
@@ -273,7 +274,7 @@ TEST_F(BadDay, AMemberAheadOfItsLeaderKeepsItsDataAndIsAnAlarm)
     nodes->kill(1);
     EXPECT_THAT(follow("A member has another history"), HasSubstr("saved "));
     const auto saved =
-        cluster::decodeSnapshot(testing::contentsOf(at("n1.snapshot"))).value().entries;
+        real::cluster::decodeSnapshot(testing::contentsOf(at("n1.snapshot"))).value().entries;
     EXPECT_THAT(saved, ::testing::Contains(::testing::Pair("x", "1")));
 }
 

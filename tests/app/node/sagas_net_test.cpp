@@ -19,7 +19,7 @@ namespace lightcone::node_program {
 namespace {
 
 using namespace std::chrono_literals;
-using cluster::testing::runUntil;
+using real::cluster::testing::runUntil;
 using test::AskedCluster;
 
 constexpr std::int64_t eachHolds = 1'000'000;
@@ -112,14 +112,14 @@ private:
         asked->client->submit(who,
                               asked->request(sells ? fmt::format("start sell {{amount={}}}", amount)
                                                    : std::string("start refill {}")),
-                              [this, who, sells, amount](const cluster::Answered& answered) {
+                              [this, who, sells, amount](const real::cluster::Answered& answered) {
                                   --underWay;
                                   note(answered, sells, amount);
                                   beginAgain(who);
                               });
     }
 
-    void note(const cluster::Answered& answered, bool sells, std::int64_t amount)
+    void note(const real::cluster::Answered& answered, bool sells, std::int64_t amount)
     {
         const auto reply = answered.body ? answered.body->describe() : describe::Value();
         const auto* state = reply.exists() ? reply.held().find("state") : nullptr;

@@ -42,7 +42,7 @@ TEST_F(NodeSettings, ACompleteFileIsServedAndSigtermEndsItCleanly)
 {
     put("node.toml", file());
     testing::Process node({LIGHTCONE_NODE_PATH, "--config", at("node.toml")}, at("log"));
-    ASSERT_TRUE(cluster::testing::eventually([&] {
+    ASSERT_TRUE(real::cluster::testing::eventually([&] {
         return node.output().find("serving") != std::string::npos;
     })) << node.output();
     EXPECT_TRUE(std::filesystem::is_directory(at("data")));
@@ -61,7 +61,7 @@ TEST_F(NodeSettings, OptionsOverrideTheFile)
                             "--control", "127.0.0.1:0", "--data", at("flags"), "--log-format",
                             "json"},
                            at("log1"));
-    ASSERT_TRUE(cluster::testing::eventually([&] {
+    ASSERT_TRUE(real::cluster::testing::eventually([&] {
         return flags.output().find("\"what\":\"serving\"") != std::string::npos;
     })) << flags.output();
     EXPECT_THAT(flags.output(), HasSubstr("\"cluster\":\"raft\""));
@@ -69,7 +69,7 @@ TEST_F(NodeSettings, OptionsOverrideTheFile)
     testing::Process both(
         {LIGHTCONE_NODE_PATH, "-c", at("node.toml"), "--cluster", "other", "--data", at("both")},
         at("log2"));
-    ASSERT_TRUE(cluster::testing::eventually([&] {
+    ASSERT_TRUE(real::cluster::testing::eventually([&] {
         return both.output().find("cluster=other") != std::string::npos;
     })) << both.output();
     EXPECT_TRUE(std::filesystem::is_directory(at("both")));
@@ -148,7 +148,7 @@ TEST_F(NodeSettings, RejectsAnotherNodesCertificateAndData)
         auto words = with("n1");
         words.insert(words.begin(), LIGHTCONE_NODE_PATH);
         testing::Process first(words, at("log"));
-        ASSERT_TRUE(cluster::testing::eventually([&] {
+        ASSERT_TRUE(real::cluster::testing::eventually([&] {
             return first.output().find("serving") != std::string::npos;
         })) << first.output();
         auto second = with("n1");

@@ -18,7 +18,7 @@ namespace lightcone::node_program {
 namespace {
 
 using namespace std::chrono_literals;
-using cluster::testing::runUntil;
+using real::cluster::testing::runUntil;
 using test::AskedCluster;
 
 constexpr std::int64_t accountHolds = 1'000'000;
@@ -101,7 +101,7 @@ private:
         asked->client->submit(
             who,
             asked->request(fmt::format("transfer {} {} {}", accounts[from], accounts[to], amount)),
-            [this, who, from, to, amount](const cluster::Answered& answered) {
+            [this, who, from, to, amount](const real::cluster::Answered& answered) {
                 --underWay;
                 unknown += answered.answer == node::Answer::Unknown ? 1 : 0;
                 if (answered.body && answered.body->name() == "Committed") {

@@ -1,6 +1,6 @@
 #include "tests/engine/lessons/stops.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using testing::Contains;
@@ -211,4 +211,4 @@ TEST(PaxosAndReplication, HaveWordsForEveryMessageAndAReasonForEveryRefusal)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

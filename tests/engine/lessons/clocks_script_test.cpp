@@ -8,7 +8,7 @@
 #include <set>
 #include <stdexcept>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using testing::Contains;
@@ -19,10 +19,11 @@ using testing::Not;
 
 trace::TracePtr troubledRaft()
 {
-    const auto plan = scenario::prepare(
-        scenario::parseScenario("cluster raft nodes=3 clients=2 seed=4 loss=10% duplicate=10% "
-                                "reorder=30%\nload rate=50/s\nrun 400ms\ncrash n1\nrun 100ms\n"
-                                "restart n1\nrun 100ms\n")
+    const auto plan = scenario::parser::prepare(
+        scenario::parser::parseScenario(
+            "cluster raft nodes=3 clients=2 seed=4 loss=10% duplicate=10% "
+            "reorder=30%\nload rate=50/s\nrun 400ms\ncrash n1\nrun 100ms\n"
+            "restart n1\nrun 100ms\n")
             .value());
     return session::recordScenario(plan.value()).value().trace;
 }
@@ -207,4 +208,4 @@ TEST(TimeAndOrder, PinsStandInTheOrderThatExplainsTheReads)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -20,7 +20,7 @@ protected:
         }
     }
 
-    std::vector<std::pair<LibraryEntry, scenario::Scenario>> lessons;
+    std::vector<std::pair<LibraryEntry, scenario::parser::Scenario>> lessons;
 };
 
 std::vector<std::string> pathNames()
@@ -69,7 +69,7 @@ TEST_P(LessonPath, HasNoPositionThatIsMostlyRight)
     int questions = 0;
     for (const auto& [entry, scenario] : lessons) {
         for (const auto& line : scenario.lines) {
-            const auto* ask = std::get_if<scenario::Ask>(&line.statement);
+            const auto* ask = std::get_if<scenario::parser::Ask>(&line.statement);
             if (ask != nullptr && ask->answer) {
                 ++right[std::ranges::find(ask->choices, *ask->answer) - ask->choices.begin()];
                 ++questions;

@@ -6,15 +6,16 @@
 #include <stdexcept>
 
 /// For tests of boards that need more than a lesson's stops.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A scenario's run, and its board at the end.
 struct DrawnRun
 {
     explicit DrawnRun(const std::string& text)
-        : recording(session::recordScenario(
-                        scenario::prepare(scenario::parseScenario(text).value()).value())
-                        .value())
+        : recording(
+            session::recordScenario(
+                scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value())
+                .value())
         , about(recording.trace->about())
         , state(recording.states->at(EventId(recording.trace->size())))
     {
@@ -26,7 +27,7 @@ struct DrawnRun
         options.width = width;
         options.height = height;
         options.now = state.now;
-        return picture::board(about, state, recording.trace.get(), options, SvgMeasure());
+        return render::board(about, state, recording.trace.get(), options, SvgMeasure());
     }
 
     [[nodiscard]] std::vector<std::string> texts() const { return allTexts(board().drawing); }
@@ -79,4 +80,4 @@ inline std::vector<std::string> textsLevelWith(const Drawing& drawing, std::stri
     return texts;
 }
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

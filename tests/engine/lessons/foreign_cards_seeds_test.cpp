@@ -4,7 +4,7 @@
 #include <cmath>
 
 /// A file brings its own card, so any path can lead to a value of any kind.
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 void addPathsOf(const describe::Shape& shape, const std::string& before, int depth,
@@ -95,4 +95,4 @@ TEST_P(ForeignCards, AreDrawnInAnySize)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -11,7 +11,7 @@
 namespace lightcone::session {
 namespace {
 
-using Graded = course::TaskGrade::Is;
+using Graded = lessons::TaskGrade::Is;
 
 constexpr std::string_view homeworkOpening = R"(# Homework
 # try: Cut n2 off.
@@ -44,9 +44,9 @@ std::string homework(std::string_view from = {}, std::string_view to = {})
     return from.empty() ? text : text.replace(text.find(from), from.size(), to);
 }
 
-scenario::PlanPtr planOfHomework(const std::string& text)
+scenario::parser::PlanPtr planOfHomework(const std::string& text)
 {
-    return prepare(scenario::parseScenario(text).value()).value();
+    return prepare(scenario::parser::parseScenario(text).value()).value();
 }
 
 /// What the window saves after these acts by hand. `run D` lets time pass.
@@ -56,7 +56,7 @@ std::string savedAfter(const std::string& text, std::string_view acts)
     Simulation simulation(plan);
     const auto& run = simulation.run();
     while (!run.over() && simulation.advance()) { }
-    for (auto act : scenario::splitOutsideQuotes(acts, ';')) {
+    for (auto act : scenario::parser::splitOutsideQuotes(acts, ';')) {
         if (act.starts_with("run ")) {
             const auto until = run.now() + parseDuration(act.substr(4)).value();
             while (simulation.nextAt().value_or(Instant::max()) <= until && simulation.advance()) {
@@ -74,9 +74,9 @@ std::string savedAfter(const std::string& text, std::string_view acts)
     return scenarioOf(*plan, simulation.view());
 }
 
-course::Grades gradesOf(const std::string& session, const std::string& lesson = homework())
+lessons::Grades gradesOf(const std::string& session, const std::string& lesson = homework())
 {
-    return course::grade(planOfHomework(lesson), session, "student").value();
+    return lessons::grade(planOfHomework(lesson), session, "student").value();
 }
 
 constexpr std::string_view ownSolution = "restart n3; run 100ms; pause n1; run 1s";
@@ -123,7 +123,7 @@ TEST(Grading, TakesOnlyTheChoicesThatTheLessonOffers)
     EXPECT_EQ(gradesOf(chosen).tasks[0].is, Graded::Solved);
     for (const auto* other : {"latency=1ns", "latency=2ms preVote=false"}) {
         const auto grades =
-            course::grade(planOfHomework(homework()), homework("latency=2ms", other), "s");
+            lessons::grade(planOfHomework(homework()), homework("latency=2ms", other), "s");
         EXPECT_THAT(grades.error().text(), testing::HasSubstr("expected a session of the lesson"));
     }
 }
@@ -159,9 +159,9 @@ TEST(Grading, TellsAChoiceFromAShownSolutionThatAChoiceContinues)
     const auto plan = planOfHomework(homework());
     const auto end = recordScenario(plan).value().run;
     const auto chosen = [&](bool isShown) {
-        course::Variation variation{{{"latency", "9ms"}},
-                                    {{{}, "restart n3"}, {{}, "isolate n1"}},
-                                    std::chrono::seconds(2)};
+        lessons::Variation variation{{{"latency", "9ms"}},
+                                     {{{}, "restart n3"}, {{}, "isolate n1"}},
+                                     std::chrono::seconds(2)};
         variation.isShown = isShown;
         const auto text = scenarioOf(plan->scenario, {end->last(), end->now()}, variation);
         return gradesOf(savedAfter(text, "")).tasks[0].is;
@@ -181,8 +181,8 @@ TEST(Grading, KeepsAnActBetweenTheEventsOfOneInstant)
     const auto& run = simulation.run();
     while (!run.over() && simulation.advance()) { }
     simulation.intervene(readAct(*plan, "request transfer a b 1").value()).value();
-    const auto query =
-        query::Query::parse("p1.inDoubt", query::Context::of(plan->about, query::Scope::Cluster));
+    const auto query = analysis::query::Query::parse(
+        "p1.inDoubt", analysis::query::Context::of(plan->about, analysis::query::Scope::Cluster));
     while (!query.value().holds(run.cluster()) && simulation.advance()) { }
     ASSERT_EQ(simulation.nextAt(), run.now());
     simulation.intervene(readAct(*plan, "crash p2").value()).value();

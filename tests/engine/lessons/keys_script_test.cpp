@@ -5,7 +5,7 @@
 #include <cmath>
 #include <numbers>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using testing::Contains;
@@ -206,4 +206,4 @@ TEST(KeysBoard, LeadsFromTheNewestKeyToTheTokenOfItsOwner)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

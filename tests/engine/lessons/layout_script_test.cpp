@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <fstream>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using testing::IsEmpty;
@@ -174,4 +174,4 @@ INSTANTIATE_TEST_SUITE_P(Shipped, LessonPictures, testing::ValuesIn(session::les
                          [](const auto& each) { return session::testName(each.param); });
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,7 +6,7 @@
 
 #include <sstream>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using testing::Contains;
@@ -30,7 +30,8 @@ std::string logRowOf(const Board& board, std::uint32_t node)
 
 session::Recording raftRun(const std::string& text)
 {
-    return session::recordScenario(prepare(scenario::parseScenario(text).value()).value()).value();
+    return session::recordScenario(prepare(scenario::parser::parseScenario(text).value()).value())
+        .value();
 }
 
 Board logsAtTheEnd(const session::Recording& run, const trace::About& about)
@@ -165,4 +166,4 @@ TEST(RefusalReasons, StayInBranchesAndFilesAndOutOfTheHash)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

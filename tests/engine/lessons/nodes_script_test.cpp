@@ -1,6 +1,6 @@
 #include "tests/engine/lessons/drawn_run.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using testing::Contains;
@@ -95,4 +95,4 @@ TEST(LessonNodes, DoNotShowAnAbortAsGoodNews)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

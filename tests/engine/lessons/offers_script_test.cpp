@@ -14,15 +14,15 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-scenario::PlanPtr planOfText(const std::string& text)
+scenario::parser::PlanPtr planOfText(const std::string& text)
 {
-    return prepare(scenario::parseScenario(text).value()).value();
+    return prepare(scenario::parser::parseScenario(text).value()).value();
 }
 
-std::vector<std::string> flawsIn(const scenario::PlanPtr& plan)
+std::vector<std::string> flawsIn(const scenario::parser::PlanPtr& plan)
 {
     std::vector<std::string> sentences;
-    for (const auto& flaw : course::flawsOfOffers(plan)) {
+    for (const auto& flaw : lessons::flawsOfOffers(plan)) {
         sentences.push_back(fmt::format("{}: {}", flaw.line, flaw.text));
     }
     return sentences;
@@ -67,8 +67,8 @@ say "Choose."
     const auto lesson = recordScenario(plan).value();
     for (const std::size_t choice : {0U, 1U}) {
         const auto failed =
-            course::figuresOf(plan->scenario, {lesson.run->last(), lesson.run->now()}, {},
-                              plan->scenario.offers.controls.at(0), choice)
+            lessons::figuresOf(plan->scenario, {lesson.run->last(), lesson.run->now()}, {},
+                               plan->scenario.offers.controls.at(0), choice)
                 .readings.at(0);
         EXPECT_GT(failed.whole.value(), 30);
         EXPECT_EQ(failed.number.value(), choice == 0 ? *failed.whole : 0);
@@ -131,14 +131,14 @@ TEST(Offers, AChoiceKeepsTheArrivalsAndTheTime)
                                  "load loop=open rate=50/s\nrun 200ms\nsay \"Done.\"\n");
     const auto lesson = recordScenario(plan).value();
     const auto arrivals = [&](std::size_t choice) {
-        const auto text = course::scenarioOf(
+        const auto text = lessons::scenarioOf(
             plan->scenario, {lesson.run->last(), lesson.run->now()},
-            course::withChoice({}, plan->scenario.offers.controls.at(0), choice));
+            lessons::withChoice({}, plan->scenario.offers.controls.at(0), choice));
         const auto run = recordScenario(planOfText(text)).value();
         EXPECT_EQ(run.run->now(), lesson.run->now() + Duration(1));
         EXPECT_EQ(run.run->plan().scenario.offers.controls.size(), 1U);
         std::vector<Instant> wanted;
-        const analysis::Model model(*run.trace);
+        const analysis::requests::Model model(*run.trace);
         for (const auto first : model.wanted()) {
             wanted.push_back((*run.trace)[first].at);
         }

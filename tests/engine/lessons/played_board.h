@@ -4,15 +4,16 @@
 
 #include <algorithm>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The board at the end of a scenario, as large as on a laptop.
 class PlayedBoard
 {
 public:
     explicit PlayedBoard(const std::string& scenario)
-        : m_recording(session::recordScenario(
-                          scenario::prepare(scenario::parseScenario(scenario).value()).value())
+        : m_recording(session::recordScenario(scenario::parser::prepare(
+                                                  scenario::parser::parseScenario(scenario).value())
+                                                  .value())
                           .value())
     {
         for (const auto& failure : m_recording.run->failures()) {
@@ -32,8 +33,8 @@ public:
 
     [[nodiscard]] Board board() const
     {
-        auto drawn = picture::board(about, state, withTrace ? m_recording.trace.get() : nullptr,
-                                    options, SvgMeasure());
+        auto drawn = render::board(about, state, withTrace ? m_recording.trace.get() : nullptr,
+                                   options, SvgMeasure());
         EXPECT_THAT(flawsOf(drawn.drawing, SvgMeasure()), testing::IsEmpty());
         return drawn;
     }
@@ -80,8 +81,8 @@ public:
             const auto* text = std::get_if<TextItem>(&item.shape);
             if (text != nullptr && text->text == cell && item.subject.kind == Subject::Kind::Cell
                 && about.nameOf(item.subject.node) == node) {
-                const auto& event = trace[picture::writerOf(drawn.cells.at(item.subject.count),
-                                                            *m_recording.states, state.event)];
+                const auto& event = trace[render::writerOf(drawn.cells.at(item.subject.count),
+                                                           *m_recording.states, state.event)];
                 const auto& payload = event.payload ? event.payload : trace[event.cause].payload;
                 return fmt::format("{} {}", describe::nameOf(event.kind), payload->name());
             }
@@ -99,7 +100,7 @@ public:
             for (std::size_t i = 0; i < proper.size(); i += 3) {
                 field.path = proper[(i + own.size()) % proper.size()].path;
                 const auto drawn =
-                    picture::board(about, state, m_recording.trace.get(), options, SvgMeasure());
+                    render::board(about, state, m_recording.trace.get(), options, SvgMeasure());
                 EXPECT_GT(allTexts(drawn.drawing).size(), 2U);
             }
             field.path = own;
@@ -110,4 +111,4 @@ private:
     session::Recording m_recording;
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

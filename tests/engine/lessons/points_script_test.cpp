@@ -1,7 +1,7 @@
 #include "tests/engine/lessons/staged_stops.h"
 
 /// The core lessons of five paths have one picture, and it draws what their text is about.
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 struct DrawnPoint
@@ -86,4 +86,4 @@ TEST(CoreLessons, DrawTheirPointsInOnePicture)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

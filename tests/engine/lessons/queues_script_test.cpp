@@ -1,6 +1,6 @@
 #include "tests/engine/lessons/drawn_run.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using testing::_;
@@ -153,4 +153,4 @@ TEST(QueuesBoard, SaysHowFastRequestsComeAndGo)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -1,6 +1,6 @@
 #include "tests/engine/lessons/stops.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using testing::Contains;
@@ -182,4 +182,4 @@ TEST(ReplicasBoard, SurvivesACardWhosePathsLeadToOtherKinds)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <fstream>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 std::vector<std::string> stagedLessonNames()
@@ -56,9 +56,10 @@ TEST_P(StagedPictures, AreReadableAtEveryStop)
 TEST_P(StagedPictures, KeepTheirLastStageUnderEachSettingOfAControl)
 {
     const auto lastStageOf = [](const std::string& text) {
-        const auto plan = scenario::prepare(scenario::parseScenario(text).value()).value();
+        const auto plan =
+            scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value();
         const auto last =
-            scenario::stageStepsOf(*plan->scenario.stage, plan->about, std::identity())
+            scenario::parser::stageStepsOf(*plan->scenario.stage, plan->about, std::identity())
                 .value()
                 .back();
         const auto& shown = *last.staging;
@@ -68,9 +69,9 @@ TEST_P(StagedPictures, KeepTheirLastStageUnderEachSettingOfAControl)
     const auto lesson = session::scenarioNamed(GetParam());
     for (const auto& control : lesson.offers.controls) {
         for (const auto& choice : control.choices) {
-            const course::Variation chosen{{{control.setting, choice.value}}};
+            const lessons::Variation chosen{{{control.setting, choice.value}}};
             EXPECT_TRUE(control.setting.empty()
-                        || lastStageOf(course::scenarioOf(lesson, {}, chosen))
+                        || lastStageOf(lessons::scenarioOf(lesson, {}, chosen))
                             == lastStageOf(lesson.text))
                 << control.setting << "=" << choice.value;
         }
@@ -132,4 +133,4 @@ TEST(StagedLessons, DrawTheirPoints)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

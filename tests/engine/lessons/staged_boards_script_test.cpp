@@ -5,7 +5,7 @@
 #include "tests/engine/lessons/drawn_run.h"
 
 /// Boards that have the whole stage, and obey what a lesson shows.
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using testing::Contains;
@@ -289,4 +289,4 @@ TEST(LargeRing, NamesItsNodesAndCountsTheKeysThatMove)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

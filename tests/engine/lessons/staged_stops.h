@@ -4,7 +4,7 @@
 #include "engine/session/runner/linearizability.h"
 #include "tests/engine/lessons/stops.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A shipped lesson as its stage lines show it, at any event.
 class StagedLesson
@@ -12,11 +12,11 @@ class StagedLesson
 public:
     StagedLesson(const std::string& name, bool inChinese)
         : recording(session::performScenario(name))
-        , narration(inChinese ? scenario::Narration::beside(
+        , narration(inChinese ? scenario::parser::Narration::beside(
                                     session::scenarioFolder() / (name + ".scenario"), "zh_CN")
                                     .value()
-                              : scenario::Narration())
-        , texts(course::scheduleOf(recording, narration).texts)
+                              : scenario::parser::Narration())
+        , texts(lessons::scheduleOf(recording, narration).texts)
         , words(Words::in(inChinese ? phrasesFor(recording.trace->about().card.id) : nullptr))
         , director(recording.trace,
                    [this](const std::string& text) {
@@ -31,7 +31,7 @@ public:
     /// The nodes, the board and the gauges; then the timeline, if it is shown. Events must not
     /// decrease.
     [[nodiscard]] std::vector<Drawing> picturesAt(EventId event, const Screen& screen,
-                                                  const course::ToldText* text = nullptr)
+                                                  const lessons::ToldText* text = nullptr)
     {
         const auto state = recording.states->at(event);
         TopologyOptions options{.width = screen.width, .now = state.now, .scale = 0};
@@ -62,10 +62,10 @@ public:
     }
 
     session::Recording recording;
-    scenario::Narration narration;
-    std::vector<course::ToldText> texts;
+    scenario::parser::Narration narration;
+    std::vector<lessons::ToldText> texts;
     Words words;
-    scenario::StageDirector director;
+    scenario::parser::StageDirector director;
 
 private:
     static std::shared_ptr<const language::Phrases> phrasesFor(const std::string& protocol)
@@ -76,4 +76,4 @@ private:
     TimelineIndex m_index;
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -1,6 +1,6 @@
 #include "tests/engine/lessons/played_board.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using testing::Contains;
@@ -164,4 +164,4 @@ TEST(StepsWithoutAPlan, ComeFromTheFacetProgress)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

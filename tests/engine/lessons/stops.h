@@ -10,7 +10,7 @@
 #include <gmock/gmock.h>
 
 /// The pictures at the stops of a shipped lesson, as the window lays them out.
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// The room that a window gives to the stage and to the timeline of a lesson.
 struct Screen
@@ -28,7 +28,7 @@ class Stops
 public:
     explicit Stops(const std::string& lesson, const std::string& mistake = {})
         : m_recording(session::performScenario(lesson, mistake))
-        , m_texts(course::scheduleOf(m_recording).texts)
+        , m_texts(lessons::scheduleOf(m_recording).texts)
     {
         for (const auto& text : m_texts) {
             m_states.push_back(m_recording.states->at(text.at));
@@ -39,7 +39,7 @@ public:
     Words words{};
 
     [[nodiscard]] std::size_t size() const { return m_texts.size(); }
-    [[nodiscard]] const course::ToldText& text(std::size_t stop) const { return m_texts.at(stop); }
+    [[nodiscard]] const lessons::ToldText& text(std::size_t stop) const { return m_texts.at(stop); }
     [[nodiscard]] const trace::ClusterState& state(std::size_t stop) const
     {
         return m_states.at(stop);
@@ -85,8 +85,8 @@ public:
 
     [[nodiscard]] Board board(std::size_t stop, std::size_t which = 0) const
     {
-        return picture::board(trace().about(), state(stop), &trace(), options(stop, places().board),
-                              SvgMeasure(), which);
+        return render::board(trace().about(), state(stop), &trace(), options(stop, places().board),
+                             SvgMeasure(), which);
     }
 
     [[nodiscard]] Drawing timeline(std::size_t stop) const
@@ -101,8 +101,8 @@ public:
 
 private:
     session::Recording m_recording;
-    std::vector<course::ToldText> m_texts;
+    std::vector<lessons::ToldText> m_texts;
     std::vector<trace::ClusterState> m_states;
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -17,30 +17,30 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::StartsWith;
-using TaskState = course::TaskStatus::State;
+using TaskState = lessons::TaskStatus::State;
 
 /// n1 leads three nodes at its end.
-scenario::Scenario lessonThatOffers(std::string_view opening)
+scenario::parser::Scenario lessonThatOffers(std::string_view opening)
 {
-    return scenario::parseScenario(
+    return scenario::parser::parseScenario(
                fmt::format("# Title\n{}cluster raft nodes=3 seed=1 latency=1ms\nrun 10ms\n"
                            "fire n1 election\nuntil all(leader == n1) within 1s\n",
                            opening))
         .value();
 }
 
-course::TaskStatus statusAfter(std::string_view opening, std::string_view lines)
+lessons::TaskStatus statusAfter(std::string_view opening, std::string_view lines)
 {
     const auto lesson = lessonThatOffers(opening);
-    return course::judgeLines(lesson, lesson.offers.tasks.at(0),
-                              scenario::splitOutsideQuotes(lines, ';'))
+    return lessons::judgeLines(lesson, lesson.offers.tasks.at(0),
+                               scenario::parser::splitOutsideQuotes(lines, ';'))
         .value();
 }
 
 std::vector<std::string> typosWith(std::string_view opening)
 {
     std::vector<std::string> sentences;
-    for (const auto& typo : course::typosInOffers(*prepare(lessonThatOffers(opening)).value())) {
+    for (const auto& typo : lessons::typosInOffers(*prepare(lessonThatOffers(opening)).value())) {
         sentences.push_back(fmt::format("{}: {}", typo.line, typo.text));
     }
     return sentences;
@@ -170,10 +170,10 @@ TEST(TaskParts, BrokenPromisesAndHistoriesAreConditions)
         const auto text = fmt::format("# T\n# task: T.\n{}cluster replication acknowledge=async\n"
                                       "until n1.role == primary within 1s\n",
                                       parts);
-        const auto lesson = scenario::parseScenario(text).value();
-        return course::judgeLines(lesson, lesson.offers.tasks.at(0),
-                                  {"isolate n1", "request put x 1 to n1", "run 2s",
-                                   "request get x to n2", "run 1s", "crash n2"})
+        const auto lesson = scenario::parser::parseScenario(text).value();
+        return lessons::judgeLines(lesson, lesson.offers.tasks.at(0),
+                                   {"isolate n1", "request put x 1 to n1", "run 2s",
+                                    "request get x to n2", "run 1s", "crash n2"})
             .value()
             .state;
     };
@@ -187,11 +187,12 @@ TEST(TaskParts, AJudgeThatFollowsARunAgreesWithOneThatReadsItAtOnce)
 {
     const auto lesson = lessonThatOffers("# task: T.\n#   goal: n1.paused\n#   for: 100ms\n"
                                          "#   then: kind == send and msg is RequestVote\n");
-    const auto text = course::lessonWith(lesson, {"pause n1", "run 1s"});
-    const auto run = recordScenario(prepare(scenario::parseScenario(text).value()).value()).value();
+    const auto text = lessons::lessonWith(lesson, {"pause n1", "run 1s"});
+    const auto run =
+        recordScenario(prepare(scenario::parser::parseScenario(text).value()).value()).value();
     const auto status = [&](std::uint64_t portion) {
         auto judge =
-            course::TaskJudge::of(lesson.offers.tasks.at(0), run.trace, EventId(1)).value();
+            lessons::TaskJudge::of(lesson.offers.tasks.at(0), run.trace, EventId(1)).value();
         for (std::uint64_t last = 1; last < run.trace->size() + portion; last += portion) {
             judge.advance(*run.states, EventId(std::min(last, run.trace->size())));
         }
@@ -207,13 +208,13 @@ TEST(TaskParts, ASolutionIsListedAsAReaderWouldDoIt)
         "# task: T.\n#   goal: n1.crashed\n#   button: Save\n#   do: request put x 1\n"
         "#   solution: request put x 1; until replied; until n2.store.x == 1; crash n1; heal;\n"
         "#     until n2.role == leader; expect n1.crashed\n");
-    const course::Trial trial{.task = 0};
-    picture::Staging staging{.nodeWords = {{"n1", "server 1"}}};
-    const course::TrialWording wording{
+    const lessons::Trial trial{.task = 0};
+    render::Staging staging{.nodeWords = {{"n1", "server 1"}}};
+    const lessons::TrialWording wording{
         lesson.offers,
         trial,
         std::identity(),
-        {.staging = std::make_shared<picture::Staging>(std::move(staging))}};
+        {.staging = std::make_shared<render::Staging>(std::move(staging))}};
     EXPECT_THAT(wording.solution(),
                 ElementsAre("Save", "Wait for the result", "Wait for the right moment",
                             "Crash server 1", "Heal all links", "Wait for the result"));
@@ -251,9 +252,9 @@ TEST(OfferTypos, IncludeOffersThatStandOutsideTheOpening)
     const std::string task = "# task: T.\n#   goal: n2.crashed\n";
     const auto linesIn = [](const std::string& text) {
         std::vector<std::size_t> lines;
-        const auto lesson = scenario::parseScenario(text).value();
+        const auto lesson = scenario::parser::parseScenario(text).value();
         std::ranges::transform(lesson.offers.typos, std::back_inserter(lines),
-                               &scenario::OfferFlaw::line);
+                               &scenario::parser::OfferFlaw::line);
         return lines;
     };
     EXPECT_THAT(typosWith("\n" + task), ElementsAre(StartsWith("3: this 'task:' is ignored")));
@@ -264,8 +265,9 @@ TEST(OfferTypos, IncludeOffersThatStandOutsideTheOpening)
     EXPECT_THAT(linesIn("# Title\n" + task
                         + "cluster raft\n#   note: prose\n# try: another seed\n# control: none\n"),
                 IsEmpty());
-    EXPECT_EQ(scenario::withoutSolutions("cluster raft\n" + task + "#   solution: crash n2\n"),
-              "cluster raft\n" + task);
+    EXPECT_EQ(
+        scenario::parser::withoutSolutions("cluster raft\n" + task + "#   solution: crash n2\n"),
+        "cluster raft\n" + task);
 }
 
 TEST(OfferTypos, AreNotFoundInWrappedSentences)
@@ -281,11 +283,11 @@ TEST(OfferTypos, AreNotFoundInWrappedSentences)
 
 TEST(WithoutSolutions, LeavesTheRestOfTheText)
 {
-    EXPECT_EQ(
-        scenario::withoutSolutions("\n# T\n# task: T.\n#   solution: crash n1;\n#     run 1s\n"
-                                   "#   goal: n1.crashed\r\n#   Soluton: crash n1\n"
-                                   "cluster raft\nsay \"solution: none\""),
-        "\n# T\n# task: T.\n#   goal: n1.crashed\r\ncluster raft\nsay \"solution: none\"");
+    EXPECT_EQ(scenario::parser::withoutSolutions(
+                  "\n# T\n# task: T.\n#   solution: crash n1;\n#     run 1s\n"
+                  "#   goal: n1.crashed\r\n#   Soluton: crash n1\n"
+                  "cluster raft\nsay \"solution: none\""),
+              "\n# T\n# task: T.\n#   goal: n1.crashed\r\ncluster raft\nsay \"solution: none\"");
 }
 
 } // namespace

@@ -33,8 +33,8 @@ struct ListedAttempts
 std::map<TaskName, ListedAttempts> readAttempts()
 {
     std::map<TaskName, ListedAttempts> all;
-    for (const auto& entry :
-         std::filesystem::directory_iterator(LIGHTCONE_SOURCE_DIR "/tests/engine/lessons/attempts")) {
+    for (const auto& entry : std::filesystem::directory_iterator(
+             LIGHTCONE_SOURCE_DIR "/tests/engine/lessons/attempts")) {
         std::ifstream in(entry.path());
         TaskName task;
         for (std::string word, rest; entry.path().extension() == ".txt" && in >> word;) {
@@ -73,16 +73,16 @@ class ShippedTask : public testing::TestWithParam<TaskName>
 {
 protected:
     /// Lets the run go on for two seconds longer than the task's steps must hold.
-    [[nodiscard]] Result<course::TaskStatus> attempt(const std::string& text) const
+    [[nodiscard]] Result<lessons::TaskStatus> attempt(const std::string& text) const
     {
-        auto lines = scenario::splitOutsideQuotes(text, ';');
+        auto lines = scenario::parser::splitOutsideQuotes(text, ';');
         lines.emplace_back("run 2s");
         for (const auto& step : task.steps) {
             if (!step.duration.text.empty()) {
                 lines.push_back("run " + step.duration.text);
             }
         }
-        return course::judgeLines(written, task, lines);
+        return lessons::judgeLines(written, task, lines);
     }
 
     [[nodiscard]] std::vector<std::string> singleFaults() const
@@ -124,8 +124,8 @@ protected:
         return acts;
     }
 
-    scenario::Scenario written = scenarioNamed(GetParam().first);
-    scenario::Task task = written.offers.tasks.at(GetParam().second - 1);
+    scenario::parser::Scenario written = scenarioNamed(GetParam().first);
+    scenario::parser::Task task = written.offers.tasks.at(GetParam().second - 1);
     ListedAttempts listed = readAttempts()[GetParam()];
 };
 
@@ -140,13 +140,13 @@ TEST_P(ShippedTask, JudgesItsAttemptsRightly)
     EXPECT_GT(std::ranges::count(listed.attempts, true, &ListedAttempt::solves), 0);
     EXPECT_GT(std::ranges::count(listed.attempts, false, &ListedAttempt::solves), 0);
     for (const auto& [lines, solves, says] : listed.attempts) {
-        EXPECT_NE(scenario::splitOutsideQuotes(lines, ';'), task.solution);
+        EXPECT_NE(scenario::parser::splitOutsideQuotes(lines, ';'), task.solution);
         const auto status = attempt(lines);
         if (!status) {
             ADD_FAILURE() << lines << ": " << status.error().text();
             continue;
         }
-        EXPECT_EQ(status->state == course::TaskStatus::State::Solved, solves)
+        EXPECT_EQ(status->state == lessons::TaskStatus::State::Solved, solves)
             << lines << ": " << status->part;
         EXPECT_THAT(status->reason, testing::HasSubstr(says)) << lines;
     }
@@ -154,7 +154,7 @@ TEST_P(ShippedTask, JudgesItsAttemptsRightly)
 
 TEST_P(ShippedTask, IsNotSolvedByWaitingOrByOneAct)
 {
-    EXPECT_NE(attempt("run 1s").value().state, course::TaskStatus::State::Solved);
+    EXPECT_NE(attempt("run 1s").value().state, lessons::TaskStatus::State::Solved);
     auto acts = singleFaults();
     std::ranges::move(singleClicks(), std::back_inserter(acts));
     for (const auto& act : acts) {
@@ -164,7 +164,7 @@ TEST_P(ShippedTask, IsNotSolvedByWaitingOrByOneAct)
         // An act that cannot be done, such as the restart of a running node, is an error.
         if (std::ranges::none_of(listed.singles, isListed)) {
             const auto status = attempt(act);
-            EXPECT_FALSE(status && status->state == course::TaskStatus::State::Solved) << act;
+            EXPECT_FALSE(status && status->state == lessons::TaskStatus::State::Solved) << act;
         }
     }
 }
@@ -182,8 +182,8 @@ TEST_P(ShippedTask, SaysWhatIsMissingAndHasAButtonForEachRequest)
     const auto clicks = singleClicks();
     for (const auto& line : task.solution) {
         const auto request = line.substr(0, line.find(" from "));
-        if (scenario::isLineOf<scenario::Request>(line)
-            || scenario::isLineOf<scenario::Load>(line)) {
+        if (scenario::parser::isLineOf<scenario::parser::Request>(line)
+            || scenario::parser::isLineOf<scenario::parser::Load>(line)) {
             EXPECT_THAT(clicks, testing::Contains(testing::HasSubstr(request)));
         }
     }

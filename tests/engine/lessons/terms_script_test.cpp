@@ -7,7 +7,7 @@
 #include <set>
 
 /// The first three lessons of each path are for beginners: short steps, and no unexplained terms.
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 constexpr std::size_t firstLessons = 3;
@@ -121,7 +121,7 @@ private:
         }
     }
 
-    void look(StagedLesson& lesson, EventId event, const course::ToldText* text)
+    void look(StagedLesson& lesson, EventId event, const lessons::ToldText* text)
     {
         std::set<std::string> drawn;
         for (const auto& drawing : lesson.picturesAt(event, laptop, text)) {
@@ -231,4 +231,4 @@ TEST(TermsOfLessons, AreFoundInALessonWithoutStageLines)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -1,6 +1,6 @@
 #include "tests/engine/lessons/played_board.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using testing::Contains;
@@ -137,4 +137,4 @@ TEST(BoardOfTransactions, FoldsManyNodesAndTransactions)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

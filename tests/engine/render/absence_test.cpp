@@ -4,7 +4,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 TEST(AnAbsentRealNode, HasCrashedOnlyIfAnActCrashedIt)
@@ -41,4 +41,4 @@ TEST(AnAbsentRealNode, HasCrashedOnlyIfAnActCrashedIt)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

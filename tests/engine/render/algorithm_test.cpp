@@ -13,7 +13,7 @@
 
 #include <sstream>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using testing::Contains;
@@ -33,9 +33,9 @@ struct RuledRun : FreeRun
     {
         return {*trace, recording.states.get(), EventId(trace->size()), options.words,
                 [this](EventId step) {
-                    analysis::Analysis known(*trace);
-                    return episodes::groundOfStep(known, step, EventId(trace->size()),
-                                                  options.words);
+                    analysis::requests::Analysis known(*trace);
+                    return explain::episodes::groundOfStep(known, step, EventId(trace->size()),
+                                                           options.words);
                 }};
     }
 
@@ -43,8 +43,8 @@ struct RuledRun : FreeRun
     {
         state = at ? recording.states->at(at) : state;
         view.last = EventId(trace->size());
-        return picture::board(trace->about(), state, trace.get(), options, SvgMeasure(),
-                              tabsOf(trace->about(), options.words).size() - 1, &view)
+        return render::board(trace->about(), state, trace.get(), options, SvgMeasure(),
+                             tabsOf(trace->about(), options.words).size() - 1, &view)
             .drawing;
     }
 
@@ -74,13 +74,14 @@ protected:
 
     Result<std::vector<EventId>> found(std::string_view text) const
     {
-        const auto asked =
-            query::Query::parse(text, query::Context::of(run.trace->about(), query::Scope::Events));
+        const auto asked = analysis::query::Query::parse(
+            text, analysis::query::Context::of(run.trace->about(), analysis::query::Scope::Events));
         if (!asked) {
             return asked.error();
         }
         std::vector<EventId> events;
-        for (query::EventFilter filter(*asked, run.trace); filter.judged() < run.trace->size();) {
+        for (analysis::query::EventFilter filter(*asked, run.trace);
+             filter.judged() < run.trace->size();) {
             if (filter.next()) {
                 events.emplace_back(filter.judged());
             }
@@ -269,7 +270,9 @@ protected:
     {
         const auto head = "cluster " + protocol + " clients=4\n";
         const auto members =
-            scenario::prepare(scenario::parseScenario(head).value()).value()->about.members;
+            scenario::parser::prepare(scenario::parser::parseScenario(head).value())
+                .value()
+                ->about.members;
         return head
             + fmt::format("run 500ms\nload loop=open rate=20/s\nrun 500ms\ncrash {0}\nrun 600ms\n"
                           "isolate {1}\nrun 600ms\nrestart {0}\nheal\nrun 1s\n",
@@ -383,4 +386,4 @@ TEST_P(AlgorithmOf, HasTheCodeOfEachRule)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 #include <cmath>
 #include <map>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using namespace std::chrono_literals;
@@ -126,4 +126,4 @@ TEST_F(AnomalyPicture, IsLeftOutIfAFileNamesWhatIsNotThere)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

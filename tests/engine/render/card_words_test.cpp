@@ -7,7 +7,7 @@
 #include <array>
 #include <map>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -30,4 +30,4 @@ TEST(CardWords, ShowTheConcurrentValuesOfAFewKeys)
 
 } // namespace
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -3,7 +3,7 @@
 #include "engine/render/topology/topology.h"
 #include "tests/engine/render/sample.h"
 
-namespace lightcone::picture::sample {
+namespace lightcone::render::sample {
 
 inline describe::Value stateOf(Role role, std::uint64_t term, std::uint64_t entries,
                                std::uint64_t committed, std::vector<NodeId> votes = {})
@@ -59,4 +59,4 @@ inline trace::ClusterState cluster(std::uint32_t nodes = 5)
     return state;
 }
 
-} // namespace lightcone::picture::sample
+} // namespace lightcone::render::sample

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 Subject node(std::uint32_t number)
@@ -71,4 +71,4 @@ TEST(Inks, NeighbouringEpochsDiffer)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

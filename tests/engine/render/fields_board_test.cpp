@@ -5,7 +5,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 struct StateOfALog
@@ -79,4 +79,4 @@ TEST_F(FieldsBoard, IsOnlyForImportedRuns)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -28,4 +28,4 @@ TEST(FoldedScale, MapsPixelsAndInstantsBothWays)
 
 } // namespace
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -6,15 +6,16 @@
 #include "engine/session/runner/recording.h"
 #include "tests/support/flaws.h"
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 /// A scenario's run, and its pictures at the end, in the room that a window of 1280×800 has.
 struct FreeRun
 {
     explicit FreeRun(const std::string& text)
-        : recording(session::recordScenario(
-                        scenario::prepare(scenario::parseScenario(text).value()).value())
-                        .value())
+        : recording(
+            session::recordScenario(
+                scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value())
+                .value())
         , trace(recording.trace)
         , state(recording.states->at(EventId(trace->size())))
     {
@@ -31,7 +32,7 @@ struct FreeRun
 
     [[nodiscard]] Drawing board(std::size_t which = 0) const
     {
-        return picture::board(trace->about(), state, trace.get(), options, SvgMeasure(), which)
+        return render::board(trace->about(), state, trace.get(), options, SvgMeasure(), which)
             .drawing;
     }
 
@@ -65,4 +66,4 @@ struct FreeRun
     TopologyOptions options{};
 };
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

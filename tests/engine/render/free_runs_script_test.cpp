@@ -8,7 +8,7 @@
 
 #include <fstream>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -218,4 +218,4 @@ TEST(FreeBoards, ANoOpIsNoWrite)
 
 } // namespace
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -13,7 +13,7 @@
 
 #include <sstream>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using namespace std::chrono_literals;
@@ -216,4 +216,4 @@ TEST_F(GuessedCauses, ASimulationKnowsItsCauses)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using namespace std::chrono_literals;
@@ -65,4 +65,4 @@ TEST(ImportedLanes, TheClientsOfAHistoryTakeTheRoomOfItsSilentNodes)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

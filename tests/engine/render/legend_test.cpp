@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using sample::FixedMeasure;
@@ -88,4 +88,4 @@ TEST(Legend, TextsBreakAtSpacesAndBetweenChineseCharacters)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

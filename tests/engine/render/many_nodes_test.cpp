@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -117,4 +117,4 @@ TEST(ShortNames, AreInAllPictures)
 
 } // namespace
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -11,7 +11,7 @@
 
 #include <fmt/ranges.h>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using namespace std::chrono_literals;
@@ -23,13 +23,13 @@ struct ProposedRun : FreeRun
 {
     ProposedRun(const std::string& cluster, const std::string& lines)
         : FreeRun(opening("cluster " + cluster) + lines)
-        , story(episodes::storyOf(trace, recording.states, state.event, state.now))
+        , story(explain::episodes::storyOf(trace, recording.states, state.event, state.now))
     {
     }
 
     static std::string opening(const std::string& cluster)
     {
-        const auto proposal = proposalFor(scenario::parseScenario(cluster).value().cluster);
+        const auto proposal = proposalFor(scenario::parser::parseScenario(cluster).value().cluster);
         return fmt::format("{} {} {} clients={}\n{}\n", cluster, toText(proposal.parameters),
                            toText(proposal.world), proposal.clientsFor(proposal.rate),
                            proposal.loadLine(proposal.rate));
@@ -65,7 +65,7 @@ struct ProposedRun : FreeRun
         }
     }
 
-    episodes::Story story;
+    explain::episodes::Story story;
 };
 
 bool isRedItem(const Item& item)
@@ -148,7 +148,7 @@ TEST_P(NewRuns, ServeOnThreeContinentsAndGroupTheirNodes)
                               "again.*You crashed the region eu: .*The region eu is back"));
     for (const auto& each : run.story.episodes) { // two candidates may race at the start
         EXPECT_TRUE(each.from >= Instant(8s)
-                    || (each.to < Instant(2s) && each.kind != episodes::Kind::Outage))
+                    || (each.to < Instant(2s) && each.kind != explain::episodes::Kind::Outage))
             << run.text();
     }
     for (const auto time : {7500ms, 8500ms, 9500ms}) {
@@ -310,4 +310,4 @@ TEST(NewRun, TheMinorityOfManyNodesIsShaded)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -264,4 +264,4 @@ TEST(Overview, IsExportedInsteadOfTheMessages)
 
 } // namespace
 
-} // namespace lightcone::picture
+} // namespace lightcone::render

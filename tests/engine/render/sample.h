@@ -13,7 +13,7 @@
 
 /// A fictional protocol that looks like a replicated log, and fixed traces of it with everything
 /// that pictures show.
-namespace lightcone::picture::sample {
+namespace lightcone::render::sample {
 
 enum class Role { Follower, Candidate, Leader };
 BOOST_DESCRIBE_ENUM(Role, Follower, Candidate, Leader)
@@ -246,4 +246,4 @@ inline std::shared_ptr<trace::Trace> longRun(std::uint32_t nodes, std::uint64_t 
     return author.trace();
 }
 
-} // namespace lightcone::picture::sample
+} // namespace lightcone::render::sample

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using namespace std::chrono_literals;
@@ -39,17 +39,22 @@ std::string said(Kind kind, T condition)
 
 TEST(Condition, UsesTheScenarioLanguage)
 {
-    EXPECT_EQ(said(Kind::Clock, faults::ClockCondition{-400ms, 1}), "skew=-400ms");
-    EXPECT_EQ(said(Kind::Clock, faults::ClockCondition{100ms, 1.1}), "skew=+100ms drift=1.1");
-    EXPECT_EQ(said(Kind::Clock, faults::ClockCondition{{}, 0.5}), "drift=0.5");
-    EXPECT_EQ(said(Kind::Clock, faults::ClockCondition{}), "skew=+0s");
-    EXPECT_EQ(said(Kind::Disk, faults::DiskCondition{faults::DiskKind::Slow, 10}), "slow=10");
-    EXPECT_EQ(said(Kind::Disk, faults::DiskCondition{faults::DiskKind::Slow, 1, 90ms}),
-              "slow=90ms");
-    EXPECT_EQ(said(Kind::Disk, faults::DiskCondition{faults::DiskKind::Full}), "full");
-    EXPECT_EQ(said(Kind::Disk, faults::DiskCondition{faults::DiskKind::Forgetful, 10, {}, 3}),
+    EXPECT_EQ(said(Kind::Clock, faults::network::ClockCondition{-400ms, 1}), "skew=-400ms");
+    EXPECT_EQ(said(Kind::Clock, faults::network::ClockCondition{100ms, 1.1}),
+              "skew=+100ms drift=1.1");
+    EXPECT_EQ(said(Kind::Clock, faults::network::ClockCondition{{}, 0.5}), "drift=0.5");
+    EXPECT_EQ(said(Kind::Clock, faults::network::ClockCondition{}), "skew=+0s");
+    EXPECT_EQ(said(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Slow, 10}),
+              "slow=10");
+    EXPECT_EQ(
+        said(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Slow, 1, 90ms}),
+        "slow=90ms");
+    EXPECT_EQ(said(Kind::Disk, faults::network::DiskCondition{faults::network::DiskKind::Full}),
+              "full");
+    EXPECT_EQ(said(Kind::Disk,
+                   faults::network::DiskCondition{faults::network::DiskKind::Forgetful, 10, {}, 3}),
               "forgets=3");
-    EXPECT_EQ(said(Kind::Disk, faults::DiskCondition{}), "ok");
+    EXPECT_EQ(said(Kind::Disk, faults::network::DiskCondition{}), "ok");
     EXPECT_EQ(said(Kind::Link, sim::LinkModel{sim::LatencyModel::uniform(1ms, 5ms), 0.2, 0.1}),
               "latency=1ms..5ms loss=20% duplicate=10%");
     EXPECT_EQ(said(Kind::Link, sim::LinkModel{sim::LatencyModel::constant(40ms)}), "latency=40ms");
@@ -59,4 +64,4 @@ TEST(Condition, UsesTheScenarioLanguage)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

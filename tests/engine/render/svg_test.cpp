@@ -7,7 +7,7 @@
 #include <fstream>
 #include <sstream>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using namespace std::chrono_literals;
@@ -160,4 +160,4 @@ TEST(Palette, NamesTheTokenThatIsMissing)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -11,7 +11,7 @@
 #include <set>
 #include <string>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using namespace std::chrono_literals;
@@ -183,4 +183,4 @@ TEST(TimelineClients, ASelectedClientsEventIsOnTheSharedLane)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -7,7 +7,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using namespace std::chrono_literals;
@@ -274,4 +274,4 @@ TEST(TimelineStepsOfNoEvents, AreOnlyLanes)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -9,7 +9,7 @@
 
 #include <set>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using namespace std::chrono_literals;
@@ -218,7 +218,7 @@ TEST(Timeline, LanesAreTintedByEpochFromTheEventOn)
 }
 
 /// Of the first client.
-const analysis::Request& requestOf(const Story& run, std::size_t place)
+const analysis::requests::Request& requestOf(const Story& run, std::size_t place)
 {
     return *run.index.requestAt(EventId(run.index.requestsByClient().at(clientId(1)).at(place)));
 }
@@ -626,4 +626,4 @@ TEST(Branches, StartAtTheirForks)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -12,7 +12,7 @@
 #include <vector>
 
 /// What lights up while a text is read, and what is covered while a question is open.
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using namespace std::chrono_literals;
@@ -210,4 +210,4 @@ TEST(TopologyCover, AnEpochIsAQuestionMarkAndOtherFieldsStayVisible)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

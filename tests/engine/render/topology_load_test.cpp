@@ -13,7 +13,7 @@
 #include <vector>
 
 /// Load as people see it: streams of requests on the links.
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using namespace std::chrono_literals;
@@ -217,4 +217,4 @@ TEST(Owners, OfOneKindDifferInColour)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

@@ -11,7 +11,7 @@
 #include <vector>
 
 /// The topology fills the room that it has, and can be zoomed.
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 using namespace std::chrono_literals;
@@ -93,7 +93,7 @@ TEST(TopologySize, DraggedCardsKeepTheirShareOfThePicture)
 TEST(TopologyZoom, KeepsThePointUnderThePointer)
 {
     const Point at{700, 100};
-    const picture::Zoom whole;
+    const render::Zoom whole;
     const auto closer = whole.around(at, 2, 1000, 400);
     EXPECT_DOUBLE_EQ(closer.factor, 2);
     const auto before = whole.whole(at, 1000, 400);
@@ -107,12 +107,12 @@ TEST(TopologyZoom, KeepsThePointUnderThePointer)
 
 TEST(TopologyZoom, NeverShowsMoreThanThePicture)
 {
-    const auto far = picture::Zoom{}.around({0, 0}, 0.1, 1000, 400);
-    EXPECT_EQ(far, picture::Zoom{});
-    const auto close = picture::Zoom{}.around({0, 0}, 1000, 1000, 400);
-    EXPECT_EQ(close.factor, picture::Zoom::most);
+    const auto far = render::Zoom{}.around({0, 0}, 0.1, 1000, 400);
+    EXPECT_EQ(far, render::Zoom{});
+    const auto close = render::Zoom{}.around({0, 0}, 1000, 1000, 400);
+    EXPECT_EQ(close.factor, render::Zoom::most);
     const auto pushed =
-        picture::Zoom{}.around({500, 200}, 2, 1000, 400).moved({9000, 9000}, 1000, 400);
+        render::Zoom{}.around({500, 200}, 2, 1000, 400).moved({9000, 9000}, 1000, 400);
     EXPECT_NEAR(pushed.whole({0, 0}, 1000, 400).x, 0, 1e-9);
     EXPECT_NEAR(pushed.whole({0, 0}, 1000, 400).y, 0, 1e-9);
 }
@@ -219,4 +219,4 @@ TEST(TopologySize, NoLabelLiesOnACard)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

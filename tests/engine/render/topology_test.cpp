@@ -18,7 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::picture {
+namespace lightcone::render {
 
 namespace {
 
@@ -676,4 +676,4 @@ TEST(Topology, CardsCanBePutAnywhereInThePicture)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

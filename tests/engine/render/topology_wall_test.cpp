@@ -8,7 +8,7 @@
 #include <vector>
 
 /// A partition is a wall with two sides.
-namespace lightcone::picture {
+namespace lightcone::render {
 namespace {
 
 class PartitionWall : public testing::Test
@@ -149,4 +149,4 @@ TEST_F(PartitionWall, CanBePointedAtAndThenSaysWhatAClickDoes)
 }
 
 } // namespace
-} // namespace lightcone::picture
+} // namespace lightcone::render

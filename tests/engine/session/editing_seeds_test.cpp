@@ -31,7 +31,7 @@ protected:
         const auto from = instantAtMs(m_dice.between(0, 1900));
         const auto length = std::chrono::milliseconds(m_dice.between(1, 600));
         if (faults.empty() || m_dice.chance(0.2)) {
-            return AddFault{*acts::parseAct(anyFault()), from, from + length};
+            return AddFault{*faults::actions::parseAct(anyFault()), from, from + length};
         }
         const auto& old = faults[m_dice.below(faults.size())];
         const std::array<FaultEdit, 4> edits{
@@ -47,7 +47,7 @@ protected:
         m_dice = Dice(seed);
         m_members = commandLineRun(cluster).trace->about().members;
         std::erase_if(m_members, [](const node::Member& each) { return each.spare; });
-        auto text = cluster + scenario::proposalFor({GetParam()}).loadLine(40) + "\n";
+        auto text = cluster + scenario::parser::proposalFor({GetParam()}).loadLine(40) + "\n";
         for (const auto* wait :
              {"at 300ms ", "run 250ms\n", "until perhaps kind == reply within 200ms\nat +210ms "}) {
             text += wait + anyFault() + " for 200ms # kept\n";
@@ -72,13 +72,14 @@ protected:
         for (const auto& old : before) {
             bool isFound = old.event == changed
                 || std::ranges::count(edited.skipped, old.event, &SkippedAct::act) > 0;
-            forEach(
-                trace, EventId(1), edited.run.last(), [&](EventId id, const trace::Event& event) {
-                    isFound = isFound
-                        || (event.kind == trace::Kind::Act && event.at == old.from
-                            && (id == old.event || trace::textOf(event) == acts::toText(old.act)));
-                });
-            EXPECT_TRUE(isFound) << acts::toText(old.act) << "\n" << edited.text;
+            forEach(trace, EventId(1), edited.run.last(),
+                    [&](EventId id, const trace::Event& event) {
+                        isFound = isFound
+                            || (event.kind == trace::Kind::Act && event.at == old.from
+                                && (id == old.event
+                                    || trace::textOf(event) == faults::actions::toText(old.act)));
+                    });
+            EXPECT_TRUE(isFound) << faults::actions::toText(old.act) << "\n" << edited.text;
         }
     }
 

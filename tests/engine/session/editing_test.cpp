@@ -116,9 +116,9 @@ TEST(Editing, ClicksReadAsTimesAndOnlyLaterOnesAreRewritten)
     const auto text = run.editor().text();
     EXPECT_EQ(text, editedCluster + "at 500ms pause n1\nat 700ms crash n2\nat 900ms restart n2\n");
     EXPECT_EQ(trace::traceHash(*commandLineRun(text + "at 1s stop").trace), run.hash());
-    const auto edited =
-        run.edit(AddFault{*acts::parseAct("isolate n4"), instantAtMs(600), instantAtMs(800)})
-            .value();
+    const auto edited = run.edit(AddFault{*faults::actions::parseAct("isolate n4"),
+                                          instantAtMs(600), instantAtMs(800)})
+                            .value();
     EXPECT_THAT(
         edited.text,
         HasSubstr("at 600ms isolate n4 for 200ms\nat 700ms crash n2\nat 900ms restart n2\nat #"));
@@ -133,7 +133,8 @@ TEST(Editing, ALaterActOnAMessageFindsItByName)
     const auto message = run.state(EventId(run.branch().events))->flights.at(0).message;
     run.click(0, "drop #" + std::to_string(message.value));
     run.runTo(700);
-    const auto edited = run.edit(AddFault{*acts::parseAct("cut n1 n2"), instantAtMs(400)}).value();
+    const auto edited =
+        run.edit(AddFault{*faults::actions::parseAct("cut n1 n2"), instantAtMs(400)}).value();
     EXPECT_THAT(edited.text, HasSubstr("ms drop AppendEntries from n3 to n"));
     EXPECT_TRUE(edited.skipped.empty());
 }

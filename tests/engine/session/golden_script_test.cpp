@@ -39,14 +39,14 @@ std::string contentOf(const fs::path& path)
     return out.str();
 }
 
-Result<scenario::PlanPtr> planFor(const std::string& text, const std::string& file)
+Result<scenario::parser::PlanPtr> planFor(const std::string& text, const std::string& file)
 {
     static const auto known = [] {
         std::vector<const node::Protocol*> all(node::catalog().begin(), node::catalog().end());
         all.push_back(&test::ringProtocol());
         return all;
     }();
-    auto scenario = scenario::parseScenario(text, file);
+    auto scenario = scenario::parser::parseScenario(text, file);
     return scenario ? prepare(std::move(*scenario), {}, known) : scenario.error();
 }
 

@@ -20,13 +20,13 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 
 /// A leader whose store has x=5 and word=hello, followed by the line.
-scenario::PlanPtr storePlan(const std::string& first, const std::string& last)
+scenario::parser::PlanPtr storePlan(const std::string& first, const std::string& last)
 {
     const auto text = "cluster raft nodes=3 seed=4\n" + first
         + "\nuntil count(role == leader) == 1\nrequest put x 5\nrequest put word hello\n"
           "until all(store.word == hello) within 3s\n"
         + last + "\nsay \"the end\"";
-    auto plan = prepare(scenario::parseScenario(text, "test.scenario").value());
+    auto plan = prepare(scenario::parser::parseScenario(text, "test.scenario").value());
     if (!plan) {
         throw std::runtime_error(plan.error().text());
     }
@@ -76,9 +76,9 @@ TEST(Judging, ALineThatCannotBeJudgedFailsAndNamesTheValue)
 TEST(Judging, AfterAnUntilThatCannotBeJudgedNothingIsDone)
 {
     const auto done = performed(storePlan("", "until all(store.word < 9)"));
-    EXPECT_EQ(done.run->lines().back().is, script::LineState::Is::Ahead);
+    EXPECT_EQ(done.run->lines().back().is, scenario::interpreter::LineState::Is::Ahead);
     const auto went = performed(storePlan("", "expect all(store.word < 9)"));
-    EXPECT_EQ(went.run->lines().back().is, script::LineState::Is::Done);
+    EXPECT_EQ(went.run->lines().back().is, scenario::interpreter::LineState::Is::Done);
 }
 
 TEST(Judging, ABreakpointThatCannotBeJudgedStopsTheRunAndSaysWhy)

@@ -11,8 +11,8 @@ namespace {
 
 using std::chrono::milliseconds;
 using std::chrono::seconds;
-using LessonPhase = course::LessonMachine::Phase;
-using TaskState = course::TaskStatus::State;
+using LessonPhase = lessons::LessonMachine::Phase;
+using TaskState = lessons::TaskStatus::State;
 
 constexpr std::string_view machineLesson = R"(# A crash
 # try: Bring it back.
@@ -46,9 +46,9 @@ say "That was all."
 load loop=open arrivals=even rate=20/s
 )";
 
-scenario::PlanPtr machinePlanOf(std::string_view text)
+scenario::parser::PlanPtr machinePlanOf(std::string_view text)
 {
-    return prepare(scenario::parseScenario(text).value()).value();
+    return prepare(scenario::parser::parseScenario(text).value()).value();
 }
 
 class DrivenLesson : public testing::Test
@@ -63,7 +63,7 @@ protected:
 
     void goTo(const std::string& text)
     {
-        does(&course::LessonMachine::skipTo, course::Bookmark{.text = text});
+        does(&lessons::LessonMachine::skipTo, lessons::Bookmark{.text = text});
     }
 
     [[nodiscard]] int count(trace::Kind kind) const
@@ -75,32 +75,33 @@ protected:
         return found;
     }
 
-    [[nodiscard]] std::array<course::Figures, 2> figures() const
+    [[nodiscard]] std::array<lessons::Figures, 2> figures() const
     {
         return machine.trial().comparison.value().figures.value();
     }
 
-    [[nodiscard]] course::Variation variation() const
+    [[nodiscard]] lessons::Variation variation() const
     {
         const auto& branch = driver.snapshot().branch();
-        return course::variationIn(plan->scenario, driver.end(), *branch.trace,
-                                   EventId(branch.events), branch.now);
+        return lessons::variationIn(plan->scenario, driver.end(), *branch.trace,
+                                    EventId(branch.events), branch.now);
     }
 
-    scenario::PlanPtr plan = machinePlanOf(machineLesson);
-    course::LessonDriver driver{plan};
-    course::LessonMachine& machine = driver.machine();
+    scenario::parser::PlanPtr plan = machinePlanOf(machineLesson);
+    lessons::LessonDriver driver{plan};
+    lessons::LessonMachine& machine = driver.machine();
 };
 
 TEST_F(DrivenLesson, StopsAtEachTextQuestionAndVerdict)
 {
-    does(&course::LessonMachine::tell);
+    does(&lessons::LessonMachine::tell);
     std::vector<std::string> told;
     while (!machine.hasEnded() && told.size() < 9) {
-        told.push_back(machine.stop()->kind == course::Stop::Kind::Verdict ? machine.line()->because
-                                                                           : machine.line()->text);
-        machine.asksNow() ? does(&course::LessonMachine::answer, "No")
-                          : does(&course::LessonMachine::goOn);
+        told.push_back(machine.stop()->kind == lessons::Stop::Kind::Verdict
+                           ? machine.line()->because
+                           : machine.line()->text);
+        machine.asksNow() ? does(&lessons::LessonMachine::answer, "No")
+                          : does(&lessons::LessonMachine::goOn);
     }
     EXPECT_THAT(told,
                 testing::ElementsAre("One leads.", "It will crash.", "Does another one lead?",
@@ -112,7 +113,7 @@ TEST_F(DrivenLesson, EndsOnlyWhenItIsToldThatTheEngineHasFinished)
 {
     goTo("That was all.");
     machine.goOn();
-    EXPECT_EQ(machine.takeOutput().commands.back().kind, course::LessonCommand::Kind::TellOn);
+    EXPECT_EQ(machine.takeOutput().commands.back().kind, lessons::LessonCommand::Kind::TellOn);
     machine.advance(seconds(60));
     machine.engineReported(false);
     EXPECT_EQ(machine.phase(), LessonPhase::Moving);
@@ -132,18 +133,18 @@ TEST_F(DrivenLesson, MovesAndReadsByTheTimeThatItIsGiven)
     goTo("One leads.");
     machine.setMoves(true);
     machine.setAutomatic(true);
-    does(&course::LessonMachine::advance, machine.readingTime() / 2);
+    does(&lessons::LessonMachine::advance, machine.readingTime() / 2);
     EXPECT_DOUBLE_EQ(machine.read(), 0.5);
-    does(&course::LessonMachine::advance, machine.readingTime());
+    does(&lessons::LessonMachine::advance, machine.readingTime());
     EXPECT_EQ(machine.phase(), LessonPhase::Moving);
-    does(&course::LessonMachine::advance, seconds(60));
+    does(&lessons::LessonMachine::advance, seconds(60));
     EXPECT_EQ(machine.line()->text, "It will crash.");
 }
 
 TEST(LessonPace, HiddenMessagesTakeNoTimeUnlessABoardOrEverythingIsShown)
 {
     const auto timeOfElection = [](const std::string& stage, bool everything = false) {
-        course::LessonDriver driver(
+        lessons::LessonDriver driver(
             machinePlanOf("cluster raft nodes=3 seed=1 latency=5ms\n" + stage
                           + "\nrun 1ms\nsay \"A.\"\nfire n1 election\nuntil "
                             "all(commitIndex == 1)\nsay \"B.\"\n"));
@@ -171,13 +172,13 @@ TEST(LessonPace, HiddenMessagesTakeNoTimeUnlessABoardOrEverythingIsShown)
 TEST_F(DrivenLesson, ABookmarkFindsItsStepInAnEditedLesson)
 {
     goTo("Does another one lead?");
-    does(&course::LessonMachine::answer, "No");
+    does(&lessons::LessonMachine::answer, "No");
     auto text = std::string(machineLesson);
     text.insert(text.find("run 5ms"), "say \"New.\"\n");
-    course::LessonDriver edited(machinePlanOf(text));
+    lessons::LessonDriver edited(machinePlanOf(text));
     edited.machine().skipTo(machine.bookmark());
     edited.settle();
-    EXPECT_EQ(edited.machine().stop()->kind, course::Stop::Kind::Verdict);
+    EXPECT_EQ(edited.machine().stop()->kind, lessons::Stop::Kind::Verdict);
     EXPECT_EQ(edited.machine().given(edited.machine().stop()->line), "No");
 }
 
@@ -187,13 +188,13 @@ TEST_F(DrivenLesson, AControlIsOfferedFromItsText)
     EXPECT_FALSE(machine.isOffered(0) || machine.isOffered(1));
     goTo("It will crash.");
     EXPECT_TRUE(!machine.isOffered(0) && machine.isOffered(1));
-    does(&course::LessonMachine::choose, 1U, 1U);
+    does(&lessons::LessonMachine::choose, 1U, 1U);
     EXPECT_EQ(count(trace::Kind::Crash), 0) << "the lesson runs only as far as that text";
-    does(&course::LessonMachine::goBack);
+    does(&lessons::LessonMachine::goBack);
     EXPECT_EQ(machine.line()->text, "It will crash.");
     goTo("That was all.");
     ASSERT_TRUE(machine.isOffered(0));
-    does(&course::LessonMachine::choose, 0U, 1U);
+    does(&lessons::LessonMachine::choose, 0U, 1U);
     EXPECT_TRUE(machine.hasEnded());
     EXPECT_GT(figures()[1].readings.at(3).number, 50) << "the load below the last text has run";
 }
@@ -205,14 +206,14 @@ TEST_F(DrivenLesson, ASettingRunsTheLinesAsLinesAndKeepsTheReadersActs)
     driver.runFor(milliseconds(30));
     ASSERT_TRUE(driver.act("resume (paused)"));
     const auto before = variation();
-    does(&course::LessonMachine::choose, 0U, 1U);
+    does(&lessons::LessonMachine::choose, 0U, 1U);
     EXPECT_EQ(count(trace::Kind::Crash), 1) << "'crash leader' has waited for a leader";
     EXPECT_EQ(count(trace::Kind::Say), 0);
     EXPECT_EQ(variation().acts, before.acts);
     EXPECT_EQ(variation().settings.size(), 1U);
     EXPECT_FALSE(variation().isShown);
     EXPECT_GT(figures()[1].readings.at(1).number, figures()[0].readings.at(1).number);
-    does(&course::LessonMachine::choose, 0U, 0U);
+    does(&lessons::LessonMachine::choose, 0U, 0U);
     EXPECT_EQ(variation().acts, before.acts);
     EXPECT_TRUE(variation().settings.empty());
 }
@@ -220,7 +221,7 @@ TEST_F(DrivenLesson, ASettingRunsTheLinesAsLinesAndKeepsTheReadersActs)
 TEST_F(DrivenLesson, AControlMeasuresItsOwnFiguresOverItsSpan)
 {
     driver.finish();
-    does(&course::LessonMachine::choose, 1U, 1U);
+    does(&lessons::LessonMachine::choose, 1U, 1U);
     EXPECT_NEAR(figures()[0].readings.at(0).number.value(), 40, 2);
     EXPECT_NEAR(figures()[1].readings.at(0).number.value(), 100, 2);
     EXPECT_EQ(figures()[1].readings.at(1).number, 2);
@@ -231,13 +232,13 @@ TEST_F(DrivenLesson, AControlMeasuresItsOwnFiguresOverItsSpan)
 TEST_F(DrivenLesson, ASolutionThatWasShownSolvesNothing)
 {
     driver.finish();
-    does(&course::LessonMachine::startTask, 0U);
-    does(&course::LessonMachine::showSolution);
+    does(&lessons::LessonMachine::startTask, 0U);
+    does(&lessons::LessonMachine::showSolution);
     EXPECT_EQ(count(trace::Kind::Crash), 3);
-    does(&course::LessonMachine::choose, 0U, 1U);
+    does(&lessons::LessonMachine::choose, 0U, 1U);
     EXPECT_TRUE(variation().isShown) << "also after a choice";
     EXPECT_FALSE(machine.isSolved(0));
-    does(&course::LessonMachine::startTask, 0U);
+    does(&lessons::LessonMachine::startTask, 0U);
     ASSERT_TRUE(driver.act("crash (up)"));
     EXPECT_EQ(machine.trial().status.state, TaskState::Open);
     ASSERT_TRUE(driver.act("crash (up)"));
@@ -247,7 +248,7 @@ TEST_F(DrivenLesson, ASolutionThatWasShownSolvesNothing)
 TEST_F(DrivenLesson, AnAttemptFromElsewhereIsReplayed)
 {
     driver.finish();
-    course::Variation attempt{.acts = {{{}, "restart (up)"}, {milliseconds(5), "crash (up)"}}};
+    lessons::Variation attempt{.acts = {{{}, "restart (up)"}, {milliseconds(5), "crash (up)"}}};
     EXPECT_EQ(driver.attempt(0, attempt).value().state, TaskState::Open);
     attempt.acts.push_back({milliseconds(9), "crash (up)"});
     attempt.settings.push_back({"latency", "9ms"});
@@ -257,7 +258,7 @@ TEST_F(DrivenLesson, AnAttemptFromElsewhereIsReplayed)
 
 TEST(LessonTasks, AStepLastsAlsoWhenNothingMoreCanHappen)
 {
-    course::LessonDriver driver(
+    lessons::LessonDriver driver(
         machinePlanOf("# T\n# task: Stop it.\n#   goal: count(up) == 0\n#   for: 5s\n"
                       "cluster raft nodes=1 seed=1\nrun 1s\nsay \"Done.\"\n"));
     driver.finish();
@@ -270,7 +271,7 @@ TEST(LessonTasks, AStepLastsAlsoWhenNothingMoreCanHappen)
 
 TEST(LessonTasks, AChoiceDoesNotShowTheLessonAgain)
 {
-    course::LessonDriver driver(
+    lessons::LessonDriver driver(
         machinePlanOf("# T\n# task: Stop it.\n#   goal: count(up) == 0\n"
                       "# control: C\n#   set: latency\n#   switch: 1ms | 9ms\n"
                       "cluster raft nodes=3 seed=1 latency=1ms\nrun 1s\nsay \"Done.\"\n"));
@@ -286,7 +287,7 @@ TEST(LessonTasks, AChoiceDoesNotShowTheLessonAgain)
 
 TEST(LessonTasks, AChoiceDoesNotContinueTheBranchThatTheEngineHasNotLeftYet)
 {
-    course::LessonDriver driver(machinePlanOf(
+    lessons::LessonDriver driver(machinePlanOf(
         "# T\n# task: Stop one.\n#   goal: count(up) == 2\n#   solution: crash n1; run 1ms\n"
         "# control: C\n#   set: latency\n#   slider: 1ms | 5ms | 9ms\n"
         "cluster raft nodes=3 seed=1 latency=1ms\nrun 1s\nsay \"Done.\"\n"));
@@ -307,9 +308,9 @@ TEST(LessonTasks, AChoiceDoesNotContinueTheBranchThatTheEngineHasNotLeftYet)
     EXPECT_TRUE(machine.isSolved(0));
 }
 
-course::Figures figuresOfOtherChoice(const std::string& lines)
+lessons::Figures figuresOfOtherChoice(const std::string& lines)
 {
-    course::LessonDriver driver(
+    lessons::LessonDriver driver(
         machinePlanOf("# T\n# control: C\n#   set: latency\n#   switch: 1ms | 400ms\n"
                       "#   figure: \"Running\" count(up)\n"
                       "cluster raft nodes=3 seed=1 latency=1ms\n"
@@ -336,7 +337,7 @@ TEST(LessonControls, AnActThatCannotBeDoneIsSaid)
 TEST(LessonControls, TyposHaveTheirLine)
 {
     for (const std::string part : {"from: \"nowhere\"", "figure: p98", "span: long", "span: 2h"}) {
-        const auto typos = course::typosInOffers(
+        const auto typos = lessons::typosInOffers(
             *machinePlanOf("# T\n# control: C\n#   set: latency\n#   switch: 1ms | 2ms\n#   " + part
                            + "\ncluster raft\nsay \"a\"\n"));
         ASSERT_EQ(typos.size(), 1U) << part;
@@ -347,7 +348,7 @@ TEST(LessonControls, TyposHaveTheirLine)
 TEST(LessonControls, AClaimCanNameAFigureOfTheLesson)
 {
     const auto flawsOf = [](const std::string& claim) {
-        return course::flawsOfOffers(machinePlanOf(
+        return lessons::flawsOfOffers(machinePlanOf(
             "# T\n# control: C\n#   set: nodes\n#   switch: 3 | 5\n#   span: 0s\n"
             "#   figure: \"Running nodes\" more count(up)\n#   better: "
             + claim + " in \"Running nodes\"\ncluster raft nodes=3\nrun 1ms\nsay \"a\"\n"));

@@ -17,7 +17,7 @@ double secondsOnScreen(const std::vector<trace::TracePtr>& traces, Duration from
 
     int frames = 0;
     for (Instant now(from); now < Instant(to) && frames < 100'000; ++frames) {
-        now = lesson::replayedUntil(traces, now, Instant(to), frame);
+        now = scenario::pacing::replayedUntil(traces, now, Instant(to), frame);
     }
     return frames * 0.01;
 }
@@ -25,7 +25,7 @@ double secondsOnScreen(const std::vector<trace::TracePtr>& traces, Duration from
 /// Three messages, one after another, of which the first two are of one kind.
 trace::TracePtr threeMessages(Duration flight, Duration pause)
 {
-    lesson::Story story;
+    scenario::pacing::Story story;
     Duration now{};
     EventId step{};
     for (const int kind : {0, 0, 1}) {
@@ -56,7 +56,7 @@ TEST(LessonPace, IdleTimePassesInAMoment)
 
 TEST(LessonPace, NobodyWaitsForAHeldMessage)
 {
-    lesson::Story story;
+    scenario::pacing::Story story;
     story.deliver(3ms, story.send(0ms, 1, 2));
     const auto held = story.send(3ms, 2, 1, 1);
     for (int second = 1; second <= 5; ++second) {
@@ -70,7 +70,7 @@ TEST(LessonPace, NobodyWaitsForAHeldMessage)
 /// next message is of that kind.
 trace::TracePtr requestsEvery(Duration period, std::uint16_t kindAfterAct = 0)
 {
-    lesson::Story story;
+    scenario::pacing::Story story;
     for (Duration now{}; now < 2s; now += period) {
         if (now == 1s) {
             story.happen(now, trace::Kind::Act, 0);
@@ -96,7 +96,7 @@ TEST(LessonPace, ANewKindOfMessageIsFollowedWithinAStream)
 
 TEST(LessonPace, OfTwoRunsTheBusyOneDecides)
 {
-    lesson::Story idle;
+    scenario::pacing::Story idle;
     idle.happen(1s, trace::Kind::Timer, 1);
     EXPECT_LT(secondsOnScreen({idle.trace}, {}, 3ms), 0.05);
     EXPECT_NEAR(secondsOnScreen({idle.trace, threeMessages(3ms, 1s)}, {}, 3ms), 1.0, 0.05);

@@ -48,7 +48,7 @@ TEST(Question, IsDecidedByTheFirstEventAfterIt)
                           + "when kind == crash within 1s\nrun 5ms\ncrash n2\ncrash n3\n");
     EXPECT_TRUE(done.run->failures().empty()) << done.run->failures().front().text;
     const auto& line = done.run->lines()[2];
-    EXPECT_EQ(line.is, script::LineState::Is::Held);
+    EXPECT_EQ(line.is, scenario::interpreter::LineState::Is::Held);
     EXPECT_EQ(eventOf(done, line.decidedAt).kind, trace::Kind::Crash);
     EXPECT_EQ(eventOf(done, line.decidedAt).node, n2) << "not the crash before the question";
     EXPECT_EQ(eventOf(done, line.at).kind, trace::Kind::Ask);
@@ -76,7 +76,7 @@ TEST(Question, TheRunWaitsForTheEventAfterItsLastLine)
 {
     const auto done = ran(question + "when n2.round >= 4\n");
     EXPECT_TRUE(done.run->failures().empty());
-    EXPECT_EQ(done.run->lines()[0].is, script::LineState::Is::Held);
+    EXPECT_EQ(done.run->lines()[0].is, scenario::interpreter::LineState::Is::Held);
 }
 
 TEST(Question, FailsWithoutADecidingEvent)
@@ -97,7 +97,7 @@ TEST(Question, WithoutWhenIsNeverJudged)
 {
     const auto done = ran(question + "\nrun 5ms\n");
     EXPECT_TRUE(done.run->failures().empty());
-    EXPECT_EQ(done.run->lines()[0].is, script::LineState::Is::Done);
+    EXPECT_EQ(done.run->lines()[0].is, scenario::interpreter::LineState::Is::Done);
     EXPECT_FALSE(done.run->lines()[0].judgedAt);
 }
 
@@ -116,7 +116,7 @@ TEST(Question, ErrorsOfItsQueryHaveAPlace)
     EXPECT_EQ(plan.error().column, 11U) << plan.error().text();
 }
 
-lesson::Focus aboutOf(const std::string& about, const std::string& before = "run 20ms\n")
+scenario::pacing::Focus aboutOf(const std::string& about, const std::string& before = "run 20ms\n")
 {
     const auto done = ran(before + "say \"Look.\" about " + about + "\n");
     EXPECT_TRUE(done.run->failures().empty());
@@ -125,10 +125,10 @@ lesson::Focus aboutOf(const std::string& about, const std::string& before = "run
 
 TEST(About, NamesNodesAndLinks)
 {
-    EXPECT_EQ(aboutOf("n2"), (lesson::Focus{{n2}, {}, {}}));
-    EXPECT_EQ(aboutOf("n3 n1 n3 c1"), (lesson::Focus{{n3, n1, clientId(1)}, {}, {}}));
-    EXPECT_EQ(aboutOf("n2 -> n3 n1"), (lesson::Focus{{n1}, {{n2, n3}}, {}}));
-    EXPECT_EQ(aboutOf("n2", "run 5ms\ncrash n2\n"), (lesson::Focus{{n2}, {}, {}}))
+    EXPECT_EQ(aboutOf("n2"), (scenario::pacing::Focus{{n2}, {}, {}}));
+    EXPECT_EQ(aboutOf("n3 n1 n3 c1"), (scenario::pacing::Focus{{n3, n1, clientId(1)}, {}, {}}));
+    EXPECT_EQ(aboutOf("n2 -> n3 n1"), (scenario::pacing::Focus{{n1}, {{n2, n3}}, {}}));
+    EXPECT_EQ(aboutOf("n2", "run 5ms\ncrash n2\n"), (scenario::pacing::Focus{{n2}, {}, {}}))
         << "also a crashed node";
 }
 
@@ -149,7 +149,7 @@ TEST(About, SelectsTheNewestEventsSinceTheLastText)
     EXPECT_TRUE(done.run->lines()[4].about->empty()) << "nothing happened since then";
     EXPECT_FALSE(done.run->lines()[1].about);
     const auto many = aboutOf("(kind == send)", "run 2s\n");
-    EXPECT_LE(many.messages.size() + many.links.size(), lesson::mostEvents);
+    EXPECT_LE(many.messages.size() + many.links.size(), scenario::pacing::mostEvents);
     EXPECT_FALSE(many.empty());
 }
 
@@ -321,14 +321,14 @@ Recording recordingOf(const std::string& text)
 
 TEST(LessonSchedule, GivesEachTextItsReadingTime)
 {
-    const auto schedule = course::scheduleOf(recordingOf(lessonText));
+    const auto schedule = lessons::scheduleOf(recordingOf(lessonText));
     ASSERT_EQ(schedule.texts.size(), 5U);
     EXPECT_EQ(schedule.texts[0].text, "The token begins.");
     EXPECT_EQ(schedule.texts[0].stands, milliseconds(1900));
-    EXPECT_EQ(schedule.texts[1].kind, course::ToldText::Kind::Question);
+    EXPECT_EQ(schedule.texts[1].kind, lessons::ToldText::Kind::Question);
     EXPECT_EQ(schedule.texts[1].stands, milliseconds(1000 + 6 * 300)) << "with its choices";
     EXPECT_EQ(schedule.texts[2].text, "It goes on.");
-    EXPECT_EQ(schedule.texts[3].kind, course::ToldText::Kind::Verdict);
+    EXPECT_EQ(schedule.texts[3].kind, lessons::ToldText::Kind::Verdict);
     EXPECT_EQ(schedule.texts[3].text, "The ring has one direction.");
     EXPECT_EQ(schedule.texts[3].stands, milliseconds(1000 + 6 * 300)) << "with the answer";
     for (std::size_t i = 1; i < schedule.texts.size(); ++i) {
@@ -341,9 +341,9 @@ TEST(LessonSchedule, GivesEachTextItsReadingTime)
 
 TEST(LessonSchedule, IsTranslated)
 {
-    const auto narration = scenario::Narration::parse("It goes on.\n= 它继续。\n");
+    const auto narration = scenario::parser::Narration::parse("It goes on.\n= 它继续。\n");
     ASSERT_TRUE(narration);
-    const auto schedule = course::scheduleOf(recordingOf(lessonText), *narration);
+    const auto schedule = lessons::scheduleOf(recordingOf(lessonText), *narration);
     EXPECT_EQ(schedule.texts[2].text, "它继续。");
     EXPECT_EQ(schedule.texts[2].stands, milliseconds(1600));
 }

@@ -15,15 +15,15 @@ namespace lightcone::session {
 namespace {
 
 using namespace std::chrono_literals;
-using judge::Standing;
+using analysis::checkers::Standing;
 
 /// A deposed leader answers a read from its own memory.
 trace::TracePtr staleRead(const std::string& settings, const std::string& moreLines = {})
 {
     auto scenario =
-        scenario::parseScenario("cluster raft nodes=5 seed=9 clients=2 clientTimeout=200ms "
-                                "clientPatience=400ms checkQuorum=false "
-                                + settings + R"(
+        scenario::parser::parseScenario("cluster raft nodes=5 seed=9 clients=2 clientTimeout=200ms "
+                                        "clientPatience=400ms checkQuorum=false "
+                                        + settings + R"(
 run 10ms
 fire n1 election
 until all(leader == n1) within 500ms
@@ -86,7 +86,8 @@ TEST(Linearizability, FollowsAGrowingRun)
     EXPECT_FALSE(desk.newest()->applies);
     const auto broken = judgedBy(desk, trace, trace->size());
     const auto before = judgedBy(desk, trace, broken->verdict.event.value - 1);
-    EXPECT_EQ(before->verdict.text, judge::nothingWasRead) << "fewer events: undone, start over";
+    EXPECT_EQ(before->verdict.text, analysis::checkers::nothingWasRead)
+        << "fewer events: undone, start over";
     EXPECT_EQ(judgedBy(desk, trace, broken->verdict.event.value)->verdict.standing(),
               Standing::Broken);
     EXPECT_EQ(judgedBy(desk, trace, 5)->verdict.standing(), Standing::NotJudged)

@@ -17,20 +17,21 @@ protected:
     void go(const std::string& lines)
     {
         m_text += lines + "\nrun 2s\n";
-        m_run = recordScenario(prepare(scenario::parseScenario(m_text).value()).value()).value();
+        m_run = recordScenario(prepare(scenario::parser::parseScenario(m_text).value()).value())
+                    .value();
     }
 
-    [[nodiscard]] std::vector<picture::NodeOffer> offersTo(const std::string& name) const
+    [[nodiscard]] std::vector<render::NodeOffer> offersTo(const std::string& name) const
     {
         const auto& about = m_run.trace->about();
-        return picture::offersOf(about, m_run.states->at(EventId(m_run.trace->size())),
-                                 std::ranges::find(about.members, name, &node::Member::name)->id);
+        return render::offersOf(about, m_run.states->at(EventId(m_run.trace->size())),
+                                std::ranges::find(about.members, name, &node::Member::name)->id);
     }
 
     [[nodiscard]] std::vector<std::string> wordsFor(const std::string& name) const
     {
         std::vector<std::string> all;
-        std::ranges::transform(offersTo(name), std::back_inserter(all), &picture::NodeOffer::words);
+        std::ranges::transform(offersTo(name), std::back_inserter(all), &render::NodeOffer::words);
         return all;
     }
 
@@ -38,7 +39,7 @@ protected:
     void take(const std::string& name, const std::string& words)
     {
         const auto all = offersTo(name);
-        const auto offer = std::ranges::find(all, words, &picture::NodeOffer::words);
+        const auto offer = std::ranges::find(all, words, &render::NodeOffer::words);
         ASSERT_NE(offer, all.end()) << name << " does not offer " << words;
         go(offer->line);
         EventId reply(m_run.trace->size());

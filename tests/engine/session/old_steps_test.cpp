@@ -25,13 +25,14 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-Result<scenario::PlanPtr> planInRelease(const std::string& text, const std::string& release = {})
+Result<scenario::parser::PlanPtr> planInRelease(const std::string& text,
+                                                const std::string& release = {})
 {
-    std::vector<scenario::Setting> settings;
+    std::vector<scenario::parser::Setting> settings;
     if (!release.empty()) {
         settings.push_back({"release", release});
     }
-    return prepare(scenario::parseScenario(text).value(), settings);
+    return prepare(scenario::parser::parseScenario(text).value(), settings);
 }
 
 Recording runInRelease(const std::string& text, const std::string& release = {})

@@ -22,9 +22,9 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::StartsWith;
 
-Result<scenario::PlanPtr> draftedPlan(const std::string& text)
+Result<scenario::parser::PlanPtr> draftedPlan(const std::string& text)
 {
-    auto scenario = scenario::parseScenario(text);
+    auto scenario = scenario::parser::parseScenario(text);
     return scenario ? prepare(std::move(*scenario)) : scenario.error();
 }
 

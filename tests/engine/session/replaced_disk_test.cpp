@@ -17,9 +17,9 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
 
-scenario::PlanPtr replacingPlan(const std::string& text)
+scenario::parser::PlanPtr replacingPlan(const std::string& text)
 {
-    return prepare(scenario::parseScenario(text).value()).value();
+    return prepare(scenario::parser::parseScenario(text).value()).value();
 }
 
 std::vector<std::string> failuresWhenReplacing(const std::string& text)

@@ -13,19 +13,19 @@
 /// Scenarios of the token ring, for the tests of this room.
 namespace lightcone::session {
 
-inline Result<scenario::PlanPtr> tryPlan(const std::string& text,
-                                         const std::vector<scenario::Setting>& overrides = {})
+inline Result<scenario::parser::PlanPtr>
+tryPlan(const std::string& text, const std::vector<scenario::parser::Setting>& overrides = {})
 {
     static const std::array<const node::Protocol*, 1> known{&test::ringProtocol()};
-    auto scenario = scenario::parseScenario(text, "test.scenario");
+    auto scenario = scenario::parser::parseScenario(text, "test.scenario");
     if (!scenario) {
         return scenario.error();
     }
     return prepare(std::move(*scenario), overrides, known);
 }
 
-inline scenario::PlanPtr ringPlan(const std::string& text,
-                                  const std::vector<scenario::Setting>& overrides = {})
+inline scenario::parser::PlanPtr
+ringPlan(const std::string& text, const std::vector<scenario::parser::Setting>& overrides = {})
 {
     auto plan = tryPlan(text, overrides);
     if (!plan) {
@@ -41,7 +41,7 @@ struct Performed
     std::unique_ptr<Runner> run;
 };
 
-inline Performed performed(const scenario::PlanPtr& plan, std::uint64_t most = 1'000'000)
+inline Performed performed(const scenario::parser::PlanPtr& plan, std::uint64_t most = 1'000'000)
 {
     Performed result{std::make_shared<trace::Trace>(plan->about), std::make_unique<Runner>(plan)};
     const RunOutput pen{result.trace.get(), result.trace};

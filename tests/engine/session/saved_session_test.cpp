@@ -17,20 +17,23 @@ namespace lightcone::session {
 
 namespace {
 
-scenario::PlanPtr realignedPlan(const std::string& text,
-                                const std::vector<scenario::Setting>& settings = {})
+scenario::parser::PlanPtr realignedPlan(const std::string& text,
+                                        const std::vector<scenario::parser::Setting>& settings = {})
 {
-    return realigned(prepare(scenario::parseScenario(text).value(), settings)).value();
+    return realigned(prepare(scenario::parser::parseScenario(text).value(), settings)).value();
 }
 
-Recording realignedRun(const std::string& text, const std::vector<scenario::Setting>& settings = {})
+Recording realignedRun(const std::string& text,
+                       const std::vector<scenario::parser::Setting>& settings = {})
 {
     return recordScenario(realignedPlan(text, settings)).value();
 }
 
-query::Query queryFor(const trace::Trace& trace, const std::string& text)
+analysis::query::Query queryFor(const trace::Trace& trace, const std::string& text)
 {
-    return query::Query::parse(text, query::Context::of(trace.about(), query::Scope::Both)).value();
+    return analysis::query::Query::parse(
+               text, analysis::query::Context::of(trace.about(), analysis::query::Scope::Both))
+        .value();
 }
 
 EventId firstWhere(const trace::TracePtr& trace, const std::string& text)
@@ -74,7 +77,7 @@ protected:
 
     const std::string wins = "note ~ \"becomes leader\"";
     const std::string appends = "msg is AppendEntries and to == n2";
-    scenario::PlanPtr plan =
+    scenario::parser::PlanPtr plan =
         realignedPlan("cluster raft nodes=3 seed=4 preVote=false\nrun 10ms\nfire n1 election\n");
     Simulation simulation{plan};
     std::string text;
@@ -165,10 +168,10 @@ TEST_P(LongLog, HasTheSameStatesAndAnswersInAFileAndInItsCopy)
         }
     }
     const auto question = queryFor(*run.trace, "n1.logStart > 0 or n2.crashed");
-    std::vector<query::Period> whole;
+    std::vector<analysis::query::Period> whole;
     ASSERT_TRUE(addPeriods(question, {run.trace, run.states.get(), last}, {}, whole));
     ASSERT_FALSE(whole.empty());
-    std::vector<query::Period> inParts;
+    std::vector<analysis::query::Period> inParts;
     for (std::uint64_t part = 0; part < 7; ++part) {
         ASSERT_TRUE(addPeriods(
             question, {file.trace, file.states.get(), EventId(last.value * (part + 1) / 7)},
@@ -181,7 +184,7 @@ INSTANTIATE_TEST_SUITE_P(Protocols, LongLog, testing::Values("raft nodes=3", "pa
 
 TEST(Divergences, AreWhatUsersWouldNotice)
 {
-    using Kind = measure::Divergence::Kind;
+    using Kind = analysis::metrics::Divergence::Kind;
     const auto story = [](const std::string& leader, const std::string& between,
                           const std::string& preVote = "true") {
         return realignedRun("cluster raft nodes=3 seed=4 clientPatience=500ms preVote=" + preVote
@@ -192,7 +195,7 @@ TEST(Divergences, AreWhatUsersWouldNotice)
     const auto plain = story("n1", "request put x 1");
     const auto kinds = [&](const trace::TracePtr& other) {
         std::vector<Kind> all;
-        for (const auto& found : measure::divergencesOf(*plain, *other)) {
+        for (const auto& found : analysis::metrics::divergencesOf(*plain, *other)) {
             all.push_back(found.kind);
         }
         return all;

@@ -130,11 +130,11 @@ private:
     node::Card m_card;
 };
 
-inline scenario::PlanPtr keepingPlan(const std::string& text)
+inline scenario::parser::PlanPtr keepingPlan(const std::string& text)
 {
     static const KeepingRing ring;
     static const std::array<const node::Protocol*, 1> known{&ring};
-    auto plan = prepare(scenario::parseScenario(text, "test.scenario").value(), {}, known);
+    auto plan = prepare(scenario::parser::parseScenario(text, "test.scenario").value(), {}, known);
     if (!plan) {
         throw std::runtime_error(plan.error().text());
     }

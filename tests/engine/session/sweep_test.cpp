@@ -12,17 +12,18 @@ using namespace std::chrono_literals;
 using testing::ElementsAre;
 using testing::HasSubstr;
 
-scenario::PlanPtr planOfText(const std::string& text,
-                             const std::vector<scenario::Setting>& overrides = {})
+scenario::parser::PlanPtr planOfText(const std::string& text,
+                                     const std::vector<scenario::parser::Setting>& overrides = {})
 {
-    return prepare(scenario::parseScenario(text, "test.scenario").value(), overrides).value();
+    return prepare(scenario::parser::parseScenario(text, "test.scenario").value(), overrides)
+        .value();
 }
 
 const std::string oneLeader = "# A\ncluster raft nodes=3 seed=7 latency=5ms clientTimeout=200ms\n"
                               "until count(role == leader) == 1 within 2s\nrequest put x 1\n"
                               "run 1s\nexpect any(store.x == 1)\n";
 
-std::string errorOf(const scenario::PlanPtr& plan, const std::string& who)
+std::string errorOf(const scenario::parser::PlanPtr& plan, const std::string& who)
 {
     SweepRequest request;
     request.who = who;
@@ -106,10 +107,11 @@ TEST(Sweep, ReportsFailures)
     request.who = "leader";
     const auto rows = sweep(plan, request).value();
     EXPECT_TRUE(std::any_of(rows.begin(), rows.end(), [](const SweepRow& row) {
-        return std::any_of(
-            row.failures.begin(), row.failures.end(), [](const judge::Verdict& failure) {
-                return failure.text.starts_with("'durable acknowledgements' was broken");
-            });
+        return std::any_of(row.failures.begin(), row.failures.end(),
+                           [](const analysis::checkers::Verdict& failure) {
+                               return failure.text.starts_with(
+                                   "'durable acknowledgements' was broken");
+                           });
     }));
 }
 

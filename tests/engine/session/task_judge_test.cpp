@@ -9,14 +9,15 @@ namespace {
 // The window waits for a task's judge when it closes or changes its language.
 TEST(TaskJudge, ReadsNoMoreStatesOnceItIsCancelled)
 {
-    const auto plan = prepare(scenario::parseScenario("cluster raft nodes=3\nrun 2s\n").value());
+    const auto plan =
+        prepare(scenario::parser::parseScenario("cluster raft nodes=3\nrun 2s\n").value());
     const auto run = recordScenario(plan.value()).value();
-    scenario::Task task;
+    scenario::parser::Task task;
     task.steps.emplace_back().conditions.push_back({"count(role == leader) == 1"});
     const auto reached = [&](bool cancelled) {
         Progress progress;
         progress.cancelled = [cancelled] { return cancelled; };
-        auto judge = course::TaskJudge::of(task, run.trace, EventId(5)).value();
+        auto judge = lessons::TaskJudge::of(task, run.trace, EventId(5)).value();
         return judge.advance(*run.states, EventId(run.trace->size()), progress);
     };
     EXPECT_GT(reached(false).value, 10U);

@@ -17,7 +17,7 @@ namespace lightcone::session {
 namespace {
 
 using namespace std::chrono_literals;
-using episodes::Episode;
+using explain::episodes::Episode;
 using testing::ElementsAre;
 using testing::IsEmpty;
 
@@ -27,7 +27,7 @@ const std::string servingRaft = "cluster raft nodes=5 seed=1 clients=4\nrun 10ms
 RunSoFar ranToItsEnd(const std::string& text)
 {
     return RunSoFar::of(
-        recordScenario(prepare(scenario::parseScenario(text).value()).value()).value());
+        recordScenario(prepare(scenario::parser::parseScenario(text).value()).value()).value());
 }
 
 /// As a file has it: without a simulation behind it. Without its scenario it cannot go on.
@@ -87,9 +87,9 @@ std::vector<std::tuple<Instant, trace::Kind, NodeId>> happeningsOf(const RunSoFa
     return all;
 }
 
-RunComparison comparisonOf(const RunSoFar& left, const RunSoFar& right)
+explain::compare::RunComparison comparisonOf(const RunSoFar& left, const RunSoFar& right)
 {
-    return compareRuns(alignRuns(left, right).value()).value();
+    return explain::compare::compareRuns(explain::compare::alignRuns(left, right).value()).value();
 }
 
 TEST(WhatIf, IsTheRunOfTheScenarioWithoutThatLine)
@@ -297,11 +297,11 @@ TEST(AlignedRuns, ALateRunIsComparedFromItsStartOrAsAWhole)
         trace->record(EventId(2), {{}, Instant(to)});
         return RunSoFar::of(Recording{trace, nullptr});
     };
-    const auto partly = alignRuns(between(0s, 60s), between(40s, 90s)).value();
+    const auto partly = explain::compare::alignRuns(between(0s, 60s), between(40s, 90s)).value();
     EXPECT_EQ(std::pair(partly.from, partly.to), std::pair(Instant(40s), Instant(60s)));
     EXPECT_EQ(partly.before(0), EventId(1));
     EXPECT_EQ(partly.before(1), EventId());
-    const auto apart = alignRuns(between(0s, 30s), between(40s, 90s)).value();
+    const auto apart = explain::compare::alignRuns(between(0s, 30s), between(40s, 90s)).value();
     EXPECT_FALSE(apart.overlap);
     EXPECT_EQ(apart.runs[1].last(), EventId(2));
 }
@@ -310,15 +310,18 @@ TEST(AlignedRuns, OnlyRunsWithTheSameSettingsHaveAFork)
 {
     const std::string lines = "\nuntil any(role == leader)\nat 1s request get x\nrun 1s\n";
     const auto plain = ranToItsEnd("cluster raft" + lines);
-    const auto other = alignRuns(plain, ranToItsEnd("cluster raft readMode=lease" + lines)).value();
+    const auto other =
+        explain::compare::alignRuns(plain, ranToItsEnd("cluster raft readMode=lease" + lines))
+            .value();
     ASSERT_GT(trace::firstDifference(plain.trace(), plain.last(), other.runs[1].trace(),
                                      other.runs[1].last()),
               EventId(50));
     EXPECT_FALSE(other.fork);
     EXPECT_EQ(other.from, Instant());
-    EXPECT_THAT(settingsThatDiffer(plain.trace().about(),
-                                   ranToItsEnd("cluster raft seed=7 latency=9ms").trace().about()),
-                ElementsAre("seed", "latency"));
+    EXPECT_THAT(
+        explain::compare::settingsThatDiffer(
+            plain.trace().about(), ranToItsEnd("cluster raft seed=7 latency=9ms").trace().about()),
+        ElementsAre("seed", "latency"));
 }
 
 TEST(RunComparison, MeasuresFromTheForkAndListsWhatDiffers)
@@ -338,28 +341,30 @@ TEST(RunComparison, MeasuresFromTheForkAndListsWhatDiffers)
     const auto& only = comparison.episodes.only;
     ASSERT_FALSE(only[0].empty());
     EXPECT_EQ(only[0].front().act, actNamed(run.trace(), "crash n4"));
-    EXPECT_THAT(
-        only[1],
-        testing::Not(testing::Contains(testing::Field(&Episode::kind, episodes::Kind::Fault))));
+    EXPECT_THAT(only[1],
+                testing::Not(testing::Contains(
+                    testing::Field(&Episode::kind, explain::episodes::Kind::Fault))));
     EXPECT_TRUE(std::ranges::any_of(comparison.episodes.both, [](const auto& pair) {
-        return pair[0].kind == episodes::Kind::Recovery && pair[1].from == Instant(8s);
+        return pair[0].kind == explain::episodes::Kind::Recovery && pair[1].from == Instant(8s);
     }));
 }
 
 TEST(RunComparison, AWhatIfIsNotBlamedForExpectationsThatItLeavesOut)
 {
     const auto run = ranToItsEnd(servingRaft + "at 1s crash n5\nrun 1s\nexpect n1.term == 9\n");
-    const auto aligned = alignRuns(run, without(run, "crash n5").run).value();
-    const auto isPromise =
-        testing::Field(&measure::Divergence::kind, measure::Divergence::Kind::Promise);
-    EXPECT_THAT(compareRuns(aligned)->divergences, testing::Contains(isPromise));
-    EXPECT_THAT(compareRuns(aligned, {.expectations = measure::Expectations::Ignored})->divergences,
+    const auto aligned = explain::compare::alignRuns(run, without(run, "crash n5").run).value();
+    const auto isPromise = testing::Field(&analysis::metrics::Divergence::kind,
+                                          analysis::metrics::Divergence::Kind::Promise);
+    EXPECT_THAT(explain::compare::compareRuns(aligned)->divergences, testing::Contains(isPromise));
+    EXPECT_THAT(explain::compare::compareRuns(
+                    aligned, {.expectations = analysis::metrics::Expectations::Ignored})
+                    ->divergences,
                 testing::Not(testing::Contains(isPromise)));
 }
 
 TEST(EpisodePairs, DifferByKindOrNodesAndNotByTime)
 {
-    using episodes::Kind;
+    using explain::episodes::Kind;
     const auto made = [](Kind kind, std::uint32_t node, Duration at,
                          std::vector<Episode> then = {}) {
         Episode episode;
@@ -369,14 +374,14 @@ TEST(EpisodePairs, DifferByKindOrNodesAndNotByTime)
         episode.consequences = std::move(then);
         return episode;
     };
-    episodes::Story left;
+    explain::episodes::Story left;
     left.episodes = {
         made(Kind::Fault, 1, 1s, {made(Kind::Outage, 1, 1s)}),
         made(Kind::Fault, 1, 5s, {made(Kind::Election, 2, 6s), made(Kind::CatchUp, 2, 7s)})};
-    episodes::Story right;
+    explain::episodes::Story right;
     right.episodes = {
         made(Kind::Fault, 1, 4s, {made(Kind::Election, 3, 6s), made(Kind::CatchUp, 2, 9s)})};
-    const auto pairs = pairEpisodes(left, {}, right, {});
+    const auto pairs = explain::compare::pairEpisodes(left, {}, right, {});
     const auto at = [](Kind kind, Duration time) {
         return testing::AllOf(testing::Field(&Episode::kind, kind),
                               testing::Field(&Episode::from, Instant(time)));

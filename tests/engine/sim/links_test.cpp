@@ -65,7 +65,8 @@ TEST(Bandwidth, aQueueLeavesAtTheNewRate)
     run.until(250ms);
     ASSERT_EQ(run.arrivals().size(), 1U);
     EXPECT_EQ(run.arrivals().front(), at(1us + 2ms + 2 * (takes - 2ms) + 1ms));
-    run.act(ChangeLink{c1, n1, trace::Direction::OneWay, {.bandwidth = faults::unlimited}});
+    run.act(
+        ChangeLink{c1, n1, trace::Direction::OneWay, {.bandwidth = faults::network::unlimited}});
     run.until(252ms);
     EXPECT_GT(run.arrivals().size(), 1U);
 }
@@ -85,7 +86,7 @@ TEST(Bandwidth, isReadInBytesOrBits)
 {
     EXPECT_EQ(parseBandwidth("1.5MB/s").value(), 1'500'000U);
     EXPECT_EQ(parseBandwidth("8Mbit/s").value(), 1'000'000U);
-    EXPECT_EQ(parseBandwidth("unlimited").value(), faults::unlimited);
+    EXPECT_EQ(parseBandwidth("unlimited").value(), faults::network::unlimited);
     for (const auto* text : {"", "5", "0B/s", "-1kB/s", "kB/s", "nanB/s", "1e30B/s", "1kB"}) {
         EXPECT_FALSE(parseBandwidth(text)) << text;
     }
@@ -108,7 +109,7 @@ TEST(Close, losesWhatIsSentUntilItOpensAgain)
     run.until(400ms);
     EXPECT_FALSE(run.all(trace::Kind::Drop, c1, act).empty());
     ASSERT_FALSE(run.arrivals().empty());
-    EXPECT_GE(run.arrivals().front(), at(faults::Network::reconnect + takes));
+    EXPECT_GE(run.arrivals().front(), at(faults::network::Network::reconnect + takes));
 }
 
 TEST(Close, isNoticedByEachSender)

@@ -85,11 +85,13 @@ enum class Judged : std::uint8_t { Invariants, AlsoLinearizability };
 void runWithReplacements(const std::string& cluster, Judged judged, std::uint64_t seeds,
                          RequestWords words = readOrWrite)
 {
-    const auto bound = prepare(scenario::parseScenario("cluster " + cluster).value()).value();
+    const auto bound =
+        prepare(scenario::parser::parseScenario("cluster " + cluster).value()).value();
     std::vector<node::PayloadPtr> bodies;
     Dice dice(1);
     for (std::uint32_t number = 0; number < 2000; ++number) {
-        bodies.push_back(requestOf(scenario::SourceText{words(dice, number)}, *bound).value());
+        bodies.push_back(
+            requestOf(scenario::parser::SourceText{words(dice, number)}, *bound).value());
     }
     test::SeedPlan plan;
     plan.protocol = bound->protocol;

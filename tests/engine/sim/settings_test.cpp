@@ -140,8 +140,8 @@ TEST(LinkChange, changesOnlyWhatItGives)
     const auto both = second.over(first);
     EXPECT_EQ(both.loss, 0.25);
     EXPECT_EQ(both.latency, LatencyModel::constant(9ms));
-    EXPECT_EQ(faults::difference(both.appliedTo({}), {}), "latency 9ms, loss 25%");
-    EXPECT_EQ(faults::difference({}, {}), "");
+    EXPECT_EQ(faults::network::difference(both.appliedTo({}), {}), "latency 9ms, loss 25%");
+    EXPECT_EQ(faults::network::difference({}, {}), "");
 }
 
 TEST(Clock, runsAtItsOwnRate)

@@ -47,7 +47,7 @@ TEST(Course, IsASiteOfSmallPagesThatLinkToEachOther)
 
 TEST(Course, EveryTextFitsItsSlideInTypeThatCanBeRead)
 {
-    const picture::SvgMeasure measure;
+    const render::SvgMeasure measure;
     for (const auto& name : session::lessonNames()) {
         auto source = sourceFor(session::performScenario(name));
         for (const auto* language : {"en", "zh_CN"}) {
@@ -55,8 +55,8 @@ TEST(Course, EveryTextFitsItsSlideInTypeThatCanBeRead)
             const auto all = slides(source, measure, {}).value();
             for (const auto& slide : all) {
                 // The texts are drawn last, so this is their last line.
-                const auto& last = std::get<picture::TextItem>(slide.items.back().shape);
-                const auto box = picture::boxOf(measure, last);
+                const auto& last = std::get<render::TextItem>(slide.items.back().shape);
+                const auto box = render::boxOf(measure, last);
                 EXPECT_LT(box.y + box.height, slideHeight) << name << ": " << last.text;
                 EXPECT_GE(last.size, 11) << name << ": " << last.text;
             }

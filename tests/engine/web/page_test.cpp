@@ -185,7 +185,7 @@ TEST(Film, ShowsTheStageThatTheLessonAsksFor)
 
 TEST(Slides, ShowTheStageThatTheLessonAsksFor)
 {
-    const auto all = slides(runOf(stagedLesson), picture::SvgMeasure(), {}).value();
+    const auto all = slides(runOf(stagedLesson), render::SvgMeasure(), {}).value();
     EXPECT_THAT(wordsOf(all.at(0)), AllOf(HasSubstr("first server"), HasSubstr("follower")));
     EXPECT_THAT(wordsOf(all.at(1)), AllOf(HasSubstr("leader"), Not(HasSubstr("voted for"))));
     const auto words = wordsOf(all.at(0));
@@ -234,10 +234,9 @@ TEST(Film, AQuestionCoversItsAnswer)
 TEST(Reel, KeepsWhatIsEqualOnceAndGivesAMessageAKey)
 {
     const auto at = [](double x) {
-        picture::Drawing drawing;
-        drawing.add(picture::LineItem{{0, 0}, {1, std::nan("")}});
-        drawing.add(picture::EllipseItem{{x, 2}, 3, 3},
-                    {picture::Subject::Kind::Flight, EventId(9)});
+        render::Drawing drawing;
+        drawing.add(render::LineItem{{0, 0}, {1, std::nan("")}});
+        drawing.add(render::EllipseItem{{x, 2}, 3, 3}, {render::Subject::Kind::Flight, EventId(9)});
         return drawing;
     };
     Reel reel;
@@ -250,7 +249,7 @@ TEST(Reel, KeepsWhatIsEqualOnceAndGivesAMessageAKey)
 
 TEST(Slides, EachStepHasOneAndAQuestionDoesNotTellItsAnswer)
 {
-    const auto all = slides(quiz(), picture::SvgMeasure(), {}).value();
+    const auto all = slides(quiz(), render::SvgMeasure(), {}).value();
     ASSERT_EQ(all.size(), 5);
     EXPECT_THAT(wordsOf(all[1]),
                 AllOf(HasSubstr("2 / 5"), HasSubstr("2. n1"), Not(HasSubstr("asks first"))));
@@ -264,7 +263,7 @@ TEST(Slides, ThoseOfAFreeRunFollowItsEpisodes)
                         "1s\nrestart hotels\nrun 2s\n");
     const auto texts = [&] {
         std::vector<std::string> words;
-        std::ranges::transform(slides(source, picture::SvgMeasure(), {}).value(),
+        std::ranges::transform(slides(source, render::SvgMeasure(), {}).value(),
                                std::back_inserter(words), wordsOf);
         return words;
     };
@@ -281,7 +280,7 @@ TEST(Slides, ThoseOfAFreeRunFollowItsEpisodes)
 TEST(Slides, AStillShowsTheNodesAndTheirBoardAtTheLastEvent)
 {
     auto source = runOf("cluster raft nodes=3 seed=7\nrun 1s\nrequest put kiwi 1\nrun 1s\n");
-    const picture::SvgMeasure measure;
+    const render::SvgMeasure measure;
     EXPECT_THAT(wordsOf(still(source, Still::Stage, measure).value()),
                 AllOf(HasSubstr("leader"), HasSubstr("Logs"), HasSubstr("kiwi")));
     source.last = EventId(20);

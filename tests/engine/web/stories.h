@@ -20,7 +20,8 @@ inline Source sourceFor(session::Recording recording)
 inline Source runOf(const std::string& text)
 {
     return sourceFor(
-        session::recordScenario(scenario::prepare(scenario::parseScenario(text).value()).value())
+        session::recordScenario(
+            scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value())
             .value());
 }
 
@@ -41,11 +42,11 @@ inline std::vector<std::string> textsOf(const Story& story)
 }
 
 /// All texts of a drawing, with a blank after each.
-inline std::string wordsOf(const picture::Drawing& drawing)
+inline std::string wordsOf(const render::Drawing& drawing)
 {
     std::string words;
     for (const auto& item : drawing.items) {
-        const auto* text = std::get_if<picture::TextItem>(&item.shape);
+        const auto* text = std::get_if<render::TextItem>(&item.shape);
         words += text != nullptr ? text->text + " " : "";
     }
     return words;

@@ -235,7 +235,7 @@ FakeSession::FakeSession()
 {
     m_snapshot.status = {session::Status::Kind::Running};
     for (const auto& invariant : card().invariants) {
-        m_snapshot.checks.push_back({invariant, judge::Verdict::holds(1)});
+        m_snapshot.checks.push_back({invariant, analysis::checkers::Verdict::holds(1)});
     }
     m_snapshot.lessons.push_back(
         {2, "Three nodes wait.", session::LineResult::State::Told, EventId(4)});

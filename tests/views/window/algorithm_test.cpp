@@ -38,13 +38,13 @@ crash p2
             [&] { return run().state() && run().state()->event == run().cursor().event(); });
     }
 
-    [[nodiscard]] topology::BoardView& board() const
+    [[nodiscard]] panels::topology::BoardView& board() const
     {
-        return *window().findChild<topology::BoardView*>();
+        return *window().findChild<panels::topology::BoardView*>();
     }
-    [[nodiscard]] inspector::AccountView& details() const
+    [[nodiscard]] panels::inspector::AccountView& details() const
     {
-        return *window().findChild<inspector::AccountView*>();
+        return *window().findChild<panels::inspector::AccountView*>();
     }
 
     [[nodiscard]] bool tells(const QString& text) const
@@ -65,16 +65,16 @@ crash p2
     void clickRule(std::string_view text) const
     {
         const auto& all = board().algorithm().controls;
-        const auto control = std::ranges::find(all, text, &picture::RuleControl::text);
+        const auto control = std::ranges::find(all, text, &render::RuleControl::text);
         ASSERT_NE(control, all.end()) << text;
         const auto at = control->place.centre();
         QTest::mouseClick(&board(), Qt::LeftButton, {}, QPointF(at.x, at.y).toPoint());
     }
 
     /// Clicks something of that kind and of the coordinator in the picture of the nodes.
-    void clickNodes(picture::Subject::Kind kind) const
+    void clickNodes(render::Subject::Kind kind) const
     {
-        auto* nodes = window().findChild<topology::Topology*>();
+        auto* nodes = window().findChild<panels::topology::Topology*>();
         for (int y = 0; y < nodes->height(); y += 4) {
             for (int x = 0; x < board().x(); x += 4) {
                 const auto subject = nodes->drawing().hit({1.0 * x, 1.0 * y}, 5);
@@ -89,14 +89,15 @@ crash p2
 
 TEST_F(WhyWindow, TwoClicksSayWhyANodeAborted)
 {
-    clickNodes(picture::Subject::Kind::Node);
+    clickNodes(render::Subject::Kind::Node);
     ASSERT_TRUE(tells("tm1 aborts transaction 2"));
     window().reveal(PanelId::Happened);
-    clickNodes(picture::Subject::Kind::Node);
+    clickNodes(render::Subject::Kind::Node);
     ASSERT_TRUE(tells("tm1 aborts transaction 2"));
     follow("tm1 aborts transaction 2");
     ASSERT_TRUE(tells("p2 crashed"));
-    EXPECT_LE(details().width(), window().findChild<inspector::Inspector*>()->viewport()->width());
+    EXPECT_LE(details().width(),
+              window().findChild<panels::inspector::Inspector*>()->viewport()->width());
     follow("Work or a vote");
     EXPECT_EQ(board().algorithm().step, run().cursor().event());
     EXPECT_TRUE(board().algorithm().focused().value().text.starts_with("Work or a vote"));
@@ -107,10 +108,10 @@ TEST_F(WhyWindow, StructuresStayFoldedUntilTheyAreAskedFor)
     ASSERT_TRUE(board().showAlgorithm("commits"));
     clickRule("Last time");
     ASSERT_TRUE(tells("tm1 commits transaction 1"));
-    const auto& tree = *window().findChild<inspector::FieldTree*>();
+    const auto& tree = *window().findChild<panels::inspector::FieldTree*>();
     const auto& model = *tree.model();
     const auto changed = [&] {
-        return model.match(model.index(0, 0), inspector::FieldModel::ChangedRole, true, -1,
+        return model.match(model.index(0, 0), panels::inspector::FieldModel::ChangedRole, true, -1,
                            Qt::MatchExactly);
     };
     ASSERT_TRUE(testing_support::waitUntil([&] { return changed().size() > 1; }));
@@ -119,7 +120,7 @@ TEST_F(WhyWindow, StructuresStayFoldedUntilTheyAreAskedFor)
     }
     const auto lines = details().account().lines;
     const auto raw =
-        std::ranges::find(lines, picture::Account::Part::Structures, &picture::Account::Line::part);
+        std::ranges::find(lines, render::Account::Part::Structures, &render::Account::Line::part);
     ASSERT_NE(raw, lines.end());
     const auto head = QString::fromStdString(raw->head + "</span>");
     EXPECT_FALSE(details().text().contains(head));
@@ -136,7 +137,7 @@ TEST_F(WhyWindow, AMessageBetweenTheNodesTellsItsFate)
     run().cursor().setInstant(trace::eventAt(*run().trace(), later), later);
     ASSERT_TRUE(arrives());
     window().reveal(PanelId::Happened);
-    clickNodes(picture::Subject::Kind::Flight);
+    clickNodes(render::Subject::Kind::Flight);
     EXPECT_TRUE(tells("It reached"));
     EXPECT_EQ(run().cursor().instant(), later);
     window().actions()["step"]->trigger();
@@ -156,8 +157,8 @@ TEST_F(WhyWindow, AUseOfARuleReplacesTheSelectedRequest)
 
 TEST_F(WhyWindow, NodesBehindAnEnlargedBoardDoNotZoom)
 {
-    auto& nodes = *window().findChild<topology::Topology*>();
-    nodes.showParts(topology::Topology::Parts::Board);
+    auto& nodes = *window().findChild<panels::topology::Topology*>();
+    nodes.showParts(panels::topology::Topology::Parts::Board);
     const auto width = nodes.layout().find(NodeId(1))->width;
     for (auto* target : std::initializer_list<QWidget*>{&board(), &nodes}) {
         QWheelEvent wheel({4, 4}, {}, {}, {0, 360}, {}, {}, Qt::NoScrollPhase, false);
@@ -177,13 +178,13 @@ TEST_F(WhyWindow, TheKeyboardShowsTheCodeAndAClickBreaksTheRule)
     for (const auto key : {Qt::Key_Down, Qt::Key_Down, Qt::Key_Down, Qt::Key_Return}) {
         QTest::keyClick(&board(), key);
     }
-    auto* dialog = window().findChild<inspector::CodeDialog*>();
+    auto* dialog = window().findChild<panels::inspector::CodeDialog*>();
     ASSERT_NE(dialog, nullptr);
     EXPECT_TRUE(
         dialog->findChild<QPlainTextEdit*>()->textCursor().block().text().contains("\"commits\""));
     dialog->close();
     clickRule("Break this rule");
-    EXPECT_NE(window().findChild<ComparePage*>(), nullptr);
+    EXPECT_NE(window().findChild<pages::compare::ComparePage*>(), nullptr);
 }
 
 } // namespace

@@ -24,11 +24,12 @@ TEST_F(Opened, EachAnomalyLeadsFromItsRowToItsOperations)
     file.close();
     MainWindow window({theme, cursor, run, transport, settings, services});
     window.show();
-    QTimer::singleShot(0, &window, [&] { window.findChild<ConsentDialog*>()->accept(); });
+    QTimer::singleShot(0, &window,
+                       [&] { window.findChild<dialogs::general::ConsentDialog*>()->accept(); });
     window.open(file.fileName());
     ASSERT_TRUE(testing_support::waitUntil([&] { return run.snapshot().finished; }));
-    auto* list = window.findChild<inspector::Checks*>()->findChild<QTreeView*>();
-    const auto* canvas = window.findChild<timeline::Canvas*>();
+    auto* list = window.findChild<panels::inspector::Checks*>()->findChild<QTreeView*>();
+    const auto* canvas = window.findChild<panels::timeline::Canvas*>();
     for (const auto* name : {"lost-update", "G2"}) {
         const auto rows = list->model()->match(list->model()->index(0, 0), Qt::DisplayRole,
                                                QString::fromUtf8(name) + ":");
@@ -49,8 +50,9 @@ TEST_F(Opened, EachAnomalyLeadsFromItsRowToItsOperations)
 
 TEST_F(Opened, OnlyTransactionsHaveAModelToChoose)
 {
-    ProgramDialog dialog("cluster program workload=txn-list-append consistencyModels=serializable",
-                         LIGHTCONE_SOURCE_DIR "/resources/nodes", nullptr);
+    dialogs::general::ProgramDialog dialog(
+        "cluster program workload=txn-list-append consistencyModels=serializable",
+        LIGHTCONE_SOURCE_DIR "/resources/nodes", nullptr);
     auto* model = dialog.findChild<QComboBox*>("model");
     EXPECT_TRUE(model->isVisibleTo(&dialog));
     EXPECT_EQ(model->currentText(), "serializable");

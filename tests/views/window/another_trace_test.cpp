@@ -52,9 +52,9 @@ protected:
         return *dialog;
     }
 
-    [[nodiscard]] timeline::WatchRow* row() const
+    [[nodiscard]] panels::timeline::WatchRow* row() const
     {
-        return window().findChild<timeline::WatchRow*>();
+        return window().findChild<panels::timeline::WatchRow*>();
     }
 
     /// Lets all views derive what they can from the trace.
@@ -63,7 +63,7 @@ protected:
         ASSERT_TRUE(waitUntil([&] {
             return !run().snapshot().running && window().settled() && run().state()
                 && (row() == nullptr || row()->settled())
-                && !window().findChild<events::Events*>()->model().progress();
+                && !window().findChild<panels::events::Events*>()->model().progress();
         }));
     }
 
@@ -89,12 +89,12 @@ private:
 
 TEST_F(AnotherTrace, AForkLeavesNoEventsInAWatchedRowOrAFilter)
 {
-    auto& start = dialogAfter<start::NewRunDialog>(Qt::CTRL | Qt::Key_N);
+    auto& start = dialogAfter<pages::start::NewRunDialog>(Qt::CTRL | Qt::Key_N);
     QTest::keySequence(&start, Qt::ALT | Qt::Key_C);
     ASSERT_TRUE(waitUntil([&] { return start.findChild<QCheckBox*>()->isChecked(); }));
     QTest::keyClick(&start, Qt::Key_Return);
     ASSERT_TRUE(waitUntil([&] { return run().events() > 0; }));
-    auto& until = dialogAfter<UntilDialog>(Qt::Key_F6);
+    auto& until = dialogAfter<dialogs::general::UntilDialog>(Qt::Key_F6);
     until.findChild<QComboBox*>()->setEditText(QStringLiteral("kind == send"));
     QTest::keySequence(&until, Qt::ALT | Qt::Key_W);
     ASSERT_TRUE(waitUntil([&] { return row() != nullptr; }));
@@ -103,7 +103,7 @@ TEST_F(AnotherTrace, AForkLeavesNoEventsInAWatchedRowOrAFilter)
     press(QKeySequence::Find);
     QTest::keyClicks(window().focusWidget(), QStringLiteral("kind == drop"));
     QTest::keyClick(window().focusWidget(), Qt::Key_Return);
-    ASSERT_EQ(window().findChild<events::Events*>()->model().filter(), "kind == drop");
+    ASSERT_EQ(window().findChild<panels::events::Events*>()->model().filter(), "kind == drop");
     settle();
     const auto main = run().snapshot().current;
     const auto sends = row()->periods();
@@ -121,7 +121,7 @@ TEST_F(AnotherTrace, AForkLeavesNoEventsInAWatchedRowOrAFilter)
 TEST_F(AnotherTrace, NoPanelKeepsAnythingOfAnUndoneOrClosedRun)
 {
     testing_support::perform(run(), testing_support::staleRead);
-    ASSERT_TRUE(window().findChild<timeline::Timeline*>()->watch("any(role == leader)"));
+    ASSERT_TRUE(window().findChild<panels::timeline::Timeline*>()->watch("any(role == leader)"));
     window().actions()["operations"]->trigger();
     run().cursor().setNode(NodeId(2));
     const auto before = run().events();
@@ -143,7 +143,7 @@ ask "Who leads?" choices "one" | "two" answer "two"
 )"));
     ASSERT_TRUE(waitUntil([&] {
         if (!window().lesson().asksNow()) {
-            window().findChild<lessons::Panel*>()->goOn();
+            window().findChild<pages::lesson::Panel*>()->goOn();
         }
         return window().lesson().asksNow();
     }));

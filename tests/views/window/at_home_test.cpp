@@ -131,8 +131,8 @@ TEST_F(OnADesktop, AsksBeforeAnAddedSuffixReplacesAFile)
             }
         });
         person.start(10);
-        return exporting::askWhere(&window(), "Save", folder.filePath("run"),
-                                   "Runs (*.csv);;Chart (*.svg)");
+        return dialogs::exports::askWhere(&window(), "Save", folder.filePath("run"),
+                                          "Runs (*.csv);;Chart (*.svg)");
     };
     EXPECT_EQ(pathFor("new", QMessageBox::No), folder.filePath("new.csv"));
     EXPECT_EQ(pathFor("old", QMessageBox::No), "");
@@ -142,7 +142,7 @@ TEST_F(OnADesktop, AsksBeforeAnAddedSuffixReplacesAFile)
 TEST_F(OnADesktop, APinchZoomsTheTimeline)
 {
     openRun();
-    auto& canvas = *window().findChild<timeline::Canvas*>();
+    auto& canvas = *window().findChild<panels::timeline::Canvas*>();
     ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
     canvas.chooseSteps(false);
     ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
@@ -158,7 +158,8 @@ TEST_F(OnADesktop, APinchZoomsTheTimeline)
 TEST_F(OnADesktop, AScreenReaderReadsTheBoardByRows)
 {
     openRun();
-    auto* board = QAccessible::queryAccessibleInterface(window().findChild<topology::BoardView*>());
+    auto* board =
+        QAccessible::queryAccessibleInterface(window().findChild<panels::topology::BoardView*>());
     EXPECT_TRUE(waitUntil([&] {
         return board->text(QAccessible::Description)
             .contains(QRegularExpression("n2[^=]*x=7[^=]*n3"));
@@ -170,8 +171,8 @@ TEST_F(OnADesktop, TheStartPageKeepsItsCardsAndTheFocusOnASmallScreen)
     window().showNormal();
     window().resize(960, 540);
     window().startPage().show();
-    auto* page = window().findChild<start::StartPage*>();
-    start::Path path{"Two-phase commit", "Summary", {}, {}};
+    auto* page = window().findChild<pages::start::StartPage*>();
+    pages::start::Path path{"Two-phase commit", "Summary", {}, {}};
     path.lessons.emplace_back();
     page->setPaths(std::vector(12, path));
     page->setMissing(QStringLiteral("This text takes several lines. ").repeated(12));
@@ -185,7 +186,7 @@ TEST_F(OnADesktop, TheStartPageKeepsItsCardsAndTheFocusOnASmallScreen)
     }
     QObject::disconnect(qApp, nullptr, page, nullptr);
     EXPECT_EQ(window().size(), QSize(960, 540));
-    for (const auto* card : page->findChildren<start::PathCard*>()) {
+    for (const auto* card : page->findChildren<pages::start::PathCard*>()) {
         EXPECT_EQ(card->height(), card->sizeHint().height());
         EXPECT_TRUE(card->titleSize());
     }
@@ -196,8 +197,8 @@ TEST_F(OnADesktop, TheStartPageShowsTheSelectedLessonOnASmallScreen)
     window().showNormal();
     window().resize(960, 540);
     window().startPage().show();
-    auto* page = window().findChild<start::StartPage*>();
-    start::Path path{"Title", "Summary", {}, {}};
+    auto* page = window().findChild<pages::start::StartPage*>();
+    pages::start::Path path{"Title", "Summary", {}, {}};
     path.lessons.resize(20);
     page->setPaths(std::vector(12, path));
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
@@ -218,7 +219,7 @@ TEST_F(OnADesktop, ARunOnASmallScreenHidesNeitherTheFocusNorANode)
     runFor(std::chrono::milliseconds(500));
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
     ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
-    auto* nodes = window().findChild<topology::Topology*>();
+    auto* nodes = window().findChild<panels::topology::Topology*>();
     for (const auto* button : nodes->findChildren<QToolButton*>()) {
         if (button->accessibleName() == "Split the network") {
             QTest::mouseClick(nodes, Qt::LeftButton, {}, button->geometry().topRight());
@@ -258,8 +259,8 @@ TEST_F(OnADesktop, TabMarksThePanesThatDrawThemselves)
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
     for (auto* pane : std::array<QWidget*, 3>{window().stage().panel(PanelId::Happened).content,
-                                              window().findChild<topology::Topology*>(),
-                                              window().findChild<timeline::Canvas*>()}) {
+                                              window().findChild<panels::topology::Topology*>(),
+                                              window().findChild<panels::timeline::Canvas*>()}) {
         const auto hasColouredEdge = [&] {
             return pane->grab().toImage().pixelColor(0, pane->height() / 2).hsvSaturation() > 128;
         };
@@ -273,11 +274,11 @@ TEST_F(OnADesktop, TabMarksThePanesThatDrawThemselves)
 TEST_F(OnADesktop, ANewWindowKeepsTheOverview)
 {
     openRun();
-    window().findChild<timeline::Timeline*>()->showOverview();
+    window().findChild<panels::timeline::Timeline*>()->showOverview();
     const QPointer old = &window();
     window().actions()["chinese"]->trigger(); // replaces the window, as another text size does
     ASSERT_TRUE(waitUntil([&] { return !old && window().settled(); }));
-    EXPECT_TRUE(window().findChild<timeline::Canvas*>()->showsOverview());
+    EXPECT_TRUE(window().findChild<panels::timeline::Canvas*>()->showsOverview());
 }
 
 TEST_F(OnADesktop, ThePaletteLiesAboveTheStartPage)
@@ -297,7 +298,7 @@ TEST_F(OnADesktop, ThePaletteLiesInTheWindowAndKeepsItsKeys)
 {
     openRun();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
-    auto* nodes = window().findChild<topology::Topology*>();
+    auto* nodes = window().findChild<panels::topology::Topology*>();
     const auto open = [&] {
         nodes->setFocus();
         QTest::keyClick(window().windowHandle(), Qt::Key_K, Qt::ControlModifier);

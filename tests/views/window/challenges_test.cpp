@@ -26,7 +26,7 @@ protected:
     [[nodiscard]] std::string row() const
     {
         QStringList texts;
-        const auto* strip = window().findChild<ResultStrip*>();
+        const auto* strip = window().findChild<pages::programs::ResultStrip*>();
         for (const auto* label : strip->findChildren<QLabel*>()) {
             texts << (label->isVisible() ? label->text() : QString());
         }
@@ -61,17 +61,21 @@ protected:
                   "workload=broadcast nodes=3 topology=line rate=0 time=1ms "
                   "settle=1s timeout=60s\ncut n2 n3\nrequest broadcast 7 to n1\n"
                   "until kind == drop\nrequest broadcast 8 to n2\nuntil kind == drop\n");
-        QTimer::singleShot(0, &window(),
-                           [this] { window().findChild<ConsentDialog*>()->accept(); });
+        QTimer::singleShot(0, &window(), [this] {
+            window().findChild<dialogs::general::ConsentDialog*>()->accept();
+        });
         window().open(file);
         ASSERT_TRUE(
             testing_support::waitUntil([&] { return panel().isVisible() && panel().story(); }));
     }
 
-    [[nodiscard]] FollowPanel& panel() const { return *window().findChild<FollowPanel*>(); }
-    [[nodiscard]] programs::Story story() const
+    [[nodiscard]] pages::programs::FollowPanel& panel() const
     {
-        return panel().story().value_or(programs::Story{});
+        return *window().findChild<pages::programs::FollowPanel*>();
+    }
+    [[nodiscard]] real::programs::Story story() const
+    {
+        return panel().story().value_or(real::programs::Story{});
     }
 
     [[nodiscard]] int storyTabs() const
@@ -95,8 +99,8 @@ TEST_F(ChallengeWindow, AChallengeRunsFromTheStartPageAndAgainWhenItsProgramChan
     ASSERT_EQ(page.lessons().topLevelItemCount(), 14);
     emit page.lessons().itemClicked(page.lessons().topLevelItem(0), 0);
     ASSERT_TRUE(testing_support::waitUntil(
-        [&] { return window().findChild<ProgramDialog*>() != nullptr; }));
-    auto* dialog = window().findChild<ProgramDialog*>();
+        [&] { return window().findChild<dialogs::general::ProgramDialog*>() != nullptr; }));
+    auto* dialog = window().findChild<dialogs::general::ProgramDialog*>();
     dialog->findChild<QLineEdit*>("command")->setText("python3 -B '" + folder.filePath("mine.py")
                                                       + "'");
     dialog->findChild<QLineEdit*>("folder")->setText(LIGHTCONE_SOURCE_DIR "/resources/nodes");
@@ -120,16 +124,16 @@ TEST_F(ChallengeWindow, ALostBroadcastIsFollowedToItsCauseAndShrunk)
     EXPECT_EQ(window().findChild<ProgramPanels*>()->lit().messages.size(), 3U);
     EXPECT_TRUE(says("messages per operation: 0.8"));
 
-    auto* checks = window().findChild<inspector::Checks*>()->findChild<QTreeView*>();
+    auto* checks = window().findChild<panels::inspector::Checks*>()->findChild<QTreeView*>();
     emit checks->clicked(checks->model()->index(2, 0));
     EXPECT_TRUE(testing_support::waitUntil([&] { return story().subject == 8; }));
 
     press("Shrink");
     ASSERT_TRUE(testing_support::waitUntil([&] {
-        const auto* dialog = window().findChild<SeedDialog*>();
+        const auto* dialog = window().findChild<pages::programs::SeedDialog*>();
         return dialog != nullptr && !dialog->isWorking();
     }));
-    window().findChild<SeedDialog*>()->accept();
+    window().findChild<pages::programs::SeedDialog*>()->accept();
     ASSERT_TRUE(says("The small run fails"));
     EXPECT_THAT(
         row(),
@@ -151,21 +155,24 @@ TEST_F(ChallengeWindow, AScenarioWithRepeatsRunsSoOften)
               "folder=\"" LIGHTCONE_SOURCE_DIR "/resources/nodes\" workload=broadcast "
               "nodes=1 rate=0 time=1ms settle=1ms timeout=60s repeats=3\n"
               "request broadcast 7 to n1\n");
-    QTimer::singleShot(0, &window(), [this] { window().findChild<ConsentDialog*>()->accept(); });
+    QTimer::singleShot(
+        0, &window(), [this] { window().findChild<dialogs::general::ConsentDialog*>()->accept(); });
     window().open(file);
     EXPECT_TRUE(says("The small run passed 3 of 3"));
 }
 
 TEST_F(ChallengeWindow, ARecordingShowsItsTargetsAndFigures)
 {
-    const auto settings = programs::settingsOf(
-        scenario::parseScenario("cluster program command=\"python3 -B broadcast_once.py\" "
-                                "folder=\"" LIGHTCONE_SOURCE_DIR "/resources/nodes\" challenge=3a "
-                                "rate=0 time=1ms settle=1ms\nrequest broadcast 7 to n0\n")
+    const auto settings = real::programs::settingsOf(
+        scenario::parser::parseScenario("cluster program command=\"python3 -B broadcast_once.py\" "
+                                        "folder=\"" LIGHTCONE_SOURCE_DIR
+                                        "/resources/nodes\" challenge=3a "
+                                        "rate=0 time=1ms settle=1ms\nrequest broadcast 7 to n0\n")
             .value());
-    const auto ended = programs::run(settings.value(), [] { return false; });
+    const auto ended = real::programs::run(settings.value(), [] { return false; });
     const auto file = folder.filePath("3a.lightcone");
-    hosting::save(*ended.states, EventId(ended.trace->size()), file.toStdString()).value();
+    real::support::hosting::save(*ended.states, EventId(ended.trace->size()), file.toStdString())
+        .value();
     window().open(file);
     ASSERT_TRUE(
         says("Challenge 3a: Broadcast, alone|All targets are met, but with other settings."));

@@ -18,21 +18,22 @@
 namespace lightcone::window {
 namespace {
 
-using measure::Better;
-using measure::ComparedRow;
-using measure::Measure;
-using measure::Unit;
+using analysis::metrics::Better;
+using analysis::metrics::ComparedRow;
+using analysis::metrics::Measure;
+using analysis::metrics::Unit;
 using testing_support::perform;
 using testing_support::waitUntil;
 
 session::Recording recordingOf(const std::string& settings, const std::string& protocol = "raft")
 {
-    auto scenario = scenario::parseScenario("cluster " + protocol + " nodes=3 clients=4 " + settings
-                                            + "\nuntil any(role == leader)\n"
-                                              "load rate=200/s duration=1s mix=\"put:1 get:1\"\n"
-                                              "at +300ms crash leader\nuntil replied within 10s\n");
+    auto scenario =
+        scenario::parser::parseScenario("cluster " + protocol + " nodes=3 clients=4 " + settings
+                                        + "\nuntil any(role == leader)\n"
+                                          "load rate=200/s duration=1s mix=\"put:1 get:1\"\n"
+                                          "at +300ms crash leader\nuntil replied within 10s\n");
     EXPECT_TRUE(scenario);
-    const auto plan = scenario::prepare(std::move(*scenario));
+    const auto plan = scenario::parser::prepare(std::move(*scenario));
     EXPECT_TRUE(plan) << plan.error().text();
     auto recording = session::recordScenario(*plan);
     EXPECT_TRUE(recording);
@@ -54,20 +55,20 @@ QStringList textsNamed(const QWidget& page, const char* name)
     return entries;
 }
 
-bool hasText(const picture::Drawing& drawing, std::string_view start)
+bool hasText(const render::Drawing& drawing, std::string_view start)
 {
-    return std::ranges::any_of(drawing.items, [&](const picture::Item& item) {
-        const auto* text = std::get_if<picture::TextItem>(&item.shape);
+    return std::ranges::any_of(drawing.items, [&](const render::Item& item) {
+        const auto* text = std::get_if<render::TextItem>(&item.shape);
         return text != nullptr && text->text.starts_with(start);
     });
 }
 
 /// The height of the first bar in the strip of answers.
-double firstAnswersOf(CompareOverview& overview)
+double firstAnswersOf(pages::compare::CompareOverview& overview)
 {
     for (const auto& item : overview.drawing().items) {
-        const auto* bar = std::get_if<picture::RectItem>(&item.shape);
-        if (bar != nullptr && bar->fill.ink == picture::Ink::Good) {
+        const auto* bar = std::get_if<render::RectItem>(&item.shape);
+        if (bar != nullptr && bar->fill.ink == render::Ink::Good) {
             return bar->rect.height;
         }
     }
@@ -78,12 +79,12 @@ class CompareTest : public testing::Test
 {
 protected:
     void open(session::Recording left, session::Recording right,
-              CompareView view = CompareView::Overview)
+              pages::compare::CompareView view = pages::compare::CompareView::Overview)
     {
-        Compared both{.names = {"one", "other"}};
+        pages::compare::Compared both{.names = {"one", "other"}};
         ASSERT_TRUE(both.read(session::RunSoFar::of(std::move(left)),
                               session::RunSoFar::of(std::move(right))));
-        compared = std::make_unique<ComparePage>(palette, std::move(both));
+        compared = std::make_unique<pages::compare::ComparePage>(palette, std::move(both));
         compared->setAttribute(Qt::WA_DeleteOnClose, false);
         compared->resize(1280, 766);
         compared->show();
@@ -92,15 +93,16 @@ protected:
         ASSERT_TRUE(waitUntil([this] { return compared->settled(); }));
     }
 
-    [[nodiscard]] const DifferencesModel& differences() const
+    [[nodiscard]] const pages::compare::DifferencesModel& differences() const
     {
         return compared->charts().differences();
     }
 
-    [[nodiscard]] const DifferencesModel::Row* row(const QString& name) const
+    [[nodiscard]] const pages::compare::DifferencesModel::Row* row(const QString& name) const
     {
         const auto& rows = differences().rows();
-        const auto found = std::ranges::find(rows, name, &DifferencesModel::Row::name);
+        const auto found =
+            std::ranges::find(rows, name, &pages::compare::DifferencesModel::Row::name);
         return found != rows.end() ? &*found : nullptr;
     }
 
@@ -109,8 +111,8 @@ protected:
         return textsNamed(*compared, "remarks").join(QString()).toStdString();
     }
 
-    theme::Theme palette;
-    std::unique_ptr<ComparePage> compared;
+    common::theme::Theme palette;
+    std::unique_ptr<pages::compare::ComparePage> compared;
 };
 
 TEST_F(CompareTest, SidesShareOneMoment)
@@ -125,7 +127,7 @@ TEST_F(CompareTest, SidesShareOneMoment)
             [&] { return side.run().state() && side.run().state()->event == side.at(); }));
     }
     EXPECT_NE(compared->side(0).at(), compared->side(1).at()) << "other dice";
-    compared->setAlign(ComparePage::Align::Event);
+    compared->setAlign(pages::compare::ComparePage::Align::Event);
     compared->lookAt(EventId(50));
     EXPECT_EQ(compared->side(0).at(), EventId(50));
     EXPECT_EQ(compared->side(1).at(), EventId(50));
@@ -159,9 +161,9 @@ TEST_F(CompareTest, ShowsBothOverviewsOnOneAxis)
 
 TEST_F(CompareTest, HasBothBoardsOnALaptop)
 {
-    open(recordingOf("seed=4"), recordingOf("seed=5"), CompareView::Nodes);
+    open(recordingOf("seed=4"), recordingOf("seed=5"), pages::compare::CompareView::Nodes);
     for (std::size_t i = 0; i < 2; ++i) {
-        const auto& board = compared->side(i).findChild<topology::Topology*>()->board();
+        const auto& board = compared->side(i).findChild<panels::topology::Topology*>()->board();
         EXPECT_TRUE(waitUntil([&] { return board.isVisible(); }));
     }
     EXPECT_EQ(compared->size(), QSize(1280, 766));
@@ -171,7 +173,7 @@ TEST_F(CompareTest, HasBothBoardsOnALaptop)
 
 TEST_F(CompareTest, TheMessagesOfBothRunsHaveOneScale)
 {
-    open(recordingOf("seed=4"), recordingOf("seed=5"), CompareView::Messages);
+    open(recordingOf("seed=4"), recordingOf("seed=5"), pages::compare::CompareView::Messages);
     compared->lookAt(Instant(std::chrono::milliseconds(700)));
     auto& upper = compared->side(0).timeline();
     auto& lower = compared->side(1).timeline();
@@ -210,7 +212,8 @@ TEST_F(CompareTest, PlaysBothRunsAndStopsAtTheirEnd)
 
 TEST_F(CompareTest, ShowsDifferencesAndDifferentSettings)
 {
-    open(recordingOf("seed=4"), recordingOf("seed=4 preVote=false"), CompareView::Charts);
+    open(recordingOf("seed=4"), recordingOf("seed=4 preVote=false"),
+         pages::compare::CompareView::Charts);
     EXPECT_THAT(remarks(), testing::StartsWith("Given differently: preVote\n"));
     ASSERT_NE(row(QStringLiteral("messages sent")), nullptr);
     const auto* first = row(QStringLiteral("first different event"));
@@ -228,7 +231,7 @@ TEST_F(CompareTest, ShowsDifferencesAndDifferentSettings)
 
 TEST_F(CompareTest, IdenticalRunsDifferInNothing)
 {
-    open(recordingOf("seed=4"), recordingOf("seed=4"), CompareView::Charts);
+    open(recordingOf("seed=4"), recordingOf("seed=4"), pages::compare::CompareView::Charts);
     EXPECT_EQ(remarks(), "No event differs.");
     EXPECT_TRUE(textsNamed(*compared, "onlyFirst").isEmpty());
     ASSERT_TRUE(waitUntil(
@@ -243,7 +246,8 @@ TEST_F(CompareTest, IdenticalRunsDifferInNothing)
 
 TEST_F(CompareTest, TwoProtocolsAreComparedByTheirNumbers)
 {
-    open(recordingOf("seed=4"), recordingOf("seed=4", "paxos"), CompareView::Charts);
+    open(recordingOf("seed=4"), recordingOf("seed=4", "paxos"),
+         pages::compare::CompareView::Charts);
     EXPECT_EQ(row(QStringLiteral("first different event")), nullptr);
     EXPECT_EQ(differences().headerData(2, Qt::Horizontal, Qt::DisplayRole),
               QStringLiteral("other"));
@@ -254,7 +258,7 @@ TEST_F(CompareTest, TwoProtocolsAreComparedByTheirNumbers)
 
 TEST_F(CompareTest, ChartsShowBothAndAClickMovesBoth)
 {
-    open(recordingOf("seed=4"), recordingOf("seed=5"), CompareView::Charts);
+    open(recordingOf("seed=4"), recordingOf("seed=5"), pages::compare::CompareView::Charts);
     ASSERT_GE(compared->charts().panels().size(), 5U);
     QCoreApplication::processEvents();
     EXPECT_FALSE(compared->side(0).timeline().isVisible());
@@ -276,7 +280,7 @@ TEST_F(CompareTest, ChartsShowBothAndAClickMovesBoth)
 
 TEST_F(CompareTest, TheModelIsSound)
 {
-    DifferencesModel model(palette);
+    pages::compare::DifferencesModel model(palette);
     const QAbstractItemModelTester tester(&model,
                                           QAbstractItemModelTester::FailureReportingMode::Fatal);
     model.setTitles("one", "other");
@@ -366,7 +370,7 @@ TEST_F(WhatIfWindow, KeepsTheWhatIfAsABranchThatCanBeCompared)
 
 TEST(MeasureWordsTest, SayDifferences)
 {
-    using charts::MeasureWords;
+    using panels::charts::MeasureWords;
     const auto compared = [](Unit unit, std::optional<double> a, std::optional<double> b) {
         return ComparedRow{{Measure::P99, {}, unit, Better::Less, a}, b};
     };
@@ -386,20 +390,20 @@ TEST(MeasureWordsTest, SayDifferences)
 
 TEST(CompareChoiceTest, OffersBranchesAndScenarios)
 {
-    const theme::Theme theme;
-    run::RunView run;
+    const common::theme::Theme theme;
+    common::run::RunView run;
     perform(run, "cluster raft nodes=3 seed=1\nrun 200ms");
     run.session().fork(EventId(20), "what if");
     ASSERT_TRUE(waitUntil([&] {
         run.soon();
         return run.snapshot().branches.size() == 2;
     }));
-    const std::vector<library::ProtocolGroup> shelves{
+    const std::vector<panels::library::ProtocolGroup> shelves{
         {"Consensus",
          "Raft",
          "",
          {{"An election", "", "/a/an_election.scenario"}, {"Mine", "", "/a/mine.scenario"}}}};
-    CompareChoice dialog(theme, run, "/a/mine.scenario", shelves, nullptr);
+    pages::compare::CompareChoice dialog(theme, run, "/a/mine.scenario", shelves, nullptr);
     ASSERT_EQ(dialog.list().count(), 3) << "the other branch, the same, the other scenario";
     EXPECT_TRUE(dialog.choice().branch) << "who has forked wants to see what became of it";
     auto* compare = dialog.findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok);

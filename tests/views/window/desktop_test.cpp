@@ -177,7 +177,7 @@ TEST_F(RealWindow, PeoplesTextIsNeverTakenForHtml)
     }
     EXPECT_GE(seen, 3);
     seen = 0;
-    for (auto* part : window().findChild<lessons::Heading*>()->findChildren<QWidget*>()) {
+    for (auto* part : window().findChild<pages::lesson::Heading*>()->findChildren<QWidget*>()) {
         for (QPoint at(0, part->height() / 2); at.x() < part->width(); at.rx() += 3) {
             QHelpEvent help(QEvent::ToolTip, at, part->mapToGlobal(at));
             QApplication::sendEvent(part, &help);
@@ -197,7 +197,7 @@ TEST_F(RealWindow, ACrashedNodeNamesTheCrashNotItsLastStep)
     run().act("crash n3");
     runFor(100ms);
     run().cursor().setNode(NodeId(3));
-    const auto* inspector = window().findChild<inspector::Inspector*>();
+    const auto* inspector = window().findChild<panels::inspector::Inspector*>();
     EXPECT_TRUE(waitUntil([&] {
         return std::ranges::any_of(inspector->findChildren<QLabel*>(), [](const QLabel* label) {
             return rendered(label->text()) == "because somebody ran “crash n3”";
@@ -211,10 +211,10 @@ TEST_F(RealWindow, ChecksShowRemarksAndWhyALineFailed)
                         "cluster raft nodes=3\nrule drop Vote from n2 to n2\nrun 1s\n"
                         "expect n1.term == 77\n"));
     runFor(2s);
-    const auto& model = window().findChild<inspector::Checks*>()->model();
+    const auto& model = window().findChild<panels::inspector::Checks*>()->model();
     QString all;
     for (int row = 0; row < model.rowCount(); ++row) {
-        all += model.index(row, 0).data(inspector::CheckModel::TextRole).toString() + u'\n';
+        all += model.index(row, 0).data(panels::inspector::CheckModel::TextRole).toString() + u'\n';
     }
     EXPECT_TRUE(all.contains("Line 2: ")) << all.toStdString();
     EXPECT_TRUE(all.contains("n1.term is 1")) << all.toStdString();
@@ -223,7 +223,7 @@ TEST_F(RealWindow, ChecksShowRemarksAndWhyALineFailed)
 TEST_F(RealWindow, TheTimelineGoesBackToTheLastEventOfAQuietRun)
 {
     window().open(write("quiet.scenario", "cluster two_phase_commit\nrequest transfer a b 1\n"));
-    auto& canvas = *window().findChild<timeline::Canvas*>();
+    auto& canvas = *window().findChild<panels::timeline::Canvas*>();
     canvas.chooseSteps(false);
     runFor(5s);
     const auto at = (*run().trace())[EventId(run().events())].at;

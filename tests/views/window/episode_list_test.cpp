@@ -35,9 +35,9 @@ protected:
         ASSERT_TRUE(waitUntil([&] { return window().settled(); }));
     }
 
-    [[nodiscard]] episodes::EpisodeList& list() const
+    [[nodiscard]] panels::episodes::EpisodeList& list() const
     {
-        return *window().findChild<episodes::EpisodeList*>();
+        return *window().findChild<panels::episodes::EpisodeList*>();
     }
 
     [[nodiscard]] testing::AssertionResult nowHas(const char* part) const
@@ -51,7 +51,7 @@ protected:
         QToolButton* found = nullptr;
         waitUntil([&] {
             for (auto* each :
-                 window().findChild<topology::NodeBar*>()->findChildren<QToolButton*>()) {
+                 window().findChild<panels::topology::NodeBar*>()->findChildren<QToolButton*>()) {
                 found = each->isVisible() && each->text() == text ? each : found;
             }
             return found != nullptr;
@@ -129,7 +129,7 @@ TEST_F(WhatHappened, EachLineOfAnIncidentLeadsToItsStep)
         emit list().rows().back()->findChild<QLabel*>(label)->linkActivated(link);
         QCoreApplication::processEvents();
     };
-    const auto incident = std::get<incidents::Incident>(run().outline()->entries.back());
+    const auto incident = std::get<explain::incidents::Incident>(run().outline()->entries.back());
     ASSERT_GE(incident.lines.size(), 2U);
     for (std::size_t i = 0; i < incident.lines.size(); ++i) {
         follow("incidentLines", QStringLiteral("l%1").arg(i));
@@ -139,7 +139,8 @@ TEST_F(WhatHappened, EachLineOfAnIncidentLeadsToItsStep)
     ASSERT_TRUE(waitUntil([&] { return run().selection().request() != nullptr; }));
     EXPECT_EQ(run().selection().request()->request.begin, incident.typical.value().request.begin);
     follow("costTable", QStringLiteral("a%1").arg(incident.suspects.at(0).acts.at(0).value));
-    EXPECT_TRUE(waitUntil([&] { return window().findChild<ComparePage*>() != nullptr; }));
+    EXPECT_TRUE(
+        waitUntil([&] { return window().findChild<pages::compare::ComparePage*>() != nullptr; }));
 }
 
 TEST_F(WhatHappened, TheBarOfANodeCoversNoNodeAndNoneOfItsLinks)
@@ -147,22 +148,24 @@ TEST_F(WhatHappened, TheBarOfANodeCoversNoNodeAndNoneOfItsLinks)
     for (const std::string id : {"saga", "two_phase_commit", "partitioning", "load_balancer",
                                  "replication", "paxos", "raft"}) {
         perform("cluster " + id + " clients=9\nload rate=2/s\n");
-        const auto& nodes = *window().findChild<topology::Topology*>();
+        const auto& nodes = *window().findChild<panels::topology::Topology*>();
         for (const auto& member : run().trace()->about().members) {
             run().cursor().setNode(member.id);
             ASSERT_NE(buttonOfTheNode("•••"), nullptr);
-            EXPECT_EQ(
-                nodes.findChild<topology::NodeBar*>()->findChild<QLabel*>()->text().toStdString(),
-                member.name);
-            const QRectF pixels = nodes.findChild<topology::NodeBar*>()->geometry();
-            const picture::Rect bar{pixels.x(), pixels.y(), pixels.width(), pixels.height()};
+            EXPECT_EQ(nodes.findChild<panels::topology::NodeBar*>()
+                          ->findChild<QLabel*>()
+                          ->text()
+                          .toStdString(),
+                      member.name);
+            const QRectF pixels = nodes.findChild<panels::topology::NodeBar*>()->geometry();
+            const render::Rect bar{pixels.x(), pixels.y(), pixels.width(), pixels.height()};
             EXPECT_LT(bar.height, 30) << "one row";
             EXPECT_EQ(bar.y + bar.height, nodes.height()) << "in one place";
             for (const auto& [other, card] : nodes.layout().nodes) {
                 EXPECT_FALSE(bar.overlaps(card)) << id << ' ' << member.name;
             }
             for (const auto& item : nodes.drawing().items) {
-                const auto* line = std::get_if<picture::LineItem>(&item.shape);
+                const auto* line = std::get_if<render::LineItem>(&item.shape);
                 if (line != nullptr
                     && (item.subject.node == member.id || item.subject.peer == member.id)) {
                     EXPECT_FALSE(passesThrough(line->from, line->to, bar))
@@ -203,14 +206,14 @@ TEST_F(WhatHappened, HealEndsCutsAndThenSlowLinks)
 TEST_F(WhatHappened, ARegionIsCutOffAndCrashedByMouse)
 {
     perform("cluster raft\nregions threeZones\n");
-    auto& nodes = *window().findChild<topology::Topology*>();
+    auto& nodes = *window().findChild<panels::topology::Topology*>();
     for (const auto& [entry, present] :
          {std::pair(0, "n1 and n4 are cut off"), std::pair(3, "n1 and n4 are down")}) {
         const auto& items = nodes.drawing().items;
-        const auto name = std::ranges::find(items, picture::Subject{picture::Subject::Kind::Region},
-                                            &picture::Item::subject);
+        const auto name = std::ranges::find(items, render::Subject{render::Subject::Kind::Region},
+                                            &render::Item::subject);
         ASSERT_NE(name, items.end());
-        const auto at = std::get<picture::RectItem>(name->shape).rect.centre();
+        const auto at = std::get<render::RectItem>(name->shape).rect.centre();
         QTest::mouseClick(&nodes, Qt::LeftButton, {}, QPointF(at.x, at.y).toPoint());
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         ASSERT_NE(menu, nullptr);
@@ -301,7 +304,7 @@ TEST_F(WhatHappened, TabReachesAllOfTheColumnAndShowsWhereItIs)
 TEST_F(WhatHappened, ASecondClickGoesToTheMessagesOfTheElection)
 {
     perform(crash);
-    auto& timeline = *window().findChild<timeline::Timeline*>();
+    auto& timeline = *window().findChild<panels::timeline::Timeline*>();
     timeline.showOverview();
     QTest::mouseClick(list().rows().back(), Qt::LeftButton, {}, {10, 10});
     EXPECT_NE(run().selection().incident(), nullptr);
@@ -324,14 +327,15 @@ TEST_F(WhatHappened, AFaultOffersItsWhatIf)
     const auto link = [&] { return list().rows().back()->findChild<QToolButton*>("whatIfNot"); };
     ASSERT_TRUE(waitUntil([&] { return link()->isVisible(); }));
     link()->click();
-    ASSERT_TRUE(waitUntil([&] { return window().findChild<ComparePage*>() != nullptr; }));
+    ASSERT_TRUE(
+        waitUntil([&] { return window().findChild<pages::compare::ComparePage*>() != nullptr; }));
 
     // Its charts use the window's one dialog.
-    auto& page = *window().findChild<ComparePage*>();
-    page.setView(CompareView::Charts);
-    ASSERT_TRUE(waitUntil([&] { return page.findChild<charts::Panel*>() != nullptr; }));
-    emit page.findChild<charts::Panel*>()->exportWanted();
-    EXPECT_NE(window().findChild<exporting::ExportDialog*>(), nullptr);
+    auto& page = *window().findChild<pages::compare::ComparePage*>();
+    page.setView(pages::compare::CompareView::Charts);
+    ASSERT_TRUE(waitUntil([&] { return page.findChild<panels::charts::Panel*>() != nullptr; }));
+    emit page.findChild<panels::charts::Panel*>()->exportWanted();
+    EXPECT_NE(window().findChild<dialogs::exports::ExportDialog*>(), nullptr);
 }
 
 TEST_F(WhatHappened, FollowsTheButtonsOfANodeAndAnUndo)

@@ -18,7 +18,10 @@ using testing_support::waitUntil;
 class Experiments : public RealWindow
 {
 protected:
-    [[nodiscard]] auto* page() const { return window().findChild<experiments::ExperimentPage*>(); }
+    [[nodiscard]] auto* page() const
+    {
+        return window().findChild<pages::experiment::ExperimentPage*>();
+    }
     void press(const char* name) const { page()->findChild<QPushButton*>(name)->click(); }
     [[nodiscard]] std::string text(const char* name) const
     {
@@ -61,7 +64,7 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
                 testing::ContainsRegex("For time without answers, election time-out .* is better"));
     EXPECT_THAT(text("run"), HasSubstr("The worst run"));
     EXPECT_THAT(text("story"), HasSubstr("No answers "));
-    auto* chart = page()->findChild<experiments::StudyChart*>();
+    auto* chart = page()->findChild<pages::experiment::StudyChart*>();
     const auto dot = chart->shown().dots.front();
     const auto sample = page()->study()->samples[dot.run];
     QMouseEvent click(QEvent::MouseButtonPress, chart->placeOf(dot), QPointF(), Qt::LeftButton,
@@ -72,7 +75,8 @@ TEST_F(Experiments, AClickOnADotOpensThatRunAndKeepsTheOwnOne)
     ASSERT_TRUE(
         waitUntil([&] { return page() == nullptr && run().snapshot().branches.size() == 2; }));
     EXPECT_EQ(run().events(), sample.events);
-    EXPECT_EQ(measure::totalsBetween(run().trace(), {}, {}, run().now()).unavailableTime.count(),
+    EXPECT_EQ(analysis::metrics::totalsBetween(run().trace(), {}, {}, run().now())
+                  .unavailableTime.count(),
               std::llround(sample.figure));
 
     ASSERT_TRUE(waitUntil([&] { return window().actions()["experiment"]->isEnabled(); }));

@@ -92,22 +92,23 @@ TEST_F(FreePlay, ALaptopShowsStageTimelineAndEventsTogether)
 {
     perform(run(), "cluster raft nodes=5\nrun 500ms");
     window().actions()["beside"]->trigger();
-    const auto* stage = window().findChild<topology::Topology*>();
+    const auto* stage = window().findChild<panels::topology::Topology*>();
     ASSERT_TRUE(waitUntil([&] { return stage->board().isVisible(); }));
     QCoreApplication::processEvents();
     EXPECT_EQ(window().size(), QSize(1280, 800));
     EXPECT_GE(stage->width(), 900);
     EXPECT_GE(stage->height(), 330);
-    EXPECT_FALSE(window().findChild<library::Library*>()->isVisible());
-    for (const QWidget* each : std::initializer_list<QWidget*>{
-             window().findChild<timeline::Canvas*>(), window().findChild<events::EventList*>()}) {
+    EXPECT_FALSE(window().findChild<panels::library::Library*>()->isVisible());
+    for (const QWidget* each :
+         std::initializer_list<QWidget*>{window().findChild<panels::timeline::Canvas*>(),
+                                         window().findChild<panels::events::EventList*>()}) {
         const QRect place(each->mapTo(&window(), QPoint()), each->size());
         EXPECT_TRUE(each->isVisible() && window().rect().contains(place));
         EXPECT_GE(place.width(), 380);
         EXPECT_GE(place.height(), 190);
     }
     window().actions()["library"]->trigger();
-    EXPECT_TRUE(window().findChild<library::Library*>()->isVisible());
+    EXPECT_TRUE(window().findChild<panels::library::Library*>()->isVisible());
 }
 
 TEST_F(FreePlay, AWindowAtRestDrawsNothingAndHardlyWakes)
@@ -135,11 +136,12 @@ TEST_F(FreePlay, OneClickSaysWhyANodeDidNotWin)
     const auto step = run().cursor().event();
     ASSERT_TRUE(run().trace()->reasons().of(step));
 
-    const auto& model = window().findChild<events::Events*>()->model();
-    const auto cell = model.index(model.rowOf(step), events::EventModel::Content);
+    const auto& model = window().findChild<panels::events::Events*>()->model();
+    const auto cell = model.index(model.rowOf(step), panels::events::EventModel::Content);
     EXPECT_TRUE(cell.data().toString().contains("refused: its log"));
     EXPECT_TRUE(cell.data().toString().contains("RequestVote")) << "queries name its type";
-    EXPECT_TRUE(cell.data(events::EventModel::BriefRole).toString().contains("refused: its log"));
+    EXPECT_TRUE(
+        cell.data(panels::events::EventModel::BriefRole).toString().contains("refused: its log"));
 }
 
 TEST_F(FreePlay, AHealthyLeadersDetailsHaveNoRedLine)
@@ -151,13 +153,13 @@ TEST_F(FreePlay, AHealthyLeadersDetailsHaveNoRedLine)
     run().cursor().setNode(NodeId(1));
     window().reveal(PanelId::Details);
     ASSERT_TRUE(waitUntil([&] { return !labelText("reasons").isEmpty(); }));
-    const auto* details = window().findChild<inspector::Inspector*>();
+    const auto* details = window().findChild<panels::inspector::Inspector*>();
     QCoreApplication::processEvents();
     EXPECT_GT(details->findChild<QLabel*>("reasons")->y(), details->findChild<QTreeView*>()->y());
-    theme::Theme theme;
-    theme.setMode(theme::Mode::Light);
+    common::theme::Theme theme;
+    theme.setMode(common::theme::Mode::Light);
     window().actions()["lookLight"]->trigger();
-    const auto red = theme.colour(picture::Ink::Bad).name();
+    const auto red = theme.colour(render::Ink::Bad).name();
     for (const auto* label : details->findChildren<QLabel*>()) {
         EXPECT_FALSE(label->isVisible() && label->text().contains(red))
             << label->text().toStdString();
@@ -167,7 +169,7 @@ TEST_F(FreePlay, AHealthyLeadersDetailsHaveNoRedLine)
 TEST_F(FreePlay, AScreenReaderHearsTheSelectedEvent)
 {
     loseAnElection();
-    auto* list = window().findChild<events::EventList*>();
+    auto* list = window().findChild<panels::events::EventList*>();
     QTest::keyClick(list, Qt::Key_Home);
     QTest::keyClick(list, Qt::Key_Down);
     EXPECT_TRUE(list->accessibleDescription().startsWith("Event 2 at "))

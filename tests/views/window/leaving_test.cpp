@@ -17,9 +17,9 @@ protected:
             return Result<std::unique_ptr<session::Session>>(std::move(made));
         };
         services.shelves = [this](const QString&) {
-            library::ProtocolGroup raft{"Consensus", "Raft", {}, {}};
+            panels::library::ProtocolGroup raft{"Consensus", "Raft", {}, {}};
             raft.items.push_back({"The leader crashes", {}, lesson});
-            return std::vector<library::ProtocolGroup>{raft};
+            return std::vector<panels::library::ProtocolGroup>{raft};
         };
         for (const auto& path : {lesson, own}) {
             QFile(path).open(QIODevice::WriteOnly);

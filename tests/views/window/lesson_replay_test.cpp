@@ -12,7 +12,7 @@ using testing_support::waitUntil;
 class LessonReplay : public RealWindow
 {
 protected:
-    [[nodiscard]] lessons::Player& player() const
+    [[nodiscard]] pages::lesson::Player& player() const
     {
         return window().findChild<LessonStage*>()->player();
     }
@@ -38,9 +38,9 @@ protected:
     }
 
     /// Waits until the messages of a view's drawing have moved. All its other texts must stay.
-    void expectOnlyMessagesMove(const picture::Drawing& drawing) const
+    void expectOnlyMessagesMove(const render::Drawing& drawing) const
     {
-        using Kind = picture::Subject::Kind;
+        using Kind = render::Subject::Kind;
         std::set<std::string> texts;
         std::set<double> positions;
         const auto event = run().cursor().event();
@@ -50,10 +50,10 @@ protected:
             for (const auto& item : drawing.items) {
                 const bool isMessage =
                     item.subject.kind == Kind::Flight || item.subject.kind == Kind::Message;
-                if (const auto* text = std::get_if<picture::TextItem>(&item.shape)) {
+                if (const auto* text = std::get_if<render::TextItem>(&item.shape)) {
                     all += isMessage ? "" : text->text + "\n";
                     sum += text->at.x;
-                } else if (const auto* dot = std::get_if<picture::EllipseItem>(&item.shape)) {
+                } else if (const auto* dot = std::get_if<render::EllipseItem>(&item.shape)) {
                     sum += dot->centre.x;
                 }
             }
@@ -69,7 +69,7 @@ protected:
 TEST_F(LessonReplay, AQueueThatIsGoneStaysGone)
 {
     readUpTo("load_balancer/one_server_is_not_enough.scenario", "The queue is gone.");
-    expectOnlyMessagesMove(window().findChild<topology::BoardView*>()->board().drawing);
+    expectOnlyMessagesMove(window().findChild<panels::topology::BoardView*>()->board().drawing);
 }
 
 TEST_F(LessonReplay, ATimerThatHasRunOutDoesNotRunAgain)
@@ -81,7 +81,7 @@ TEST_F(LessonReplay, ATimerThatHasRunOutDoesNotRunAgain)
 TEST_F(LessonReplay, VotesTravelAgainAsTheyDid)
 {
     readUpTo("raft/an_election.scenario", "Another server says yes.");
-    expectOnlyMessagesMove(window().findChild<topology::Topology*>()->drawing());
+    expectOnlyMessagesMove(window().findChild<panels::topology::Topology*>()->drawing());
 
     const auto timesOf = [](const std::vector<trace::Flight>& flights) {
         std::set<std::tuple<EventId, Instant, Instant>> all;
@@ -92,7 +92,7 @@ TEST_F(LessonReplay, VotesTravelAgainAsTheyDid)
     };
     for (EventId id(1); id < run().state()->event; ++id.value) {
         const auto then = run().snapshot().branch().states->at(id);
-        EXPECT_EQ(timesOf(picture::flightsAt({id, then.now}, *run().state(), *run().trace())),
+        EXPECT_EQ(timesOf(render::flightsAt({id, then.now}, *run().state(), *run().trace())),
                   timesOf(then.flights));
     }
 }

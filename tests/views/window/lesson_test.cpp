@@ -10,7 +10,7 @@
 namespace lightcone::window {
 namespace {
 
-using lessons::Player;
+using pages::lesson::Player;
 using testing_support::waitUntil;
 
 const QString scenarios = QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios/");
@@ -25,7 +25,7 @@ protected:
             return session::openFile(path);
         };
         services.shelves = [](const QString&) {
-            library::ProtocolGroup raft{"Consensus", "Raft", {}, {}};
+            panels::library::ProtocolGroup raft{"Consensus", "Raft", {}, {}};
             for (const auto* name : {"an_election", "the_leader_crashes", "a_split_vote"}) {
                 const auto path = scenarios + "raft/" + name + ".scenario";
                 raft.items.push_back({QString::fromLatin1(name), {}, path});
@@ -74,7 +74,7 @@ TEST_F(LessonWindow, TakesThePlaceOfTheColumn)
 {
     window->actions()["beside"]->trigger();
     open("raft/figure_8");
-    const auto* column = window->findChild<lessons::Panel*>();
+    const auto* column = window->findChild<pages::lesson::Panel*>();
     EXPECT_TRUE(column->isVisible() && shows(PanelId::Cluster) && shows(PanelId::Timeline));
     EXPECT_FALSE(shows(PanelId::Happened) || shows(PanelId::Events));
     window->actions()["lesson"]->trigger();
@@ -95,7 +95,7 @@ TEST_F(LessonWindow, NothingLightsUpOutsideOfTheLesson)
     open("raft/the_leader_crashes");
     settle();
     const auto dims = [&] {
-        const auto& items = window->findChild<topology::Topology*>()->drawing().items;
+        const auto& items = window->findChild<panels::topology::Topology*>()->drawing().items;
         return std::ranges::count_if(items, [](const auto& item) { return item.dimmed; });
     };
     const auto lit = dims();
@@ -128,7 +128,7 @@ TEST_F(LessonWindow, TellsALessonToItsEndWithoutChangingTheRun)
     EXPECT_FALSE(player().story().hasMore());
     const auto told = run.trace();
     const auto events = run.events();
-    run::RunView again;
+    common::run::RunView again;
     auto opened = session::openFile((scenarios + "raft/the_leader_crashes.scenario").toStdString());
     ASSERT_TRUE(opened);
     again.open(std::move(*opened));
@@ -179,7 +179,7 @@ TEST_F(Opened, EveryLessonOpensOnItsFirstText)
 TEST(LessonShelf, KnowsThePlaceOfALessonAndTheNextOne)
 {
     const auto path = [](const char* name) { return scenarios + "raft/" + name + ".scenario"; };
-    const std::vector<library::ProtocolGroup> shelves{
+    const std::vector<panels::library::ProtocolGroup> shelves{
         {"Consensus",
          "Raft",
          {},

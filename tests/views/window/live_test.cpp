@@ -35,28 +35,28 @@ class RealNodes : public Opened
 protected:
     RealNodes()
     {
-        services.connect = session::connect;
+        services.connect = real::cluster::connect;
         QObject::connect(&pump, &QTimer::timeout, &pump, [this] { io.poll(); });
         pump.start(1);
     }
 
-    void connectWindow(session::ConnectPlan plan = {})
+    void connectWindow(real::cluster::ConnectPlan plan = {})
     {
         plan.addresses = {cluster.members.front().control};
         window.actions()["connect"]->trigger();
-        emit window.findChild<connecting::ConnectDialog*>()->wanted(plan);
+        emit window.findChild<dialogs::connect::ConnectDialog*>()->wanted(plan);
     }
 
     bool healthSays(const char* label, const char* part)
     {
-        const auto* dialog = window.findChild<connecting::HealthDialog*>();
+        const auto* dialog = window.findChild<dialogs::connect::HealthDialog*>();
         return dialog != nullptr && testing_support::waitUntil([&] {
                    return dialog->findChild<QLabel*>(label)->text().contains(part);
                });
     }
 
     boost::asio::io_context io;
-    cluster::testing::Loopback cluster{io, {"raft", {{"nodes", "3"}}, true}};
+    real::cluster::testing::Loopback cluster{io, {"raft", {{"nodes", "3"}}, true}};
     QTimer pump;
     MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
 };
@@ -72,9 +72,9 @@ TEST_F(RealNodes, TheirHealthIsShownAndTheirRunIsWorthSaving)
     EXPECT_TRUE(healthSays("problems", "n1 is not reached"));
     const QLocale before;
     QLocale::setDefault(QLocale(QStringLiteral("zh_CN")));
-    run::Glossary::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
+    common::run::Glossary::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
     EXPECT_TRUE(healthSays("problems", "无法连上 n1"));
-    run::Glossary::setFolder({});
+    common::run::Glossary::setFolder({});
     QLocale::setDefault(before);
 }
 
@@ -96,13 +96,13 @@ TEST_F(RealNodes, DeletedDataIsAnAlarm)
 
 TEST_F(RealNodes, AnotherBuildOffersStatusAndRequests)
 {
-    services.connect = [](const session::ConnectPlan&, const Progress&) {
+    services.connect = [](const real::cluster::ConnectPlan&, const Progress&) {
         return Result<std::unique_ptr<session::Session>>(
             Error{.message = "another build", .code = Error::Code::IncompatibleBuild});
     };
     connectWindow();
     ASSERT_TRUE(healthSays("verdict", "has led"));
-    const auto* dialog = window.findChild<connecting::HealthDialog*>();
+    const auto* dialog = window.findChild<dialogs::connect::HealthDialog*>();
     dialog->findChild<QLineEdit*>()->setText("get x");
     dialog->findChild<QPushButton*>()->click();
     EXPECT_TRUE(healthSays("answer", "notFound"));
@@ -111,7 +111,7 @@ TEST_F(RealNodes, AnotherBuildOffersStatusAndRequests)
 TEST_F(RealNodes, AClusterFileConnectsAndLeavingOffersToHeal)
 {
     auto& host = cluster.daemons.at(NodeId(2))->host();
-    ASSERT_TRUE(host.injectFault(faults::Pause{NodeId(2)}, "ann", "pause n2"));
+    ASSERT_TRUE(host.injectFault(faults::network::Pause{NodeId(2)}, "ann", "pause n2"));
     const auto file = folder.filePath("cluster.toml");
     ASSERT_TRUE(writeFile(file.toStdString(),
                           "[[member]]\nname = 'n1'\ncontrol = '" + cluster.members.front().control
@@ -145,7 +145,7 @@ TEST_F(RealNodes, TheWindowSaysWhenItOnlyPollsOrIsBehind)
     }));
     auto late = run.snapshot();
     late.following = {.behind = std::chrono::seconds(23)};
-    EXPECT_TRUE(run::Wording::status(late).startsWith("23 s behind"));
+    EXPECT_TRUE(common::run::Wording::status(late).startsWith("23 s behind"));
 }
 
 TEST_F(RealNodes, TheFooterPromisesFaultsOnlyWhileANodeTakesThem)
@@ -185,7 +185,7 @@ TEST_F(RealNodes, TrafficIsOneSwitch)
     traffic->trigger();
     EXPECT_TRUE(testing_support::waitUntil([&] {
         return !traffic->isChecked() && run.story()
-            && run.story()->present.service == episodes::Present::Service::Idle;
+            && run.story()->present.service == explain::episodes::Present::Service::Idle;
     }));
 }
 
@@ -199,7 +199,7 @@ TEST_F(RealNodes, AnEpisodeOutlivesItsEvents)
     run.act("cut n1 n2");
     EXPECT_TRUE(testing_support::waitUntil([&] {
         return run.story() && std::ranges::any_of(run.story()->episodes, [](const auto& each) {
-                   return each.kind == episodes::Kind::Fault && each.dropped;
+                   return each.kind == explain::episodes::Kind::Fault && each.dropped;
                });
     }));
 }
@@ -208,7 +208,7 @@ TEST_F(RealNodes, TheWindowFollowsARunThatIsShortened)
 {
     connectWindow({.watch = {.mostEvents = 120}});
     EXPECT_TRUE(testing_support::waitUntil([&] {
-        return connecting::watchOf(run)->recorder().shortenings >= 3 && run.state()
+        return dialogs::connect::watchOf(run)->recorder().shortenings >= 3 && run.state()
             && run.state()->event.value == run.events();
     }));
     EXPECT_TRUE(cursor.followsEnd());
@@ -219,14 +219,15 @@ TEST_F(RealNodes, TheWindowShowsANewMemberAndKeepsItsPlace)
     connectWindow();
     ASSERT_TRUE(testing_support::waitUntil([&] { return run.events() > 20; }));
     cursor.setEvent(EventId(10), (*run.trace())[EventId(10)].at);
-    const QSignalSpy startsOver(&run, &run::RunView::opened);
+    const QSignalSpy startsOver(&run, &common::run::RunView::opened);
     const auto told = std::async(std::launch::async, [control = cluster.members.front().control] {
-        const cluster::Roster roster{{{NodeId(4), "n4", "127.0.0.1:1", "127.0.0.1:1"}}};
-        cluster::Admin({{}, {}, cluster::explorersHello("test", {}, {})})
-            .ask({control}, cluster::ChangeRoster{1, roster}, std::chrono::seconds(30));
+        const real::cluster::Roster roster{{{NodeId(4), "n4", "127.0.0.1:1", "127.0.0.1:1"}}};
+        real::cluster::Admin({{}, {}, real::cluster::explorersHello("test", {}, {})})
+            .ask({control}, real::cluster::ChangeRoster{1, roster}, std::chrono::seconds(30));
     });
-    ASSERT_TRUE(testing_support::waitUntil(
-        [&] { return run::Wording::status(run.snapshot()).contains("3 of 4 nodes connected"); }));
+    ASSERT_TRUE(testing_support::waitUntil([&] {
+        return common::run::Wording::status(run.snapshot()).contains("3 of 4 nodes connected");
+    }));
     EXPECT_EQ(run.trace()->about().members.size(), 4U);
     EXPECT_EQ(startsOver.size(), 1);
     EXPECT_EQ(cursor.event(), EventId(10));
@@ -252,7 +253,7 @@ TEST_F(RealNodes, TheCursorStaysOnItsEventWhenLateInputsRebuildTheRun)
 
 TEST_F(RealNodes, ALessonAfterThemHasItsOwnScale)
 {
-    const auto& scale = window.findChild<timeline::Canvas*>()->scale();
+    const auto& scale = window.findChild<panels::timeline::Canvas*>()->scale();
     const auto first = scale.nanosecondsPerPixel;
     connectWindow();
     ASSERT_TRUE(testing_support::waitUntil([&] { return scale.nanosecondsPerPixel > first; }));
@@ -279,7 +280,7 @@ TEST_F(RealNodes, ATriggerKeepsAFileAndACrashIsOfferedAgain)
     };
     connectWindow();
     window.actions()["flightRecorder"]->trigger();
-    const auto* dialog = window.findChild<connecting::RecorderDialog*>();
+    const auto* dialog = window.findChild<dialogs::connect::RecorderDialog*>();
     for (auto* seconds : dialog->findChildren<QSpinBox*>()) {
         seconds->setValue(0);
     }
@@ -290,7 +291,7 @@ TEST_F(RealNodes, ATriggerKeepsAFileAndACrashIsOfferedAgain)
     set("n1.trem > 0");
     EXPECT_TRUE(dialog->findChild<QLabel*>("status")->text().contains("trem"));
     set("n1.term > 0");
-    const auto* watch = connecting::watchOf(run);
+    const auto* watch = dialogs::connect::watchOf(run);
     ASSERT_TRUE(testing_support::waitUntil([&] { return !watch->recorder().kept.empty(); }));
 
     const auto recording = watch->recorder().kept[0].parent_path();

@@ -94,11 +94,14 @@ protected:
 
     void trigger(const char* action) const { window().actions()[action]->trigger(); }
 
-    [[nodiscard]] logs::Findings& findings() const
+    [[nodiscard]] panels::logs::Findings& findings() const
     {
-        return *window().findChild<logs::Findings*>();
+        return *window().findChild<panels::logs::Findings*>();
     }
-    [[nodiscard]] logs::LogLines& lines() const { return *window().findChild<logs::LogLines*>(); }
+    [[nodiscard]] panels::logs::LogLines& lines() const
+    {
+        return *window().findChild<panels::logs::LogLines*>();
+    }
     [[nodiscard]] std::string found() const { return findings().toPlainText().toStdString(); }
     [[nodiscard]] std::size_t nodes() const { return run().trace()->about().members.size(); }
 
@@ -126,7 +129,8 @@ protected:
     }
 
     /// Clicks the last word of `words` in a sample line, and chooses its meaning.
-    static void mark(MappingDialog& dialog, const QString& words, const char* meaning)
+    static void mark(dialogs::general::MappingDialog& dialog, const QString& words,
+                     const char* meaning)
     {
         clickOn(*dialog.findChild<QPlainTextEdit*>("samples"), words);
         auto* menu = dialog.findChild<QMenu*>("meanings");
@@ -149,12 +153,12 @@ TEST_F(LogsInTheWindow, OpenLogsReadsOnceOrFollows)
 {
     const auto path = write("out.txt", logOfOneLeader);
     const auto choose = [&](const QStringList& paths, const char* button) {
-        answering<LogsDialog>([&] { trigger("openLogs"); },
-                              [&](LogsDialog& dialog) {
-                                  dialog.add(paths);
-                                  EXPECT_EQ(dialog.list(), path);
-                                  dialog.findChild<QPushButton*>(button)->click();
-                              });
+        answering<dialogs::general::LogsDialog>([&] { trigger("openLogs"); },
+                                                [&](dialogs::general::LogsDialog& dialog) {
+                                                    dialog.add(paths);
+                                                    EXPECT_EQ(dialog.list(), path);
+                                                    dialog.findChild<QPushButton*>(button)->click();
+                                                });
     };
     const auto finds = [&](const char* text) {
         return waitUntil([&] { return found().find(text) != std::string::npos; });
@@ -201,7 +205,7 @@ TEST_F(LogsInTheWindow, OpenAtTheFirstLineThatBreaksARule)
     EXPECT_THAT(found(), HasSubstr("§5.2"));
     EXPECT_THAT(found(), HasSubstr("not judged:"));
     EXPECT_THAT(markedLine(), HasSubstr("S1 becomes leader"));
-    EXPECT_TRUE(window().findChild<timeline::Canvas*>()->showsSteps());
+    EXPECT_TRUE(window().findChild<panels::timeline::Canvas*>()->showsSteps());
     EXPECT_FALSE(window().actions()["crash"]->isEnabled());
     EXPECT_THAT(window().actions()["crash"]->toolTip().toStdString(), HasSubstr("read from files"));
 }
@@ -214,9 +218,9 @@ TEST_F(LogsInTheWindow, CallAFallingTermAcrossARestartSuspect)
     EXPECT_THAT(found(), Not(HasSubstr("broken")));
     EXPECT_THAT(found(), Not(HasSubstr("suspect: ")));
     QStringList outcomes;
-    const auto& checks = window().findChild<inspector::Checks*>()->model();
+    const auto& checks = window().findChild<panels::inspector::Checks*>()->model();
     for (int row = 0; row < checks.rowCount(); ++row) {
-        outcomes << checks.index(row, inspector::CheckModel::Outcome).data().toString();
+        outcomes << checks.index(row, panels::inspector::CheckModel::Outcome).data().toString();
     }
     EXPECT_EQ(outcomes.filter("suspect at event").size(), 1);
 }
@@ -225,9 +229,9 @@ TEST_F(LogsInTheWindow, AnElectionLeadsToItsLineAndALineToItsEvent)
 {
     open(write("raft.log", logOfOneLeader));
     EXPECT_THAT(found(), Not(HasSubstr("won term")));
-    const auto& rows = window().findChild<episodes::EpisodeList*>()->rows();
-    EXPECT_TRUE(
-        waitUntil([&] { return window().findChild<episodes::EpisodeList*>()->isVisible(); }));
+    const auto& rows = window().findChild<panels::episodes::EpisodeList*>()->rows();
+    EXPECT_TRUE(waitUntil(
+        [&] { return window().findChild<panels::episodes::EpisodeList*>()->isVisible(); }));
     ASSERT_TRUE(waitUntil([&] { return rows.size() == 1; }));
     EXPECT_THAT(rows.front()->text().toStdString(), HasSubstr("S0 won term 1\n"));
     clickOn(*lines().findChild<QPlainTextEdit*>(), "S2 votes");
@@ -244,9 +248,10 @@ TEST_F(LogsInTheWindow, ALeaderThatIsReplacedAfterItsLastLineLooksOld)
         write("raft.log",
               logOfOneLeader
                   + "009000 TIMR S1 starts election at T2\n009020 LEAD S1 becomes leader at T2\n"));
-    EXPECT_TRUE(waitUntil([&] { return run::unheardNodes(run()) == std::vector{NodeId(1)}; }));
+    EXPECT_TRUE(
+        waitUntil([&] { return common::run::unheardNodes(run()) == std::vector{NodeId(1)}; }));
     clickOn(*lines().findChild<QPlainTextEdit*>(), "S2 votes");
-    EXPECT_TRUE(run::unheardNodes(run()).empty());
+    EXPECT_TRUE(common::run::unheardNodes(run()).empty());
 }
 
 TEST_F(LogsInTheWindow, ShowTheLinesThatWereNotUnderstood)
@@ -274,7 +279,7 @@ TEST_F(LogsInTheWindow, ATopicCountsALineWhoseMessageHasNoOtherLine)
 TEST_F(LogsInTheWindow, TopicsAreFilters)
 {
     open(write("raft.log", logOfTwoLeaders));
-    const auto& canvas = *window().findChild<timeline::Canvas*>();
+    const auto& canvas = *window().findChild<panels::timeline::Canvas*>();
     const auto matches = [&](std::uint64_t count) {
         return waitUntil([&] {
             const auto& shown = canvas.prepared();
@@ -364,19 +369,20 @@ TEST_F(LogsInTheWindow, OfferTheWorstRunOfAFileFirst)
 TEST_F(LogsInTheWindow, AMarkedWordChangesTheTimelineAtOnceAndIsRemembered)
 {
     const auto path = write("shop.log", logOfAShop);
-    answering<MappingDialog>([&] { open(path); },
-                             [](MappingDialog& dialog) {
-                                 const auto& preview = dialog.preview();
-                                 EXPECT_EQ(preview.trace()->about().members.size(), 3U);
-                                 EXPECT_EQ(arrowsIn(*preview.trace()), 0);
-                                 mark(dialog, "on to db1", "to");
-                                 EXPECT_EQ(arrowsIn(*preview.trace()), 2);
-                                 dialog.findChild<QPushButton*>("undo")->click();
-                                 EXPECT_EQ(arrowsIn(*preview.trace()), 0);
-                                 mark(dialog, "on to db1", "to");
-                                 mark(dialog, "round 4", "term");
-                                 dialog.accept();
-                             });
+    answering<dialogs::general::MappingDialog>([&] { open(path); },
+                                               [](dialogs::general::MappingDialog& dialog) {
+                                                   const auto& preview = dialog.preview();
+                                                   EXPECT_EQ(
+                                                       preview.trace()->about().members.size(), 3U);
+                                                   EXPECT_EQ(arrowsIn(*preview.trace()), 0);
+                                                   mark(dialog, "on to db1", "to");
+                                                   EXPECT_EQ(arrowsIn(*preview.trace()), 2);
+                                                   dialog.findChild<QPushButton*>("undo")->click();
+                                                   EXPECT_EQ(arrowsIn(*preview.trace()), 0);
+                                                   mark(dialog, "on to db1", "to");
+                                                   mark(dialog, "round 4", "term");
+                                                   dialog.accept();
+                                               });
     EXPECT_EQ(arrowsIn(*run().trace()), 2);
     EXPECT_TRUE(run().trace()->about().card.state->fieldIndex("term"));
     open(write("raft.log", logOfOneLeader));
@@ -389,11 +395,11 @@ TEST_F(LogsInTheWindow, AClickTakesAWholeName)
     const auto path = write("hosts.log",
                             "12:00:01.5 db-1 calls out to db-2\n"
                             "12:00:02.5 db-2 waits\n");
-    answering<MappingDialog>([&] { open(path); },
-                             [](MappingDialog& dialog) {
-                                 mark(dialog, "out to db", "to");
-                                 dialog.accept();
-                             });
+    answering<dialogs::general::MappingDialog>([&] { open(path); },
+                                               [](dialogs::general::MappingDialog& dialog) {
+                                                   mark(dialog, "out to db", "to");
+                                                   dialog.accept();
+                                               });
     EXPECT_EQ(arrowsIn(*run().trace()), 1);
     EXPECT_EQ(nodes(), 2U);
 }
@@ -405,7 +411,7 @@ TEST_F(LogsInTheWindow, ARememberedLayoutGivesEachPanelOneTab)
     ASSERT_TRUE(window().close());
     desktop.reset();
     Services services;
-    services.shelves = [](const QString&) { return std::vector<library::ProtocolGroup>(); };
+    services.shelves = [](const QString&) { return std::vector<panels::library::ProtocolGroup>(); };
     CommandLine line;
     line.settings = folder.filePath(QStringLiteral("settings.ini"));
     line.language = QStringLiteral("en");
@@ -425,13 +431,13 @@ TEST_F(LogsInTheWindow, ARememberedLayoutGivesEachPanelOneTab)
 TEST_F(LogsInTheWindow, AMappingIsSavedLoadedAndOpenedWithItsLogs)
 {
     const auto saved = folder.filePath("shop.mapping");
-    const auto withFile = [&](MappingDialog& dialog, const char* button) {
+    const auto withFile = [&](dialogs::general::MappingDialog& dialog, const char* button) {
         answering<QFileDialog>([&] { dialog.findChild<QPushButton*>(button)->click(); },
                                [&](QFileDialog& files) { chooseFile(files, saved); });
     };
-    answering<MappingDialog>(
+    answering<dialogs::general::MappingDialog>(
         [&] { files().open(write("shop.log", logOfAShop)); },
-        [&](MappingDialog& dialog) {
+        [&](dialogs::general::MappingDialog& dialog) {
             mark(dialog, "on to db1", "to");
             withFile(dialog, "save");
             dialog.findChild<QPlainTextEdit*>("mapping")->setPlainText("\nline (?<node>");
@@ -443,13 +449,13 @@ TEST_F(LogsInTheWindow, AMappingIsSavedLoadedAndOpenedWithItsLogs)
             dialog.reject();
         });
     EXPECT_FALSE(run().trace());
-    open(run::fileSetOf({write("next day.log", logOfAShop), saved}));
+    open(common::run::fileSetOf({write("next day.log", logOfAShop), saved}));
     EXPECT_EQ(arrowsIn(*run().trace()), 2);
 }
 
 TEST_F(LogsInTheWindow, SayHowClocksWereCorrected)
 {
-    open(run::fileSetOf(
+    open(common::run::fileSetOf(
         {write("a.log", "2026-03-01 12:00:05.000 sends 1 to b\n"),
          write("b.log", "2026-03-01 12:00:03.000 got 1 from a\n"),
          write("my.mapping",
@@ -465,7 +471,7 @@ TEST_F(LogsInTheWindow, ALogWithoutTimesHasTheAxisOfSteps)
 {
     open(write("clocks.log",
                "a {\"a\":1}\nasks\nb {\"a\":1, \"b\":1}\nis asked\nb {\"a\":1, \"b\":2}\nends\n"));
-    EXPECT_TRUE(window().findChild<timeline::Canvas*>()->showsSteps());
+    EXPECT_TRUE(window().findChild<panels::timeline::Canvas*>()->showsSteps());
     EXPECT_EQ(window().findChild<QToolButton*>("time")->text(), "Compact");
     EXPECT_THAT(found(), HasSubstr("The log has no times"));
 }
@@ -473,7 +479,7 @@ TEST_F(LogsInTheWindow, ALogWithoutTimesHasTheAxisOfSteps)
 TEST_F(LogsInTheWindow, OfferTheMappingAfterARefusal)
 {
     const auto path = write("list.json", "[\n 12:00:01 a\n 12:00:02 b\n]\n");
-    answering<MappingDialog>(
+    answering<dialogs::general::MappingDialog>(
         [&] {
             answering<QMessageBox>([&] { open(path); },
                                    [](QMessageBox& box) {
@@ -484,7 +490,7 @@ TEST_F(LogsInTheWindow, OfferTheMappingAfterARefusal)
                                        }
                                    });
         },
-        [](MappingDialog& dialog) { dialog.accept(); });
+        [](dialogs::general::MappingDialog& dialog) { dialog.accept(); });
     EXPECT_EQ(nodes(), 1U);
 }
 
@@ -495,7 +501,8 @@ TEST_F(LogsInTheWindow, ALaterLessonDoesNotWidenTheWindow)
     trigger("startPage");
     QCoreApplication::processEvents();
     open(LIGHTCONE_SOURCE_DIR "/resources/scenarios/saga/asked_twice.scenario");
-    ASSERT_TRUE(waitUntil([&] { return window().findChild<lessons::Panel*>()->isVisible(); }));
+    ASSERT_TRUE(
+        waitUntil([&] { return window().findChild<pages::lesson::Panel*>()->isVisible(); }));
     EXPECT_EQ(window().width(), 1100);
 }
 

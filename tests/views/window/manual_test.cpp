@@ -47,7 +47,7 @@ protected:
     void choose(const char* action)
     {
         window->actions()[action]->trigger();
-        viewer = window->findChild<ManualViewer*>();
+        viewer = window->findChild<dialogs::general::ManualViewer*>();
         ASSERT_NE(viewer, nullptr);
         text = viewer->findChild<QTextBrowser*>();
         back = viewer->findChild<QPushButton*>("back");
@@ -88,7 +88,7 @@ protected:
     }
 
     std::unique_ptr<MainWindow> window;
-    ManualViewer* viewer = nullptr;
+    dialogs::general::ManualViewer* viewer = nullptr;
     QTextBrowser* text = nullptr;
     QPushButton* back = nullptr;
 };

@@ -42,7 +42,7 @@ protected:
     {
         transport.setPace(pace);
         window.actions()["newRun"]->trigger();
-        auto* dialog = window.findChildren<start::NewRunDialog*>().back();
+        auto* dialog = window.findChildren<pages::start::NewRunDialog*>().back();
         dialog->choose(protocol);
         dialog->seed().setValue(7);
         dialog->findChild<QCheckBox*>()->setChecked(true);
@@ -63,29 +63,29 @@ TEST_F(NewRunWithTraffic, EveryProtocolAnswersAndTheSeedDecidesTheRun)
     ASSERT_GE(services.protocols.size(), 7U);
     for (const auto& protocol : services.protocols) {
         SCOPED_TRACE(protocol.id.toStdString());
-        const auto first = play(protocol.id, Transport::paceCount - 2);
+        const auto first = play(protocol.id, common::run::Transport::paceCount - 2);
         ASSERT_FALSE(HasFailure());
-        EXPECT_EQ(play(protocol.id, Transport::paceCount - 3), first);
+        EXPECT_EQ(play(protocol.id, common::run::Transport::paceCount - 3), first);
     }
 }
 
 TEST_F(NewRunWithTraffic, ItPlaysInRealTimeUnlessTheUserChoseASpeed)
 {
-    auto& canvas = *window.findChild<timeline::Canvas*>();
+    auto& canvas = *window.findChild<panels::timeline::Canvas*>();
     window.startPage().show();
-    play("load_balancer", Transport::defaultPace);
+    play("load_balancer", common::run::Transport::defaultPace);
     EXPECT_EQ(run.snapshot().pace.factor, 1);
     EXPECT_TRUE(canvas.showsOverview());
     EXPECT_EQ(window.focusWidget(), &canvas) << "Space must not press a button of the start page";
     ASSERT_TRUE(window.startPage().run("cluster raft\n"));
-    EXPECT_EQ(transport.pace(), Transport::defaultPace);
-    play("load_balancer", Transport::realPace + 1);
+    EXPECT_EQ(transport.pace(), common::run::Transport::defaultPace);
+    play("load_balancer", common::run::Transport::realPace + 1);
     EXPECT_EQ(run.snapshot().pace.factor, 2);
 }
 
 TEST_F(NewRunWithTraffic, OneDragOfTheSliderChangesOnlyTheRate)
 {
-    play("raft", Transport::defaultPace);
+    play("raft", common::run::Transport::defaultPace);
     auto& slider = *window.findChild<QSlider*>("trafficRate");
     EXPECT_FALSE(slider.parentWidget()->isHidden());
     const auto before = slider.value();
@@ -107,7 +107,7 @@ TEST_F(NewRunWithTraffic, OneDragOfTheSliderChangesOnlyTheRate)
 
 TEST_F(NewRunWithTraffic, AScenarioWithOtherLinesStillPausesAtItsEnd)
 {
-    transport.setPace(Transport::paceCount - 2);
+    transport.setPace(common::run::Transport::paceCount - 2);
     ASSERT_TRUE(window.startPage().run("cluster raft nodes=3\nrun 10ms\nload rate=20/s\n"));
     EXPECT_TRUE(testing_support::waitUntil(
         [&] { return run.snapshot().status.kind == session::Status::Kind::Over; }));

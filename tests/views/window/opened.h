@@ -42,13 +42,13 @@ protected:
     }
 
     QTemporaryDir folder;
-    theme::Theme theme;
-    run::RunView run;
-    theme::Cursor& cursor = run.cursor();
-    Transport transport{cursor, run};
+    common::theme::Theme theme;
+    common::run::RunView run;
+    common::theme::Cursor& cursor = run.cursor();
+    common::run::Transport transport{cursor, run};
     Settings settings{folder.filePath(QStringLiteral("settings.ini"))};
     Services services{
-        {}, [](const QString&) { return std::vector<library::ProtocolGroup>(); }, {}, {}};
+        {}, [](const QString&) { return std::vector<panels::library::ProtocolGroup>(); }, {}, {}};
     FakeSession* session = nullptr;
 };
 

@@ -38,7 +38,7 @@ TEST_F(Panels, TheTableOfOperationsMeasuresFewOfItsRows)
     const auto window = shownWindow();
     testing_support::perform(run,
                              "cluster raft clients=8\nrun 1s\nload loop=open rate=400/s\nrun 3s");
-    auto& operations = *window->findChild<operations::Operations*>();
+    auto& operations = *window->findChild<panels::operations::Operations*>();
     operations.findChild<QTableView*>()->setItemDelegate(&counter);
     const auto& model = operations.model();
     // The rows may arrive while the panel is open, or after it was closed.

@@ -25,7 +25,7 @@ namespace lightcone::window {
 namespace {
 
 using testing_support::waitUntil;
-using WalkPhase = lessons::Player::Phase;
+using WalkPhase = pages::lesson::Player::Phase;
 
 /// A path's folder, and a language.
 using Walk = std::tuple<std::string, std::string>;
@@ -39,7 +39,7 @@ public:
 protected:
     PathWalk()
     {
-        run::Glossary::setFolder(QString::fromStdString(shipped));
+        common::run::Glossary::setFolder(QString::fromStdString(shipped));
         std::ranges::copy_if(session::library(shipped), std::back_inserter(entries),
                              [&](const auto& entry) { return entry.folder == protocol; });
         Services services;
@@ -56,7 +56,8 @@ protected:
                 return std::vector{realSystemsShelf(entries, language)};
             }
             const auto title = node::findProtocol(protocol)->card().title;
-            library::ProtocolGroup shelf{{}, run::Glossary::text(protocol, title), {}, {}};
+            panels::library::ProtocolGroup shelf{
+                {}, common::run::Glossary::text(protocol, title), {}, {}};
             for (const auto& entry : entries) {
                 shelf.items.push_back(itemOf(entry, language));
             }
@@ -64,7 +65,7 @@ protected:
         };
         CommandLine line;
         line.language = QString::fromStdString(std::get<1>(GetParam()));
-        line.mode = line.language == u"en" ? theme::Mode::Light : theme::Mode::Dark;
+        line.mode = line.language == u"en" ? common::theme::Mode::Light : common::theme::Mode::Dark;
         line.settings = folder.filePath(QStringLiteral("settings.ini"));
         desktop = std::make_unique<Desktop>(std::move(services), line);
         window().setWindowState(Qt::WindowNoState);
@@ -75,13 +76,16 @@ protected:
     ~PathWalk() override
     {
         desktop.reset();
-        run::Glossary::setFolder({});
+        common::run::Glossary::setFolder({});
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
     }
 
     [[nodiscard]] MainWindow& window() const { return desktop->window(); }
-    [[nodiscard]] const lessons::Player& player() const { return window().lesson(); }
-    [[nodiscard]] lessons::Panel& panel() const { return *window().findChild<lessons::Panel*>(); }
+    [[nodiscard]] const pages::lesson::Player& player() const { return window().lesson(); }
+    [[nodiscard]] pages::lesson::Panel& panel() const
+    {
+        return *window().findChild<pages::lesson::Panel*>();
+    }
 
     /// The visible buttons of the column that have this name, or this property.
     [[nodiscard]] std::vector<QPushButton*> buttons(const char* name) const
@@ -170,7 +174,8 @@ protected:
         return area->verticalScrollBar()->maximum() == 0 || area->height() >= panel().height() / 2;
     }
 
-    void tryOne(const std::string& lesson, const scenario::Offers& offers, std::size_t which) const
+    void tryOne(const std::string& lesson, const scenario::parser::Offers& offers,
+                std::size_t which) const
     {
         ASSERT_NO_FATAL_FAILURE(click("try", which));
         EXPECT_TRUE(waitUntil([&] {
@@ -192,7 +197,7 @@ protected:
         }
     }
 
-    void turnControl(const std::string& lesson, const scenario::Control& control) const
+    void turnControl(const std::string& lesson, const scenario::parser::Control& control) const
     {
         const std::size_t other = control.initial == 0 ? control.choices.size() - 1 : 0;
         if (control.isSlider) {
@@ -235,7 +240,7 @@ TEST_P(PathWalk, LeadsThroughItsCoreLessonsAndWhatTheyOffer)
 {
     window().startPage().show();
     auto& page = window().startPage().page();
-    QTest::mouseClick(page.findChild<start::PathCard*>(), Qt::LeftButton);
+    QTest::mouseClick(page.findChild<pages::start::PathCard*>(), Qt::LeftButton);
     const auto row = page.lessons().visualItemRect(page.lessons().topLevelItem(0));
     QTest::mouseClick(page.lessons().viewport(), Qt::LeftButton, {}, row.center());
     for (const auto& entry : entries) {
@@ -320,7 +325,8 @@ TEST_P(RealPathWalk, TellsEachRecordingAndShowsItsTwin)
         auto* link = label(QStringLiteral("href=\"twin\""));
         ASSERT_NE(link, nullptr);
         emit link->linkActivated(QStringLiteral("twin"));
-        const std::unique_ptr<ComparePage> both(window().findChild<ComparePage*>());
+        const std::unique_ptr<pages::compare::ComparePage> both(
+            window().findChild<pages::compare::ComparePage*>());
         ASSERT_NE(both, nullptr);
         EXPECT_TRUE(both->isVisible());
         photograph(entry.file.stem().string(), QStringLiteral("twin"));

@@ -34,11 +34,11 @@ TEST_F(Opened, AFileStartsItsProgramOnlyAfterAsking)
     file.close();
     MainWindow window({theme, cursor, run, transport, settings, services});
     QString shown;
-    const auto pressEnter = [&](ConsentDialog& dialog) {
+    const auto pressEnter = [&](dialogs::general::ConsentDialog& dialog) {
         shown = dialog.findChild<QPlainTextEdit*>()->toPlainText();
         QTest::keyClick(&dialog, Qt::Key_Return);
     };
-    onNextDialog<ConsentDialog>(window, pressEnter);
+    onNextDialog<dialogs::general::ConsentDialog>(window, pressEnter);
     window.open(file.fileName());
     EXPECT_THAT(shown.toStdString(),
                 testing::EndsWith("/touch\"\nFolder: \"" + folder.path().toStdString()
@@ -46,20 +46,21 @@ TEST_F(Opened, AFileStartsItsProgramOnlyAfterAsking)
     EXPECT_EQ(&run.session(), session);
     EXPECT_FALSE(QFile::exists(folder.filePath("started")));
 
-    onNextDialog<ConsentDialog>(window, [](QDialog& dialog) { dialog.accept(); });
+    onNextDialog<dialogs::general::ConsentDialog>(window, [](QDialog& dialog) { dialog.accept(); });
     window.open(file.fileName());
     ASSERT_TRUE(waitUntil([&] { return run.snapshot().finished; }));
     EXPECT_TRUE(QFile::exists(folder.filePath("started")));
 
     shown.clear();
-    onNextDialog<ConsentDialog>(window, pressEnter);
+    onNextDialog<dialogs::general::ConsentDialog>(window, pressEnter);
     window.actions()["reload"]->trigger();
     EXPECT_FALSE(shown.isEmpty()) << "it asks every time";
 }
 
 TEST(PeoplesText, HidesNothingAndStaysText)
 {
-    const auto shown = ConsentDialog::describe({"/bin/x", {"a\nb\u200B"}, "/", 1, {}});
+    const auto shown =
+        dialogs::general::ConsentDialog::describe({"/bin/x", {"a\nb\u200B"}, "/", 1, {}});
     EXPECT_THAT(shown.toStdString(), testing::EndsWith(R"("a\nb\u{200b}")"));
     EXPECT_TRUE(plainTip("n1 wrote <b>x</b>").contains("&lt;b&gt;"));
 }
@@ -70,7 +71,7 @@ TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
     settings.setProgram("cluster program nodes=2 rate=0");
     MainWindow window({theme, cursor, run, transport, settings, services});
     window.actions()["ownNodes"]->trigger();
-    auto* dialog = window.findChild<ProgramDialog*>();
+    auto* dialog = window.findChild<dialogs::general::ProgramDialog*>();
     dialog->findChild<QLineEdit*>("command")->setText("no-such-program");
     EXPECT_FALSE(dialog->plan());
     dialog->findChild<QLineEdit*>("command")->setText("python3 -B broadcast_once.py");
@@ -86,7 +87,7 @@ TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
     run.act("request broadcast 1");
     ASSERT_TRUE(waitUntil([&] { return run.trace()->about().card.message != nullptr; }));
 
-    onNextDialog<RuleDialog>(window, [](RuleDialog& rules) {
+    onNextDialog<dialogs::general::RuleDialog>(window, [](dialogs::general::RuleDialog& rules) {
         QStringList lines;
         auto* fate = rules.findChild<QComboBox*>("fate");
         for (int i = fate->count() - 1; i >= 0; --i) {
@@ -103,15 +104,16 @@ TEST_F(Opened, OwnNodesLeadFromTheMenuToWhereAValueStopped)
     run.act("request broadcast 2");
     ASSERT_TRUE(waitUntil(
         [&] { return !run.snapshot().running && run.state() && !run.state()->rules.empty(); }));
-    onNextDialog<RuleDialog>(
-        window, [](RuleDialog& rules) { rules.findChild<QPushButton*>("endRule")->click(); });
+    onNextDialog<dialogs::general::RuleDialog>(window, [](dialogs::general::RuleDialog& rules) {
+        rules.findChild<QPushButton*>("endRule")->click();
+    });
     window.actions()["rules"]->trigger();
     ASSERT_TRUE(waitUntil([&] { return run.state()->rules.empty(); }));
 
     window.actions()["judge"]->trigger();
     const auto judged = [&] { return run.snapshot().finished; };
     ASSERT_TRUE(waitUntil(judged) || waitUntil(judged)); // the nodes get ten seconds to agree
-    auto* list = window.findChild<inspector::Checks*>()->findChild<QTreeView*>();
+    auto* list = window.findChild<panels::inspector::Checks*>()->findChild<QTreeView*>();
     const auto finding = list->model()->index(1, 0);
     EXPECT_THAT(finding.data().toString().toStdString(),
                 testing::StartsWith("2 is missing in the last read of n2"));

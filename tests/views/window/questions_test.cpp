@@ -13,7 +13,7 @@ namespace lightcone::window {
 
 namespace {
 
-using operations::OperationModel;
+using panels::operations::OperationModel;
 using testing_support::waitUntil;
 
 /// A window with a real run: a quick request, one that waits for an election, and one that nobody
@@ -50,7 +50,7 @@ run 3s)");
     }
 
     MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
-    operations::Operations* table = window.findChild<operations::Operations*>();
+    panels::operations::Operations* table = window.findChild<panels::operations::Operations*>();
 };
 
 TEST_F(Questions, OperationsAreSortedAndFiltered)
@@ -65,7 +65,7 @@ TEST_F(Questions, OperationsAreSortedAndFiltered)
     filter->setText("kind == reply and latency < 50ms");
     QTest::keyClick(filter, Qt::Key_Return);
     EXPECT_EQ(listed(), "c1#1");
-    emit window.findChild<charts::Charts*>()->percentileChosen(99);
+    emit window.findChild<panels::charts::Charts*>()->percentileChosen(99);
     EXPECT_EQ(listed(), "c1#3 c1#2");
     table->findChild<QComboBox*>()->setCurrentText("Never answered");
     EXPECT_EQ(listed(), "c1#3");
@@ -81,7 +81,7 @@ TEST_F(Questions, AChosenOperationOffersItsEvents)
     EXPECT_EQ(listed(), "c1#3 c1#2 c1#1") << "the other rows stay";
     emit window.findChild<QWidget*>("requestStory")->findChild<QLabel*>()->linkActivated("events");
     ASSERT_TRUE(waitUntil([&] { return window.stage().isShown(PanelId::Events); }));
-    auto* list = window.findChild<events::Events*>();
+    auto* list = window.findChild<panels::events::Events*>();
     const auto* field = window.findChild<FilterBar*>()->findChild<QLineEdit*>();
     EXPECT_EQ(list->model().filter(), "operation == c1#2");
     emit list->filterWanted("kind == crash");
@@ -93,7 +93,7 @@ TEST_F(Questions, MomentsAreFoundInThePast)
     const auto events = run.events();
     transport.goTo(EventId(2));
     window.actions()["until"]->trigger();
-    auto* dialog = window.findChild<UntilDialog*>();
+    auto* dialog = window.findChild<dialogs::general::UntilDialog*>();
     dialog->findChild<QComboBox*>()->setEditText("any(role == leader and up)");
     const auto answerTo = [&](const char* button) {
         dialog->findChild<QPushButton*>(button)->click();
@@ -122,7 +122,7 @@ TEST_F(Questions, EveryWordIsCompleted)
 TEST_F(Questions, ASelectedNodeAmongManyGetsALaneInView)
 {
     testing_support::perform(run, "cluster raft nodes=99\nrun 110ms");
-    auto& canvas = window.findChild<timeline::Timeline*>()->canvas();
+    auto& canvas = window.findChild<panels::timeline::Timeline*>()->canvas();
     ASSERT_TRUE(
         waitUntil([&] { return canvas.settled() && canvas.prepared()->lanes.size() < 99; }));
     cursor.setNode(NodeId(70));
@@ -132,7 +132,7 @@ TEST_F(Questions, ASelectedNodeAmongManyGetsALaneInView)
     const auto& lanes = canvas.prepared()->lanes;
     const auto place =
         static_cast<std::size_t>(std::ranges::find(lanes, NodeId(70)) - lanes.begin());
-    const auto y = picture::placeLanes(lanes.size(), canvas.height()).y(place, canvas.laneScroll());
+    const auto y = render::placeLanes(lanes.size(), canvas.height()).y(place, canvas.laneScroll());
     EXPECT_GT(y, 0);
     EXPECT_LT(y, canvas.height());
 }

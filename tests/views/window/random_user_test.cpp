@@ -45,13 +45,14 @@ class RandomUser : public RealWindow
 protected:
     RandomUser()
     {
-        for (const auto signal : {&run::RunView::opened, &run::RunView::branchChanged,
-                                  &run::RunView::changed, &run::RunView::stateChanged}) {
+        for (const auto signal :
+             {&common::run::RunView::opened, &common::run::RunView::branchChanged,
+              &common::run::RunView::changed, &common::run::RunView::stateChanged}) {
             QObject::connect(&run(), signal, &m_loop, [this] { checkShown(); });
         }
-        QObject::connect(&run().cursor(), &theme::Cursor::changed, &m_loop,
+        QObject::connect(&run().cursor(), &common::theme::Cursor::changed, &m_loop,
                          [this] { checkShown(); });
-        QObject::connect(&run(), &run::RunView::changed, &m_loop, [this] { count(); });
+        QObject::connect(&run(), &common::run::RunView::changed, &m_loop, [this] { count(); });
     }
 
     /// Goes on until the user has done enough of everything that matters, or for the long run's
@@ -316,9 +317,9 @@ private:
     /// The button stays down during the next steps.
     void beginDrag()
     {
-        auto* target =
-            anyShown<timeline::Canvas, timeline::Minimap, timeline::WatchRow, topology::Topology,
-                     charts::PlotView, QHeaderView, QTabBar, QSplitterHandle>();
+        auto* target = anyShown<panels::timeline::Canvas, panels::timeline::Minimap,
+                                panels::timeline::WatchRow, panels::topology::Topology,
+                                panels::charts::PlotView, QHeaderView, QTabBar, QSplitterHandle>();
         if (m_dragged || target == nullptr) {
             return;
         }
@@ -336,8 +337,8 @@ private:
     /// Grips a fault, the answers or a lane of the overview, or presses the strip's keys.
     void useStrip()
     {
-        auto* faults = window().findChild<strip::FaultStrip*>();
-        auto* canvas = window().findChild<timeline::Canvas*>();
+        auto* faults = window().findChild<panels::strip::FaultStrip*>();
+        auto* canvas = window().findChild<panels::timeline::Canvas*>();
         const auto shown = faults->runStrip();
         m_doing = QStringLiteral("strip");
         if (!shown || !faults->isVisible()) {
@@ -380,8 +381,8 @@ private:
     /// Clicks in the algorithm, or follows a link of Details.
     void askWhy()
     {
-        auto* board = window().findChild<topology::BoardView*>();
-        auto* details = window().findChild<inspector::AccountView*>();
+        auto* board = window().findChild<panels::topology::BoardView*>();
+        auto* details = window().findChild<panels::inspector::AccountView*>();
         window().reveal(PanelId::Details);
         m_doing = QStringLiteral("ask why");
         if (const auto lines = details->account().lines.size(); lines > 0 && m_dice.chance(0.5)) {
@@ -411,9 +412,10 @@ private:
     void watch()
     {
         m_doing = QStringLiteral("watch");
-        if (auto* row = anyShown<timeline::WatchRow>(); row != nullptr && m_dice.chance(0.4)) {
+        if (auto* row = anyShown<panels::timeline::WatchRow>();
+            row != nullptr && m_dice.chance(0.4)) {
             QTest::keyClick(row, anyOf(std::array{Qt::Key_Left, Qt::Key_Right, Qt::Key_Delete}));
-        } else if (window().findChild<timeline::Timeline*>()->watch(anyOf(
+        } else if (window().findChild<panels::timeline::Timeline*>()->watch(anyOf(
                        std::array{"kind == send", "kind == reply", "count(up) < 3", "all(up)"}))) {
             ++m_done["watch"];
         }
@@ -427,13 +429,13 @@ private:
         m_doing = QStringLiteral("request, choice %1").arg(choice);
         m_done["request"] += choice > 0 ? 1 : 0;
         if (choice == 0 && m_dice.chance(0.3)) {
-            QTest::keyClick(window().findChild<episodes::EpisodeList*>(),
+            QTest::keyClick(window().findChild<panels::episodes::EpisodeList*>(),
                             anyOf(std::array{Qt::Key_Up, Qt::Key_Return}));
         } else if (choice == 0) {
             const auto at = run().timeOf(EventId(m_dice.below(run().events() + 1)));
             run().selection().pick({.from = at, .to = at + std::chrono::seconds(1)});
         } else if (choice == 1) {
-            auto* figure = window().findChild<timeline::StrandView*>()->viewport();
+            auto* figure = window().findChild<panels::timeline::StrandView*>()->viewport();
             QTest::mouseClick(figure, Qt::LeftButton, {}, anyPlaceIn(*figure));
         } else if (choice == 2) {
             trigger(anyOf(std::array{"step", "stepBack"}));
@@ -454,7 +456,7 @@ private:
         // Acts and undos can leave a run whose lesson never comes to its end.
         const bool beginsAgain = m_inLesson == 0 && m_done["step"] > 500 && !hasLearnedEnough();
         m_inLesson = m_inLesson > 0 ? m_inLesson - 1 : beginsAgain ? 120 : 40;
-        const auto* panel = window().findChild<lessons::Panel*>();
+        const auto* panel = window().findChild<pages::lesson::Panel*>();
         if (beginsAgain || !window().lesson().hasTexts()) {
             window().open(write(QStringLiteral("busy.scenario"), busyCluster));
             return;
@@ -489,7 +491,7 @@ private:
     void takeAlong()
     {
         if (m_dice.chance(0.5)) {
-            QTest::keyClick(window().findChild<episodes::EpisodeList*>(), Qt::Key_Return);
+            QTest::keyClick(window().findChild<panels::episodes::EpisodeList*>(), Qt::Key_Return);
         }
         trigger(anyOf(std::array{"copyFigure", "copyMermaid", "export", "export"}));
     }
@@ -536,12 +538,12 @@ private:
     /// A node, a button of its bar, or the name of a region. Chance alone seldom hits these.
     void aimAtTheNodes()
     {
-        using picture::Subject;
+        using render::Subject;
         m_doing = QStringLiteral("aim at the nodes");
-        auto* nodes = window().findChild<topology::Topology*>();
+        auto* nodes = window().findChild<panels::topology::Topology*>();
         QList<QPoint> places;
         for (const auto& item : nodes->drawing().items) {
-            const auto* box = std::get_if<picture::RectItem>(&item.shape);
+            const auto* box = std::get_if<render::RectItem>(&item.shape);
             if (box != nullptr
                 && (item.subject.kind == Subject::Kind::Region
                     || item.subject.kind == Subject::Kind::Node)) {
@@ -560,9 +562,9 @@ private:
     /// Points at a picture or a list, and clicks.
     void point()
     {
-        QList<QWidget*> targets{window().findChild<timeline::Canvas*>(),
-                                window().findChild<strip::FaultStrip*>(),
-                                window().findChild<topology::Topology*>()};
+        QList<QWidget*> targets{window().findChild<panels::timeline::Canvas*>(),
+                                window().findChild<panels::strip::FaultStrip*>(),
+                                window().findChild<panels::topology::Topology*>()};
         auto* target = anyOf(targets);
         if (m_dice.chance(0.4)) {
             const auto id = anyOf(window().stage().offered());
@@ -639,18 +641,18 @@ private:
         };
         if (m_dice.chance(0.3)) {
             other.close();
-        } else if (qobject_cast<UntilDialog*>(&other) != nullptr) {
+        } else if (qobject_cast<dialogs::general::UntilDialog*>(&other) != nullptr) {
             other.findChild<QComboBox*>()->setEditText(
                 anyOf(std::array{"kind == crash", "count(up) < 3", "kind == reply"}));
             ++m_done["search"];
             click(anyOf(std::array{"first", "next", "previous", "watch"}));
-        } else if (qobject_cast<exporting::ExportDialog*>(&other) != nullptr) {
+        } else if (qobject_cast<dialogs::exports::ExportDialog*>(&other) != nullptr) {
             useExport(other);
-        } else if (qobject_cast<FindDialog*>(&other) != nullptr) {
+        } else if (qobject_cast<dialogs::general::FindDialog*>(&other) != nullptr) {
             other.findChild<QLineEdit*>("question")->setText("kind == drop");
             ++m_done["search"];
             click(anyOf(std::array{"search", "watch"}));
-        } else if (auto* start = qobject_cast<start::NewRunDialog*>(&other)) {
+        } else if (auto* start = qobject_cast<pages::start::NewRunDialog*>(&other)) {
             start->choose(anyOf(std::array{"raft", "paxos", "load_balancer", "saga"}));
             start->findChild<QComboBox*>("regions")->setCurrentIndex(
                 static_cast<int>(m_dice.below(4)));

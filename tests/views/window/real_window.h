@@ -32,7 +32,9 @@ protected:
             return session::openFile(path, {}, progress);
         };
         services.openText = [](const std::string& text) { return session::openScenario(text); };
-        services.shelves = [](const QString&) { return std::vector<library::ProtocolGroup>(); };
+        services.shelves = [](const QString&) {
+            return std::vector<panels::library::ProtocolGroup>();
+        };
         for (const auto* id : {"raft", "paxos", "load_balancer", "two_phase_commit", "saga"}) {
             services.protocols.push_back({id, id, {}, {}});
         }
@@ -51,7 +53,7 @@ protected:
     }
 
     [[nodiscard]] MainWindow& window() const { return desktop->window(); }
-    [[nodiscard]] run::RunView& run() const { return desktop->runView(); }
+    [[nodiscard]] common::run::RunView& run() const { return desktop->runView(); }
     [[nodiscard]] FileCommands& files() const { return *window().findChild<FileCommands*>(); }
 
     /// The palette counts as a popup.

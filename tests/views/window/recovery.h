@@ -34,7 +34,7 @@ protected:
             return session::openFile(path, {}, progress);
         };
         services.shelves = [this](const QString&) {
-            return std::vector{library::ProtocolGroup{
+            return std::vector{panels::library::ProtocolGroup{
                 "Consensus", "Raft", {}, {{"A lesson", {}, at("lesson.scenario")}}}};
         };
         services.unsaved = at("data/unsaved");
@@ -190,7 +190,7 @@ protected:
     }
 
     [[nodiscard]] MainWindow& window() const { return desktop->window(); }
-    [[nodiscard]] run::RunView& run() const { return desktop->runView(); }
+    [[nodiscard]] common::run::RunView& run() const { return desktop->runView(); }
     [[nodiscard]] FileCommands& files() const { return *window().findChild<FileCommands*>(); }
 
     Services services;

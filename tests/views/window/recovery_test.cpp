@@ -80,7 +80,7 @@ TEST_F(Recovery, TheSelectionComesBack)
     start(write("own.scenario", "cluster raft nodes=3\n"));
     act("crash n1");
     runFor(1s);
-    const run::TimeRange range{Instant(200ms), Instant(700ms)};
+    const common::run::TimeRange range{Instant(200ms), Instant(700ms)};
     run().selection().selectRange(range.from, range.to);
     desktop->autosave().flush();
     expectOfferAndPress("recover");
@@ -318,7 +318,7 @@ TEST_F(Recovery, OfAProgramOnlyTheScenarioIsKeptAndNothingStarts)
 {
     write("node.sh",
           "touch started\nexec python3 -B " LIGHTCONE_SOURCE_DIR "/resources/nodes/echo.py\n");
-    expectDialog<ConsentDialog>([](QDialog& dialog) { dialog.accept(); });
+    expectDialog<dialogs::general::ConsentDialog>([](QDialog& dialog) { dialog.accept(); });
     start(write("mine.scenario", "cluster program command=\"sh node.sh\" workload=echo nodes=2\n"));
     ASSERT_TRUE(
         waitUntil([&] { return run().snapshot().status.kind == session::Status::Kind::Running; }));
@@ -464,7 +464,7 @@ TEST_F(Recovery, ACrashWhileOpeningMakesLaterTheDefault)
     const auto mark = QFileInfo(copies()[0]).path() + "/opening";
     bool marked = false;
     expectDialog<RecoveryDialog>([&](QDialog& dialog) {
-        QObject::connect(&run(), &run::RunView::opened, &dialog,
+        QObject::connect(&run(), &common::run::RunView::opened, &dialog,
                          [&] { marked = QFile::exists(mark); });
         press(dialog, "recover");
     });

@@ -33,7 +33,10 @@ protected:
         ASSERT_TRUE(waitUntil([&] { return window().settled() && button("remedies") != nullptr; }));
     }
 
-    [[nodiscard]] auto* page() const { return window().findChild<experiments::RemedyPage*>(); }
+    [[nodiscard]] auto* page() const
+    {
+        return window().findChild<pages::experiment::RemedyPage*>();
+    }
     [[nodiscard]] QPushButton* button(const char* name) const
     {
         const auto all = window().findChildren<QPushButton*>(name);
@@ -49,7 +52,7 @@ protected:
 
 TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
 {
-    auto& canvas = *window().findChild<timeline::Canvas*>();
+    auto& canvas = *window().findChild<panels::timeline::Canvas*>();
     canvas.showOverview();
     QTest::mouseClick(button("remedies"), Qt::LeftButton);
     const auto said = answer();
@@ -59,7 +62,7 @@ TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
     QTest::mouseClick(button("open"), Qt::LeftButton);
     ASSERT_TRUE(
         waitUntil([&] { return page() == nullptr && run().snapshot().branches.size() == 2; }));
-    EXPECT_EQ(measure::totalsBetween(run().trace(), {}, {}, run().now()).unavailableTime,
+    EXPECT_EQ(analysis::metrics::totalsBetween(run().trace(), {}, {}, run().now()).unavailableTime,
               found.winner()->impact.tally.outage);
     EXPECT_TRUE(canvas.showsOverview());
 
@@ -71,7 +74,8 @@ TEST_F(WhatWouldHaveHelped, OneClickOpensTheWinnersRunBesideTheOwnOne)
 
 TEST_F(WhatWouldHaveHelped, IsWhatF4AsksOfASelectedIncident)
 {
-    const auto event = std::get<incidents::Incident>(run().outline()->entries.back()).event;
+    const auto event =
+        std::get<explain::incidents::Incident>(run().outline()->entries.back()).event;
     run().selection().selectIncident(event);
     window().actions()["whatIf"]->trigger();
     ASSERT_NE(page(), nullptr);
@@ -103,7 +107,7 @@ TEST_F(WhatWouldHaveHelped, StopsAtTheMemoryLimitAsExperimentsDo)
         waitUntil([&] { return page() == nullptr && window().actions()["whatIf"]->isEnabled(); }));
 
     window().actions()["whatIf"]->trigger();
-    const auto* study = window().findChild<experiments::ExperimentPage*>();
+    const auto* study = window().findChild<pages::experiment::ExperimentPage*>();
     ASSERT_TRUE(study != nullptr && waitUntil([&] { return study->settled(); }));
     EXPECT_THAT(study->findChild<QLabel*>("alarm")->text().toStdString(), namesTheLimit);
 }

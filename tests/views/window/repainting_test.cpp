@@ -34,15 +34,15 @@ TEST_P(Repainting, LeavesNoStalePixels)
     window().showNormal();
     window().resize(1280, 800);
     window().actions()["lookDark"]->trigger();
-    theme::Theme dark;
-    dark.setMode(theme::Mode::Dark);
-    theme::Painter painter(dark);
+    common::theme::Theme dark;
+    dark.setMode(common::theme::Mode::Dark);
+    common::theme::Painter painter(dark);
     run().open(session::openScenario(std::string("cluster ") + GetParam()
                                      + " clients=3 loss=5%\nload rate=50/s\n")
                    .value());
     runFor(std::chrono::seconds(2));
-    auto& nodes = *window().findChild<topology::Topology*>();
-    const auto& canvas = window().findChild<timeline::Timeline*>()->canvas();
+    auto& nodes = *window().findChild<panels::topology::Topology*>();
+    const auto& canvas = window().findChild<panels::timeline::Timeline*>()->canvas();
     for (std::uint64_t back = 40; back > 0; --back) {
         const EventId event(run().events() - back);
         run().cursor().setEvent(event, run().timeOf(event));
@@ -65,11 +65,11 @@ INSTANTIATE_TEST_SUITE_P(Protocols, Repainting,
 
 TEST(Damage, HoldsOnlyWhatHasChangedOrIsNowCovered)
 {
-    const auto disc = [](double x) { return picture::Item{picture::EllipseItem{{x, 20}, 5, 5}}; };
-    const picture::Drawing before{400, 40, {disc(20), disc(100), disc(300), disc(304)}};
-    EXPECT_TRUE(theme::damageBetween(before, before).isEmpty());
-    const auto damage =
-        theme::damageBetween(before, {400, 40, {disc(20), disc(200), disc(304), disc(300)}});
+    const auto disc = [](double x) { return render::Item{render::EllipseItem{{x, 20}, 5, 5}}; };
+    const render::Drawing before{400, 40, {disc(20), disc(100), disc(300), disc(304)}};
+    EXPECT_TRUE(common::theme::damageBetween(before, before).isEmpty());
+    const auto damage = common::theme::damageBetween(
+        before, {400, 40, {disc(20), disc(200), disc(304), disc(300)}});
     for (const int x : {20, 100, 150, 200, 302}) {
         EXPECT_EQ(damage.contains(QPoint(x, 20)), x != 20 && x != 150) << x;
     }

@@ -54,19 +54,19 @@ protected:
     std::string clickTheSlowest()
     {
         window().reveal(PanelId::Requests);
-        auto& table = *the<operations::Operations>().findChild<QTableView*>();
+        auto& table = *the<panels::operations::Operations>().findChild<QTableView*>();
         EXPECT_TRUE(waitUntil([&] { return table.model()->rowCount() > 0; }));
         const auto cause =
-            table.visualRect(table.model()->index(0, operations::OperationModel::Cause));
+            table.visualRect(table.model()->index(0, panels::operations::OperationModel::Cause));
         EXPECT_TRUE(table.viewport()->rect().contains(cause) && cause.width() > 300);
         return click(*table.viewport(), cause.center());
     }
 
     /// The middle of the first line or box that stands for such a thing.
-    static QPoint placeOf(const picture::Drawing& drawing, picture::Subject::Kind kind)
+    static QPoint placeOf(const render::Drawing& drawing, render::Subject::Kind kind)
     {
         for (const auto& item : drawing.items) {
-            const auto* box = std::get_if<picture::RectItem>(&item.shape);
+            const auto* box = std::get_if<render::RectItem>(&item.shape);
             if (box != nullptr && item.subject.kind == kind
                 && drawing.hit(box->rect.centre(), 6).kind == kind) {
                 return QPointF(box->rect.centre().x, box->rect.centre().y).toPoint();
@@ -87,27 +87,28 @@ TEST_F(OneRequest, ARowOfTheTableShowsItsStoryMessagesAndBoard)
     EXPECT_THAT(clickTheSlowest(),
                 testing::AllOf(HasSubstr("c1#16"), HasSubstr("Undone after 2.86 s"),
                                HasSubstr("You crashed hotels"), HasSubstr("You paused flights")));
-    auto& strand = the<timeline::StrandView>();
-    EXPECT_TRUE(strand.isVisible() && !the<timeline::Canvas>().isVisible());
+    auto& strand = the<panels::timeline::StrandView>();
+    EXPECT_TRUE(strand.isVisible() && !the<panels::timeline::Canvas>().isVisible());
     ASSERT_TRUE(waitUntil([&] { return run().state()->event == run().cursor().event(); }));
-    EXPECT_THAT(allTexts(the<topology::BoardView>().board().drawing),
+    EXPECT_THAT(allTexts(the<panels::topology::BoardView>().board().drawing),
                 testing::Contains(HasSubstr("c1#16")));
 
     QTest::mouseClick(strand.viewport(), Qt::LeftButton, {},
-                      placeOf(strand.drawing(), picture::Subject::Kind::Message));
-    EXPECT_TRUE(the<inspector::Inspector>().isVisible() && strand.isVisible());
+                      placeOf(strand.drawing(), render::Subject::Kind::Message));
+    EXPECT_TRUE(the<panels::inspector::Inspector>().isVisible() && strand.isVisible());
     the<QToolButton>("backToRequest").click();
     EXPECT_TRUE(the<QWidget>("requestStory").isVisible());
 
     follow(QStringLiteral("fault:%1").arg(run().selection().request()->faults[0].first.value));
     EXPECT_EQ(run().cursor().instant(), Instant(3s));
-    EXPECT_TRUE(the<timeline::Canvas>().isVisible() && the<QWidget>("requestStory").isVisible());
+    EXPECT_TRUE(the<panels::timeline::Canvas>().isVisible()
+                && the<QWidget>("requestStory").isVisible());
     the<QToolButton>("onlyThisRequest").click();
     EXPECT_TRUE(strand.isVisible());
     QTest::keyClick(&strand, Qt::Key_Escape);
     EXPECT_FALSE(run().selection().request());
     ASSERT_TRUE(waitUntil([&] { return run().state()->event == run().cursor().event(); }));
-    for (const auto* label : the<inspector::Inspector>().findChildren<QLabel*>()) {
+    for (const auto* label : the<panels::inspector::Inspector>().findChildren<QLabel*>()) {
         EXPECT_FALSE(label->isVisible() && label->text().contains("nothing yet"));
     }
 }
@@ -123,26 +124,25 @@ TEST_F(OneRequest, AnEpisodeAChartAndTheTimelineLeadToOne)
     EXPECT_THAT(click(*link, {20, link->fontMetrics().height() / 2}),
                 HasSubstr("You crashed hotels"));
 
-    auto& canvas = the<timeline::Canvas>();
+    auto& canvas = the<panels::timeline::Canvas>();
     const auto clickTheCanvas = [&] {
         QCoreApplication::processEvents();
         EXPECT_TRUE(waitUntil([&] { return canvas.settled(); }));
-        return click(canvas,
-                     placeOf(canvas.prepared()->drawing, picture::Subject::Kind::Operation));
+        return click(canvas, placeOf(canvas.prepared()->drawing, render::Subject::Kind::Operation));
     };
-    auto& answers = the<strip::FaultStrip>();
+    auto& answers = the<panels::strip::FaultStrip>();
     ASSERT_TRUE(waitUntil([&] { return answers.settled(); }));
-    EXPECT_THAT(click(answers, placeOf(answers.drawing(), picture::Subject::Kind::Operation)),
+    EXPECT_THAT(click(answers, placeOf(answers.drawing(), render::Subject::Kind::Operation)),
                 HasSubstr("Undone after"));
-    the<timeline::Timeline>().showOverview();
+    the<panels::timeline::Timeline>().showOverview();
     canvas.pan(1); // the overview of the whole run leaves the answers to the strip
     EXPECT_THAT(clickTheCanvas(), HasSubstr("Undone after"));
     canvas.chooseSteps(false);
-    the<timeline::Timeline>().showMessages(Instant(1s), Instant(1500ms));
+    the<panels::timeline::Timeline>().showMessages(Instant(1s), Instant(1500ms));
     EXPECT_THAT(clickTheCanvas(), HasSubstr("Succeeded after"));
 
     window().reveal(PanelId::Charts);
-    auto& latency = the<charts::PlotView>();
+    auto& latency = the<panels::charts::PlotView>();
     ASSERT_TRUE(waitUntil([&] { return latency.requestAt({}) && latency.whyNothing().isEmpty(); }));
     EXPECT_THAT(click(*latency.viewport(), QPoint(qRound(latency.xOf(Instant(6s))), 60)),
                 HasSubstr("c1#16"));

@@ -16,7 +16,7 @@ using testing_support::waitUntil;
 class ScenarioText : public RealWindow
 {
 protected:
-    using State = editor::Document::State;
+    using State = panels::editor::Document::State;
 
     void SetUp() override
     {
@@ -26,9 +26,9 @@ protected:
         ASSERT_TRUE(shows(m_start));
     }
 
-    [[nodiscard]] editor::ScenarioPane& pane() const
+    [[nodiscard]] panels::editor::ScenarioPane& pane() const
     {
-        return *window().findChild<editor::ScenarioPane*>();
+        return *window().findChild<panels::editor::ScenarioPane*>();
     }
     [[nodiscard]] QPlainTextEdit& field() const { return *pane().findChild<QPlainTextEdit*>(); }
     [[nodiscard]] bool shows(const std::string& text) const

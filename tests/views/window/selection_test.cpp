@@ -62,23 +62,24 @@ protected:
             .toStdString();
     }
 
-    [[nodiscard]] episodes::EpisodeRow& lastRow() const
+    [[nodiscard]] panels::episodes::EpisodeRow& lastRow() const
     {
-        return *the<episodes::EpisodeList>().rows().back();
+        return *the<panels::episodes::EpisodeList>().rows().back();
     }
 
-    void pick(const episodes::RequestPick& request) const
+    void pick(const explain::episodes::RequestPick& request) const
     {
         run().selection().pick(request);
         ASSERT_TRUE(waitUntil([&] { return run().selection().request() != nullptr; }));
         settle();
     }
 
-    void clickLine(episodes::Type type) const
+    void clickLine(explain::episodes::Type type) const
     {
         window().reveal(PanelId::Happened);
         settle();
-        const auto lines = std::get<incidents::Incident>(run().outline()->entries.back()).lines;
+        const auto lines =
+            std::get<explain::incidents::Incident>(run().outline()->entries.back()).lines;
         const auto line =
             std::ranges::find_if(lines, [&](auto& each) { return each.episode.is(type); });
         ASSERT_NE(line, lines.end());
@@ -119,14 +120,15 @@ TEST_F(OneSelection, APathShowsItAndEscAndBackLeaveItLevelByLevel)
     const auto inIncident = run().cursor().event();
     EXPECT_EQ(incident, "Run › incident at 1.0 s");
     settle();
-    EXPECT_THAT(allTexts(the<topology::Topology>().drawing()), testing::Contains("crashed"));
+    EXPECT_THAT(allTexts(the<panels::topology::Topology>().drawing()),
+                testing::Contains("crashed"));
     pick({.from = Instant(1200ms), .to = Instant(1400ms), .prefersFailed = true});
     const auto request = path();
     EXPECT_THAT(request, testing::MatchesRegex(incident + " › c[0-9]+#[0-9]+"));
 
     const std::vector<std::function<void()>> ways{
-        [&] { QTest::keyClick(&the<timeline::StrandView>(), Qt::Key_Escape); },
-        [&] { QTest::mouseClick(&the<topology::Topology>(), Qt::BackButton); },
+        [&] { QTest::keyClick(&the<panels::timeline::StrandView>(), Qt::Key_Escape); },
+        [&] { QTest::mouseClick(&the<panels::topology::Topology>(), Qt::BackButton); },
         [&] { the<QToolButton>("leaveSelection").click(); },
         [&] { emit the<QLabel>("selectionPath").linkActivated("2"); }};
     for (const auto& leave : ways) {
@@ -137,11 +139,11 @@ TEST_F(OneSelection, APathShowsItAndEscAndBackLeaveItLevelByLevel)
         EXPECT_EQ(path(), request);
         EXPECT_TRUE(the<QWidget>("requestStory").isVisible());
     }
-    QTest::keyClick(&the<topology::Topology>(), Qt::Key_Escape);
+    QTest::keyClick(&the<panels::topology::Topology>(), Qt::Key_Escape);
     EXPECT_EQ(path(), incident);
     EXPECT_EQ(run().cursor().event(), inIncident);
     EXPECT_TRUE(lastRow().isVisible());
-    QTest::keyClick(&the<timeline::Canvas>(), Qt::Key_Escape);
+    QTest::keyClick(&the<panels::timeline::Canvas>(), Qt::Key_Escape);
     EXPECT_EQ(path(), "The whole run");
     EXPECT_EQ(run().cursor().event().value, run().events());
 }
@@ -151,17 +153,18 @@ TEST_F(OneSelection, ARangeRulesNodesTimelineChartsAndExport)
     open(commits);
     run().selection().selectRange(Instant(1600ms), Instant(800ms));
     settle();
-    EXPECT_THAT(allTexts(the<topology::Topology>().drawing()), testing::Contains("crashed"));
-    const auto& scale = the<timeline::Canvas>().scale();
+    EXPECT_THAT(allTexts(the<panels::topology::Topology>().drawing()),
+                testing::Contains("crashed"));
+    const auto& scale = the<panels::timeline::Canvas>().scale();
     EXPECT_LT(std::chrono::abs(scale.first - Instant(800ms)), 100ms);
     EXPECT_LT(std::chrono::abs(scale.last() - Instant(1600ms)), 100ms);
     window().reveal(PanelId::Charts);
     settle();
-    EXPECT_EQ(the<charts::Charts>().survey()->window,
-              (measure::Window{Instant(800ms), Instant(1600ms)}));
+    EXPECT_EQ(the<panels::charts::Charts>().survey()->window,
+              (analysis::metrics::Window{Instant(800ms), Instant(1600ms)}));
 
     window().actions()["export"]->trigger();
-    auto& dialog = the<exporting::ExportDialog>();
+    auto& dialog = the<dialogs::exports::ExportDialog>();
     dialog.choose("Events");
     dialog.findChild<QComboBox*>()->setCurrentText("csv");
     dialog.suggest(folder.filePath("range"));
@@ -182,23 +185,23 @@ TEST_F(OneSelection, EachStepOfARequestLightsItsRuleAndOnlyItsMessagesFly)
     window().actions()["algorithm"]->trigger();
     const auto request = run().selection().request();
     const auto& trace = *run().trace();
-    const auto rows = picture::algorithmOf(trace.about());
-    const auto& lit = the<topology::BoardView>().algorithm().opened;
+    const auto rows = render::algorithmOf(trace.about());
+    const auto& lit = the<panels::topology::BoardView>().algorithm().opened;
     EXPECT_TRUE(lit) << "at its end, the rule of its last step";
     std::set<std::string> seen;
     while (run().cursor().event() > request->stops.front()) {
         window().actions()["stepBack"]->trigger();
         settle();
         const auto rules =
-            picture::rulesOfStep(trace, picture::stepBehind(trace, run().cursor().event()));
-        if (const auto* rule = picture::mainRuleOf(rules)) {
+            render::rulesOfStep(trace, render::stepBehind(trace, run().cursor().event()));
+        if (const auto* rule = render::mainRuleOf(rules)) {
             ASSERT_TRUE(lit);
             EXPECT_EQ(rows.at(*lit).rule->name, rule->row->name);
-            EXPECT_TRUE(the<inspector::Inspector>().isVisible());
+            EXPECT_TRUE(the<panels::inspector::Inspector>().isVisible());
             seen.insert(rule->row->name);
         }
-        for (const auto& item : the<topology::Topology>().drawing().items) {
-            EXPECT_TRUE(item.subject.kind != picture::Subject::Kind::Flight
+        for (const auto& item : the<panels::topology::Topology>().drawing().items) {
+            EXPECT_TRUE(item.subject.kind != render::Subject::Kind::Flight
                         || request->shown.has(item.subject.event));
         }
     }
@@ -217,7 +220,7 @@ TEST_F(OneSelection, ASavedSessionKeepsEachLevel)
     expectKeptBySaving();
     window().actions()["stepBack"]->trigger();
     expectKeptBySaving();
-    clickLine(episodes::Type::Crash);
+    clickLine(explain::episodes::Type::Crash);
     EXPECT_EQ(path(), "Run › incident at 1.0 s › You crashed p3");
     expectKeptBySaving();
 }
@@ -247,8 +250,8 @@ TEST_F(OneSelection, ADrainShowsOneMoveAndTheExportIsWhatTheWindowDraws)
     open("cluster partitioning tokens=6 clientTimeout=200ms clientPatience=500ms clients=12\n"
          "load loop=open rate=20/s arrivals=even keys=64\nat 300ms crash s1\n"
          "at 1500ms request drain s3 from c12 to map\nrun 1m\n");
-    clickLine(episodes::Type::Request);
-    ASSERT_TRUE(the<timeline::StrandView>().isVisible());
+    clickLine(explain::episodes::Type::Request);
+    ASSERT_TRUE(the<panels::timeline::StrandView>().isVisible());
     std::vector<std::string> sent;
     for (const auto id : run().selection().stops()) {
         if (const auto& event = (*run().trace())[id]; event.kind == trace::Kind::Send) {
@@ -260,15 +263,15 @@ TEST_F(OneSelection, ADrainShowsOneMoveAndTheExportIsWhatTheWindowDraws)
                                testing::Contains("Adopted").Times(1),
                                testing::Not(testing::Contains("Do"))));
 
-    clickLine(episodes::Type::Crash);
-    ASSERT_TRUE(the<timeline::StrandView>().isVisible());
+    clickLine(explain::episodes::Type::Crash);
+    ASSERT_TRUE(the<panels::timeline::StrandView>().isVisible());
     QGuiApplication::clipboard()->clear();
     window().actions()["export"]->trigger();
-    the<exporting::ExportDialog>().choose("Timeline");
-    the<exporting::ExportDialog>().findChild<QPushButton*>("copy")->click();
+    the<dialogs::exports::ExportDialog>().choose("Timeline");
+    the<dialogs::exports::ExportDialog>().findChild<QPushButton*>("copy")->click();
     ASSERT_TRUE(waitUntil([] { return !QGuiApplication::clipboard()->image().isNull(); }));
     EXPECT_NEAR(QGuiApplication::clipboard()->image().width(),
-                2 * the<timeline::StrandView>().drawing().width, 2);
+                2 * the<panels::timeline::StrandView>().drawing().width, 2);
 }
 
 class CalmWindow : public OneSelection
@@ -281,7 +284,7 @@ protected:
         for (const auto* menu : window().menuBar()->actions()) {
             names << menu->text();
         }
-        for (const auto& tab : picture::tabsOf(run().trace()->about(), {})) {
+        for (const auto& tab : render::tabsOf(run().trace()->about(), {})) {
             names << QString::fromStdString(tab.kind);
         }
         for (const auto* each : window().findChildren<QWidget*>()) {
@@ -310,12 +313,12 @@ protected:
 TEST_F(CalmWindow, HasFewerThanFortyControlsAndTheOthersComeOnDemand)
 {
     open("cluster raft\nload loop=open rate=20/s\nat 1s crash leader\nrun 1m\n");
-    the<timeline::Timeline>().showOverview();
+    the<panels::timeline::Timeline>().showOverview();
     settle();
     const auto controls = controlsInView();
     RecordProperty("controls", static_cast<int>(controls.size()));
     EXPECT_LT(controls.size(), 40) << controls.join(", ").toStdString();
-    the<timeline::Canvas>().showMessages();
+    the<panels::timeline::Canvas>().showMessages();
     for (const auto& [action, control] :
          {std::pair("lamportClocks", "Clocks"), {"flights", "In flight"}, {"request", "Send"}}) {
         EXPECT_FALSE(showsControl(control)) << control;
@@ -345,12 +348,12 @@ TEST_F(CalmWindow, BannersMoveNoPicture)
     runFor(1500ms);
     const auto place = [&] {
         settle();
-        const auto& nodes = the<topology::Topology>();
+        const auto& nodes = the<panels::topology::Topology>();
         return QRect(nodes.mapTo(&window(), QPoint()), nodes.size());
     };
     const auto before = place();
-    EXPECT_FALSE(the<lessons::Strip>().visibleRegion().isEmpty());
-    the<lessons::Strip>().findChildren<QToolButton*>().back()->click();
+    EXPECT_FALSE(the<pages::lesson::Strip>().visibleRegion().isEmpty());
+    the<pages::lesson::Strip>().findChildren<QToolButton*>().back()->click();
     EXPECT_EQ(place(), before);
     auto& notice = the<Notice>();
     notice.warn(QStringLiteral("A long sentence. ").repeated(30));
@@ -407,19 +410,19 @@ TEST_F(CalmWindow, OneButtonRepairsEverythingAndOneUndoTakesItBack)
 TEST_F(CalmWindow, ACellCountsTheKeysThatItCannotShow)
 {
     open(commits, 990ms);
-    const auto texts = allTexts(the<topology::BoardView>().board().drawing);
+    const auto texts = allTexts(the<panels::topology::BoardView>().board().drawing);
     EXPECT_THAT(texts, testing::Contains(testing::MatchesRegex("[0-9]+ keys")));
     EXPECT_THAT(texts, testing::Each(testing::Not(testing::ContainsRegex(" \\+[0-9]|[{}]"))));
 }
 
 TEST_F(CalmWindow, NewRunShowsAFewSettingsInWordsAndNoneOfEarlierReleases)
 {
-    std::vector<start::Protocol> protocols;
+    std::vector<pages::start::Protocol> protocols;
     for (const auto* each : node::catalog()) {
-        protocols.push_back(start::protocolOfCard(each->card(), node::valuesText));
+        protocols.push_back(pages::start::protocolOfCard(each->card(), node::valuesText));
     }
     ASSERT_GE(protocols.size(), 7U);
-    start::NewRunDialog dialog(protocols);
+    pages::start::NewRunDialog dialog(protocols);
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     dialog.show();
     for (const auto& protocol : protocols) {

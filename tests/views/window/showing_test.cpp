@@ -15,7 +15,7 @@ namespace lightcone::window {
 
 namespace {
 
-using picture::Subject;
+using render::Subject;
 using testing_support::waitUntil;
 
 /// A window with a run that has two requests at once, a crash, and quiet times.
@@ -32,7 +32,7 @@ protected:
         drawn(Subject::Kind::Message);
     }
 
-    std::vector<picture::Item> drawn(Subject::Kind kind)
+    std::vector<render::Item> drawn(Subject::Kind kind)
     {
         EXPECT_TRUE(waitUntil([&] { return canvas->settled(); }));
         auto items = canvas->prepared()->drawing.items;
@@ -64,7 +64,7 @@ protected:
         "cluster raft nodes=3 seed=7 clients=2\nrun 10ms\nfire n1 election\nrun 400ms\nrequest put "
         "x 1 from c1\nrequest put y 1 from c2\nrun 400ms\ncrash n1\nrun 800ms";
     MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
-    timeline::Canvas* canvas = window.findChild<timeline::Canvas*>();
+    panels::timeline::Canvas* canvas = window.findChild<panels::timeline::Canvas*>();
 };
 
 TEST_F(Showing, TypesAreHiddenAndComeBack)
@@ -97,7 +97,7 @@ TEST_F(Showing, FoldedNodesKeepTheirMessagesToOthers)
     EXPECT_TRUE(between(1, 3));
     ASSERT_EQ(canvas->prepared()->lanes.size(), 4U);
     QTest::mouseClick(canvas, Qt::LeftButton, {},
-                      QPointF(10, picture::placeLanes(4, canvas->height()).y(1, 0)).toPoint());
+                      QPointF(10, render::placeLanes(4, canvas->height()).y(1, 0)).toPoint());
     EXPECT_TRUE(between(2, 3));
 }
 
@@ -109,7 +109,7 @@ TEST_F(Showing, QuietStretchesBecomeMarksThatAClickUnfolds)
     const auto folds = canvas->scale().folds.size();
     ASSERT_GE(folds, 3U);
     EXPECT_LT(canvas->scale().nanosecondsPerPixel, before / 3);
-    const auto mark = std::get<picture::RectItem>(marks.at(0).shape).rect;
+    const auto mark = std::get<render::RectItem>(marks.at(0).shape).rect;
     QTest::mouseClick(canvas, Qt::LeftButton, {}, QPointF(mark.centre().x, mark.y + 4).toPoint());
     EXPECT_EQ(canvas->scale().folds.size(), folds - 1);
 }
@@ -133,10 +133,10 @@ TEST_F(Showing, TheConeOfARequestLeavesOutItsNeighbour)
 TEST_F(Showing, AWatchedConditionShowsItsPeriods)
 {
     window.actions()["until"]->trigger();
-    auto* dialog = window.findChild<UntilDialog*>();
+    auto* dialog = window.findChild<dialogs::general::UntilDialog*>();
     dialog->findChild<QComboBox*>()->setEditText("any(role == leader and up)");
     dialog->findChild<QPushButton*>("watch")->click();
-    auto* row = window.findChild<timeline::WatchRow*>();
+    auto* row = window.findChild<panels::timeline::WatchRow*>();
     ASSERT_NE(row, nullptr);
     ASSERT_TRUE(waitUntil([&] { return row->settled(); }));
     ASSERT_EQ(row->periods().size(), 2U);
@@ -179,11 +179,12 @@ TEST_F(Showing, AComparisonLeadsToTheFirstDifferentLeader)
     auto text = story;
     text.replace(text.find("fire n1"), 7, "fire n2");
     const auto other =
-        session::recordScenario(prepare(scenario::parseScenario(text).value()).value()).value();
-    Compared compared;
+        session::recordScenario(prepare(scenario::parser::parseScenario(text).value()).value())
+            .value();
+    pages::compare::Compared compared;
     ASSERT_TRUE(compared.read(session::RunSoFar::of(run.snapshot().branch()),
                               session::RunSoFar::of(other)));
-    ComparePage both(theme, std::move(compared));
+    pages::compare::ComparePage both(theme, std::move(compared));
     EXPECT_EQ(both.findChild<QPushButton*>("divergence")->focusPolicy(), Qt::TabFocus);
     for (int round = 0; round < 2; ++round) {
         both.findChild<QPushButton*>("divergence")->click();

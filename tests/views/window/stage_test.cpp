@@ -55,9 +55,9 @@ protected:
         layOut();
     }
 
-    [[nodiscard]] topology::Topology& nodes() const
+    [[nodiscard]] panels::topology::Topology& nodes() const
     {
-        return *window().findChild<topology::Topology*>();
+        return *window().findChild<panels::topology::Topology*>();
     }
 
     [[nodiscard]] QRect placeOf(const QWidget& widget) const
@@ -133,7 +133,7 @@ TEST_F(FreeStage, HasAColumnBesideThePicturesAndTheTimeline)
     EXPECT_EQ(tabs(), "Timeline, Events, Requests, Charts | What happened, Details, Checks");
     const auto column = placeOf(PanelId::Happened);
     const auto pictures = placeOf(PanelId::Cluster);
-    const auto timeline = placeOf(*window().findChild<timeline::Canvas*>());
+    const auto timeline = placeOf(*window().findChild<panels::timeline::Canvas*>());
     EXPECT_NEAR(column.width(), 330, 4);
     EXPECT_GT(column.height(), 480);
     EXPECT_GT(pictures.left(), column.right());
@@ -251,7 +251,7 @@ TEST_F(FreeStage, ASelectionShowsItsDetailsUntilItIsClearedOrActedOn)
     run().cursor().setNode(NodeId(1));
     EXPECT_TRUE(shows(PanelId::Happened)) << "a list that selects stays";
 
-    auto& canvas = *window().findChild<timeline::Canvas*>();
+    auto& canvas = *window().findChild<panels::timeline::Canvas*>();
     QTest::keyClick(&canvas, Qt::Key_Down);
     EXPECT_TRUE(shows(PanelId::Details));
 
@@ -352,8 +352,8 @@ TEST_F(FreeStage, HasOneFilterThatSaysWhereItIsWrong)
         bar.findChild<QLineEdit*>()->setText(query);
         QTest::keyClick(bar.findChild<QLineEdit*>(), Qt::Key_Return);
     };
-    const auto& events = window().findChild<events::Events*>()->model();
-    const auto& canvas = *window().findChild<timeline::Canvas*>();
+    const auto& events = window().findChild<panels::events::Events*>()->model();
+    const auto& canvas = *window().findChild<panels::timeline::Canvas*>();
     enter("kind == reply");
     EXPECT_EQ(events.filter(), "kind == reply");
     EXPECT_TRUE(waitUntil([&] { return canvas.settled() && canvas.prepared()->found; }));
@@ -444,10 +444,10 @@ TEST_F(FreeStage, AComparisonTakesItsPlaceAndItsKeys)
 TEST_F(FreeStage, ChartsAreWrittenByTheExportDialog)
 {
     window().reveal(PanelId::Charts);
-    auto& charts = *window().findChild<charts::Charts*>();
+    auto& charts = *window().findChild<panels::charts::Charts*>();
     ASSERT_TRUE(waitUntil([&] { return charts.settled(); }));
     emit charts.panels().front()->exportWanted();
-    auto* dialog = window().findChild<exporting::ExportDialog*>();
+    auto* dialog = window().findChild<dialogs::exports::ExportDialog*>();
     ASSERT_NE(dialog, nullptr);
     const auto path = folder.filePath("one.png");
     dialog->findChildren<QLineEdit*>().last()->setText(path);

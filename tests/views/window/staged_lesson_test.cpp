@@ -47,19 +47,20 @@ protected:
         file.close();
         window->open(file.fileName());
         ASSERT_TRUE(waitUntil([&] {
-            return lesson().player().phase() == lessons::Player::Phase::Standing && run.state()
-                && run.state()->event == cursor.event() && !nodes().drawing().items.empty();
+            return lesson().player().phase() == pages::lesson::Player::Phase::Standing
+                && run.state() && run.state()->event == cursor.event()
+                && !nodes().drawing().items.empty();
         }));
     }
 
     [[nodiscard]] LessonStage& lesson() const { return *window->findChild<LessonStage*>(); }
-    [[nodiscard]] topology::Topology& nodes() const
+    [[nodiscard]] panels::topology::Topology& nodes() const
     {
-        return *window->findChild<topology::Topology*>();
+        return *window->findChild<panels::topology::Topology*>();
     }
     [[nodiscard]] std::vector<std::string> drawn() const
     {
-        return picture::allTexts(nodes().drawing());
+        return render::allTexts(nodes().drawing());
     }
     [[nodiscard]] QToolButton& everything() const
     {
@@ -81,7 +82,7 @@ TEST_F(StagedWindow, OnePictureHasTheStageUntilEverythingIsWanted)
     EXPECT_EQ(pictures(), "nodes ");
     EXPECT_TRUE(waitUntil([&] { return nodes().layout().scale >= 1.8; }));
     EXPECT_THAT(drawn(), testing::AllOf(Contains("Anna"), Not(Contains("leader"))));
-    EXPECT_EQ(nodes().describe({picture::Subject::Kind::Node, {}, NodeId(1)}), u"Anna, term 1");
+    EXPECT_EQ(nodes().describe({render::Subject::Kind::Node, {}, NodeId(1)}), u"Anna, term 1");
     const std::unique_ptr<QMenu> menu(nodes().nodeMenu(NodeId(2)));
     for (const auto* action : menu->actions()) {
         EXPECT_FALSE(action->text().contains(u"leader"));
@@ -107,8 +108,8 @@ TEST_F(StagedWindow, TheTimelinesTooltipsHaveTheLessonsNames)
     while ((*run.trace())[send].kind != trace::Kind::Send) {
         ++send.value;
     }
-    const auto& canvas = *window->findChild<timeline::Canvas*>();
-    using Kind = picture::Subject::Kind;
+    const auto& canvas = *window->findChild<panels::timeline::Canvas*>();
+    using Kind = render::Subject::Kind;
     for (const auto kind : {Kind::Message, Kind::Event}) {
         EXPECT_THAT(canvas.describe({kind, send}).toStdString(),
                     testing::AllOf(testing::StartsWith("Anna sends “choose me” to n2"),
@@ -121,7 +122,7 @@ TEST_F(StagedWindow, TheTimelineHasTheButtonClocksOnceTheLessonShowsThem)
 {
     ASSERT_NO_FATAL_FAILURE(open("stage nodes timeline", "show lamport"));
     const auto& clocks = *window->findChild<QToolButton*>(QStringLiteral("clocks"));
-    const auto& canvas = *window->findChild<timeline::Canvas*>();
+    const auto& canvas = *window->findChild<panels::timeline::Canvas*>();
     ASSERT_TRUE(waitUntil([&] { return canvas.prepared() && !canvas.prepared()->types.empty(); }));
     const auto& filter = *window->findChild<QToolButton*>(QStringLiteral("openFilter"));
     EXPECT_FALSE(clocks.isVisible() || filter.isVisible());
@@ -143,7 +144,7 @@ TEST_F(StagedWindow, TheBarOfANodeCoversNoMark)
         const auto& bar = *window->findChild<QWidget*>(QStringLiteral("nodeBar"));
         ASSERT_TRUE(bar.isVisible());
         for (const auto& item : nodes().drawing().items) {
-            const auto* text = std::get_if<picture::TextItem>(&item.shape);
+            const auto* text = std::get_if<render::TextItem>(&item.shape);
             if (text != nullptr && item.subject.node == node) {
                 EXPECT_FALSE(bar.geometry().contains(
                     QPointF(text->at.x, text->at.y - 0.8 * text->size).toPoint()))
@@ -160,7 +161,8 @@ TEST_F(StagedWindow, TheStageFadesToTheNextStep)
     const auto fades = [&] {
         return window->findChild<QWidget*>(QStringLiteral("fadingStage")) != nullptr;
     };
-    QObject::connect(&run, &run::RunView::stagingChanged, window.get(), [&] { faded = fades(); });
+    QObject::connect(&run, &common::run::RunView::stagingChanged, window.get(),
+                     [&] { faded = fades(); });
     lesson().space();
     ASSERT_TRUE(waitUntil([&] { return pictures() == "timeline "; }));
     EXPECT_TRUE(faded);

@@ -30,7 +30,7 @@ protected:
         };
         services.openText = [](const std::string& text) { return session::openScenario(text); };
         services.shelves = [](const QString&) {
-            return std::vector{library::ProtocolGroup{
+            return std::vector{panels::library::ProtocolGroup{
                 "Consensus",
                 "Raft",
                 "A log.",
@@ -76,7 +76,7 @@ TEST_F(StartWindow, CoversThePanelsUntilALessonOpens)
 TEST_F(StartWindow, RemembersTheLessonThatFollowed)
 {
     window->open(raftLessons + "an_election.scenario");
-    emit window->findChild<lessons::Panel*>()->nextWanted();
+    emit window->findChild<pages::lesson::Panel*>()->nextWanted();
     EXPECT_EQ(window->path(), raftLessons + "a_vote_is_kept.scenario");
     EXPECT_EQ(settings.recent().value(0), raftLessons + "a_vote_is_kept.scenario");
 }
@@ -114,7 +114,7 @@ TEST_F(StartWindow, BreaksALessonWithItsMistake)
     window->open(raftLessons + "a_vote_is_kept.scenario");
     ASSERT_TRUE(window->actions()["breakIt"]->isEnabled());
     window->actions()["breakIt"]->trigger();
-    auto* both = window->findChild<ComparePage*>();
+    auto* both = window->findChild<pages::compare::ComparePage*>();
     ASSERT_NE(both, nullptr);
     ASSERT_TRUE(waitUntil([&] { return both->settled(); }));
     EXPECT_TRUE(both->compared().broken(0).empty());
@@ -137,7 +137,7 @@ TEST_F(StartWindow, BreakItPlaysUpToTheBrokenPromise)
     window->open(raftLessons + "a_vote_is_kept.scenario");
     theme.setReducedMotion(false);
     window->actions()["breakIt"]->trigger();
-    auto* both = window->findChild<ComparePage*>();
+    auto* both = window->findChild<pages::compare::ComparePage*>();
     const auto* verdict = both->findChild<QLabel*>("verdict");
     const auto broken = both->compared().broken(1).at(0).recorded;
     ASSERT_TRUE(both->isPlaying());
@@ -195,7 +195,7 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
 {
     testing_support::perform(run, "cluster raft nodes=3 mistake=noConsistencyCheck\nrun 500ms");
     window->actions()["find"]->trigger();
-    auto* dialog = window->findChild<FindDialog*>();
+    auto* dialog = window->findChild<dialogs::general::FindDialog*>();
     auto* search = dialog->findChild<QPushButton*>("search");
     auto* watch = dialog->findChild<QPushButton*>("watch");
     auto* question = dialog->findChild<QLineEdit*>("question");
@@ -210,7 +210,7 @@ TEST_F(StartWindow, FindsARunThatBreaksAPromiseAndOpensIt)
     search->click(); // stops it
     EXPECT_TRUE(says("Nothing was found"));
     EXPECT_FALSE(watch->isEnabled());
-    strategy->setCurrentIndex(static_cast<int>(find::Strategy::All));
+    strategy->setCurrentIndex(static_cast<int>(search::find::Strategy::All));
     search->click();
     EXPECT_TRUE(says("There is none within this budget"));
     strategy->setCurrentIndex(0);
@@ -237,9 +237,9 @@ TEST_F(StartWindow, FindsARunThatLosesAnAcknowledgedWrite)
 {
     testing_support::perform(run, "cluster replication acknowledge=async\nrun 1s");
     window->actions()["find"]->trigger();
-    auto* dialog = window->findChild<FindDialog*>();
+    auto* dialog = window->findChild<dialogs::general::FindDialog*>();
     dialog->findChild<QComboBox*>("anomaly")->setCurrentIndex(
-        static_cast<int>(find::Anomaly::LostWrite));
+        static_cast<int>(search::find::Anomaly::LostWrite));
     EXPECT_FALSE(dialog->findChild<QLineEdit*>("question")->isEnabled());
     dialog->findChild<QPushButton*>("search")->click();
     const auto* outcome = dialog->findChild<QLabel*>("outcome");
@@ -251,7 +251,7 @@ TEST_F(StartWindow, ASearchSaysThatItStoppedLongRuns)
 {
     testing_support::perform(run, "cluster raft nodes=3 heartbeat=1ms\nrun 120s");
     window->actions()["find"]->trigger();
-    auto* dialog = window->findChild<FindDialog*>();
+    auto* dialog = window->findChild<dialogs::general::FindDialog*>();
     for (auto* box : dialog->findChildren<QSpinBox*>()) {
         box->setValue(box->minimum()); // no faults, and one second
     }

@@ -41,13 +41,13 @@ protected:
         ASSERT_GT(view().runStrip()->scale.width, 800);
     }
 
-    [[nodiscard]] strip::FaultStrip& view() const
+    [[nodiscard]] panels::strip::FaultStrip& view() const
     {
-        return *window().findChild<strip::FaultStrip*>();
+        return *window().findChild<panels::strip::FaultStrip*>();
     }
-    [[nodiscard]] timeline::Canvas& canvas() const
+    [[nodiscard]] panels::timeline::Canvas& canvas() const
     {
-        return *window().findChild<timeline::Canvas*>();
+        return *window().findChild<panels::timeline::Canvas*>();
     }
 
     /// Until all is drawn of the run, or of the draft while it is edited.
@@ -87,9 +87,9 @@ protected:
     {
         const auto node = view().runStrip()->members.at(index);
         for (const auto& item : canvas().prepared()->drawing.items) {
-            if (item.subject.kind == picture::Subject::Kind::Lane && item.subject.node == node) {
+            if (item.subject.kind == render::Subject::Kind::Lane && item.subject.node == node) {
                 return {canvas().scale().x(Instant(at)),
-                        std::get<picture::RectItem>(item.shape).rect.centre().y};
+                        std::get<render::RectItem>(item.shape).rect.centre().y};
             }
         }
         throw std::runtime_error("the node has no lane");
@@ -129,16 +129,16 @@ protected:
 
     [[nodiscard]] std::ptrdiff_t outlinesAt(QPointF at) const
     {
-        return std::ranges::count_if(view().drawing().items, [&](const picture::Item& item) {
-            const auto* box = std::get_if<picture::RectItem>(&item.shape);
-            return box != nullptr && box->stroke.dash == picture::Dash::Dashed
+        return std::ranges::count_if(view().drawing().items, [&](const render::Item& item) {
+            const auto* box = std::get_if<render::RectItem>(&item.shape);
+            return box != nullptr && box->stroke.dash == render::Dash::Dashed
                 && box->rect.contains({at.x(), at.y()});
         });
     }
     [[nodiscard]] bool showsHarmAt(Duration time) const
     {
         const auto at = onAnswers(time);
-        return view().drawing().hit({at.x(), at.y()}).kind == picture::Subject::Kind::Operation;
+        return view().drawing().hit({at.x(), at.y()}).kind == render::Subject::Kind::Operation;
     }
 
     Qt::KeyboardModifiers held;
@@ -197,10 +197,10 @@ TEST_F(Strip, TheNodesAndTheBoardFollowADragAtTheTimeOfTheCursor)
     run().cursor().setEvent(trace::eventAt(*run().trace(), at), at);
     ASSERT_TRUE(
         waitUntil([&] { return run().state() && run().state()->event == run().cursor().event(); }));
-    const auto& nodes = *window().findChild<topology::Topology*>();
+    const auto& nodes = *window().findChild<panels::topology::Topology*>();
     const auto picturesWithCrash = [&] {
-        const auto saysCrashed = [](const picture::Item& item) {
-            const auto* text = std::get_if<picture::TextItem>(&item.shape);
+        const auto saysCrashed = [](const render::Item& item) {
+            const auto* text = std::get_if<render::TextItem>(&item.shape);
             return text != nullptr && text->text == "crashed";
         };
         return int{std::ranges::any_of(nodes.drawing().items, saysCrashed)}
@@ -225,8 +225,8 @@ TEST_F(Strip, ReplacesTheMinimapAndADragMovesNoLane)
     settle();
     EXPECT_EQ(canvas().height(), room.height());
     window().stage().fill(PanelId::Timeline);
-    EXPECT_TRUE(window().findChild<timeline::Minimap*>()->isVisible());
-    EXPECT_TRUE(window().findChild<timeline::Branches*>()->isVisible());
+    EXPECT_TRUE(window().findChild<panels::timeline::Minimap*>()->isVisible());
+    EXPECT_TRUE(window().findChild<panels::timeline::Branches*>()->isVisible());
 }
 
 TEST_F(Strip, FaultsThatAreDrawnAsOneMoveAlone)
@@ -264,9 +264,10 @@ TEST_F(Strip, ADragInANarratedScenarioIsLikeAnyOther)
 TEST_F(Strip, ADragDoesNotDropATextWithErrors)
 {
     open();
-    auto& document = *window().findChild<editor::Document*>();
+    auto& document = *window().findChild<panels::editor::Document*>();
     document.edit("cluster raft\ncrahs n1");
-    ASSERT_TRUE(waitUntil([&] { return document.state() == editor::Document::State::Wrong; }));
+    ASSERT_TRUE(
+        waitUntil([&] { return document.state() == panels::editor::Document::State::Wrong; }));
     drag(view(), onBar(1, 1500ms), onBar(1, 3s));
     EXPECT_EQ(run().snapshot().branches.size(), 1U);
     EXPECT_EQ(document.text(), "cluster raft\ncrahs n1");
@@ -387,7 +388,7 @@ TEST_F(Strip, ARangeOfAForeignHistoryHasFiguresAndRequests)
     settle();
     EXPECT_FALSE(view().editor().canEdit());
     drag(view(), onAnswers(3500ms), onAnswers(500ms));
-    EXPECT_EQ(run().selection().range(), (run::TimeRange{Instant(500ms), Instant(3500ms)}));
+    EXPECT_EQ(run().selection().range(), (common::run::TimeRange{Instant(500ms), Instant(3500ms)}));
     auto* label = window().findChild<QLabel*>("rangeSummary");
     ASSERT_TRUE(label->isVisible());
     ASSERT_TRUE(waitUntil([&] { return label->text().contains("<b>3</b> neither"); }));

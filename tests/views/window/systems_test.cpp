@@ -104,7 +104,7 @@ protected:
         });
     }
 
-    void start(connecting::StartDialog& dialog)
+    void start(dialogs::connect::StartDialog& dialog)
     {
         goOf(dialog).click();
         ASSERT_TRUE(
@@ -132,18 +132,18 @@ protected:
         return found;
     }
 
-    systems::Foreign foreign;
+    real::systems::Foreign foreign;
     MainWindow window{WindowContext{theme, cursor, run, transport, settings, services}};
-    topology::Topology& nodes = *window.findChild<topology::Topology*>();
+    panels::topology::Topology& nodes = *window.findChild<panels::topology::Topology*>();
 };
 
 TEST_F(SystemsInTheWindow, OneThatIsNotInstalledNamesItsPackage)
 {
     const VariableForATest path("PATH", folder.path());
-    auto& dialog = ask<connecting::StartDialog>("startCluster", "etcd");
+    auto& dialog = ask<dialogs::connect::StartDialog>("startCluster", "etcd");
     EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("apt install etcd-server"));
     EXPECT_FALSE(goOf(dialog).isEnabled());
-    EXPECT_THAT(labelsOf(ask<connecting::StartDialog>("startCluster", "redis")),
+    EXPECT_THAT(labelsOf(ask<dialogs::connect::StartDialog>("startCluster", "redis")),
                 testing::HasSubstr("apt install redis-server"));
 }
 
@@ -152,15 +152,15 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
     const auto temporary = folder.filePath("temporary");
     QDir().mkpath(temporary);
     const VariableForATest place("TMPDIR", temporary);
-    auto& dialog = ask<connecting::StartDialog>("startCluster", "etcd");
+    auto& dialog = ask<dialogs::connect::StartDialog>("startCluster", "etcd");
     fieldOf(dialog, "etcd", "more").setText("preVote=maybe");
     EXPECT_FALSE(goOf(dialog).isEnabled());
     fieldOf(dialog, "etcd", "more").setText("preVote=false");
     EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("A cut loses messages"));
     start(dialog);
     EXPECT_EQ(settings.cluster().system, "cluster etcd nodes=3 preVote=false");
-    EXPECT_TRUE(says<episodes::EpisodeList>(" leads."));
-    EXPECT_TRUE(says<connecting::Nodes>("All bytes on the links were understood"));
+    EXPECT_TRUE(says<panels::episodes::EpisodeList>(" leads."));
+    EXPECT_TRUE(says<dialogs::connect::Nodes>("All bytes on the links were understood"));
     EXPECT_EQ(processesIn(temporary).size(), 3);
     EXPECT_FALSE(window.actions()["continueAsSimulation"]->isEnabled());
     EXPECT_FALSE(window.findChild<FileCommands*>()->hasUnsavedWork());
@@ -169,16 +169,16 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
     EXPECT_TRUE(sees(trace::Kind::Reply));
     EXPECT_TRUE(sees(trace::Kind::Request, "Get"));
     choose(nodes.linkMenu(NodeId(1), NodeId(2)), "cut n1 -> n2");
-    EXPECT_TRUE(says<episodes::EpisodeList>("You cut"));
+    EXPECT_TRUE(says<panels::episodes::EpisodeList>("You cut"));
     run.act("rule drop TimeoutNow", EventId(run.events()));
-    EXPECT_TRUE(says<episodes::EpisodeList>("A message rule drops TimeoutNow"));
+    EXPECT_TRUE(says<panels::episodes::EpisodeList>("A message rule drops TimeoutNow"));
     choose(nodes.nodeMenu(NodeId(3)), "pause n3");
-    const auto& model = window.findChild<connecting::Nodes*>()->model();
+    const auto& model = window.findChild<dialogs::connect::Nodes*>()->model();
     EXPECT_TRUE(testing_support::waitUntil([&] {
-        return model.index(2, connecting::NodeModel::Age).data().toString().endsWith("s ago");
+        return model.index(2, dialogs::connect::NodeModel::Age).data().toString().endsWith("s ago");
     }));
     choose(nodes.nodeMenu(NodeId(2)), "crash n2");
-    EXPECT_TRUE(says<episodes::EpisodeList>("n2 is down."));
+    EXPECT_TRUE(says<panels::episodes::EpisodeList>("n2 is down."));
     choose(nodes.nodeMenu(NodeId(2)), "restart n2");
     EXPECT_TRUE(sees(trace::Kind::Restart));
 
@@ -190,16 +190,16 @@ TEST_F(SystemsInTheWindow, EtcdIsBrokenByClicksAndEndsWithItsRun)
 
 TEST_F(SystemsInTheWindow, RedisHoldsBytesBackAndOffersNoLoss)
 {
-    auto& dialog = ask<connecting::StartDialog>("startCluster", "redis");
+    auto& dialog = ask<dialogs::connect::StartDialog>("startCluster", "redis");
     fieldOf<QSpinBox>(dialog, "redis", "replicas").setValue(1);
     fieldOf<QSpinBox>(dialog, "redis", "sentinels").setValue(1);
     start(dialog);
     EXPECT_EQ(run.trace()->about().members.size(), 3U);
-    EXPECT_TRUE(says<connecting::Nodes>("A cut holds bytes back"));
+    EXPECT_TRUE(says<dialogs::connect::Nodes>("A cut holds bytes back"));
     choose(nodes.linkMenu(NodeId(1), NodeId(2)), "cut n1 n2");
-    EXPECT_TRUE(says<episodes::EpisodeList>("You cut"));
+    EXPECT_TRUE(says<panels::episodes::EpisodeList>("You cut"));
     QTimer::singleShot(0, &window, [&] {
-        auto* link = window.findChild<LinkDialog*>();
+        auto* link = window.findChild<dialogs::general::LinkDialog*>();
         for (const auto* chance : link->findChildren<QDoubleSpinBox*>()) {
             EXPECT_FALSE(chance->isEnabled());
         }
@@ -211,12 +211,12 @@ TEST_F(SystemsInTheWindow, RedisHoldsBytesBackAndOffersNoLoss)
 
 TEST_F(SystemsInTheWindow, TheLogOfEachStartedProgramCanBeRead)
 {
-    auto& dialog = ask<connecting::StartDialog>("startCluster", "haproxy");
+    auto& dialog = ask<dialogs::connect::StartDialog>("startCluster", "haproxy");
     EXPECT_EQ(dialog.findChild<QWidget*>("haproxy")->findChildren<QSpinBox*>().size(), 1);
     fieldOf<QSpinBox>(dialog, "haproxy", "backends").setValue(2);
     start(dialog);
     window.findChild<Stage*>()->reveal(PanelId::Nodes);
-    const auto& log = *window.findChild<connecting::ProgramLog*>();
+    const auto& log = *window.findChild<dialogs::connect::ProgramLog*>();
     const auto shows = [&](const char* text, bool wanted = true) {
         return testing_support::waitUntil([&] {
             return log.findChild<QPlainTextEdit*>()->toPlainText().contains(text) == wanted;
@@ -236,7 +236,7 @@ TEST_F(SystemsInTheWindow, TheEnvironmentFillsTheFormAndNoSecretIsRemembered)
 {
     const VariableForATest addresses("ETCDCTL_ENDPOINTS", "http://ann:sesame@127.0.0.1:1");
     const VariableForATest user("ETCDCTL_USER", "root:sesame");
-    auto& dialog = ask<connecting::ConnectDialog>("connect", "etcd");
+    auto& dialog = ask<dialogs::connect::ConnectDialog>("connect", "etcd");
     EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("ETCDCTL_ENDPOINTS, ETCDCTL_USER"));
     EXPECT_EQ(fieldOf(dialog, "etcd", "password").text(), "sesame");
     fieldOf(dialog, "etcd", "user").setText("bob:sesame");
@@ -255,7 +255,7 @@ TEST_F(SystemsInTheWindow, TheFormKeepsItsPasswordAfterAFailure)
     const auto address = QStringLiteral("http://127.0.0.1:%1").arg(foreign.ports(1).front());
     const VariableForATest addresses("ETCDCTL_ENDPOINTS", address);
     const VariableForATest user("ETCDCTL_USER", "root:sesame");
-    const QPointer dialog = &ask<connecting::ConnectDialog>("connect", "etcd");
+    const QPointer dialog = &ask<dialogs::connect::ConnectDialog>("connect", "etcd");
     QString said;
     QTimer answer;
     QObject::connect(&answer, &QTimer::timeout, [&] {
@@ -277,14 +277,14 @@ TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
     foreign.startRedis(port, "requirepass open-sesame");
     ASSERT_TRUE(foreign.runUntil(fmt::format("redis-cli -h 127.0.0.1 -p {} ping", port), "NOAUTH"));
     services.flights = folder.filePath("flights");
-    auto& dialog = ask<connecting::ConnectDialog>("connect", "");
+    auto& dialog = ask<dialogs::connect::ConnectDialog>("connect", "");
     auto* own = dialog.findChild<QLineEdit*>("addresses");
     own->insert(QStringLiteral("redis://:open-sesame@127.0.0.1:%1").arg(port)); // as if pasted
     EXPECT_THAT(labelsOf(dialog), testing::HasSubstr("only reads"));
     goOf(dialog).click();
-    ASSERT_TRUE(says<episodes::EpisodeList>("n1 leads"));
+    ASSERT_TRUE(says<panels::episodes::EpisodeList>("n1 leads"));
     EXPECT_TRUE(says<RunHeading>("only read"));
-    EXPECT_TRUE(says<connecting::Nodes>("only reads"));
+    EXPECT_TRUE(says<dialogs::connect::Nodes>("only reads"));
     for (const auto* id : {"crash", "pauseNode", "isolate", "partition", "slowLink", "rules",
                            "line", "send", "traffic", "fork", "continueAsSimulation", "find"}) {
         EXPECT_FALSE(window.actions()[id]->isEnabled()) << id;
@@ -292,15 +292,15 @@ TEST_F(SystemsInTheWindow, AWatchedRedisOffersNoFaultAndLeavesNoSecret)
     cursor.setNode(NodeId(1));
     QTest::keyClick(&nodes, Qt::Key_Return);
     EXPECT_EQ(nodes.findChild<QMenu*>(), nullptr);
-    EXPECT_THAT(window.findChild<charts::Charts*>()->chosen(),
+    EXPECT_THAT(window.findChild<panels::charts::Charts*>()->chosen(),
                 testing::AllOf(testing::Contains("gauge/lagBytes"),
                                testing::Not(testing::Contains("latency"))));
 
     foreign.servers.clear();
-    EXPECT_TRUE(says<episodes::EpisodeList>("n1 does not answer."));
-    EXPECT_TRUE(says<connecting::Nodes>("cannot be reached"));
-    EXPECT_TRUE(std::ranges::any_of(nodes.drawing().items, [](const picture::Item& item) {
-        const auto* text = std::get_if<picture::TextItem>(&item.shape);
+    EXPECT_TRUE(says<panels::episodes::EpisodeList>("n1 does not answer."));
+    EXPECT_TRUE(says<dialogs::connect::Nodes>("cannot be reached"));
+    EXPECT_TRUE(std::ranges::any_of(nodes.drawing().items, [](const render::Item& item) {
+        const auto* text = std::get_if<render::TextItem>(&item.shape);
         return text != nullptr && text->text == "no answer";
     })) << "nobody knows that it has crashed";
     EXPECT_EQ(session::flightEntries(services.flights.toStdString()).size(), 1U);

@@ -33,19 +33,19 @@ protected:
         clipboard.clear();
     }
 
-    [[nodiscard]] episodes::EpisodeRow& crash() const
+    [[nodiscard]] panels::episodes::EpisodeRow& crash() const
     {
-        return *window().findChild<episodes::EpisodeList*>()->rows().at(1);
+        return *window().findChild<panels::episodes::EpisodeList*>()->rows().at(1);
     }
 
-    [[nodiscard]] exporting::ExportDialog& ask() const
+    [[nodiscard]] dialogs::exports::ExportDialog& ask() const
     {
         window().actions()["export"]->trigger();
-        return *window().findChildren<exporting::ExportDialog*>().last();
+        return *window().findChildren<dialogs::exports::ExportDialog*>().last();
     }
 
     /// Returns the path, whose extension the dialog has chosen.
-    std::string exported(exporting::ExportDialog& dialog, const QString& format) const
+    std::string exported(dialogs::exports::ExportDialog& dialog, const QString& format) const
     {
         dialog.suggest(folder.filePath("out"));
         dialog.findChild<QComboBox*>()->setCurrentText(format);
@@ -79,7 +79,7 @@ TEST_F(TakingAlong, CopyTakesWhatIsSelected)
 
 TEST_F(TakingAlong, AnEpisodeIsOnTheScreenAsItIsCopied)
 {
-    const auto view = [&] { return window().findChild<timeline::StrandView*>(); };
+    const auto view = [&] { return window().findChild<panels::timeline::StrandView*>(); };
     const auto shows = [&](const char* word) {
         return waitUntil([&] {
             return view()->isVisible() && std::ranges::count(allTexts(view()->drawing()), word) > 0;
@@ -105,10 +105,10 @@ TEST_F(TakingAlong, AnEpisodeIsOnTheScreenAsItIsCopied)
     EXPECT_FALSE(view()->isVisible()) << "the cursor has left it";
     EXPECT_TRUE(waitUntil([&] { return run().selection().stops().back() > before; }));
     window().findChild<QToolButton*>("onlyThisRequest")->click();
-    run::Glossary::setFolder(LIGHTCONE_SOURCE_DIR "/resources/scenarios");
+    common::run::Glossary::setFolder(LIGHTCONE_SOURCE_DIR "/resources/scenarios");
     window().actions()["chinese"]->trigger();
     EXPECT_TRUE(shows("已崩溃"));
-    run::Glossary::setFolder({});
+    common::run::Glossary::setFolder({});
     QTest::keyClick(view(), Qt::Key_Home);
     window().actions()["step"]->trigger();
     EXPECT_EQ(run().cursor().event(), run().selection().stops().at(1));
@@ -123,7 +123,7 @@ TEST_F(TakingAlong, AListKeepsTheKeyForItsOwnLines)
         widget->setFocus();
         QTest::keyClick(widget, Qt::Key_C, Qt::ControlModifier);
     };
-    copyIn(window().findChild<episodes::EpisodeList*>());
+    copyIn(window().findChild<panels::episodes::EpisodeList*>());
     ASSERT_TRUE(waitUntil([&] { return !clipboard.image().isNull(); }));
     clipboard.clear();
     window().actions()["filter"]->trigger();
@@ -131,7 +131,8 @@ TEST_F(TakingAlong, AListKeepsTheKeyForItsOwnLines)
     ASSERT_TRUE(waitUntil([&] { return !clipboard.image().isNull(); }));
     window().reveal(PanelId::Events);
     EXPECT_TRUE(waitUntil([&] {
-        copyIn(window().findChild<events::Events*>()->findChild<events::EventList*>());
+        copyIn(
+            window().findChild<panels::events::Events*>()->findChild<panels::events::EventList*>());
         return !clipboard.text().isEmpty();
     }));
 }
@@ -174,7 +175,7 @@ TEST_F(TakingAlong, TheCommandLineDrawsAFigure)
 {
     desktop.reset();
     Services services;
-    services.shelves = [](const QString&) { return std::vector<library::ProtocolGroup>(); };
+    services.shelves = [](const QString&) { return std::vector<panels::library::ProtocolGroup>(); };
     services.openToEnd = [&](const std::string&) {
         return session::openScenario(scenario + "stop\n");
     };

@@ -23,9 +23,9 @@ class Topics : public Opened
 protected:
     Topics()
     {
-        run::Glossary::setFolder(shippedLessons);
+        common::run::Glossary::setFolder(shippedLessons);
         services.shelves = [](const QString& language) {
-            std::vector<library::ProtocolGroup> shelves;
+            std::vector<panels::library::ProtocolGroup> shelves;
             for (auto path : session::learningPaths(shippedLessons.toStdString())) {
                 path.title = path.title.empty() ? path.id : path.title;
                 shelves.push_back(shelfOf(path, shippedLessons, language));
@@ -36,7 +36,7 @@ protected:
 
     ~Topics() override
     {
-        run::Glossary::setFolder({});
+        common::run::Glossary::setFolder({});
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
     }
 
@@ -87,10 +87,11 @@ TEST_F(Topics, EachTermOfTheTextbooksFindsItsLessonFirst)
                                                      &session::LibraryEntry::file);
                 const auto item = itemOf(*entry, language);
                 EXPECT_TRUE(folders.split(u'|').contains(entry->folder.c_str())) << file;
-                const run::Findable named{.topics = item.topics};
-                EXPECT_GE(run::rankOf(term, named, {}), 60) << file << " lacks the topic";
-                const run::Findable titled{itemOf(*entry, "zh_CN").title, item.englishTitle};
-                EXPECT_TRUE(item.core || run::rankOf(term, titled, {}) > 0)
+                const common::run::Findable named{.topics = item.topics};
+                EXPECT_GE(common::run::rankOf(term, named, {}), 60) << file << " lacks the topic";
+                const common::run::Findable titled{itemOf(*entry, "zh_CN").title,
+                                                   item.englishTitle};
+                EXPECT_TRUE(item.core || common::run::rankOf(term, titled, {}) > 0)
                     << file << " is no core lesson, and its title lacks the term";
                 palette.narrow(term);
                 EXPECT_EQ(palette.at(0).text, item.title) << "Ctrl+K finds the same";
@@ -134,7 +135,7 @@ TEST_F(Topics, ALessonOfTwoPathsLeadsOnInThePathThatWasChosen)
     page.search().setText("A retry storm");
     EXPECT_EQ(page.lessons().findItems("A retry storm", Qt::MatchExactly, 1).size(), 1);
     page.search().clear();
-    const auto path = std::ranges::find(shelves, "incidents", &library::ProtocolGroup::id);
+    const auto path = std::ranges::find(shelves, "incidents", &panels::library::ProtocolGroup::id);
     page.choose(static_cast<int>(path - shelves.begin()));
     const auto listed = page.lessons().findItems("A retry storm", Qt::MatchExactly, 1);
     ASSERT_EQ(listed.size(), 1);
@@ -158,17 +159,18 @@ TEST_F(Topics, ThePaletteSaysWhenItFindsNothing)
 TEST_F(Topics, ANewRunExplainsItsSettingsInChinese)
 {
     QLocale::setDefault(QLocale("zh_CN"));
-    const auto plan = prepare(scenario::parseScenario("cluster saga").value()).value();
+    const auto plan = prepare(scenario::parser::parseScenario("cluster saga").value()).value();
     const auto& card = plan->about.card;
     const auto text = [](const std::string& each) { return QString::fromStdString(each); };
-    start::NewRunDialog dialog({{"saga",
-                                 text(card.title),
-                                 {{"x", text(card.parameters.front().text), "1", "from 1 to 9"}},
-                                 {{"y", text(card.mistakes.front().text)}}}});
+    pages::start::NewRunDialog dialog(
+        {{"saga",
+          text(card.title),
+          {{"x", text(card.parameters.front().text), "1", "from 1 to 9"}},
+          {{"y", text(card.mistakes.front().text)}}}});
     const auto meaning = dialog.settings().item(0, 2)->text();
-    EXPECT_TRUE(meaning.endsWith("(1 到 9)") && run::hasIdeographs(meaning.chopped(7)))
+    EXPECT_TRUE(meaning.endsWith("(1 到 9)") && common::run::hasIdeographs(meaning.chopped(7)))
         << meaning.toStdString();
-    EXPECT_TRUE(run::hasIdeographs(dialog.mistakes().itemText(1)));
+    EXPECT_TRUE(common::run::hasIdeographs(dialog.mistakes().itemText(1)));
 }
 
 TEST_F(Topics, TheRangeOfEverySettingIsChinese)
@@ -178,7 +180,7 @@ TEST_F(Topics, TheRangeOfEverySettingIsChinese)
     for (const auto* id : {"raft", "paxos", "two_phase_commit", "saga", "replication",
                            "partitioning", "load_balancer"}) {
         for (const auto& parameter : node::findProtocol(id)->card().parameters) {
-            const auto range = run::Glossary::text(id, node::valuesText(parameter));
+            const auto range = common::run::Glossary::text(id, node::valuesText(parameter));
             EXPECT_FALSE(range.contains(english)) << id << ": " << range.toStdString();
         }
     }
@@ -191,9 +193,9 @@ TEST_F(Topics, AFoundRunIsToldInChinese)
         session::planOf(shippedLessons.toStdString() + "/raft/a_vote_is_kept.scenario",
                         {{"mistake", "forgetsVote"}})
             .value();
-    const auto found = modules::loaded<find::Module>().shrink(failing, {});
+    const auto found = modules::loaded<search::find::Module>().shrink(failing, {});
     ASSERT_TRUE(found) << found.error().text();
-    const auto told = scenario::parseScenario(found->scenario).value();
+    const auto told = scenario::parser::parseScenario(found->scenario).value();
     std::vector<std::string> texts{
         told.title,
         "n3 is leader now, with term 2 and commitIndex 1. n1 is follower now. n3 crashes.",
@@ -208,7 +210,7 @@ TEST_F(Topics, AFoundRunIsToldInChinese)
         "The link between n1 and n2 is healed. Other links are still cut."};
     const auto given = texts.size();
     for (const auto& line : told.lines) {
-        if (const auto* say = std::get_if<scenario::Say>(&line.statement)) {
+        if (const auto* say = std::get_if<scenario::parser::Say>(&line.statement)) {
             texts.push_back(say->text);
         }
     }
@@ -216,7 +218,7 @@ TEST_F(Topics, AFoundRunIsToldInChinese)
     // "late" is the name of a rule.
     const QRegularExpression english("(?<![A-Za-z])(?!ms|late )[a-z]{2,}");
     for (const auto& text : texts) {
-        const auto said = run::Wording::narration(failing->about, text);
+        const auto said = common::run::Wording::narration(failing->about, text);
         EXPECT_FALSE(said.contains(english)) << text << " becomes " << said.toStdString();
     }
 }

@@ -89,13 +89,13 @@ TEST(Translation, PicturesAndTheEngineSpeakChinese)
     QTranslator chinese;
     ASSERT_TRUE(chinese.load(QStringLiteral(":/translations/lightcone_zh_CN.qm")));
     QCoreApplication::installTranslator(&chinese);
-    picture::Words words;
+    render::Words words;
     QLocale::setDefault(QLocale("zh_CN"));
-    run::Glossary::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
-    run::Wording::translate(words);
-    run::Glossary::setFolder({});
+    common::run::Glossary::setFolder(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources/scenarios"));
+    common::run::Wording::translate(words);
+    common::run::Glossary::setFolder({});
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
-    const picture::Words english;
+    const render::Words english;
     EXPECT_NE(words.crashed, english.crashed);
     EXPECT_NE(words.notStarted, english.notStarted);
     EXPECT_NE(words.clients, english.clients);
@@ -106,7 +106,7 @@ TEST(Translation, PicturesAndTheEngineSpeakChinese)
     snapshot.nodes[0].state = snapshot.nodes[1].state = session::LiveNode::State::Connected;
     const auto said = [&](Is kind, const std::string& detail = {}) {
         snapshot.status = {kind, detail};
-        return run::Wording::status(snapshot);
+        return common::run::Wording::status(snapshot);
     };
     EXPECT_EQ(said(Is::Ready), "就绪");
     EXPECT_TRUE(said(Is::Following).contains("3 个节点中的 2 个"));
@@ -135,16 +135,16 @@ TEST(Translation, EveryScenarioSpeaksChinese)
         }
         QFile file(path);
         ASSERT_TRUE(file.open(QIODevice::ReadOnly));
-        const auto scenario = scenario::parseScenario(file.readAll().toStdString());
+        const auto scenario = scenario::parser::parseScenario(file.readAll().toStdString());
         ASSERT_TRUE(scenario) << path.toStdString() << ": " << scenario.error().text();
         const Translation translation(path, "zh_CN");
         const auto name = path.toStdString();
         checkText(translation, name, scenario->title);
         checkText(translation, name, scenario->summary);
         for (const auto& line : scenario->lines) {
-            if (const auto* say = std::get_if<scenario::Say>(&line.statement)) {
+            if (const auto* say = std::get_if<scenario::parser::Say>(&line.statement)) {
                 checkText(translation, name, say->text);
-            } else if (const auto* ask = std::get_if<scenario::Ask>(&line.statement)) {
+            } else if (const auto* ask = std::get_if<scenario::parser::Ask>(&line.statement)) {
                 checkText(translation, name, ask->text);
             }
         }

@@ -21,7 +21,7 @@ namespace lightcone::window {
 namespace {
 
 using testing_support::waitUntil;
-using Phase = lessons::Player::Phase;
+using Phase = pages::lesson::Player::Phase;
 
 const std::string electionLesson = R"(# An election
 # learned: A majority elects.
@@ -76,8 +76,11 @@ protected:
         ASSERT_TRUE(reaches(Phase::Standing));
     }
 
-    [[nodiscard]] const lessons::Player& player() const { return window().lesson(); }
-    [[nodiscard]] lessons::Panel& panel() const { return *window().findChild<lessons::Panel*>(); }
+    [[nodiscard]] const pages::lesson::Player& player() const { return window().lesson(); }
+    [[nodiscard]] pages::lesson::Panel& panel() const
+    {
+        return *window().findChild<pages::lesson::Panel*>();
+    }
 
     [[nodiscard]] bool reaches(Phase phase) const
     {
@@ -162,8 +165,8 @@ protected:
         for (int round = 0; round < 5; ++round) {
             QCoreApplication::processEvents();
         }
-        return {placeOf(window().findChild<topology::Topology*>()),
-                placeOf(window().findChild<timeline::Canvas*>()),
+        return {placeOf(window().findChild<panels::topology::Topology*>()),
+                placeOf(window().findChild<panels::timeline::Canvas*>()),
                 placeOf(panel().findChild<QWidget*>("back")),
                 placeOf(panel().findChild<QWidget*>("continue"))};
     }
@@ -198,8 +201,8 @@ TEST_F(TryingWindow, PicturesHaveTheirRoomOnALaptopAndNeverMove)
 TEST_F(TryingWindow, TheTimelineShowsStepsAndNoQuery)
 {
     open(electionLesson);
-    const auto& timeline = *window().findChild<timeline::Timeline*>();
-    EXPECT_TRUE(timeline.findChild<timeline::Canvas*>()->showsSteps());
+    const auto& timeline = *window().findChild<panels::timeline::Timeline*>();
+    EXPECT_TRUE(timeline.findChild<panels::timeline::Canvas*>()->showsSteps());
     auto* filter = window().findChild<FilterBar*>();
     EXPECT_FALSE(filter->isVisible());
     ASSERT_TRUE(filter->button().isVisible());
@@ -319,7 +322,7 @@ TEST_F(TryingWindow, PlayAtTheEndPlaysAndOpensNoOtherLesson)
     panel().setLesson({"An election", "Raft", 1, 2, "Another", "another.scenario", {}});
     goOnTo(Phase::Over);
     EXPECT_NE(label("Draw a wall."), nullptr) << "a try without lines is a text";
-    const QSignalSpy next(&panel(), &lessons::Panel::nextWanted);
+    const QSignalSpy next(&panel(), &pages::lesson::Panel::nextWanted);
     window().actions()["play"]->trigger();
     EXPECT_TRUE(timePasses());
     EXPECT_EQ(next.count(), 0);
@@ -417,7 +420,7 @@ TEST_F(TryingWindow, ATypedRequestLeavesTheChosenClientOrGoesToTheChosenNode)
         });
         typist.start(1);
         const int before = count(trace::Kind::Request);
-        emit window().findChild<topology::Topology*>()->requestWanted(chosen);
+        emit window().findChild<panels::topology::Topology*>()->requestWanted(chosen);
         EXPECT_TRUE(waitUntil([&] { return count(trace::Kind::Request) > before; }));
         auto id = run().events();
         while (id > 1 && (*run().trace())[EventId(id)].kind != trace::Kind::Request) {
@@ -618,11 +621,11 @@ TEST_F(TryingWindow, APageWithoutSolutionsIsTheLessonAlsoWhileASolutionIsShown)
 {
     open(electionLesson);
     goOnTo(Phase::Over);
-    const theme::Theme theme;
+    const common::theme::Theme theme;
     const auto page = [&](const QString& name, bool solutions) {
         window().actions()["export"]->trigger();
-        const QPointer dialog = window().findChildren<exporting::ExportDialog*>().last();
-        dialog->offer(exporting::Offers(theme, run())
+        const QPointer dialog = window().findChildren<dialogs::exports::ExportDialog*>().last();
+        dialog->offer(dialogs::exports::Offers(theme, run())
                           .pages(QStringLiteral(LIGHTCONE_SOURCE_DIR "/resources"), {}));
         dialog->choose(QStringLiteral("Web page"));
         dialog->findChild<QCheckBox*>()->setChecked(solutions);
@@ -645,7 +648,7 @@ TEST_F(TryingWindow, ACaptionIsMeasuredOverASecond)
     open("cluster raft nodes=3 seed=5 latency=1ms\nuntil any(role == leader)\nsay \"Calm.\"\n"
          "load loop=open arrivals=even rate=130/s\nrun 2003ms\nsay \"Busy.\"\n");
     goOnTo(Phase::Standing, "Busy.");
-    const auto words = panel().findChild<lessons::LoadChart*>()->accessibleName();
+    const auto words = panel().findChild<pages::lesson::LoadChart*>()->accessibleName();
     EXPECT_TRUE(words.contains("130 answers a second")) << words.toStdString();
     EXPECT_TRUE(words.contains("over the last 1")) << words.toStdString();
 }

@@ -117,14 +117,16 @@ TEST_F(Opened, StepsByTheEventsOfTheSelectedNode)
 
 TEST_F(Opened, SpeedsCoverTheWholeRange)
 {
-    EXPECT_DOUBLE_EQ(Transport::paceAt(0).factor, 0.001);
-    EXPECT_EQ(Transport::paceAt(Transport::paceCount - 1).kind, session::Pace::Kind::Unbounded);
-    for (int place = 1; place + 1 < Transport::paceCount; ++place) {
-        if (place != Transport::defaultPace) {
-            EXPECT_GT(Transport::paceAt(place).factor, Transport::paceAt(place - 1).factor);
+    EXPECT_DOUBLE_EQ(common::run::Transport::paceAt(0).factor, 0.001);
+    EXPECT_EQ(common::run::Transport::paceAt(common::run::Transport::paceCount - 1).kind,
+              session::Pace::Kind::Unbounded);
+    for (int place = 1; place + 1 < common::run::Transport::paceCount; ++place) {
+        if (place != common::run::Transport::defaultPace) {
+            EXPECT_GT(common::run::Transport::paceAt(place).factor,
+                      common::run::Transport::paceAt(place - 1).factor);
         }
     }
-    EXPECT_EQ(Transport::paceAt(transport.pace()), session::lessonPace);
+    EXPECT_EQ(common::run::Transport::paceAt(transport.pace()), session::lessonPace);
 }
 
 TEST_F(Opened, ASpeedThatAnEarlierVersionStoredStays)
@@ -132,7 +134,8 @@ TEST_F(Opened, ASpeedThatAnEarlierVersionStoredStays)
     const auto file = folder.filePath(QStringLiteral("old.ini"));
     const auto read = [&](int stored) {
         QSettings(file, QSettings::IniFormat).setValue("run/pace", stored);
-        return Transport::paceText(Settings(file).pace(Transport::defaultPace));
+        return common::run::Transport::paceText(
+            Settings(file).pace(common::run::Transport::defaultPace));
     };
     EXPECT_EQ(read(3), "×1/100 speed");
     EXPECT_EQ(read(9), "×1 speed");
@@ -167,7 +170,7 @@ TEST_F(Opened, EqualNodesAreLeftOut)
     const auto branch = session->snapshot().current;
     session->stateAt(branch, EventId(10), [&](session::StatePtr state) { one = state; });
     session->stateAt(branch, EventId(12), [&](session::StatePtr state) { other = state; });
-    const auto diffs = diffOf(*one, *other);
+    const auto diffs = pages::compare::diffOf(*one, *other);
     ASSERT_EQ(diffs.size(), 1U);
     EXPECT_EQ(diffs[0].node, NodeId(1));
     EXPECT_FALSE(diffs[0].changes.empty());
@@ -175,7 +178,7 @@ TEST_F(Opened, EqualNodesAreLeftOut)
 
 TEST_F(Opened, APartitionIsALineOfTheScenarioLanguage)
 {
-    PartitionDialog dialog(run.trace()->about(), NodeId(3), nullptr);
+    dialogs::general::PartitionDialog dialog(run.trace()->about(), NodeId(3), nullptr);
     EXPECT_EQ(dialog.line(), "partition {n1 n2} {n3}");
     dialog.findChildren<QComboBox*>().last()->setCurrentIndex(0);
     EXPECT_EQ(dialog.line(), "");
@@ -183,7 +186,7 @@ TEST_F(Opened, APartitionIsALineOfTheScenarioLanguage)
 
 TEST_F(Opened, ASlowLinkIsALineOfTheScenarioLanguage)
 {
-    LinkDialog dialog(run.trace()->about(), NodeId(1), NodeId(2), nullptr);
+    dialogs::general::LinkDialog dialog(run.trace()->about(), NodeId(1), NodeId(2), nullptr);
     EXPECT_EQ(dialog.line(), "link n1 n2 latency=50ms");
     dialog.findChild<QCheckBox*>()->setChecked(true);
     dialog.findChildren<QDoubleSpinBox*>().first()->setValue(5);
@@ -192,8 +195,8 @@ TEST_F(Opened, ASlowLinkIsALineOfTheScenarioLanguage)
 
 TEST_F(Opened, RunUntilShowsWhereTheQuestionIsWrong)
 {
-    auto* dialog = new UntilDialog(theme, cursor, run, {}, "n1 (", nullptr);
-    const QSignalSpy started(dialog, &UntilDialog::started);
+    auto* dialog = new dialogs::general::UntilDialog(theme, cursor, run, {}, "n1 (", nullptr);
+    const QSignalSpy started(dialog, &dialogs::general::UntilDialog::started);
     session->syntaxError = "expected a comparison";
     QPushButton* go = nullptr;
     for (auto* each : dialog->findChildren<QPushButton*>()) {
@@ -320,7 +323,7 @@ TEST_F(Opened, ScenarioThatHasNotStartedIsComparedAsAWhole)
     ASSERT_EQ(run.events(), 0U);
     EXPECT_TRUE(window.actions()["compare"]->isEnabled());
     window.compareWith({{}, lesson("paxos/one_proposer"), QStringLiteral("One proposer"), {}});
-    auto* compared = window.findChild<ComparePage*>();
+    auto* compared = window.findChild<pages::compare::ComparePage*>();
     ASSERT_NE(compared, nullptr);
     EXPECT_GT(compared->side(0).trace()->size(), 100U);
     EXPECT_GT(compared->side(1).trace()->size(), 50U);
@@ -388,9 +391,10 @@ TEST_F(Opened, TitleCountsUnjudgedInvariantsSeparately)
 {
     MainWindow window({theme, cursor, run, transport, settings, services});
     session->change([](session::Snapshot& now) {
-        now.checks[0] = {now.checks[0].card, judge::Verdict::notJudged("n2 was killed"),
+        now.checks[0] = {now.checks[0].card,
+                         analysis::checkers::Verdict::notJudged("n2 was killed"), EventId(9)};
+        now.checks[1] = {now.checks[1].card, analysis::checkers::Verdict::broken("two leaders"),
                          EventId(9)};
-        now.checks[1] = {now.checks[1].card, judge::Verdict::broken("two leaders"), EventId(9)};
     });
     settle();
     QStringList texts;

@@ -8,7 +8,7 @@
 
 #include <QFileInfo>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 QString Evidence::guessedCause(const trace::Trace& trace, EventId id)
 {
@@ -70,4 +70,4 @@ QString Evidence::whyFixed(const trace::TracePtr& trace)
         : QString();
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -5,12 +5,12 @@
 #include <QCoreApplication>
 #include <QStringList>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// Says how an event is known: which line tells of it, and what about it is only a guess.
 class Evidence
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::run::Evidence)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::common::run::Evidence)
 
 public:
     /// A sentence if the event's cause is a guess; otherwise empty.
@@ -27,4 +27,4 @@ public:
     static QString whyFixed(const trace::TracePtr& trace);
 };
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

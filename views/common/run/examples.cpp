@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 Examples::Examples(const trace::About& about)
 {
@@ -31,4 +31,4 @@ Examples::Examples(const trace::About& about)
     count = QStringLiteral("count(%1 and up) == 1").arg(role);
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -4,7 +4,7 @@
 
 #include <QString>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// Queries that work in a run, with its own names of nodes and roles. Hints show them.
 struct Examples
@@ -18,4 +18,4 @@ struct Examples
     explicit Examples(const trace::About& about);
 };
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -4,7 +4,7 @@
 #include <QStringList>
 
 /// Files that are opened together stand where one path does: in the title and among recent files.
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 inline QString fileSetOf(const QStringList& paths)
 {
@@ -24,4 +24,4 @@ inline QString nameOfFileSet(const QString& set)
     return paths.size() == 1 ? first : first + QStringLiteral(" +%1").arg(paths.size() - 1);
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

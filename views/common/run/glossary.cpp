@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 namespace {
 
@@ -86,4 +86,4 @@ QString Glossary::field(const std::string& protocol, const std::string& path)
     return parts.join(QStringLiteral(" · "));
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

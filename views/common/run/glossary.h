@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// Translates the texts of protocols and scenarios into the window's language. Use it only on the
 /// window's thread.
@@ -29,4 +29,4 @@ public:
     static QString field(const std::string& protocol, const std::string& path);
 };
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 bool hasIdeographs(const QString& text)
 {
@@ -14,24 +14,24 @@ bool hasIdeographs(const QString& text)
 
 int rankOf(const QString& typed, const Findable& lesson, const QString& path)
 {
-    static QHash<QStringList, std::vector<course::SearchTerm>> known;
+    static QHash<QStringList, std::vector<lessons::SearchTerm>> known;
     const auto language = QLocale().name();
     auto& terms = known[QStringList{language, lesson.file, path, lesson.title, lesson.summary}
                         + lesson.topics];
     if (terms.empty() && !typed.isEmpty()) {
-        course::Findable read{
+        lessons::Findable read{
             {},
             {lesson.title.toStdString(), lesson.englishTitle.toStdString()},
             path.toStdString(),
             lesson.summary.toStdString(),
-            course::narrationIn(lesson.file.toStdString(), language.toStdString()),
+            lessons::narrationIn(lesson.file.toStdString(), language.toStdString()),
             lesson.core};
         for (const auto& topic : lesson.topics) {
             read.topics.push_back(topic.toStdString());
         }
         terms = termsOf(read);
     }
-    return course::rankOf(typed.toStdString(), terms);
+    return lessons::rankOf(typed.toStdString(), terms);
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -5,7 +5,7 @@
 #include <QString>
 #include <QStringList>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// What a search reads of a lesson.
 struct Findable
@@ -25,10 +25,10 @@ struct Findable
     }
 };
 
-/// course::rankOf() for a lesson of the path with that title. It reads each file once.
+/// lessons::rankOf() for a lesson of the path with that title. It reads each file once.
 int rankOf(const QString& typed, const Findable& lesson, const QString& path);
 
 /// Whether the text has Chinese characters.
 bool hasIdeographs(const QString& text);
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -8,7 +8,7 @@
 
 #include <QDateTime>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 QString localTime(const trace::Trace& trace, Instant at)
 {
@@ -24,7 +24,7 @@ QString timeIn(const trace::Trace& trace, Instant at)
 {
     return trace::capabilitiesOf(trace.about()).seesTimes
         ? Wording::at(at)
-        : Wording::tr("step %1").arg(Wording::count(picture::stepAt(at)));
+        : Wording::tr("step %1").arg(Wording::count(render::stepAt(at)));
 }
 
 QString bothTimes(const trace::Trace& trace, Instant at)
@@ -33,4 +33,4 @@ QString bothTimes(const trace::Trace& trace, Instant at)
     return local.isEmpty() ? timeIn(trace, at) : Wording::at(at) + QStringLiteral(" · ") + local;
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -4,7 +4,7 @@
 
 #include <QString>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// "14:05:09.250" in this machine's time zone; empty unless the run is one of real nodes.
 QString localTime(const trace::Trace& trace, Instant at);
@@ -15,4 +15,4 @@ QString timeIn(const trace::Trace& trace, Instant at);
 /// The run's time, with the time of day beside it if there is one.
 QString bothTimes(const trace::Trace& trace, Instant at);
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// What a view has derived from the trace that is shown: event numbers, states, pictures, a
 /// worker's results. It belongs to that trace. While another one is shown, it reads as `Value{}`.
@@ -75,4 +75,4 @@ auto onThisTrace(const RunView& run, Command command)
     };
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -12,7 +12,7 @@
 #include <tuple>
 #include <utility>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 namespace {
 
 // The times between two frames, in milliseconds. They grow while the run rests.
@@ -435,4 +435,4 @@ void RunView::act(const std::string& line)
     act(line, EventId(m_shown.events));
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -15,19 +15,19 @@
 #include <string>
 #include <utility>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 struct Story;
 }
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 struct Outline;
 }
 
-namespace lightcone::picture {
+namespace lightcone::render {
 struct Staging;
 }
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 class Selection;
 class StagedRun;
@@ -131,12 +131,12 @@ public:
     }
 
     /// What has happened on the current branch, as far as it has been read; nullptr before that.
-    [[nodiscard]] const std::shared_ptr<const episodes::Story>& story() const
+    [[nodiscard]] const std::shared_ptr<const explain::episodes::Story>& story() const
     {
         return m_shown.happened;
     }
     /// The incidents of story(), with the episodes outside of them; nullptr like story().
-    [[nodiscard]] const std::shared_ptr<const incidents::Outline>& outline() const
+    [[nodiscard]] const std::shared_ptr<const explain::incidents::Outline>& outline() const
     {
         return m_shown.outline;
     }
@@ -147,8 +147,8 @@ public:
     /// The request or the episode that the user has selected.
     [[nodiscard]] Selection& selection() const { return *m_selection; }
 
-    /// What a lesson shows at the cursor, for picture::Words::staged(); nullptr: everything.
-    [[nodiscard]] const std::shared_ptr<const picture::Staging>& staging() const
+    /// What a lesson shows at the cursor, for render::Words::staged(); nullptr: everything.
+    [[nodiscard]] const std::shared_ptr<const render::Staging>& staging() const
     {
         return m_staging;
     }
@@ -228,8 +228,8 @@ private:
         session::StatePtr state{};
         session::StatePtr before{};
         session::LinearizabilityPtr linearizability{};
-        std::shared_ptr<const episodes::Story> happened{};
-        std::shared_ptr<const incidents::Outline> outline{};
+        std::shared_ptr<const explain::episodes::Story> happened{};
+        std::shared_ptr<const explain::incidents::Outline> outline{};
         EventId wanted{};
         EventId wantedBefore{};
         bool haveState = false;
@@ -265,9 +265,9 @@ private:
                                     ///< answers
     std::unique_ptr<session::LinearizabilityChecker> m_desk; ///< exists while a run is open
     std::shared_ptr<StoryWorker> m_storyWorker; ///< exists while a run is open
-    std::shared_ptr<const picture::Staging> m_staging;
+    std::shared_ptr<const render::Staging> m_staging;
     std::shared_ptr<StagedRun> m_staged;
     std::shared_ptr<Selection> m_selection;
 };
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -7,18 +7,18 @@
 #include <algorithm>
 #include <set>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 namespace {
 
-std::vector<EventId> stopsOfEpisode(const episodes::Episode& episode, const picture::Strand& strand,
-                                    const trace::Trace& trace)
+std::vector<EventId> stopsOfEpisode(const explain::episodes::Episode& episode,
+                                    const render::Strand& strand, const trace::Trace& trace)
 {
     std::set stops{focusOf(episode, trace).event};
-    if (episode.is(episodes::Type::Request) && !episode.dropped) {
+    if (episode.is(explain::episodes::Type::Request) && !episode.dropped) {
         stops.insert(episode.event); // it precedes the request's first message
     }
     for (const auto& row : strand.rows) {
-        if (row.kind != picture::Strand::Row::Kind::Wait) {
+        if (row.kind != render::Strand::Row::Kind::Wait) {
             stops.insert({row.event, row.end});
         }
     }
@@ -27,13 +27,13 @@ std::vector<EventId> stopsOfEpisode(const episodes::Episode& episode, const pict
 }
 
 /// Halfway from the incident's last fault to the recovery that follows it.
-Instant instantUnderFaults(const incidents::Incident& incident)
+Instant instantUnderFaults(const explain::incidents::Incident& incident)
 {
     TimeRange span{incident.begins, incident.range.to};
     for (const auto& line : incident.lines) {
-        if (line.episode.kind == episodes::Kind::Fault) {
+        if (line.episode.kind == explain::episodes::Kind::Fault) {
             span = {line.at, incident.range.to};
-        } else if (line.episode.kind == episodes::Kind::Recovery) {
+        } else if (line.episode.kind == explain::episodes::Kind::Recovery) {
             span.to = std::min(span.to, line.at);
         }
     }
@@ -41,7 +41,7 @@ Instant instantUnderFaults(const incidents::Incident& incident)
 }
 
 /// A request can take effect after its client has given up.
-bool mayHaveGoneOn(const episodes::RequestStory& story, const RunView& run)
+bool mayHaveGoneOn(const explain::episodes::RequestStory& story, const RunView& run)
 {
     const auto read = story.strand.last;
     return story.sequel && read.value < run.events()
@@ -80,11 +80,11 @@ EventId Selection::anchor() const
                                   : EventId(m_run.events());
 }
 
-const incidents::Incident* Selection::incident() const
+const explain::incidents::Incident* Selection::incident() const
 {
     if (m_incident && m_run.outline()) {
         for (const auto& entry : m_run.outline()->entries) {
-            const auto* each = std::get_if<incidents::Incident>(&entry);
+            const auto* each = std::get_if<explain::incidents::Incident>(&entry);
             if (each != nullptr && each->event == m_incident) {
                 return each;
             }
@@ -173,7 +173,7 @@ void Selection::truncate(std::size_t depth)
     emit m_run.selectionChanged();
 }
 
-void Selection::pick(const episodes::RequestPick& wanted)
+void Selection::pick(const explain::episodes::RequestPick& wanted)
 {
     if (m_run.trace()) {
         m_restored.reset();
@@ -185,7 +185,7 @@ void Selection::pick(const episodes::RequestPick& wanted)
     }
 }
 
-void Selection::selectEpisode(const episodes::Episode& episode, EventId step)
+void Selection::selectEpisode(const explain::episodes::Episode& episode, EventId step)
 {
     forgetFigure();
     m_episode = episode;
@@ -211,7 +211,7 @@ void Selection::retell()
     }
     m_isOutdated = false;
     m_run.m_storyWorker->ask(m_episode ? StoryWorker::Topic(*m_episode)
-                                       : episodes::RequestPick{m_request->request.begin});
+                                       : explain::episodes::RequestPick{m_request->request.begin});
     m_run.soon();
 }
 
@@ -380,4 +380,4 @@ EventId Selection::step(bool forward) const
     return next != m_stops.end() ? *next : m_request ? m_request->request.end : EventId{};
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -6,15 +6,15 @@
 #include <memory>
 #include <optional>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 struct Figure;
 }
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 struct Incident;
 }
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 class RunView;
 
@@ -31,7 +31,7 @@ struct TimeRange
 class Selection
 {
 public:
-    using RequestPtr = std::shared_ptr<const episodes::RequestStory>;
+    using RequestPtr = std::shared_ptr<const explain::episodes::RequestStory>;
 
     /// From the outside in. A path has at most one of the first two, and one of the next two.
     enum class Level : std::uint8_t { Range, Incident, Episode, Request, Step };
@@ -57,14 +57,14 @@ public:
     /// The time of the selected request or episode, or else range().
     [[nodiscard]] std::optional<TimeRange> innerRange() const;
     /// Valid until RunView::storyChanged().
-    [[nodiscard]] const incidents::Incident* incident() const;
+    [[nodiscard]] const explain::incidents::Incident* incident() const;
 
     /// Another thread finds the request and its story. Then the cursor goes to its end, and
     /// RunView::requestPicked() follows. If no request fits, none is selected.
-    void pick(const episodes::RequestPick& wanted);
+    void pick(const explain::episodes::RequestPick& wanted);
     /// Moves the cursor to `step`. Its figure follows, and is shown alone if the cursor is within
     /// it.
-    void selectEpisode(const episodes::Episode& episode, EventId step);
+    void selectEpisode(const explain::episodes::Episode& episode, EventId step);
     /// Moves the cursor to a step of the request or the episode, and lets Details explain it.
     void selectStep(EventId event);
     /// The cursor stays where it is.
@@ -79,10 +79,13 @@ public:
     void retell();
 
     [[nodiscard]] const RequestPtr& request() const { return m_request; }
-    [[nodiscard]] const std::optional<episodes::Episode>& episode() const { return m_episode; }
+    [[nodiscard]] const std::optional<explain::episodes::Episode>& episode() const
+    {
+        return m_episode;
+    }
 
     /// nullptr while it is being made.
-    [[nodiscard]] const episodes::Figure* figure() const { return m_figure.get(); }
+    [[nodiscard]] const explain::episodes::Figure* figure() const { return m_figure.get(); }
 
     /// The events that steps go to while it is alone, in order.
     [[nodiscard]] const std::vector<EventId>& stops() const { return m_stops; }
@@ -117,12 +120,12 @@ private:
     EventId m_rangeAnchor; ///< where the range or the incident put the cursor
     EventId m_figureAnchor; ///< where the request or the episode put it
     RequestPtr m_request;
-    std::optional<episodes::Episode> m_episode;
+    std::optional<explain::episodes::Episode> m_episode;
     bool m_isAlone = false;
     bool m_isPicking = false;
     bool m_isOutdated = false; ///< the episode has gone on since its figure was asked for
-    std::shared_ptr<const episodes::Figure> m_figure;
+    std::shared_ptr<const explain::episodes::Figure> m_figure;
     std::vector<EventId> m_stops;
 };
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -5,11 +5,11 @@
 #include "views/common/run/run_view.h"
 #include "views/common/run/selection.h"
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 namespace {
 
 /// Episodes of one kind can begin at the same instant on different nodes.
-std::string savedNameOf(const episodes::Episode& episode, const trace::About& about)
+std::string savedNameOf(const explain::episodes::Episode& episode, const trace::About& about)
 {
     return episode.name() + (episode.nodes.empty() ? "" : " " + about.nameOf(episode.nodes[0]));
 }
@@ -29,7 +29,7 @@ session::SavedSelection Selection::saved() const
         made.incident = selected->begins;
     }
     if (m_request) {
-        made.request = analysis::nameOf(m_request->request.id, about);
+        made.request = analysis::requests::nameOf(m_request->request.id, about);
     } else if (m_episode) {
         made.episode = m_episode->from;
         made.episodeName = savedNameOf(*m_episode, about);
@@ -59,9 +59,9 @@ void Selection::finishRestoring()
     }
     auto candidates = story->episodes;
     for (const auto& entry : outline->entries) {
-        const auto* each = std::get_if<incidents::Incident>(&entry);
+        const auto* each = std::get_if<explain::incidents::Incident>(&entry);
         if (each == nullptr) {
-            candidates.push_back(std::get<episodes::Episode>(entry));
+            candidates.push_back(std::get<explain::episodes::Episode>(entry));
             continue;
         }
         for (const auto& line : each->lines) {
@@ -85,4 +85,4 @@ void Selection::finishRestoring()
     }
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

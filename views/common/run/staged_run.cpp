@@ -4,14 +4,14 @@
 
 #include <utility>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 StagedRun::StagedRun(RunView& run)
     : m_run(run)
 {
 }
 
-void StagedRun::setTranslate(scenario::StageDirector::Translate translate)
+void StagedRun::setTranslate(scenario::parser::StageDirector::Translate translate)
 {
     m_translate = std::move(translate);
     m_trace.reset();
@@ -31,7 +31,7 @@ void StagedRun::showEverything(bool everything)
     announce();
 }
 
-std::vector<picture::Gauge> StagedRun::gauges()
+std::vector<render::Gauge> StagedRun::gauges()
 {
     const auto& state = m_run.state();
     if (!m_run.staging() || !state) {
@@ -52,7 +52,7 @@ bool StagedRun::update()
         m_director.emplace(trace, m_translate);
     }
     const bool hasStage = m_director && !m_director->empty();
-    picture::StagingPtr staging;
+    render::StagingPtr staging;
     if (hasStage && !m_showsEverything) {
         m_director->setFinished(m_finished);
         staging = m_director->stagingAt(m_run.cursor().event());
@@ -75,4 +75,4 @@ void StagedRun::announce()
     }
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

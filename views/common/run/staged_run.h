@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 class RunView;
 
@@ -16,7 +16,7 @@ class StagedRun
 public:
     explicit StagedRun(RunView& run);
 
-    void setTranslate(scenario::StageDirector::Translate translate);
+    void setTranslate(scenario::parser::StageDirector::Translate translate);
 
     /// Stage lines apply only while their lesson is told. `finished`: its last text has been read.
     void setTelling(bool telling, bool finished);
@@ -29,7 +29,7 @@ public:
     void showEverything(bool everything);
 
     /// What the lesson draws at the cursor.
-    [[nodiscard]] std::vector<picture::Gauge> gauges();
+    [[nodiscard]] std::vector<render::Gauge> gauges();
 
     /// Called before a lesson changes its stage, while the views still show the old one.
     std::function<void()> beforeChange;
@@ -42,13 +42,13 @@ private:
     void announce();
 
     RunView& m_run;
-    scenario::StageDirector::Translate m_translate;
+    scenario::parser::StageDirector::Translate m_translate;
     trace::TracePtr m_trace; ///< of m_director
-    std::optional<scenario::StageDirector> m_director;
+    std::optional<scenario::parser::StageDirector> m_director;
     bool m_telling = false;
     bool m_finished = false;
     bool m_hasStage = false;
     bool m_showsEverything = false;
 };
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

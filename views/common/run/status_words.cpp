@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 QString Wording::status(const session::Snapshot& snapshot)
 {
@@ -76,4 +76,4 @@ QString Wording::status(const session::Snapshot& snapshot)
     return {};
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -2,7 +2,7 @@
 
 #include "views/common/run/wording.h"
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 StoryWorker::StoryWorker()
     : m_worker([this](const Order& order) { return work(order); })
@@ -43,17 +43,17 @@ void StoryWorker::tell(Question& question, const trace::Trace& trace, Instant no
         return;
     }
     Answer told;
-    if (const auto* pick = std::get_if<episodes::RequestPick>(&question.topic)) {
-        told.request =
-            m_reader.requestStory(known ? episodes::RequestPick{known->request.begin} : *pick);
+    if (const auto* pick = std::get_if<explain::episodes::RequestPick>(&question.topic)) {
+        told.request = m_reader.requestStory(
+            known ? explain::episodes::RequestPick{known->request.begin} : *pick);
         if (told.request) {
-            told.figure = std::make_shared<episodes::Figure>(
-                episodes::figureOf(*told.request, trace, question.words));
+            told.figure = std::make_shared<explain::episodes::Figure>(
+                explain::episodes::figureOf(*told.request, trace, question.words));
         }
     } else {
-        told.figure = std::make_shared<episodes::Figure>(
-            episodes::figureOf(std::get<episodes::Episode>(question.topic), m_reader.finder(),
-                               trace, now, question.words));
+        told.figure = std::make_shared<explain::episodes::Figure>(
+            explain::episodes::figureOf(std::get<explain::episodes::Episode>(question.topic),
+                                        m_reader.finder(), trace, now, question.words));
     }
     const std::scoped_lock lock(m_mutex);
     question.answer = std::move(told);
@@ -63,12 +63,12 @@ bool StoryWorker::work(const Order& order)
 {
     const auto& branch = order.branch;
     const bool isDone = m_reader.read(branch);
-    auto story = std::make_shared<const episodes::Story>(m_reader.story());
+    auto story = std::make_shared<const explain::episodes::Story>(m_reader.story());
     if (order.question && story->last.value >= order.question->events) {
         tell(*order.question, *branch.trace, story->now);
     }
-    auto outline =
-        std::make_shared<const incidents::Outline>(incidents::outlineOf(m_reader.finder(), *story));
+    auto outline = std::make_shared<const explain::incidents::Outline>(
+        explain::incidents::outlineOf(m_reader.finder(), *story));
     const std::scoped_lock lock(m_mutex);
     m_trace = branch.trace;
     m_told = {std::move(story), std::move(outline)};
@@ -84,4 +84,4 @@ StoryWorker::Told StoryWorker::newest() const
         : Told{};
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -9,7 +9,7 @@
 #include <mutex>
 #include <variant>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// Finds the episodes of the branch that is shown, and the figure of what is selected, on a thread
 /// of its own.
@@ -23,19 +23,19 @@ public:
 
     struct Told
     {
-        std::shared_ptr<const episodes::Story> story{};
-        std::shared_ptr<const incidents::Outline> outline{};
+        std::shared_ptr<const explain::episodes::Story> story{};
+        std::shared_ptr<const explain::incidents::Outline> outline{};
     };
 
     /// The newest of the last look()'s trace; nullptr if there is none yet.
     [[nodiscard]] Told newest() const;
     [[nodiscard]] bool settled() const { return m_worker.idle(); }
 
-    using Topic = std::variant<episodes::RequestPick, episodes::Episode>;
+    using Topic = std::variant<explain::episodes::RequestPick, explain::episodes::Episode>;
     struct Answer
     {
-        std::shared_ptr<const episodes::RequestStory> request{};
-        std::shared_ptr<const episodes::Figure> figure{}; ///< nullptr: no request fits
+        std::shared_ptr<const explain::episodes::RequestStory> request{};
+        std::shared_ptr<const explain::episodes::Figure> figure{}; ///< nullptr: no request fits
     };
 
     /// Asks about the last look()'s branch, in the window's language; nothing: ends the question.
@@ -49,7 +49,7 @@ private:
     {
         Topic topic;
         std::uint64_t events = 0; ///< that must be read first
-        picture::Words words{};
+        render::Words words{};
         std::optional<Answer> answer{}; ///< guarded by m_mutex
     };
     struct Order
@@ -62,11 +62,11 @@ private:
     void tell(Question& question, const trace::Trace& trace, Instant now);
 
     Order m_asked; ///< for the window's thread
-    session::StoryReader m_reader; ///< for the worker's thread
+    explain::episodes::StoryReader m_reader; ///< for the worker's thread
     mutable std::mutex m_mutex; ///< guards the next two members
     trace::TracePtr m_trace;
     Told m_told;
     Worker<Order> m_worker; ///< last, because it uses the members above
 };
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

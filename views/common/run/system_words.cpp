@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 QString SystemWords::cut(bool loses)
 {
@@ -17,12 +17,13 @@ QString SystemWords::cut(bool loses)
 
 QString SystemWords::cut(const trace::About& about)
 {
-    if (!trace::capabilitiesOf(about).proxiesLinks || !modules::load<systems::Module>()) {
+    if (!trace::capabilitiesOf(about).proxiesLinks || !modules::load<real::systems::Module>()) {
         return {};
     }
-    static const auto offers = modules::loaded<systems::Module>().offeredSystems();
-    const auto offer = std::ranges::find_if(
-        offers, [&](const session::SystemOffer& each) { return each.card->id == about.card.id; });
+    static const auto offers = modules::loaded<real::systems::Module>().offeredSystems();
+    const auto offer = std::ranges::find_if(offers, [&](const real::systems::SystemOffer& each) {
+        return each.card->id == about.card.id;
+    });
     return offer != offers.end() ? cut(offer->cutsLose) : QString();
 }
 
@@ -34,4 +35,4 @@ std::optional<Duration> SystemWords::ageOf(const trace::NodeState& node)
         : std::nullopt;
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

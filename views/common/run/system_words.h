@@ -8,12 +8,12 @@
 #include <cstdint>
 #include <optional>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// What the window says about a real system, such as etcd, beyond its nodes and events.
 class SystemWords
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::run::SystemWords)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::common::run::SystemWords)
 
 public:
     /// What a cut does, in one sentence.
@@ -26,4 +26,4 @@ public:
     static std::optional<Duration> ageOf(const trace::NodeState&);
 };
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

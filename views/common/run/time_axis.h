@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// The scale on which the overview and the strip show the whole run.
-inline picture::Scale wholeRunScale(const RunView& run, picture::Scale scale)
+inline render::Scale wholeRunScale(const RunView& run, render::Scale scale)
 {
     const auto end = std::max(run.now(), Instant(std::chrono::milliseconds(1)));
     auto length = static_cast<double>(end.time_since_epoch().count());
@@ -24,4 +24,4 @@ inline picture::Scale wholeRunScale(const RunView& run, picture::Scale scale)
     return scale;
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -9,7 +9,7 @@
 #include <array>
 #include <cmath>
 
-namespace lightcone::window {
+namespace lightcone::common::run {
 
 using session::Pace;
 
@@ -41,14 +41,14 @@ static_assert(steps[Transport::realPace].factor == 1);
 
 } // namespace
 
-Transport::Transport(theme::Cursor& cursor, run::RunView& run, QObject* parent)
+Transport::Transport(theme::Cursor& cursor, RunView& run, QObject* parent)
     : QObject(parent)
     , m_cursor(cursor)
     , m_run(run)
 {
     m_replay.setTimerType(Qt::PreciseTimer);
     connect(&m_replay, &QTimer::timeout, this, &Transport::tick);
-    connect(&run, &run::RunView::opened, this, [this] {
+    connect(&run, &RunView::opened, this, [this] {
         m_replay.stop();
         m_byHand = false;
         m_acted = false;
@@ -58,7 +58,7 @@ Transport::Transport(theme::Cursor& cursor, run::RunView& run, QObject* parent)
         follow();
         emit changed();
     });
-    connect(&run, &run::RunView::branchChanged, this, [this] {
+    connect(&run, &RunView::branchChanged, this, [this] {
         m_replay.stop();
         if (m_acted) {
             m_acted = false;
@@ -67,8 +67,8 @@ Transport::Transport(theme::Cursor& cursor, run::RunView& run, QObject* parent)
         follow();
     });
     // After an act, the user wants to see its result at the end of the run.
-    connect(&run, &run::RunView::acted, this, [this] { m_acted = true; });
-    connect(&run, &run::RunView::grew, this, [this] {
+    connect(&run, &RunView::acted, this, [this] { m_acted = true; });
+    connect(&run, &RunView::grew, this, [this] {
         if (std::exchange(m_isStepping, false) && !m_steps->empty()) {
             m_steps->rbegin()->second = EventId(m_run.events());
         }
@@ -78,7 +78,7 @@ Transport::Transport(theme::Cursor& cursor, run::RunView& run, QObject* parent)
             m_cursor.setFollowsEnd(true);
         }
     });
-    connect(&run, &run::RunView::changed, this, [this] {
+    connect(&run, &RunView::changed, this, [this] {
         follow();
         emit changed();
     });
@@ -108,7 +108,7 @@ Instant Transport::replayed(int place, const std::vector<trace::TracePtr>& trace
 {
     const auto pace = paceAt(place);
     if (pace == session::lessonPace) {
-        return lesson::replayedUntil(traces, now, end, wall);
+        return scenario::pacing::replayedUntil(traces, now, end, wall);
     }
     const auto step = Duration(std::llround(static_cast<double>(wall.count()) * pace.factor));
     return pace.kind == Pace::Kind::Unbounded ? end : std::min(now + step, end);
@@ -205,7 +205,7 @@ QString Transport::whyNotRequest() const
     if (!m_run.isOpen() || !m_run.trace()) {
         return tr("Open a run first.");
     }
-    if (auto why = run::Evidence::whyFixed(m_run.trace()); !why.isEmpty()) {
+    if (auto why = Evidence::whyFixed(m_run.trace()); !why.isEmpty()) {
         return why;
     }
     const auto& requests = m_run.trace()->about().card.requests;
@@ -213,7 +213,7 @@ QString Transport::whyNotRequest() const
         return tr("This protocol takes no requests.");
     }
     const auto why = m_run.session().whyNot("request " + requests.front().sample);
-    return why ? run::Wording::said(m_run.trace()->about(), *why) : QString();
+    return why ? Wording::said(m_run.trace()->about(), *why) : QString();
 }
 
 void Transport::playPause()
@@ -266,7 +266,7 @@ void Transport::tick()
     }
     const auto passed = std::chrono::nanoseconds(m_since.nsecsElapsed());
     m_since.restart();
-    m_replay.setInterval(std::max(m_run.frameInterval(), run::RunView::playingInterval));
+    m_replay.setInterval(std::max(m_run.frameInterval(), RunView::playingInterval));
     const auto next = replayed(m_pace, {m_run.trace()}, m_cursor.instant(), m_run.now(), passed);
     if (next >= m_run.now() || m_run.events() == 0) {
         m_replay.stop();
@@ -385,4 +385,4 @@ void Transport::previousOfNode()
     }
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::common::run

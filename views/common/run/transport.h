@@ -12,7 +12,7 @@
 
 #include <map>
 
-namespace lightcone::window {
+namespace lightcone::common::run {
 
 /// Playing and stepping. At the end of a run the engine continues it; before the end, the cursor
 /// moves through the recorded events at the same speed.
@@ -21,7 +21,7 @@ class Transport final : public QObject
     Q_OBJECT
 
 public:
-    Transport(theme::Cursor& cursor, run::RunView& run, QObject* parent = nullptr);
+    Transport(theme::Cursor& cursor, RunView& run, QObject* parent = nullptr);
 
     /// The speeds range from 1/1000 to as fast as possible. The pace of lessons stands among them.
     static constexpr int paceCount = 15;
@@ -84,16 +84,16 @@ private:
     [[nodiscard]] EventId lastBy(Instant instant) const;
 
     theme::Cursor& m_cursor;
-    run::RunView& m_run;
+    RunView& m_run;
     int m_pace = defaultPace;
     bool m_byHand = false;
     bool m_acted = false; ///< the result of an act has not been shown yet
     bool m_isStepping = false; ///< the events of the newest step have not come yet
     bool m_isProposed = false; ///< m_pace
     /// A step of the engine makes several events. From and to, so that a step back undoes it.
-    run::OfTrace<std::map<EventId, EventId>> m_steps{m_run};
+    OfTrace<std::map<EventId, EventId>> m_steps{m_run};
     QTimer m_replay;
     QElapsedTimer m_since;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::common::run

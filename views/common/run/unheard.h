@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <vector>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// The real nodes from which nothing is heard at the cursor. In logs, these are the leaders that
 /// were replaced after their last line.
@@ -30,11 +30,11 @@ inline std::vector<NodeId> unheardNodes(RunView& run)
             std::ranges::copy(story->present.silent, std::back_inserter(nodes));
         }
         for (const auto& episode : story->episodes) {
-            if (episode.is(episodes::Type::Silence) && !isAtEnd && episode.from <= now
+            if (episode.is(explain::episodes::Type::Silence) && !isAtEnd && episode.from <= now
                 && (episode.open || now < episode.to)) {
                 std::ranges::copy(episode.nodes, std::back_inserter(nodes));
             }
-            if (episode.logged && episode.logged->gap == episodes::LogGap::Ends
+            if (episode.logged && episode.logged->gap == explain::episodes::LogGap::Ends
                 && episode.from <= now) {
                 nodes.push_back(episode.logged->gapOf);
             }
@@ -45,4 +45,4 @@ inline std::vector<NodeId> unheardNodes(RunView& run)
     return nodes;
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -7,9 +7,9 @@
 
 #include <algorithm>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
-WordCompleter::WordCompleter(QLineEdit& field, const RunView& run, query::Scope scope)
+WordCompleter::WordCompleter(QLineEdit& field, const RunView& run, analysis::query::Scope scope)
     : QCompleter(&field)
     , m_field(field)
 {
@@ -19,8 +19,8 @@ WordCompleter::WordCompleter(QLineEdit& field, const RunView& run, query::Scope 
     const auto learn = [this, &run, scope] {
         QStringList words;
         if (run.trace()) {
-            for (const auto& word :
-                 query::vocabulary(query::Context::of(run.trace()->about(), scope))) {
+            for (const auto& word : analysis::query::vocabulary(
+                     analysis::query::Context::of(run.trace()->about(), scope))) {
                 words << QString::fromStdString(word);
             }
         }
@@ -83,4 +83,4 @@ void WordCompleter::insert(const QString& word)
     m_field.insert(word);
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -7,14 +7,14 @@
 #include <QLineEdit>
 #include <QStringListModel>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// Completes the word at the cursor of a query's field, with the words of the open run. The field
 /// owns it.
 class WordCompleter final : public QCompleter
 {
 public:
-    WordCompleter(QLineEdit& field, const RunView& run, query::Scope scope);
+    WordCompleter(QLineEdit& field, const RunView& run, analysis::query::Scope scope);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -28,4 +28,4 @@ private:
     QStringListModel m_words;
 };
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

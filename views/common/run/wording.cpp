@@ -14,7 +14,7 @@
 
 #include <QLocale>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 using trace::Kind;
 
@@ -118,15 +118,15 @@ QString Wording::narration(const trace::About& about, const std::string& text)
         return q(text);
     }
     QString told;
-    for (const auto part : lesson::splitNews(text)) {
+    for (const auto part : scenario::pacing::splitNews(text)) {
         told += said(about, std::string(part));
     }
     return told;
 }
 
-void Wording::translate(picture::Words& words, const std::string& protocol)
+void Wording::translate(render::Words& words, const std::string& protocol)
 {
-    words = picture::Words::in(Glossary::of(protocol));
+    words = render::Words::in(Glossary::of(protocol));
 }
 
 QString Wording::life(const trace::Trace& trace, const trace::NodeState& node, EventId now)
@@ -134,7 +134,7 @@ QString Wording::life(const trace::Trace& trace, const trace::NodeState& node, E
     if (node.life == trace::Life::Up || node.life == trace::Life::Paused) {
         return life(node.life);
     }
-    picture::Words words;
+    render::Words words;
     translate(words);
     return QString::fromStdString(
         node.life == trace::Life::NotStarted
@@ -200,10 +200,10 @@ QString Wording::content(const trace::About& about, const trace::Event& event)
             : isSaid(event.kind)       ? said(about, text)
                                        : q(text);
     }
-    if (auto condition = picture::conditionOf(event); !condition.empty()) {
+    if (auto condition = render::conditionOf(event); !condition.empty()) {
         return q(condition);
     }
-    picture::Words words;
+    render::Words words;
     words.refused = tr("refused: {}").toStdString();
     words.phrases = Glossary::of(about.card.id);
     return q(words.content(*event.payload, about.names()));
@@ -211,16 +211,16 @@ QString Wording::content(const trace::About& about, const trace::Event& event)
 
 QString Wording::words(const trace::Trace& trace, EventId id)
 {
-    picture::Words words;
+    render::Words words;
     translate(words, trace.about().card.id);
     const auto kind = trace[id].kind;
     QStringList parts;
     if (isMessage(kind)) {
-        parts << q(picture::labelOf(trace, id, words).text);
+        parts << q(render::labelOf(trace, id, words).text);
     }
     // The label of a refusal has its reason already.
-    if (const auto reason = kind == Kind::Send ? std::nullopt : picture::reasonOf(trace, id)) {
-        parts << q(picture::textOf(*reason, words));
+    if (const auto reason = kind == Kind::Send ? std::nullopt : render::reasonOf(trace, id)) {
+        parts << q(render::textOf(*reason, words));
     }
     return parts.join(QStringLiteral(" · "));
 }
@@ -230,23 +230,23 @@ QString Wording::sentence(const trace::Trace& trace, EventId id, bool plain)
     if (!plain) {
         return sentenceIn(nullptr, trace, id);
     }
-    picture::Words words;
+    render::Words words;
     translate(words, trace.about().card.id);
     return sentenceIn(&words, trace, id);
 }
 
-QString Wording::sentenceIn(const picture::Words* words, const trace::Trace& trace, EventId id)
+QString Wording::sentenceIn(const render::Words* words, const trace::Trace& trace, EventId id)
 {
     const auto& event = trace[id];
     const auto renamed = words != nullptr && words->staging
-        ? picture::withShownNames(trace.about(), *words)
+        ? render::withShownNames(trace.about(), *words)
         : std::nullopt;
     const auto& about = renamed ? *renamed : trace.about();
     const auto node = name(about, event.node);
     const auto peer = name(about, event.peer);
     auto what = content(about, event);
     if (words != nullptr && event.payload && isMessage(event.kind)) {
-        const auto label = picture::labelOf(trace, id, *words).text;
+        const auto label = render::labelOf(trace, id, *words).text;
         what = label.empty() ? tr("a message") : QStringLiteral("“%1”").arg(q(label));
     } else if (words != nullptr && words->staging && event.kind == Kind::Note) {
         what = q(words->said(textOf(event)));
@@ -296,7 +296,7 @@ QString Wording::sentenceIn(const picture::Words* words, const trace::Trace& tra
             return tr("%1 is no longer judged: %2")
                 .arg(said(about, about.card.invariants[event.tag].name), what);
         }
-        return q(picture::noteOf(about, event.node, textOf(event), what.toStdString()));
+        return q(render::noteOf(about, event.node, textOf(event), what.toStdString()));
     case Kind::Clock:
         return tr("the clock of %1: %2").arg(node, what);
     case Kind::Disk:
@@ -356,4 +356,4 @@ describe::Tone Wording::toneOf(const node::PayloadPtr& payload)
     return shape.tone;
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

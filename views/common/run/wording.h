@@ -10,17 +10,17 @@
 #include <QCoreApplication>
 #include <QString>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// Texts for events, states and messages in the window's language. What a protocol says is
 /// translated by its Glossary. Messages, requests and lines of scenarios stay as people write them.
 class Wording
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::run::Wording)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::common::run::Wording)
 
 public:
     /// Translates the words of pictures, and what that protocol says in them.
-    static void translate(picture::Words& words, const std::string& protocol = {});
+    static void translate(render::Words& words, const std::string& protocol = {});
 
     /// A text or a name of the protocol: a note, an invariant, a reason, a role, a timer.
     static QString said(const trace::About& about, const std::string& text);
@@ -49,7 +49,7 @@ public:
     static QString sentence(const trace::Trace& trace, EventId id, bool plain = false);
 
     /// The plain sentence in the words of a picture, with a lesson's names. nullptr: not plain.
-    static QString sentenceIn(const picture::Words* words, const trace::Trace& trace, EventId id);
+    static QString sentenceIn(const render::Words* words, const trace::Trace& trace, EventId id);
 
     /// The reason of a step, a crash or a pause: "Vote{term 3, granted} from n5", "the election
     /// timer ran out".
@@ -65,4 +65,4 @@ public:
     static describe::Tone toneOf(const node::PayloadPtr& payload);
 };
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

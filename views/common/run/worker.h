@@ -7,7 +7,7 @@
 #include <thread>
 #include <utility>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// A thread that executes the newest order. A newer order replaces one that has not started. An
 /// order with remaining work continues until a newer one arrives.
@@ -95,4 +95,4 @@ private:
     std::thread m_thread; ///< last, because it uses the members above
 };
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

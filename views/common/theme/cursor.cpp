@@ -1,6 +1,6 @@
 #include "views/common/theme/cursor.h"
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 
 void Cursor::setEvent(EventId event, Instant at)
 {
@@ -62,4 +62,4 @@ void Cursor::setCone(bool cone)
     }
 }
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

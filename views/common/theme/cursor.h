@@ -6,11 +6,11 @@
 #include <QMetaMethod>
 #include <QObject>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 class RunView;
 }
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 
 /// The user's position in the run, which all views share. run::RunView owns it, and keeps it within
 /// its trace. Views read it, move it, and redraw on changed().
@@ -82,4 +82,4 @@ private:
     bool m_cone = false;
 };
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 namespace {
 
 /// A timeline has lines beyond the range of an int.
@@ -16,20 +16,20 @@ QRectF widened(const QRectF& box, double by)
     return box.normalized().adjusted(-by, -by, by, by);
 }
 
-QRectF squareAround(picture::Point centre, double reach)
+QRectF squareAround(render::Point centre, double reach)
 {
     return widened({centre.x, centre.y, 0, 0}, reach);
 }
 
 struct ShapeBounds
 {
-    QRectF operator()(const picture::LineItem& line) const
+    QRectF operator()(const render::LineItem& line) const
     {
         constexpr double arrowhead = 3;
         return widened({QPointF(line.from.x, line.from.y), QPointF(line.to.x, line.to.y)},
                        line.stroke.width + arrowhead);
     }
-    QRectF operator()(const picture::PathItem& path) const
+    QRectF operator()(const render::PathItem& path) const
     {
         QPolygonF points;
         for (const auto& point : path.points) {
@@ -37,29 +37,29 @@ struct ShapeBounds
         }
         return widened(points.boundingRect(), path.stroke.width);
     }
-    QRectF operator()(const picture::RectItem& item) const
+    QRectF operator()(const render::RectItem& item) const
     {
         const auto& rect = item.rect;
         return widened({rect.x, rect.y, rect.width, rect.height}, item.stroke.width);
     }
-    QRectF operator()(const picture::EllipseItem& disc) const
+    QRectF operator()(const render::EllipseItem& disc) const
     {
         return squareAround(disc.centre, std::max(disc.rx, disc.ry) + disc.stroke.width);
     }
-    QRectF operator()(const picture::ArcItem& arc) const
+    QRectF operator()(const render::ArcItem& arc) const
     {
         return squareAround(arc.centre, arc.radius + arc.stroke.width);
     }
-    QRectF operator()(const picture::TextItem& text) const
+    QRectF operator()(const render::TextItem& text) const
     {
         // Measuring would cost what this saves. A glyph is at most 1.1 em wide for each byte.
         const double width = 1.1 * text.size * static_cast<double>(text.text.size());
-        const double left = text.align == picture::Align::Left ? 0
-            : text.align == picture::Align::Centre             ? width / 2
-                                                               : width;
+        const double left = text.align == render::Align::Left ? 0
+            : text.align == render::Align::Centre             ? width / 2
+                                                              : width;
         return widened({text.at.x - left, text.at.y - text.size, width, text.size}, text.size / 2);
     }
-    QRectF operator()(const picture::MarkItem& mark) const
+    QRectF operator()(const render::MarkItem& mark) const
     {
         return squareAround(mark.centre, mark.size / 2 + 2);
     }
@@ -67,7 +67,7 @@ struct ShapeBounds
 
 } // namespace
 
-QRect boundsOf(const picture::Shape& shape)
+QRect boundsOf(const render::Shape& shape)
 {
     constexpr double antialiasing = 2; // and rounding to whole pixels
     return widened(std::visit(ShapeBounds{}, shape), antialiasing)
@@ -75,7 +75,7 @@ QRect boundsOf(const picture::Shape& shape)
         .toAlignedRect();
 }
 
-QRegion damageBetween(const picture::Drawing& before, const picture::Drawing& after)
+QRegion damageBetween(const render::Drawing& before, const render::Drawing& after)
 {
     constexpr std::ptrdiff_t mostChanges = 128; // beyond it, clipping costs more than it saves
     const auto all = anyScreen.toRect();
@@ -92,7 +92,7 @@ QRegion damageBetween(const picture::Drawing& before, const picture::Drawing& af
     };
     for (const auto& item : after.items) {
         const auto end = old + std::min(mostChanges, before.items.end() - old);
-        const auto match = std::find_if(old, end, [&](const picture::Item& each) {
+        const auto match = std::find_if(old, end, [&](const render::Item& each) {
             return each.dimmed == item.dimmed && each.shape == item.shape;
         });
         if (match == end) {
@@ -116,4 +116,4 @@ QRegion damageBetween(const picture::Drawing& before, const picture::Drawing& af
     return region;
 }
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

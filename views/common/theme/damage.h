@@ -5,12 +5,12 @@
 #include <QRegion>
 
 /// Most frames of a playing run change few items. Only their pixels need to be painted again.
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 
 /// Contains all pixels in which two drawings differ. If many items do, it is the whole area.
-QRegion damageBetween(const picture::Drawing& before, const picture::Drawing& after);
+QRegion damageBetween(const render::Drawing& before, const render::Drawing& after);
 
 /// Contains all pixels of the shape.
-QRect boundsOf(const picture::Shape& shape);
+QRect boundsOf(const render::Shape& shape);
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

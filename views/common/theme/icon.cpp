@@ -8,7 +8,7 @@
 
 #include <utility>
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 namespace {
 
 class TintedEngine final : public QIconEngine
@@ -62,4 +62,4 @@ QIcon tintedIcon(const QString& path, const QColor& colour, const QColor& disabl
     return QIcon(new TintedEngine(file.readAll(), colour, disabled));
 }
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

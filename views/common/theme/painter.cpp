@@ -15,9 +15,9 @@
 #include <cmath>
 #include <functional>
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 
-using namespace picture;
+using namespace render;
 
 namespace {
 
@@ -106,7 +106,7 @@ void onPool(const std::function<void()>& work)
 
 Painter::Painter(const Theme& theme)
 {
-    for (std::size_t i = 0; i < picture::inkCount; ++i) {
+    for (std::size_t i = 0; i < render::inkCount; ++i) {
         m_colours[i] = theme.colour(static_cast<Ink>(i));
     }
     for (const auto face : {Typeface::Ui, Typeface::UiBold, Typeface::Data}) {
@@ -448,4 +448,4 @@ void paintFocusFrame(QPainter& painter, const QWidget& widget, const Theme& them
     painter.drawRect(QRectF(widget.rect()).adjusted(0.5, 0.5, -0.5, -0.5));
 }
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

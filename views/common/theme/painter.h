@@ -15,7 +15,7 @@
 class QPainter;
 class QWidget;
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 
 /// Paints a drawing with the theme's colours and fonts at the time of construction. Used by one
 /// thread at a time.
@@ -25,48 +25,48 @@ public:
     explicit Painter(const Theme& theme);
 
     /// Paints the drawing at its own size.
-    void paint(QPainter& painter, const picture::Drawing& drawing);
+    void paint(QPainter& painter, const render::Drawing& drawing);
 
     /// The same without the items that lie outside a region. The caller clips to it.
-    void paint(QPainter& painter, const picture::Drawing& drawing, const QRegion& region);
+    void paint(QPainter& painter, const render::Drawing& drawing, const QRegion& region);
 
     /// Renders the drawing on the background colour, with `scale` pixels per unit.
-    [[nodiscard]] QImage image(const picture::Drawing& drawing, double pixelRatio);
+    [[nodiscard]] QImage image(const render::Drawing& drawing, double pixelRatio);
 
     /// The same for a frame of an animation: turns the image of `before` into that of `drawing`.
     /// The image is null, or comes from this function.
-    void repaint(QImage& frame, const picture::Drawing& before, const picture::Drawing& drawing,
+    void repaint(QImage& frame, const render::Drawing& before, const render::Drawing& drawing,
                  double pixelRatio);
 
-    [[nodiscard]] QColor colour(picture::Ink ink, double opacity = 1) const;
+    [[nodiscard]] QColor colour(render::Ink ink, double opacity = 1) const;
 
 private:
     /// Lines with the same appearance are drawn at once.
-    using LineLook = std::tuple<picture::Ink, double, picture::Dash, double>;
+    using LineLook = std::tuple<render::Ink, double, render::Dash, double>;
     /// The key of a cached disc: fill, opacity, radius, stroke, stroke width, scale.
     using DiscLook = std::tuple<int, double, double, int, double, double>;
 
-    void paintLines(QPainter& painter, const picture::Drawing& drawing, std::size_t from,
+    void paintLines(QPainter& painter, const render::Drawing& drawing, std::size_t from,
                     std::size_t to, const QRegion* region);
-    void paintItems(QPainter& painter, const picture::Drawing& drawing, const QRegion* region);
-    void paint(QPainter& painter, const picture::LineItem& line, double opacity);
-    void paint(QPainter& painter, const picture::PathItem& path, double opacity);
-    void paint(QPainter& painter, const picture::RectItem& rect, double opacity);
-    void paint(QPainter& painter, const picture::EllipseItem& ellipse, double opacity);
-    void paint(QPainter& painter, const picture::ArcItem& arc, double opacity);
-    void paint(QPainter& painter, const picture::TextItem& text, double opacity);
-    void paint(QPainter& painter, const picture::MarkItem& mark, double opacity);
-    void paintOutline(QPainter& painter, const picture::RectItem& rect, double opacity) const;
-    bool paintInSlices(QPainter& painter, const picture::RectItem& rect, double opacity);
-    [[nodiscard]] QPen pen(const picture::Stroke& stroke, double opacity) const;
-    [[nodiscard]] const QFont& font(picture::Typeface face, double size);
+    void paintItems(QPainter& painter, const render::Drawing& drawing, const QRegion* region);
+    void paint(QPainter& painter, const render::LineItem& line, double opacity);
+    void paint(QPainter& painter, const render::PathItem& path, double opacity);
+    void paint(QPainter& painter, const render::RectItem& rect, double opacity);
+    void paint(QPainter& painter, const render::EllipseItem& ellipse, double opacity);
+    void paint(QPainter& painter, const render::ArcItem& arc, double opacity);
+    void paint(QPainter& painter, const render::TextItem& text, double opacity);
+    void paint(QPainter& painter, const render::MarkItem& mark, double opacity);
+    void paintOutline(QPainter& painter, const render::RectItem& rect, double opacity) const;
+    bool paintInSlices(QPainter& painter, const render::RectItem& rect, double opacity);
+    [[nodiscard]] QPen pen(const render::Stroke& stroke, double opacity) const;
+    [[nodiscard]] const QFont& font(render::Typeface face, double size);
 
-    std::array<QColor, picture::inkCount> m_colours;
+    std::array<QColor, render::inkCount> m_colours;
     std::array<QFont, 3> m_faces;
     double m_pointsPerPixel = 0.75;
-    std::map<std::pair<picture::Typeface, double>, QFont> m_fonts;
+    std::map<std::pair<render::Typeface, double>, QFont> m_fonts;
     /// The key of a cached symbol: mark, ink, size, opacity, scale.
-    using MarkLook = std::tuple<picture::Mark, picture::Ink, double, double, double>;
+    using MarkLook = std::tuple<render::Mark, render::Ink, double, double, double>;
     /// The key of a cached rounded box: the colours of fill and stroke, width, radius, scale.
     using BoxLook = std::tuple<QRgb, QRgb, double, double, double>;
     std::map<BoxLook, QImage> m_boxes;
@@ -77,4 +77,4 @@ private:
 /// Frames a widget that has the focus. The frame is faint until somebody uses Tab in its window.
 void paintFocusFrame(QPainter& painter, const QWidget& widget, const Theme& theme);
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

@@ -7,10 +7,10 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 namespace {
 
-using picture::Ink;
+using render::Ink;
 
 double luminance(const QColor& colour)
 {
@@ -52,7 +52,7 @@ Result<Palette> Palette::read(const QByteArray& json, Shade shade)
         palette.m_colours[i] = colour;
     }
     const auto owners = colours.value(QStringLiteral("owners")).toArray();
-    for (std::size_t i = 0; i < picture::ownerInks; ++i) {
+    for (std::size_t i = 0; i < render::ownerInks; ++i) {
         const QColor colour(owners.at(static_cast<qsizetype>(i)).toString());
         if (!colour.isValid()) {
             return fail("The theme's token " + name.toStdString() + ".owners[" + std::to_string(i)
@@ -83,4 +83,4 @@ double contrast(const QColor& one, const QColor& other)
     return (std::max(a, b) + 0.05) / (std::min(a, b) + 0.05);
 }
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

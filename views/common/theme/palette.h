@@ -8,7 +8,7 @@
 
 #include <array>
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 
 /// The two colour schemes.
 enum class Shade : std::uint8_t { Dark, Light };
@@ -20,14 +20,14 @@ public:
     /// The error names a token that is missing or invalid.
     static Result<Palette> read(const QByteArray& json, Shade shade);
 
-    [[nodiscard]] QColor colour(picture::Ink ink) const;
+    [[nodiscard]] QColor colour(render::Ink ink) const;
 
     /// The token of an ink: "ground", "muted". Empty for owners,
     /// which are a list.
-    [[nodiscard]] static QString tokenOf(picture::Ink ink);
+    [[nodiscard]] static QString tokenOf(render::Ink ink);
 
 private:
-    std::array<QColor, picture::inkCount> m_colours{};
+    std::array<QColor, render::inkCount> m_colours{};
 };
 
 /// Mixes two colours: `share` of `over` on `under`.
@@ -36,4 +36,4 @@ QColor mix(const QColor& under, const QColor& over, double share);
 /// The contrast ratio of two colours, from 1 to 21 (WCAG 2.1).
 double contrast(const QColor& one, const QColor& other);
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

@@ -10,7 +10,7 @@
 #include <QPdfWriter>
 #include <QSvgGenerator>
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 namespace {
 
 constexpr double sharpness = 2;
@@ -102,4 +102,4 @@ Result<void> writePicture(const QString& path, QSizeF size, const Paint& paint)
                 + " cannot be written as a picture: its name must end in .png, .pdf or .svg.");
 }
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

@@ -10,7 +10,7 @@
 
 class QPainter;
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 
 /// Paints a picture in its own coordinates.
 using Paint = std::function<void(QPainter&)>;
@@ -25,4 +25,4 @@ Result<void> writePdf(const QString& path, QSizeF size, const std::vector<Paint>
 /// "svg", "png", "pdf".
 bool isPictureEnding(const QString& ending);
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

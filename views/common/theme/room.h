@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 
 /// Enlarges a dialog when a text needs more lines, instead of squeezing its fields.
 inline void makeRoom(QDialog& dialog)
@@ -17,4 +17,4 @@ inline void makeRoom(QDialog& dialog)
     }
 }
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

@@ -16,10 +16,10 @@
 
 #include <unordered_map>
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 namespace {
 
-using picture::Ink;
+using render::Ink;
 
 /// Qt guesses whether a label's text is HTML, also in its own dialogs. People's text stays text, so
 /// a label shows HTML only if it asks for that. Tooltips have plainTip().
@@ -42,7 +42,7 @@ public:
         QProxyStyle::polish(widget);
     }
 };
-using picture::Typeface;
+using render::Typeface;
 
 QByteArray resource(const QString& path)
 {
@@ -325,4 +325,4 @@ double FontMeasure::width(const std::string& text, Typeface face, double size) c
     return widths[text] = metrics.horizontalAdvance(QString::fromStdString(text));
 }
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

@@ -17,7 +17,7 @@
 
 class QApplication;
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 
 /// The user's choice.
 enum class Mode : std::uint8_t { System, Dark, Light };
@@ -64,16 +64,16 @@ public:
     [[nodiscard]] bool reducedMotion() const { return m_reducedMotion; }
     void setReducedMotion(bool reduced);
 
-    [[nodiscard]] QColor colour(picture::Ink ink) const;
-    [[nodiscard]] QColor colour(picture::Ink ink, double opacity) const;
+    [[nodiscard]] QColor colour(render::Ink ink) const;
+    [[nodiscard]] QColor colour(render::Ink ink, double opacity) const;
 
     /// A font with that size in pixels and a Chinese font as fallback. Code and small text are
     /// drawn without ligatures.
-    [[nodiscard]] QFont font(picture::Typeface face, double pixels) const;
+    [[nodiscard]] QFont font(render::Typeface face, double pixels) const;
 
     /// resources/icons/NAME.svg in that colour, sharp at any scale, grey if disabled. An empty icon
     /// if there is no such file.
-    [[nodiscard]] QIcon icon(const QString& name, picture::Ink ink = picture::Ink::Text) const;
+    [[nodiscard]] QIcon icon(const QString& name, render::Ink ink = render::Ink::Text) const;
 
     [[nodiscard]] QPalette qtPalette() const;
     [[nodiscard]] QString styleSheet() const;
@@ -98,12 +98,12 @@ private:
 };
 
 /// Measures with the theme's fonts. Thread-safe.
-class FontMeasure final : public picture::TextMeasure
+class FontMeasure final : public render::TextMeasure
 {
 public:
     explicit FontMeasure(const Theme& theme);
     ~FontMeasure() override;
-    [[nodiscard]] double width(const std::string& text, picture::Typeface face,
+    [[nodiscard]] double width(const std::string& text, render::Typeface face,
                                double size) const override;
 
 private:
@@ -111,4 +111,4 @@ private:
     std::unique_ptr<Faces> m_faces;
 };
 
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

@@ -10,9 +10,9 @@
 #include <QRegularExpression>
 #include <QVBoxLayout>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
-using theme::Space;
+using common::theme::Space;
 
 namespace {
 
@@ -24,7 +24,8 @@ QStringList addressesIn(const QString& text)
 
 } // namespace
 
-ConnectDialog::ConnectDialog(const theme::Theme& /*theme*/, const Remembered& last, QWidget* parent)
+ConnectDialog::ConnectDialog(const common::theme::Theme& /*theme*/, const Remembered& last,
+                             QWidget* parent)
     : QDialog(parent)
     , m_system(new QComboBox(this))
     , m_own(new QWidget(this))
@@ -98,14 +99,14 @@ void ConnectDialog::makeWatchForms(const Remembered& last)
 {
     m_system->setAccessibleName(tr("What the nodes run"));
     m_system->addItem(tr("Lightcone's own nodes"));
-    const auto module = modules::load<systems::Module>();
+    const auto module = modules::load<real::systems::Module>();
     const auto environment = [](const std::string& name) {
         return qEnvironmentVariable(name.c_str()).toStdString();
     };
-    for (auto& system :
-         module ? (*module)->watchableSystems(environment) : std::vector<systems::Watchable>()) {
+    for (auto& system : module ? (*module)->watchableSystems(environment)
+                               : std::vector<real::systems::Watchable>()) {
         const auto id = q(system.id);
-        m_system->addItem(run::Glossary::text(system.id, system.title), id);
+        m_system->addItem(common::run::Glossary::text(system.id, system.title), id);
         const auto before = last.watches.find(id);
         auto* form = m_watches.emplace_back(
             new WatchForm(std::move(system),
@@ -166,7 +167,8 @@ QString ConnectDialog::wrong() const
         return tr("Choose a cluster file, or enter the address of a node's control port.");
     }
     for (const auto& address : addresses) {
-        const auto why = modules::loaded<cluster::Module>().wrongAddress(address.toStdString());
+        const auto why =
+            modules::loaded<real::cluster::Module>().wrongAddress(address.toStdString());
         if (!why.empty()) {
             return q(why);
         }
@@ -191,13 +193,13 @@ void ConnectDialog::check()
     }
     const auto why = wrong();
     m_error->setText(why);
-    theme::makeRoom(*this);
+    common::theme::makeRoom(*this);
     m_go->setEnabled(why.isEmpty());
 }
 
-session::ConnectPlan ConnectDialog::plan() const
+real::cluster::ConnectPlan ConnectDialog::plan() const
 {
-    session::ConnectPlan plan;
+    real::cluster::ConnectPlan plan;
     for (const auto& address : addressesIn(m_addresses->text())) {
         plan.addresses.push_back(address.toStdString());
     }
@@ -216,10 +218,10 @@ void ConnectDialog::tryIt()
     }
     auto plan = this->plan();
     if (const auto file = m_file->text().trimmed(); !file.isEmpty()) {
-        auto read = modules::loaded<cluster::Module>().readConnectPlan(file.toStdString());
+        auto read = modules::loaded<real::cluster::Module>().readConnectPlan(file.toStdString());
         if (!read) {
             m_error->setText(q(read.error().text()));
-            theme::makeRoom(*this);
+            common::theme::makeRoom(*this);
             return;
         }
         plan = std::move(*read);
@@ -229,4 +231,4 @@ void ConnectDialog::tryIt()
     accept();
 }
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -14,7 +14,7 @@
 #include <map>
 #include <vector>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 /// The connection settings that are remembered. They contain no secrets.
 struct Remembered
@@ -37,7 +37,8 @@ class ConnectDialog final : public QDialog
     Q_OBJECT
 
 public:
-    ConnectDialog(const theme::Theme& theme, const Remembered& last, QWidget* parent = nullptr);
+    ConnectDialog(const common::theme::Theme& theme, const Remembered& last,
+                  QWidget* parent = nullptr);
 
     [[nodiscard]] Remembered remembered() const;
 
@@ -45,10 +46,10 @@ public:
     [[nodiscard]] QString wrong() const;
 
 signals:
-    void wanted(const session::ConnectPlan& plan);
+    void wanted(const real::cluster::ConnectPlan& plan);
 
     /// The form stays open until the receiver accepts it.
-    void watchWanted(const systems::WatchPlan& plan);
+    void watchWanted(const real::systems::WatchPlan& plan);
 
 private:
     void makeOwnForm(const Remembered& last);
@@ -59,7 +60,7 @@ private:
     [[nodiscard]] WatchForm* chosenWatch() const;
     void check();
     void tryIt();
-    [[nodiscard]] session::ConnectPlan plan() const;
+    [[nodiscard]] real::cluster::ConnectPlan plan() const;
 
     QComboBox* m_system;
     QWidget* m_own;
@@ -75,4 +76,4 @@ private:
     QPushButton* m_go = nullptr;
 };
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -9,7 +9,7 @@
 #include <QLabel>
 #include <QToolButton>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 QFormLayout* FormFields::formOf(QWidget& widget)
 {
@@ -23,7 +23,7 @@ QString FormFields::titleOf(const std::string& system, const std::string& title,
 {
     auto english = QString::fromStdString(title);
     english.replace(0, 1, english.left(1).toUpper());
-    auto shown = run::Glossary::text(system, english.toStdString());
+    auto shown = common::run::Glossary::text(system, english.toStdString());
     for (const auto letter : std::as_const(english)) {
         if (letter.isLetter() && !taken.contains(letter, Qt::CaseInsensitive)) {
             taken += letter;
@@ -50,7 +50,7 @@ QLineEdit* FormFields::file(QFormLayout& form, const QString& title, const QStri
     auto* row = new QWidget(form.parentWidget());
     auto* line = new QHBoxLayout(row);
     line->setContentsMargins(0, 0, 0, 0);
-    line->setSpacing(theme::Space::small);
+    line->setSpacing(common::theme::Space::small);
     auto* made = new QLineEdit(row);
     made->setObjectName(QLatin1String(name));
     auto* browse = new QToolButton(row);
@@ -86,4 +86,4 @@ QString FormFields::whyNoFiles(const QStringList& paths)
     return {};
 }
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

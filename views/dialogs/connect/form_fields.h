@@ -4,12 +4,12 @@
 #include <QFormLayout>
 #include <QLineEdit>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 /// Adds rows to a form that has a widget. `name` becomes the field's object name.
 class FormFields
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::connecting::FormFields)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::dialogs::connect::FormFields)
 
 public:
     /// A form without margins that fills the widget.
@@ -30,4 +30,4 @@ public:
     static QString whyNoFiles(const QStringList& paths);
 };
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -10,13 +10,14 @@
 #include <QTimer>
 #include <QVBoxLayout>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
-HealthDialog::HealthDialog(const theme::Theme& theme, const session::ConnectPlan& plan,
-                           const QString& notice, QWidget* parent)
+HealthDialog::HealthDialog(const common::theme::Theme& theme,
+                           const real::cluster::ConnectPlan& plan, const QString& notice,
+                           QWidget* parent)
     : QDialog(parent)
     , m_theme(theme)
-    , m_monitor(modules::loaded<cluster::Module>().monitorCluster(plan))
+    , m_monitor(modules::loaded<real::cluster::Module>().monitorCluster(plan))
     , m_verdict(new QLabel(tr("Asking the nodes…"), this))
     , m_members(new QTreeWidget(this))
     , m_problems(new QLabel(this))
@@ -54,7 +55,7 @@ HealthDialog::HealthDialog(const theme::Theme& theme, const session::ConnectPlan
     row->addWidget(m_request, 1);
     row->addWidget(m_send);
     auto* column = new QVBoxLayout(this);
-    column->setSpacing(theme::Space::medium);
+    column->setSpacing(common::theme::Space::medium);
     column->addWidget(note);
     column->addWidget(m_verdict);
     column->addWidget(m_members, 1);
@@ -91,18 +92,18 @@ void HealthDialog::refresh()
         verdict += u' '
             + tr("%1 has led for %2.")
                   .arg(q(leader->name),
-                       q(modules::loaded<cluster::Module>().ageText(leader->status.roleSeconds)));
+                       q(modules::loaded<real::cluster::Module>().ageText(
+                           leader->status.roleSeconds)));
     }
     m_verdict->setText(verdict);
-    const auto style =
-        QStringLiteral("color: %1; font-size: %2px")
-            .arg(m_theme.colour(good ? picture::Ink::Good : picture::Ink::Bad).name())
-            .arg(theme::Type::title);
+    const auto style = QStringLiteral("color: %1; font-size: %2px")
+                           .arg(m_theme.colour(good ? render::Ink::Good : render::Ink::Bad).name())
+                           .arg(common::theme::Type::title);
     if (m_verdict->styleSheet() != style) {
         m_verdict->setStyleSheet(style);
     }
     const auto said = [&](const std::string& text) {
-        return run::Glossary::text(health.protocol, text);
+        return common::run::Glossary::text(health.protocol, text);
     };
     QStringList problems;
     for (const auto& problem : health.problems) {
@@ -124,7 +125,7 @@ void HealthDialog::refresh()
     showMembers(health);
 }
 
-void HealthDialog::showMembers(const session::ClusterHealth& health)
+void HealthDialog::showMembers(const real::cluster::ClusterHealth& health)
 {
     const auto count = [](qint64 n) { return n < 0 ? QString() : QLocale().toString(n); };
     const auto bytes = [](qint64 n) {
@@ -145,13 +146,12 @@ void HealthDialog::showMembers(const session::ClusterHealth& health)
             count(member.lag),
             bytes(status.dataBytes),
             bytes(status.freeBytes),
-            q(modules::loaded<cluster::Module>().ageText(status.upSeconds)),
+            q(modules::loaded<real::cluster::Module>().ageText(status.upSeconds)),
             q(member.software)};
         const bool bad = (down && member.votes) || !status.alarms.empty();
         for (int column = 0; column < cells.size(); ++column) {
             item->setText(column, cells[column].isEmpty() ? QStringLiteral("-") : cells[column]);
-            item->setForeground(column,
-                                m_theme.colour(bad ? picture::Ink::Bad : picture::Ink::Text));
+            item->setForeground(column, m_theme.colour(bad ? render::Ink::Bad : render::Ink::Text));
         }
     }
     while (m_members->topLevelItemCount() > row) {
@@ -159,4 +159,4 @@ void HealthDialog::showMembers(const session::ClusterHealth& health)
     }
 }
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

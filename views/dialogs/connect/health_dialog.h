@@ -9,7 +9,7 @@
 #include <QPushButton>
 #include <QTreeWidget>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 /// A cluster's health at a glance, and a line for requests. It deletes itself when it is closed.
 class HealthDialog final : public QDialog
@@ -18,15 +18,15 @@ class HealthDialog final : public QDialog
 
 public:
     /// A non-empty `notice` is shown at the top.
-    HealthDialog(const theme::Theme& theme, const session::ConnectPlan& plan, const QString& notice,
-                 QWidget* parent = nullptr);
+    HealthDialog(const common::theme::Theme& theme, const real::cluster::ConnectPlan& plan,
+                 const QString& notice, QWidget* parent = nullptr);
 
 private:
     void refresh();
-    void showMembers(const session::ClusterHealth& health);
+    void showMembers(const real::cluster::ClusterHealth& health);
 
-    const theme::Theme& m_theme;
-    std::unique_ptr<session::ClusterMonitor> m_monitor;
+    const common::theme::Theme& m_theme;
+    std::unique_ptr<real::cluster::ClusterMonitor> m_monitor;
     QLabel* m_verdict;
     QTreeWidget* m_members;
     QLabel* m_problems;
@@ -35,4 +35,4 @@ private:
     QLabel* m_answer;
 };
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
-using picture::Ink;
+using render::Ink;
 using session::LiveNode;
 
 namespace {
@@ -29,7 +29,7 @@ Ink inkOf(LiveNode::State state)
 
 } // namespace
 
-NodeModel::NodeModel(const theme::Theme& theme, QObject* parent)
+NodeModel::NodeModel(const common::theme::Theme& theme, QObject* parent)
     : QAbstractTableModel(parent)
     , m_theme(theme)
 {
@@ -155,4 +155,4 @@ QVariant NodeModel::headerData(int section, Qt::Orientation orientation, int rol
     }
 }
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -8,7 +8,7 @@
 #include <map>
 #include <vector>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 /// The real nodes of a run and the state of their connections.
 class NodeModel final : public QAbstractTableModel
@@ -18,7 +18,7 @@ class NodeModel final : public QAbstractTableModel
 public:
     enum Column : std::uint8_t { Name, State, Address, Offset, Age, ColumnCount };
 
-    explicit NodeModel(const theme::Theme& theme, QObject* parent = nullptr);
+    explicit NodeModel(const common::theme::Theme& theme, QObject* parent = nullptr);
 
     /// ages: of the nodes' polled states.
     void show(const std::vector<session::LiveNode>& nodes, std::map<NodeId, Duration> ages = {});
@@ -34,9 +34,9 @@ private:
     [[nodiscard]] QString stateText(const session::LiveNode& node) const;
     [[nodiscard]] QString tip(const session::LiveNode& node) const;
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     std::vector<session::LiveNode> m_nodes;
     std::map<NodeId, Duration> m_ages;
 };
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -11,11 +11,11 @@
 #include <QSplitter>
 #include <QVBoxLayout>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
-using theme::Space;
+using common::theme::Space;
 
-Nodes::Nodes(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+Nodes::Nodes(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_run(run)
     , m_model(theme)
@@ -64,9 +64,9 @@ Nodes::Nodes(const theme::Theme& theme, run::RunView& run, QWidget* parent)
                     m_run.cursor().setNode(nodes[row].id);
                 }
             });
-    connect(&run, &run::RunView::stateChanged, this, &Nodes::refresh);
-    connect(&run, &run::RunView::changed, this, &Nodes::refresh);
-    connect(&run, &run::RunView::opened, this, &Nodes::refresh);
+    connect(&run, &common::run::RunView::stateChanged, this, &Nodes::refresh);
+    connect(&run, &common::run::RunView::changed, this, &Nodes::refresh);
+    connect(&run, &common::run::RunView::opened, this, &Nodes::refresh);
     refresh();
 }
 
@@ -76,7 +76,7 @@ void Nodes::refresh()
     std::map<NodeId, Duration> ages;
     for (std::size_t i = 0; m_run.state() && i < m_run.state()->nodes.size(); ++i) {
         const auto& node = m_run.state()->nodes[i];
-        if (const auto age = run::SystemWords::ageOf(node)) {
+        if (const auto age = common::run::SystemWords::ageOf(node)) {
             ages[node.id] = *age;
         }
     }
@@ -102,9 +102,9 @@ QStringList Nodes::notes() const
     }
     const auto& about = trace->about();
     if (trace::capabilitiesOf(about).proxiesLinks) {
-        QStringList lines{run::SystemWords::cut(about)};
+        QStringList lines{common::run::SystemWords::cut(about)};
         for (const auto& remark : m_run.snapshot().remarks) { // it counts the other bytes
-            lines << run::Wording::said(about, remark.text);
+            lines << common::run::Wording::said(about, remark.text);
         }
         return lines.size() > 1 ? lines : lines << tr("All bytes on the links were understood.");
     }
@@ -117,10 +117,10 @@ QStringList Nodes::notes() const
     for (const auto& node : m_run.snapshot().nodes) {
         if (!node.why.empty() && lines.size() < mostReasons) {
             lines << tr("%1: %2").arg(q(node.id ? node.name : node.address),
-                                      run::Wording::said(about, node.why));
+                                      common::run::Wording::said(about, node.why));
         }
     }
-    return areLogs ? lines : lines << run::Evidence::whyFixed(trace);
+    return areLogs ? lines : lines << common::run::Evidence::whyFixed(trace);
 }
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -8,7 +8,7 @@
 #include <QTreeView>
 #include <QWidget>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 class ProgramLog;
 
@@ -19,7 +19,7 @@ class Nodes final : public QWidget
     Q_OBJECT
 
 public:
-    Nodes(const theme::Theme& theme, run::RunView& run, QWidget* parent = nullptr);
+    Nodes(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] const NodeModel& model() const { return m_model; }
 
@@ -27,7 +27,7 @@ private:
     void refresh();
     [[nodiscard]] QStringList notes() const;
 
-    run::RunView& m_run;
+    common::run::RunView& m_run;
     NodeModel m_model;
     QTreeView* m_list;
     QLabel* m_none;
@@ -35,4 +35,4 @@ private:
     ProgramLog* m_log;
 };
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

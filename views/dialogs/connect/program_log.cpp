@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 namespace {
 
@@ -26,7 +26,8 @@ QString rowOfProgram(const std::string& line)
 
 } // namespace
 
-ProgramLog::ProgramLog(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+ProgramLog::ProgramLog(const common::theme::Theme& theme, common::run::RunView& run,
+                       QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
@@ -34,7 +35,7 @@ ProgramLog::ProgramLog(const theme::Theme& theme, run::RunView& run, QWidget* pa
     , m_filter(new QLineEdit(this))
     , m_text(new QPlainTextEdit(this))
 {
-    using theme::Space;
+    using common::theme::Space;
     m_node->setAccessibleName(tr("Whose log is shown"));
     m_node->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_filter->setPlaceholderText(tr("Only lines with this text"));
@@ -61,8 +62,8 @@ ProgramLog::ProgramLog(const theme::Theme& theme, run::RunView& run, QWidget* pa
     connect(&m_timer, &QTimer::timeout, this, &ProgramLog::catchUp);
     connect(m_node, &QComboBox::currentIndexChanged, this, &ProgramLog::startOver);
     connect(m_filter, &QLineEdit::textChanged, this, &ProgramLog::startOver);
-    connect(&theme, &theme::Theme::changed, this, &ProgramLog::startOver);
-    connect(&run, &run::RunView::opened, this, &ProgramLog::listNodes);
+    connect(&theme, &common::theme::Theme::changed, this, &ProgramLog::startOver);
+    connect(&run, &common::run::RunView::opened, this, &ProgramLog::listNodes);
 }
 
 void ProgramLog::showEvent(QShowEvent* /*event*/)
@@ -79,7 +80,7 @@ void ProgramLog::hideEvent(QHideEvent* /*event*/)
 void ProgramLog::startOver()
 {
     m_text->clear();
-    m_text->setFont(m_theme.font(picture::Typeface::Data, theme::Type::small));
+    m_text->setFont(m_theme.font(render::Typeface::Data, common::theme::Type::small));
     m_times.clear();
     m_read = 0;
     m_marked.reset();
@@ -164,11 +165,11 @@ void ProgramLog::markCursor()
         static_cast<int>(std::ranges::upper_bound(m_times, *now) - m_times.begin()) - 1;
     if (row >= 0) {
         QTextEdit::ExtraSelection mark{QTextCursor(m_text->document()->findBlockByNumber(row)), {}};
-        mark.format.setBackground(m_theme.colour(picture::Ink::Cursor, 0.25));
+        mark.format.setBackground(m_theme.colour(render::Ink::Cursor, 0.25));
         mark.format.setProperty(QTextFormat::FullWidthSelection, true);
         m_text->setExtraSelections({mark});
     }
     bar->setValue(row - bar->pageStep() / 2);
 }
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -10,7 +10,7 @@
 
 #include <deque>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 /// What a started program has written to its own log. It shows the selected node's lines as they
 /// come, and marks the last one before the cursor while that is in the past.
@@ -19,7 +19,8 @@ class ProgramLog final : public QWidget
     Q_OBJECT
 
 public:
-    ProgramLog(const theme::Theme& theme, run::RunView& run, QWidget* parent = nullptr);
+    ProgramLog(const common::theme::Theme& theme, common::run::RunView& run,
+               QWidget* parent = nullptr);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -32,8 +33,8 @@ private:
     void appendNewLines();
     void markCursor();
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     QComboBox* m_node;
     QLineEdit* m_filter;
     QPlainTextEdit* m_text;
@@ -45,4 +46,4 @@ private:
     std::optional<Instant> m_marked; ///< nothing while the cursor follows the end
 };
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

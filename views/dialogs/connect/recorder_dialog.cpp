@@ -13,11 +13,11 @@
 
 #include <array>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 using session::FlightEntry;
 
-session::LiveWatch* watchOf(const run::RunView& run)
+session::LiveWatch* watchOf(const common::run::RunView& run)
 {
     return run.isOpen() ? run.session().liveWatch() : nullptr;
 }
@@ -28,7 +28,8 @@ QString writtenAt(const FlightEntry& entry)
         .toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
 }
 
-RecorderDialog::RecorderDialog(run::RunView& run, std::filesystem::path folder, QWidget* parent)
+RecorderDialog::RecorderDialog(common::run::RunView& run, std::filesystem::path folder,
+                               QWidget* parent)
     : QDialog(parent)
     , m_run(run)
     , m_folder(std::move(folder))
@@ -56,7 +57,7 @@ RecorderDialog::RecorderDialog(run::RunView& run, std::filesystem::path folder, 
     row->addWidget(m_open);
     row->addWidget(m_remove);
     auto* column = new QVBoxLayout(this);
-    column->setSpacing(theme::Space::medium);
+    column->setSpacing(common::theme::Space::medium);
     column->addWidget(m_trigger);
     column->addWidget(m_status);
     column->addWidget(m_files, 1);
@@ -194,4 +195,4 @@ void RecorderDialog::removeChosen()
     }
 }
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -10,10 +10,10 @@
 #include <QSpinBox>
 #include <QTreeWidget>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 /// nullptr unless the open run is one of real nodes.
-session::LiveWatch* watchOf(const run::RunView& run);
+session::LiveWatch* watchOf(const common::run::RunView& run);
 
 /// When the file was last written, in local time.
 QString writtenAt(const session::FlightEntry& entry);
@@ -25,7 +25,8 @@ class RecorderDialog final : public QDialog
     Q_OBJECT
 
 public:
-    RecorderDialog(run::RunView& run, std::filesystem::path folder, QWidget* parent = nullptr);
+    RecorderDialog(common::run::RunView& run, std::filesystem::path folder,
+                   QWidget* parent = nullptr);
 
 signals:
     void wanted(const QString& path);
@@ -39,7 +40,7 @@ private:
     void removeChosen();
     [[nodiscard]] const session::FlightEntry* chosen() const;
 
-    run::RunView& m_run;
+    common::run::RunView& m_run;
     std::filesystem::path m_folder;
     std::vector<session::FlightEntry> m_entries;
     QString m_error;
@@ -53,4 +54,4 @@ private:
     QPushButton* m_remove = new QPushButton(tr("&Delete"), this);
 };
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -19,15 +19,15 @@
 
 #include <algorithm>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
-using theme::Space;
+using common::theme::Space;
 
 namespace {
 
-std::optional<session::LocalPlan> clusterIn(const QString& directory)
+std::optional<real::cluster::LocalPlan> clusterIn(const QString& directory)
 {
-    return modules::loaded<cluster::Module>().localClusterIn(directory.toStdString());
+    return modules::loaded<real::cluster::Module>().localClusterIn(directory.toStdString());
 }
 
 bool hasFiles(const QString& directory)
@@ -70,9 +70,9 @@ QString directoryFor(const QString& home, const StartPlan& wanted)
 
 } // namespace
 
-StartDialog::StartDialog(const theme::Theme& /*theme*/, std::vector<Offer> offers,
+StartDialog::StartDialog(const common::theme::Theme& /*theme*/, std::vector<Offer> offers,
                          const StartPlan& last, QWidget* parent,
-                         const std::vector<session::SystemOffer>& systems)
+                         const std::vector<real::systems::SystemOffer>& systems)
     : QDialog(parent)
     , m_offers(std::move(offers))
     , m_protocol(new QComboBox(this))
@@ -123,8 +123,9 @@ void StartDialog::makeOwnForm(const StartPlan& last)
 {
     auto* form = FormFields::formOf(*m_own);
     for (const auto& offer : m_offers) {
-        m_protocol->addItem(run::Glossary::text(offer.id.toStdString(), offer.title.toStdString()),
-                            offer.id);
+        m_protocol->addItem(
+            common::run::Glossary::text(offer.id.toStdString(), offer.title.toStdString()),
+            offer.id);
     }
     m_protocol->setCurrentIndex(std::max(m_protocol->findData(last.protocol), 0));
     m_nodes->setRange(1, 50);
@@ -150,14 +151,14 @@ void StartDialog::makeOwnForm(const StartPlan& last)
     });
 }
 
-void StartDialog::makeSystemForms(const std::vector<session::SystemOffer>& systems,
+void StartDialog::makeSystemForms(const std::vector<real::systems::SystemOffer>& systems,
                                   const QString& last)
 {
     if (!systems.empty() && !m_offers.empty()) {
         m_protocol->insertSeparator(m_protocol->count());
     }
     for (const auto& offer : systems) {
-        const auto title = run::Glossary::text(offer.card->id, offer.card->title);
+        const auto title = common::run::Glossary::text(offer.card->id, offer.card->title);
         m_protocol->addItem(offer.missing.empty() ? tr("%1, the real program").arg(title)
                                                   : tr("%1, not installed").arg(title),
                             q(offer.card->id));
@@ -232,7 +233,7 @@ void StartDialog::check()
                "end when another run is opened or the window closes, and their data is "
                "removed."));
         m_note->setText(system->note());
-        theme::makeRoom(*this);
+        common::theme::makeRoom(*this);
         m_go->setEnabled(system->plan().has_value());
         return;
     }
@@ -249,8 +250,8 @@ void StartDialog::check()
                         ? tr("This directory contains other files: choose an empty or a new one.")
                         : !absolute ? tr("Choose a directory.")
                                     : tr("Certificates and data of the nodes will be there."));
-    theme::makeRoom(*this);
+    common::theme::makeRoom(*this);
     m_go->setEnabled(absolute && !full && !m_offers.empty());
 }
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

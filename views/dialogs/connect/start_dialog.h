@@ -12,7 +12,7 @@
 
 #include <vector>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 /// A protocol that can run as a real cluster.
 struct Offer
@@ -39,18 +39,19 @@ class StartDialog final : public QDialog
     Q_OBJECT
 
 public:
-    StartDialog(const theme::Theme& theme, std::vector<Offer> offers, const StartPlan& last,
-                QWidget* parent = nullptr, const std::vector<session::SystemOffer>& systems = {});
+    StartDialog(const common::theme::Theme& theme, std::vector<Offer> offers, const StartPlan& last,
+                QWidget* parent = nullptr,
+                const std::vector<real::systems::SystemOffer>& systems = {});
 
     [[nodiscard]] StartPlan plan() const;
 
 signals:
     void wanted(const StartPlan& plan);
-    void systemWanted(const session::SystemPlan& plan, const QString& line);
+    void systemWanted(const real::systems::SystemPlan& plan, const QString& line);
 
 private:
     void makeOwnForm(const StartPlan& last);
-    void makeSystemForms(const std::vector<session::SystemOffer>&, const QString& last);
+    void makeSystemForms(const std::vector<real::systems::SystemOffer>&, const QString& last);
     void start();
 
     /// nullptr while a protocol is chosen.
@@ -71,4 +72,4 @@ private:
     QPushButton* m_go;
 };
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 namespace {
 
@@ -32,7 +32,7 @@ int endOr(const node::RangeEnd& end, int otherwise)
 
 } // namespace
 
-SystemForm::SystemForm(session::SystemOffer offer, const QString& last, QWidget* parent)
+SystemForm::SystemForm(real::systems::SystemOffer offer, const QString& last, QWidget* parent)
     : QWidget(parent)
     , m_offer(std::move(offer))
 {
@@ -43,7 +43,7 @@ SystemForm::SystemForm(session::SystemOffer offer, const QString& last, QWidget*
     QStringList others;
     QStringList help;
     for (const auto& parameter : card.parameters) {
-        const auto text = run::Glossary::text(card.id, parameter.text);
+        const auto text = common::run::Glossary::text(card.id, parameter.text);
         if (std::ranges::count(m_offer.counts, parameter.name) == 0) {
             others << q(parameter.name + "=" + describe::toText(parameter.byDefault)).remove(u' ');
             help << others.back() + QStringLiteral(": ") + text;
@@ -98,20 +98,21 @@ QString SystemForm::line() const
 void SystemForm::check()
 {
     const auto& card = *m_offer.card;
-    const auto read = scenario::parseScenario(line().toStdString() + "\n");
-    const auto plan = read ? modules::loaded<systems::Module>().planSystem(*read) : read.error();
+    const auto read = scenario::parser::parseScenario(line().toStdString() + "\n");
+    const auto plan =
+        read ? modules::loaded<real::systems::Module>().planSystem(*read) : read.error();
     m_plan = plan ? std::optional(*plan) : std::nullopt;
     if (plan) {
         m_note = tr("This starts %1.").arg(joinedNames(plan->files, QStringLiteral(", "))) + u'\n'
-            + run::SystemWords::cut(m_offer.cutsLose);
+            + common::run::SystemWords::cut(m_offer.cutsLose);
     } else if (!m_offer.missing.empty()) {
         m_note = tr("%1 is not installed. On Debian or Ubuntu: sudo apt install %2")
-                     .arg(run::Glossary::text(card.id, card.title),
+                     .arg(common::run::Glossary::text(card.id, card.title),
                           joinedNames(m_offer.missing, QStringLiteral(" ")));
     } else {
-        m_note = run::Glossary::text(card.id, plan.error().message);
+        m_note = common::run::Glossary::text(card.id, plan.error().message);
     }
     emit changed();
 }
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

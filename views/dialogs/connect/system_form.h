@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 /// Asks for the cluster of a real system, such as etcd, that is to start on this machine.
 class SystemForm final : public QWidget
@@ -18,13 +18,13 @@ class SystemForm final : public QWidget
 
 public:
     /// last: a cluster line; it is ignored if it is another system's.
-    SystemForm(session::SystemOffer offer, const QString& last, QWidget* parent);
+    SystemForm(real::systems::SystemOffer offer, const QString& last, QWidget* parent);
 
     /// The choices as the first line of a scenario.
     [[nodiscard]] QString line() const;
 
     /// Nothing while the choices cannot run.
-    [[nodiscard]] const std::optional<session::SystemPlan>& plan() const { return m_plan; }
+    [[nodiscard]] const std::optional<real::systems::SystemPlan>& plan() const { return m_plan; }
 
     /// The programs that will start and what a cut does; or why they cannot start.
     [[nodiscard]] const QString& note() const { return m_note; }
@@ -36,11 +36,11 @@ private:
     void fillIn(const QString& line);
     void check();
 
-    session::SystemOffer m_offer;
+    real::systems::SystemOffer m_offer;
     std::vector<QSpinBox*> m_counts; ///< each has the name of its parameter
     QLineEdit* m_more = nullptr;
-    std::optional<session::SystemPlan> m_plan;
+    std::optional<real::systems::SystemPlan> m_plan;
     QString m_note;
 };
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

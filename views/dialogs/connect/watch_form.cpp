@@ -7,18 +7,18 @@
 
 #include <QLabel>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 namespace {
 
 auto endpointsIn(const std::string& system, const QString& addresses)
 {
-    return modules::loaded<systems::Module>().readEndpoints(system, addresses.toStdString());
+    return modules::loaded<real::systems::Module>().readEndpoints(system, addresses.toStdString());
 }
 
 } // namespace
 
-WatchForm::WatchForm(systems::Watchable system, const RememberedWatch& last, QWidget* parent)
+WatchForm::WatchForm(real::systems::Watchable system, const RememberedWatch& last, QWidget* parent)
     : QWidget(parent)
     , m_system(std::move(system))
 {
@@ -37,10 +37,10 @@ WatchForm::WatchForm(systems::Watchable system, const RememberedWatch& last, QWi
     m_user = FormFields::text(form, tr("Us&er"), {}, "user");
     m_password = FormFields::text(form, tr("&Password"), tr("it is not remembered"), "password");
     auto mnemonics = QStringLiteral("AEPUCKRMN"); // of the other fields, and Connect
-    const auto ownField = [&](const systems::Watchable::Field& field, const char* name) {
+    const auto ownField = [&](const real::systems::Watchable::Field& field, const char* name) {
         const auto title = FormFields::titleOf(m_system.id, field.title, mnemonics);
-        auto* edit =
-            FormFields::text(form, title, run::Glossary::text(m_system.id, field.hint), name);
+        auto* edit = FormFields::text(form, title,
+                                      common::run::Glossary::text(m_system.id, field.hint), name);
         form.setRowVisible(edit, !field.title.empty());
         return edit;
     };
@@ -97,11 +97,11 @@ QString WatchForm::system() const
     return q(m_system.id);
 }
 
-systems::WatchPlan WatchForm::plan() const
+real::systems::WatchPlan WatchForm::plan() const
 {
     const auto text = [](const QLineEdit* field) { return field->text().trimmed().toStdString(); };
-    systems::WatchPlan plan{m_system.id, text(m_addresses), text(m_authority), text(m_certificate),
-                            text(m_key)};
+    real::systems::WatchPlan plan{m_system.id, text(m_addresses), text(m_authority),
+                                  text(m_certificate), text(m_key)};
     plan.serverName = text(m_serverName);
     plan.credentials = {text(m_user), m_password->text().toStdString()};
     // People also write "user:password", as for etcdctl.
@@ -145,7 +145,7 @@ QString WatchForm::wrong() const
         return tr("Enter the address at which clients reach one member, or several.");
     }
     if (const auto endpoints = endpointsIn(m_system.id, m_addresses->text()); !endpoints) {
-        return run::Glossary::text(m_system.id, endpoints.error().message);
+        return common::run::Glossary::text(m_system.id, endpoints.error().message);
     }
     if (now.certificate.empty() != now.key.empty()) {
         return tr("A certificate and its key are needed together.");
@@ -163,4 +163,4 @@ bool WatchForm::takeOver(const QString& addresses)
     return fits;
 }
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -6,7 +6,7 @@
 #include <QLineEdit>
 #include <QWidget>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 
 /// What is remembered of a watched system. It contains no secrets.
 struct RememberedWatch
@@ -28,10 +28,10 @@ class WatchForm final : public QWidget
     Q_OBJECT
 
 public:
-    WatchForm(systems::Watchable system, const RememberedWatch& last, QWidget* parent);
+    WatchForm(real::systems::Watchable system, const RememberedWatch& last, QWidget* parent);
 
     [[nodiscard]] QString system() const;
-    [[nodiscard]] systems::WatchPlan plan() const;
+    [[nodiscard]] real::systems::WatchPlan plan() const;
     [[nodiscard]] RememberedWatch remembered() const;
 
     /// What is wrong with the input; empty if it can be used.
@@ -46,7 +46,7 @@ signals:
 private:
     void fillIn(const RememberedWatch& last);
 
-    systems::Watchable m_system;
+    real::systems::Watchable m_system;
     QLineEdit* m_addresses = nullptr;
     QLineEdit* m_user = nullptr;
     QLineEdit* m_password = nullptr;
@@ -59,4 +59,4 @@ private:
     QCheckBox* m_finds = nullptr;
 };
 
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

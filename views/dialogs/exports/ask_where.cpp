@@ -6,7 +6,7 @@
 #include <QFileDialog>
 #include <QFileInfo>
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 
 QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
                  const QString& filter)
@@ -26,4 +26,4 @@ QString askWhere(QWidget* parent, const QString& title, const QString& suggested
     return ExportDialog::mayReplace(parent, title, path) ? path : QString();
 }
 
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

@@ -4,11 +4,11 @@
 
 class QWidget;
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 
 /// Asks for a file name; empty if the user cancels. Adds a missing extension before asking whether
 /// to overwrite.
 QString askWhere(QWidget* parent, const QString& title, const QString& suggested,
                  const QString& filter);
 
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

@@ -10,11 +10,11 @@
 #include <QGuiApplication>
 #include <QPainter>
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 
-Job painted(Job job, const theme::Theme& theme, double width)
+Job painted(Job job, const common::theme::Theme& theme, double width)
 {
-    return [job = std::move(job), painter = std::make_shared<theme::Painter>(theme),
+    return [job = std::move(job), painter = std::make_shared<common::theme::Painter>(theme),
             width](const Progress& progress) {
         constexpr std::size_t mostPages = 6;
         constexpr double mostHeight = 30'000; // Qt paints no larger image
@@ -24,7 +24,7 @@ Job painted(Job job, const theme::Theme& theme, double width)
         }
         auto pages = std::exchange(product->pages, {});
         pages.resize(std::min(pages.size(), mostPages));
-        picture::Drawing all{pages.front().width, 0, {}};
+        render::Drawing all{pages.front().width, 0, {}};
         for (auto& page : pages) {
             const double top = all.height > 0 ? all.height + 24 : 0;
             all.height = top + page.height;
@@ -56,22 +56,23 @@ void copyToClipboard(const Product& product)
     }
 }
 
-Result<void> writeProduct(const Product& product, const theme::Theme& theme, const QString& path)
+Result<void> writeProduct(const Product& product, const common::theme::Theme& theme,
+                          const QString& path)
 {
     if (product.pages.empty()) {
         return product.text.empty() ? Result<void>() : writeFile(path.toStdString(), product.text);
     }
-    theme::Painter painter(theme);
+    common::theme::Painter painter(theme);
     const QSizeF size(product.pages.front().width, product.pages.front().height);
-    std::vector<theme::Paint> pages;
+    std::vector<common::theme::Paint> pages;
     for (const auto& drawing : product.pages) {
         pages.emplace_back([&](QPainter& out) {
-            out.fillRect(QRectF(QPointF(), size), theme.colour(picture::Ink::Ground));
+            out.fillRect(QRectF(QPointF(), size), theme.colour(render::Ink::Ground));
             painter.paint(out, drawing);
         });
     }
-    return pages.size() == 1 ? theme::writePicture(path, size, pages.front())
-                             : theme::writePdf(path, size, pages);
+    return pages.size() == 1 ? common::theme::writePicture(path, size, pages.front())
+                             : common::theme::writePdf(path, size, pages);
 }
 
 Errand::Errand(Job job, QObject& parent, QObject& receiver,
@@ -116,4 +117,4 @@ Errand::~Errand()
     }
 }
 
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

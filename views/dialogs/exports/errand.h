@@ -12,12 +12,12 @@
 #include <functional>
 #include <thread>
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 
 /// What an export has made. It is empty if the job has written the file itself.
 struct Product
 {
-    std::vector<picture::Drawing> pages{};
+    std::vector<render::Drawing> pages{};
     std::string text{};
     QString warning{};
     QImage image{}; ///< see painted()
@@ -27,13 +27,14 @@ struct Product
 using Job = std::function<Result<Product>(const Progress&)>;
 
 /// The job, which also paints its first pages below each other, at most that many pixels wide.
-Job painted(Job job, const theme::Theme& theme, double width = 8000);
+Job painted(Job job, const common::theme::Theme& theme, double width = 8000);
 
 /// Puts the image on the clipboard, or else the text as a Mermaid block of Markdown.
 void copyToClipboard(const Product& product);
 
 /// Writes the text, or the pages in the format that the path's extension names.
-Result<void> writeProduct(const Product& product, const theme::Theme& theme, const QString& path);
+Result<void> writeProduct(const Product& product, const common::theme::Theme& theme,
+                          const QString& path);
 
 /// A job on its own thread. It deletes itself when it is done, and only its parent ever waits for
 /// it. So a dialog closes at once, also in the middle of a long job.
@@ -57,4 +58,4 @@ private:
     std::thread m_thread;
 };
 
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

@@ -17,11 +17,12 @@
 #include <QPointer>
 #include <QVBoxLayout>
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 
-using theme::Space;
+using common::theme::Space;
 
-ExportDialog::ExportDialog(const theme::Theme& theme, run::RunView& run, std::vector<Offer> offers,
+ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunView& run,
+                           std::vector<Offer> offers,
                            std::optional<std::pair<Instant, Instant>> visible, QWidget* parent)
     : QDialog(parent)
     , m_theme(theme)
@@ -83,8 +84,9 @@ ExportDialog::ExportDialog(const theme::Theme& theme, run::RunView& run, std::ve
             }
         },
         Qt::QueuedConnection);
-    connect(&run, &run::RunView::selectionChanged, m_preview, &Preview::invalidate);
-    connect(&run, &run::RunView::opened, this, &QWidget::close); // the offers were for another run
+    connect(&run, &common::run::RunView::selectionChanged, m_preview, &Preview::invalidate);
+    connect(&run, &common::run::RunView::opened, this,
+            &QWidget::close); // the offers were for another run
     offer(std::move(offers));
 }
 
@@ -98,9 +100,9 @@ void ExportDialog::buildForm()
         m_range->setCurrentIndex(static_cast<int>(Range::Selected));
     }
     m_form->addRow(tr("Range"), m_range);
-    m_filter->setFont(m_theme.font(picture::Typeface::Data, theme::Type::small));
+    m_filter->setFont(m_theme.font(render::Typeface::Data, common::theme::Type::small));
     m_filter->setPlaceholderText(tr("all events, or such as kind == drop"));
-    new run::WordCompleter(*m_filter, m_run, query::Scope::Events);
+    new common::run::WordCompleter(*m_filter, m_run, analysis::query::Scope::Events);
     m_form->addRow(tr("Filter"), m_filter);
     m_solutions->setChecked(true);
     m_form->addRow(QString(), m_solutions);
@@ -153,8 +155,8 @@ void ExportDialog::offer(std::vector<Offer> offers)
             i == 0 || purpose != m_offers[i - 1].purpose) {
             auto* heading = new QListWidgetItem(headings[static_cast<int>(purpose)], m_what);
             heading->setFlags(Qt::NoItemFlags);
-            heading->setFont(m_theme.font(picture::Typeface::UiBold, 10.5));
-            heading->setForeground(m_theme.colour(picture::Ink::Muted));
+            heading->setFont(m_theme.font(render::Typeface::UiBold, 10.5));
+            heading->setForeground(m_theme.colour(render::Ink::Muted));
             heading->setData(Qt::TextAlignmentRole, (Qt::AlignLeft | Qt::AlignBottom).toInt());
             heading->setSizeHint({0, i == 0 ? 24 : 38});
         }
@@ -250,8 +252,9 @@ Result<Choice> ExportDialog::choice() const
     }
     choice.filter = chosen().takesFilter ? m_filter->text().trimmed().toStdString() : "";
     if (!choice.filter.empty()) {
-        const auto context = query::Context::of(trace->about(), query::Scope::Events);
-        if (const auto parsed = query::Query::parse(choice.filter, context); !parsed) {
+        const auto context =
+            analysis::query::Context::of(trace->about(), analysis::query::Scope::Events);
+        if (const auto parsed = analysis::query::Query::parse(choice.filter, context); !parsed) {
             return fail(tr("Filter, column %1: %2")
                             .arg(parsed.error().column)
                             .arg(q(parsed.error().message))
@@ -362,4 +365,4 @@ void ExportDialog::finish(const Result<void>& result, const QString& path, const
     }
 }
 
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

@@ -18,7 +18,7 @@
 class QFormLayout;
 class QListWidget;
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 
 class Preview;
 
@@ -29,8 +29,9 @@ class ExportDialog final : public QDialog
 
 public:
     /// `offers`: at least one. `visible`: the time that the timeline shows.
-    ExportDialog(const theme::Theme& theme, run::RunView& run, std::vector<Offer> offers,
-                 std::optional<std::pair<Instant, Instant>> visible, QWidget* parent);
+    ExportDialog(const common::theme::Theme& theme, common::run::RunView& run,
+                 std::vector<Offer> offers, std::optional<std::pair<Instant, Instant>> visible,
+                 QWidget* parent);
 
     /// Adds to the ends of their groups, and goes to the first that is suggested.
     void offer(std::vector<Offer> offers);
@@ -69,8 +70,8 @@ private:
     [[nodiscard]] Job job(const QString& path = {}) const;
     void say(const QString& sentence);
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     std::vector<Offer> m_offers;
     std::size_t m_chosen = 0;
     std::optional<std::pair<Instant, Instant>> m_visible;
@@ -91,4 +92,4 @@ private:
     Errand* m_errand = nullptr;
 };
 
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

@@ -7,25 +7,25 @@
 #include "views/common/run/wording.h"
 #include "views/dialogs/exports/offers.h"
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 namespace {
 
-using FigureList = std::vector<episodes::Figure>;
+using FigureList = std::vector<explain::episodes::Figure>;
 
 /// What a job keeps of the open run.
 struct KeptRun
 {
-    explicit KeptRun(run::RunView& run)
+    explicit KeptRun(common::run::RunView& run)
         : trace(run.trace())
         , states(run.states())
         , last(run.events())
         , now(run.now())
         , scenario(scenarioOf(run))
     {
-        run::Wording::translate(words, trace->about().card.id);
+        common::run::Wording::translate(words, trace->about().card.id);
     }
 
-    [[nodiscard]] episodes::Figures read(const Progress& progress) const
+    [[nodiscard]] explain::episodes::Figures read(const Progress& progress) const
     {
         return {trace, states, last, now, words, progress};
     }
@@ -36,15 +36,15 @@ struct KeptRun
     Instant now;
     std::string scenario;
     std::string version = QCoreApplication::applicationVersion().toStdString();
-    picture::Words words;
+    render::Words words;
 };
 
 using FindFigures = std::function<Result<FigureList>(const KeptRun&, const Progress&)>;
 
-Job figureJob(const theme::Theme& theme, const KeptRun& run, const Format& format,
+Job figureJob(const common::theme::Theme& theme, const KeptRun& run, const Format& format,
               const FindFigures& find)
 {
-    return [=, measure = std::make_shared<theme::FontMeasure>(theme)](
+    return [=, measure = std::make_shared<common::theme::FontMeasure>(theme)](
                const Progress& progress) -> Result<Product> {
         const auto figures = find(run, progress);
         if (progress.cancelled()) {
@@ -54,11 +54,11 @@ Job figureJob(const theme::Theme& theme, const KeptRun& run, const Format& forma
             return figures.error();
         }
         const auto imprint =
-            session::imprintOf(run.trace->about(), run.scenario, run.version, run.words);
+            explain::episodes::imprintOf(run.trace->about(), run.scenario, run.version, run.words);
         if (format.ending != Offers::mermaid().ending) {
-            return Product{{episodes::drawFigures(*figures, imprint, *measure)}};
+            return Product{{explain::episodes::drawFigures(*figures, imprint, *measure)}};
         }
-        Product product{.text = episodes::mermaidOf(*figures, imprint)};
+        Product product{.text = explain::episodes::mermaidOf(*figures, imprint)};
         if (product.text.size() > trace::formats::mostMermaidCharacters) {
             product.warning = Offers::tr("Written, but Mermaid may refuse a diagram of this "
                                          "length. A shorter range writes less.");
@@ -157,4 +157,4 @@ Job Offers::named(const std::string& request, const std::string& episode) const
                      });
 }
 
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

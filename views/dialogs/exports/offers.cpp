@@ -10,7 +10,7 @@
 
 #include <sstream>
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 namespace {
 
 using Where = std::function<bool(EventId, const trace::Event&)>;
@@ -21,8 +21,9 @@ Result<Where> whereOf(const std::string& text, const trace::TracePtr& trace)
     if (text.empty()) {
         return Where();
     }
-    const auto context = query::Context::of(trace->about(), query::Scope::Events);
-    const auto question = query::Query::parse(text, context);
+    const auto context =
+        analysis::query::Context::of(trace->about(), analysis::query::Scope::Events);
+    const auto question = analysis::query::Query::parse(text, context);
     if (!question) {
         return question.error();
     }
@@ -30,10 +31,11 @@ Result<Where> whereOf(const std::string& text, const trace::TracePtr& trace)
     // answers are kept because a format may ask about an event more than once.
     struct Judged
     {
-        query::EventFilter filter;
+        analysis::query::EventFilter filter;
         std::vector<bool> answers;
     };
-    auto judged = std::make_shared<Judged>(Judged{query::EventFilter(*question, trace), {}});
+    auto judged =
+        std::make_shared<Judged>(Judged{analysis::query::EventFilter(*question, trace), {}});
     while (question->mayFail() && judged->answers.size() < trace->size()) {
         judged->answers.push_back(judged->filter.next()); // find errors before writing the file
     }
@@ -86,7 +88,8 @@ Result<Product> exportEvents(const trace::TracePtr& trace, const trace::StateSou
         product.warning =
             Offers::tr("Written, but it has %1 characters, and %2 draws at most %3 by default. A "
                        "shorter range or a filter writes less.")
-                .arg(run::Wording::count(written), choice.format.title, run::Wording::count(most));
+                .arg(common::run::Wording::count(written), choice.format.title,
+                     common::run::Wording::count(most));
     };
     auto out = OutputFile::open(choice.path);
     const auto done = out ? out->finish(format.write(excerpt, out->stream())) : out.error();
@@ -95,7 +98,7 @@ Result<Product> exportEvents(const trace::TracePtr& trace, const trace::StateSou
 
 } // namespace
 
-std::string scenarioOf(run::RunView& run)
+std::string scenarioOf(common::run::RunView& run)
 {
     const auto repeated = run.session().asScenario();
     return repeated ? *repeated : run.trace()->about().scenario;
@@ -123,7 +126,7 @@ Offer Offers::view(const View& shown) const
         }
         options.first = choice.first;
         options.last = choice.last;
-        return [options, measure = std::make_shared<theme::FontMeasure>(m_theme),
+        return [options, measure = std::make_shared<common::theme::FontMeasure>(m_theme),
                 filter = choice.filter,
                 trace = m_run.trace()](const Progress&) mutable -> Result<Product> {
             const auto where = whereOf(filter, trace);
@@ -161,7 +164,7 @@ Offer Offers::recording(Write write) const
     offer.prepare = [*this](const Choice&) {
         const auto size = tr("Nodes: %1 · Events: %2")
                               .arg(m_run.trace()->about().members.size())
-                              .arg(run::Wording::count(m_run.events()));
+                              .arg(common::run::Wording::count(m_run.events()));
         return jobWith({.text = size.toStdString() + "\n\n" + scenarioOf(m_run)});
     };
     offer.write = std::move(write);
@@ -181,4 +184,4 @@ Offer Offers::chart(const QString& title, std::function<QImage()> grab, Write wr
     return offer;
 }
 
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

@@ -8,7 +8,7 @@
 
 #include <optional>
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 
 /// The groups of the dialog, in its order.
 enum class Purpose { Ticket, Picture, Teaching, Data };
@@ -54,20 +54,20 @@ struct Offer
 struct View
 {
     QString title;
-    std::function<picture::Drawing()> draw;
+    std::function<render::Drawing()> draw;
     /// For a timeline, which is drawn anew for the chosen range and filter.
-    std::optional<picture::SvgOptions> timeline{};
+    std::optional<render::SvgOptions> timeline{};
 };
 
 /// Makes the offers for the open run. They may outlive this object.
 class Offers
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::exporting::Offers)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::dialogs::exports::Offers)
 
 public:
     using Write = decltype(Offer::write);
 
-    Offers(const theme::Theme& theme, run::RunView& run)
+    Offers(const common::theme::Theme& theme, common::run::RunView& run)
         : m_theme(theme)
         , m_run(run)
     {
@@ -94,11 +94,11 @@ public:
     static Format mermaid();
 
 private:
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
 };
 
 /// The scenario that repeats the run with its acts; empty if there is none.
-std::string scenarioOf(run::RunView& run);
+std::string scenarioOf(common::run::RunView& run);
 
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

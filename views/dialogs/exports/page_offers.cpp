@@ -10,13 +10,13 @@
 #include <QFileInfo>
 #include <QLocale>
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 namespace {
 
 enum class Written : std::uint8_t { Playable, Page, Report, Slides, Stage, Slide };
 
 /// A lesson is passed on as its author wrote it, and any other run with what was done to it.
-void makePlayable(web::Source& source, run::RunView& run)
+void makePlayable(web::Source& source, common::run::RunView& run)
 {
     source.play = source.wholeLesson = true;
     source.last = {};
@@ -28,7 +28,7 @@ void makePlayable(web::Source& source, run::RunView& run)
     }
 }
 
-web::Source sourceFor(Written what, run::RunView& run, const Choice& choice)
+web::Source sourceFor(Written what, common::run::RunView& run, const Choice& choice)
 {
     const bool isStill = what == Written::Stage || what == Written::Slide;
     web::Source source;
@@ -55,7 +55,7 @@ web::Source sourceFor(Written what, run::RunView& run, const Choice& choice)
 }
 
 Result<Product> makeWith(const web::Module& module, Written what, web::Source source,
-                         const picture::TextMeasure& measure, const Progress& progress)
+                         const render::TextMeasure& measure, const Progress& progress)
 {
     QString warning;
     source.warn = [&](const Error& failure) {
@@ -95,13 +95,14 @@ std::vector<Offer> Offers::pages(const QString& resources, const QString& file) 
         source.file = file.toStdString();
         source.resources = resources.toStdString();
         return [what, source, module = modules::load<web::Module>(),
-                measure = std::make_shared<theme::FontMeasure>(m_theme)](const Progress& progress) {
+                measure = std::make_shared<common::theme::FontMeasure>(m_theme)](
+                   const Progress& progress) {
             return module ? makeWith(**module, what, source, *measure, progress) : module.error();
         };
     };
     const auto& about = m_run.trace()->about();
     const bool hasSolutions =
-        scenario::withoutSolutions(about.scenario).size() < about.scenario.size();
+        scenario::parser::withoutSolutions(about.scenario).size() < about.scenario.size();
     const auto engine =
         session::webEngineFolder(resources.toStdString()) / (about.card.id + ".wasm");
     const bool plays = m_run.can().repeat && QFileInfo::exists(q(engine.string()));
@@ -142,4 +143,4 @@ std::vector<Offer> Offers::pages(const QString& resources, const QString& file) 
     return all;
 }
 
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

@@ -8,9 +8,9 @@
 #include <QScrollArea>
 #include <QScrollBar>
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 
-Preview::Preview(const theme::Theme& theme, QObject& keeper, std::function<Job()> prepare,
+Preview::Preview(const common::theme::Theme& theme, QObject& keeper, std::function<Job()> prepare,
                  QWidget* parent)
     : QStackedWidget(parent)
     , m_theme(theme)
@@ -30,7 +30,7 @@ Preview::Preview(const theme::Theme& theme, QObject& keeper, std::function<Job()
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_text->setReadOnly(true);
     m_text->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_text->setFont(theme.font(picture::Typeface::Data, theme::Type::small));
+    m_text->setFont(theme.font(render::Typeface::Data, common::theme::Type::small));
     for (auto* page : std::initializer_list<QWidget*>{m_scroll, m_text}) {
         page->setAccessibleName(tr("Preview"));
         addWidget(page);
@@ -99,4 +99,4 @@ void Preview::present(const Result<Product>& product)
     }
 }
 
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

@@ -9,7 +9,7 @@ class QLabel;
 class QPlainTextEdit;
 class QScrollArea;
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 
 /// Shows what a job makes: its picture, its text, or why it fails. One job runs at a time.
 class Preview final : public QStackedWidget
@@ -18,7 +18,7 @@ class Preview final : public QStackedWidget
 
 public:
     /// `keeper` is the parent of its errands. `prepare`: see Offer.
-    Preview(const theme::Theme& theme, QObject& keeper, std::function<Job()> prepare,
+    Preview(const common::theme::Theme& theme, QObject& keeper, std::function<Job()> prepare,
             QWidget* parent);
 
     /// Forgets what it shows, and asks for a new job when the choice has come to rest.
@@ -33,7 +33,7 @@ private:
     void present(const Result<Product>& product);
     [[nodiscard]] int pixelsAcross() const;
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     QObject& m_keeper;
     std::function<Job()> m_prepare;
     QScrollArea* m_scroll;
@@ -43,4 +43,4 @@ private:
     Errand* m_errand = nullptr;
 };
 
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

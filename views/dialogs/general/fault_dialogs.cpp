@@ -8,9 +8,9 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
-using theme::Space;
+using common::theme::Space;
 
 namespace {
 
@@ -46,7 +46,7 @@ PartitionDialog::PartitionDialog(const trace::About& about, NodeId selected, QWi
     layout->setSpacing(Space::small);
     layout->addWidget(
         new QLabel(tr("Nodes of different groups can no longer reach each other."), this));
-    if (const auto cut = run::SystemWords::cut(about); !cut.isEmpty()) {
+    if (const auto cut = common::run::SystemWords::cut(about); !cut.isEmpty()) {
         auto* label = new QLabel(cut, this);
         label->setWordWrap(true);
         layout->addWidget(label);
@@ -191,4 +191,4 @@ void LinkDialog::refresh()
     m_preview->setText(q(line()));
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

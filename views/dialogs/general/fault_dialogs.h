@@ -14,7 +14,7 @@
 #include <functional>
 #include <vector>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 /// Divides the nodes into groups for a `partition` line.
 class PartitionDialog final : public QDialog
@@ -64,4 +64,4 @@ private:
     QLabel* m_preview;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

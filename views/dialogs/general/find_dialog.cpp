@@ -12,12 +12,13 @@
 #include <QHash>
 #include <QVBoxLayout>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
-using run::Wording;
-using theme::Space;
+using common::run::Wording;
+using common::theme::Space;
 
-FindDialog::FindDialog(const theme::Theme& theme, run::RunView& run, Instant now, QWidget* parent)
+FindDialog::FindDialog(const common::theme::Theme& theme, common::run::RunView& run, Instant now,
+                       QWidget* parent)
     : QDialog(parent)
     , m_trace(run.trace())
     , m_scenario(run.session().asScenario())
@@ -31,10 +32,10 @@ FindDialog::FindDialog(const theme::Theme& theme, run::RunView& run, Instant now
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Find a run"));
     m_question->setObjectName("question");
-    m_question->setFont(theme.font(picture::Typeface::Data, theme::Type::body));
+    m_question->setFont(theme.font(render::Typeface::Data, common::theme::Type::body));
     m_question->setPlaceholderText(tr("any check breaks"));
     m_question->setAccessibleName(tr("Question"));
-    new run::WordCompleter(*m_question, run, query::Scope::Both);
+    new common::run::WordCompleter(*m_question, run, analysis::query::Scope::Both);
     m_bar->setTextVisible(false);
     m_outcome->setObjectName("outcome");
     m_outcome->setTextFormat(Qt::PlainText);
@@ -89,7 +90,7 @@ QComboBox* FindDialog::makeAnomaly()
                          tr("Find a run whose history is not linearizable"),
                          tr("Find a run that erases a write after disks were restored")});
     connect(m_anomaly, &QComboBox::currentIndexChanged, this, [this](int index) {
-        const bool asks = static_cast<find::Anomaly>(index) == find::Anomaly::None;
+        const bool asks = static_cast<search::find::Anomaly>(index) == search::find::Anomaly::None;
         m_question->setEnabled(asks);
         m_recovers->setEnabled(asks);
         m_recovers->setChecked(asks && m_recovers->isChecked());
@@ -130,10 +131,10 @@ QLayout* FindDialog::makeStrategy()
                           tr("All states, of a small cluster")});
     connect(m_strategy, &QComboBox::currentIndexChanged, this, [this](int index) {
         // The usual budget has far too many states. Amounts that the user has changed stay.
-        const bool all = static_cast<find::Strategy>(index) == find::Strategy::All;
+        const bool all = static_cast<search::find::Strategy>(index) == search::find::Strategy::All;
         for (std::size_t i = 0; i < m_amounts.size(); ++i) {
-            const auto amount = (all ? find::noBudget : find::Budget{})
-                .*modules::loaded<find::Module>().budgetCards()[i].amount;
+            const auto amount = (all ? search::find::noBudget : search::find::Budget{})
+                .*modules::loaded<search::find::Module>().budgetCards()[i].amount;
             if (!m_amounts[i]->property("edited").toBool()) {
                 const QSignalBlocker quiet(m_amounts[i]);
                 m_amounts[i]->setValue(static_cast<int>(amount));
@@ -165,7 +166,7 @@ QString FindDialog::coverageText() const
     if (m_findings->unfinished > 0) {
         text += u' '
             + tr("Runs that were stopped after %1 steps, before their end: %2.")
-                  .arg(Wording::count(find::mostStepsOfRun),
+                  .arg(Wording::count(search::find::mostStepsOfRun),
                        Wording::count(m_findings->unfinished));
     }
     if (m_findings->unjudged > 0) {
@@ -242,8 +243,8 @@ QLayout* FindDialog::makeBudget()
         grid->addWidget(box, cell / columns, cell % columns + 1);
         return box;
     };
-    const find::Budget usual;
-    for (const auto& card : modules::loaded<find::Module>().budgetCards()) {
+    const search::find::Budget usual;
+    for (const auto& card : modules::loaded<search::find::Module>().budgetCards()) {
         const auto name = q(std::string(card.name));
         m_amounts.push_back(add(labels.value(name, name), static_cast<int>(usual.*card.amount)));
     }
@@ -258,20 +259,21 @@ void FindDialog::startOrStop()
     if (m_thread) {
         return;
     }
-    find::Search search;
-    search.strategy = static_cast<find::Strategy>(m_strategy->currentIndex());
-    search.anomaly = static_cast<find::Anomaly>(m_anomaly->currentIndex());
-    if (search.anomaly == find::Anomaly::None) {
+    search::find::Search search;
+    search.strategy = static_cast<search::find::Strategy>(m_strategy->currentIndex());
+    search.anomaly = static_cast<search::find::Anomaly>(m_anomaly->currentIndex());
+    if (search.anomaly == search::find::Anomaly::None) {
         search.question = m_question->text().trimmed().toStdString();
     }
     search.from = m_fromNow->isChecked() ? m_now.time_since_epoch() : Duration::zero();
     search.within = std::chrono::milliseconds(m_recovers->isChecked() ? m_within->value() : 0);
     search.time = std::chrono::seconds(m_seconds->value());
     for (std::size_t i = 0; i < m_amounts.size(); ++i) {
-        search.budget.*modules::loaded<find::Module>().budgetCards()[i].amount =
+        search.budget.*modules::loaded<search::find::Module>().budgetCards()[i].amount =
             static_cast<std::uint32_t>(m_amounts[i]->value());
         if (m_amounts[i]->property("edited").toBool()) {
-            search.chosen.emplace_back(modules::loaded<find::Module>().budgetCards()[i].name);
+            search.chosen.emplace_back(
+                modules::loaded<search::find::Module>().budgetCards()[i].name);
         }
     }
     search.leavesFaults = m_recovers->isChecked() && m_leavesFaults->isChecked();
@@ -281,10 +283,12 @@ void FindDialog::startOrStop()
         Progress progress;
         progress.report = [this](double share) { m_share = share; };
         progress.cancelled = [this] { return m_cancelled.load(); };
-        auto parsed = m_scenario ? scenario::parseScenario(*m_scenario, {}) : m_scenario.error();
+        auto parsed =
+            m_scenario ? scenario::parser::parseScenario(*m_scenario, {}) : m_scenario.error();
         const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
-        m_findings = plan ? modules::loaded<find::Module>().search(*plan, search, progress, {})
-                          : plan.error();
+        m_findings = plan
+            ? modules::loaded<search::find::Module>().search(*plan, search, progress, {})
+            : plan.error();
     }));
     connect(m_thread.get(), &QThread::finished, this, &FindDialog::finish);
     m_watch->setEnabled(false);
@@ -312,7 +316,7 @@ void FindDialog::finish()
         verdict = breach.isInvariant
             ? tr("Found a run that breaks “%1”: %2")
                   .arg(Wording::said(about, breach.what), Wording::said(about, breach.how))
-            : breach.anomaly() != find::Anomaly::None
+            : breach.anomaly() != search::find::Anomaly::None
             ? tr("Found a run: %1").arg(Wording::said(about, breach.how))
             : breach.afterRepairs
             ? tr("Found a run where it still does not hold at %1.").arg(Wording::at(breach.at))
@@ -327,4 +331,4 @@ void FindDialog::finish()
                                   Wording::count(m_findings->states)));
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

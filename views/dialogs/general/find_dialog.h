@@ -19,7 +19,7 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 /// Searches for a run in which a promise breaks or a condition holds. The search begins with the
 /// open run and the user's actions in it, as they are when the dialog opens.
@@ -29,7 +29,8 @@ class FindDialog final : public QDialog
 
 public:
     /// `now` is the moment at the cursor.
-    FindDialog(const theme::Theme& theme, run::RunView& run, Instant now, QWidget* parent);
+    FindDialog(const common::theme::Theme& theme, common::run::RunView& run, Instant now,
+               QWidget* parent);
     ~FindDialog() override;
 
 signals:
@@ -53,20 +54,20 @@ private:
     QCheckBox* m_fromNow;
     QCheckBox* m_leavesFaults = nullptr;
     QCheckBox* m_recovers = nullptr;
-    QComboBox* m_anomaly = nullptr; ///< in the order of find::Anomaly
+    QComboBox* m_anomaly = nullptr; ///< in the order of search::find::Anomaly
     QSpinBox* m_within = nullptr;
-    QComboBox* m_strategy = nullptr; ///< in the order of find::Strategy
-    std::vector<QSpinBox*> m_amounts; ///< in the order of find::budgetCards()
+    QComboBox* m_strategy = nullptr; ///< in the order of search::find::Strategy
+    std::vector<QSpinBox*> m_amounts; ///< in the order of search::find::budgetCards()
     QSpinBox* m_seconds = nullptr;
     QProgressBar* m_bar;
     QLabel* m_outcome;
     QPushButton* m_start = nullptr;
     QPushButton* m_watch = nullptr;
     QTimer m_tick;
-    Result<find::Findings> m_findings; ///< belongs to the thread while there is one
+    Result<search::find::Findings> m_findings; ///< belongs to the thread while there is one
     std::atomic<bool> m_cancelled = false;
     std::atomic<double> m_share = 0;
     std::unique_ptr<QThread> m_thread;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

@@ -13,7 +13,7 @@
 
 #include <utility>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 LogsDialog::LogsDialog(const QString& list, QString folder, QWidget* parent)
     : QDialog(parent)
@@ -84,12 +84,12 @@ void LogsDialog::add(const QStringList& paths)
 
 void LogsDialog::validate()
 {
-    const auto plan = modules::loaded<importing::Module>().parseFollowPlan(list().toStdString(),
-                                                                           m_folder.toStdString());
-    m_plan = plan ? *plan : importing::FollowPlan{};
+    const auto plan = modules::loaded<real::logs::Module>().parseFollowPlan(list().toStdString(),
+                                                                            m_folder.toStdString());
+    m_plan = plan ? *plan : real::logs::FollowPlan{};
     m_problem->clear();
     if (!plan && !list().trimmed().isEmpty()) {
-        const auto why = run::Glossary::text({}, plan.error().message);
+        const auto why = common::run::Glossary::text({}, plan.error().message);
         const auto line = plan.error().line;
         m_problem->setText(line == 0 ? why : tr("Line %1: %2").arg(line).arg(why));
     }
@@ -101,15 +101,15 @@ void LogsDialog::validate()
 void LogsDialog::save()
 {
     const auto path =
-        exporting::askWhere(this, windowTitle(), m_folder + QStringLiteral("/logs.follow"),
-                            tr("Lists of logs (*.follow)"));
+        exports::askWhere(this, windowTitle(), m_folder + QStringLiteral("/logs.follow"),
+                          tr("Lists of logs (*.follow)"));
     if (!path.isEmpty()) {
         const auto written = writeFile(path.toStdString(), list().toStdString() + '\n');
         m_problem->setText(written ? QString() : q(written.error().text()));
     }
 }
 
-bool LogsDialog::allows(const QString& file, const importing::FollowPlan& plan, QWidget* parent)
+bool LogsDialog::allows(const QString& file, const real::logs::FollowPlan& plan, QWidget* parent)
 {
     QStringList lines;
     for (const auto& command : plan.commands) {
@@ -125,4 +125,4 @@ bool LogsDialog::allows(const QString& file, const importing::FollowPlan& plan, 
     return lines.isEmpty() || ConsentDialog(wish, lines.join(u'\n'), parent).exec() == Accepted;
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

@@ -7,7 +7,7 @@
 #include <QPlainTextEdit>
 #include <QPushButton>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 /// Asks for files, folders and commands, and whether to read them once or to follow them.
 class LogsDialog final : public QDialog
@@ -23,17 +23,17 @@ public:
 
     void add(const QStringList& paths);
     [[nodiscard]] QString list() const { return m_list->toPlainText(); }
-    [[nodiscard]] const importing::FollowPlan& plan() const { return m_plan; }
+    [[nodiscard]] const real::logs::FollowPlan& plan() const { return m_plan; }
 
     /// Shows the commands that a file wants to start. Returns whether the user allows them.
-    static bool allows(const QString& file, const importing::FollowPlan& plan, QWidget* parent);
+    static bool allows(const QString& file, const real::logs::FollowPlan& plan, QWidget* parent);
 
 private:
     void validate();
     void save();
 
     QString m_folder;
-    importing::FollowPlan m_plan;
+    real::logs::FollowPlan m_plan;
     QPlainTextEdit* m_list;
     QLabel* m_problem;
     QPushButton* m_save = nullptr;
@@ -41,4 +41,4 @@ private:
     QPushButton* m_follow = nullptr;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

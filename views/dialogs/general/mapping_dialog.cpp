@@ -22,11 +22,11 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
-using picture::Ink;
-using run::Wording;
-using theme::Space;
+using common::run::Wording;
+using common::theme::Space;
+using render::Ink;
 
 namespace {
 
@@ -36,7 +36,7 @@ constexpr std::size_t longestSampleLine = 1'000; ///< bytes
 constexpr int typingPause = 250; ///< milliseconds
 
 /// It has as many characters as the line's beginning, so that offsets can be converted.
-QString shownSample(const importing::Sample& sample)
+QString shownSample(const real::logs::Sample& sample)
 {
     auto text = q(sample.text.substr(0, longestSampleLine));
     for (auto& letter : text) {
@@ -47,21 +47,21 @@ QString shownSample(const importing::Sample& sample)
     return text;
 }
 
-int lettersInSample(const importing::Sample& sample, std::size_t bytes)
+int lettersInSample(const real::logs::Sample& sample, std::size_t bytes)
 {
     return static_cast<int>(q(sample.text.substr(0, std::min(bytes, longestSampleLine))).size());
 }
 
-std::size_t bytesInSample(const importing::Sample& sample, int letters)
+std::size_t bytesInSample(const real::logs::Sample& sample, int letters)
 {
     return static_cast<std::size_t>(q(sample.text).left(letters).toUtf8().size());
 }
 
-QString meaningInWords(const importing::Module& module, std::string_view name)
+QString meaningInWords(const real::logs::Module& module, std::string_view name)
 {
     const auto all = module.meanings();
-    const auto known = std::ranges::find(all, name, &importing::Meaning::name);
-    return known != all.end() ? run::Glossary::text({}, std::string(known->text))
+    const auto known = std::ranges::find(all, name, &real::logs::Meaning::name);
+    return known != all.end() ? common::run::Glossary::text({}, std::string(known->text))
                               : q(std::string(name));
 }
 
@@ -92,15 +92,15 @@ QLabel* mappingCaption(const QString& text, const char* kind, QWidget* parent)
 
 } // namespace
 
-MappingDialog::MappingDialog(const theme::Theme& theme, const importing::Module& module,
-                             logs::InputsPtr inputs, const QString& mapping, QString file,
+MappingDialog::MappingDialog(const common::theme::Theme& theme, const real::logs::Module& module,
+                             panels::logs::InputsPtr inputs, const QString& mapping, QString file,
                              QWidget* parent)
     : QDialog(parent)
     , m_theme(theme)
     , m_module(module)
     , m_inputs(std::move(inputs))
     , m_file(std::move(file))
-    , m_canvas(new timeline::Canvas(theme, m_preview.cursor(), m_preview, this))
+    , m_canvas(new panels::timeline::Canvas(theme, m_preview.cursor(), m_preview, this))
     , m_status(mappingCaption({}, "muted", this))
     , m_meanings(new QMenu(this))
 {
@@ -143,7 +143,7 @@ QWidget* MappingDialog::makeSamples()
     m_lines->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_lines->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_lines->setContextMenuPolicy(Qt::NoContextMenu);
-    m_lines->setFont(m_theme.font(picture::Typeface::Data, theme::Type::body));
+    m_lines->setFont(m_theme.font(render::Typeface::Data, common::theme::Type::body));
     m_lines->installEventFilter(this);
     m_lines->viewport()->installEventFilter(this);
     m_key = mappingCaption({}, "small", part);
@@ -169,7 +169,7 @@ QWidget* MappingDialog::makeSource()
     m_source->setAccessibleName(tr("The mapping"));
     m_source->setTabChangesFocus(true);
     m_source->setWordWrapMode(QTextOption::WrapAnywhere);
-    m_source->setFont(m_theme.font(picture::Typeface::Data, theme::Type::small));
+    m_source->setFont(m_theme.font(render::Typeface::Data, common::theme::Type::small));
     auto* row = new QHBoxLayout;
     const auto button = [&](const char* id, const QString& text) {
         auto* made = new QPushButton(text, part);
@@ -187,13 +187,13 @@ QWidget* MappingDialog::makeSource()
     });
     auto* presets = new QMenu(this);
     presets->setObjectName(QStringLiteral("presets"));
-    const auto begin = [this](const importing::Mapping& mapping) {
+    const auto begin = [this](const real::logs::Mapping& mapping) {
         replaceText(q(m_module.mappingText(mapping)));
     };
     presets->addAction(tr("The proposal"), this,
                        [this, begin] { begin(m_module.proposeMapping(*m_inputs)); });
     for (const auto& preset : m_module.presets()) {
-        presets->addAction(plainEntry(run::Glossary::text({}, preset.name)), this,
+        presets->addAction(plainEntry(common::run::Glossary::text({}, preset.name)), this,
                            [begin, preset] { begin(preset); });
     }
     button("begin", tr("Begin with"))->setMenu(presets);
@@ -276,7 +276,7 @@ void MappingDialog::offerMeanings(const QPoint& at)
 }
 
 /// The sample and the part of it that is selected; nothing if that is not within one line.
-std::optional<std::pair<std::size_t, importing::Marked>> MappingDialog::selection() const
+std::optional<std::pair<std::size_t, real::logs::Marked>> MappingDialog::selection() const
 {
     const auto cursor = m_lines->textCursor();
     const auto block = m_lines->document()->findBlock(cursor.selectionStart());
@@ -287,7 +287,7 @@ std::optional<std::pair<std::size_t, importing::Marked>> MappingDialog::selectio
     }
     const auto bytes = [&](int at) { return bytesInSample(m_samples[row], at - block.position()); };
     return std::pair(
-        row, importing::Marked{{}, bytes(cursor.selectionStart()), bytes(cursor.selectionEnd())});
+        row, real::logs::Marked{{}, bytes(cursor.selectionStart()), bytes(cursor.selectionEnd())});
 }
 
 void MappingDialog::mark(const std::string& meaning)
@@ -303,7 +303,7 @@ void MappingDialog::mark(const std::string& meaning)
         m_lookedAt = {m_samples[selected->first].file, m_samples[selected->first].line};
         replaceText(q(m_module.mappingText(*marked)));
     } else {
-        say(run::Glossary::text({}, marked.error().text()), "bad");
+        say(common::run::Glossary::text({}, marked.error().text()), "bad");
     }
 }
 
@@ -366,10 +366,9 @@ void MappingDialog::showSamples()
             if (place == meanings.size()) {
                 meanings.push_back(word.meaning);
             }
-            const auto colour =
-                m_theme.colour(static_cast<Ink>(static_cast<std::size_t>(Ink::Owner0)
-                                                + place % picture::ownerInks),
-                               0.35);
+            const auto colour = m_theme.colour(
+                static_cast<Ink>(static_cast<std::size_t>(Ink::Owner0) + place % render::ownerInks),
+                0.35);
             part(word.begin, word.end).setBackground(colour);
             const auto entry = QStringLiteral("<span style=\"background:%1\">&nbsp;%2&nbsp;</span>")
                                    .arg(colour.name(QColor::HexArgb),
@@ -396,7 +395,7 @@ void MappingDialog::showPreview()
     if (!run) {
         m_preview.open(nullptr);
         m_canvas->setEnabled(false);
-        say(run::Glossary::text({}, run.error().text()), "bad");
+        say(common::run::Glossary::text({}, run.error().text()), "bad");
         return;
     }
     m_preview.open(session::recordedSession({run->trace, run->states}));
@@ -458,7 +457,7 @@ void MappingDialog::load()
 void MappingDialog::save()
 {
     const auto path =
-        exporting::askWhere(this, tr("Save the mapping"), m_file, tr("Mappings (*.mapping)"));
+        exports::askWhere(this, tr("Save the mapping"), m_file, tr("Mappings (*.mapping)"));
     if (path.isEmpty()) {
         return;
     }
@@ -468,4 +467,4 @@ void MappingDialog::save()
         written ? "good" : "bad");
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 /// Lets people say how a log is read. They mark words in sample lines, or edit the mapping's text,
 /// and the timeline of the first lines follows each change.
@@ -26,14 +26,15 @@ class MappingDialog final : public QDialog
 
 public:
     /// file: where the mapping is saved unless the person says otherwise.
-    MappingDialog(const theme::Theme& theme, const importing::Module& module,
-                  logs::InputsPtr inputs, const QString& mapping, QString file, QWidget* parent);
+    MappingDialog(const common::theme::Theme& theme, const real::logs::Module& module,
+                  panels::logs::InputsPtr inputs, const QString& mapping, QString file,
+                  QWidget* parent);
 
     /// The mapping as it would be saved.
     [[nodiscard]] QString text() const { return m_source->toPlainText(); }
 
     /// The run of the first lines; closed while the mapping reads none.
-    [[nodiscard]] const run::RunView& preview() const { return m_preview; }
+    [[nodiscard]] const common::run::RunView& preview() const { return m_preview; }
 
     void accept() override;
     ~MappingDialog() override;
@@ -47,7 +48,7 @@ private:
     QLayout* makeButtons();
     void fillMeanings();
     void offerMeanings(const QPoint& at);
-    [[nodiscard]] std::optional<std::pair<std::size_t, importing::Marked>> selection() const;
+    [[nodiscard]] std::optional<std::pair<std::size_t, real::logs::Marked>> selection() const;
     void mark(const std::string& meaning);
     void replaceText(const QString& text);
     void apply();
@@ -57,16 +58,16 @@ private:
     void load();
     void save();
 
-    const theme::Theme& m_theme;
-    const importing::Module& m_module;
-    logs::InputsPtr m_inputs;
+    const common::theme::Theme& m_theme;
+    const real::logs::Module& m_module;
+    panels::logs::InputsPtr m_inputs;
     QString m_file;
-    std::optional<importing::Mapping> m_mapping; ///< nothing while the text has an error
-    std::vector<importing::Sample> m_samples; ///< one for each row of m_lines
+    std::optional<real::logs::Mapping> m_mapping; ///< nothing while the text has an error
+    std::vector<real::logs::Sample> m_samples; ///< one for each row of m_lines
     std::pair<std::string, std::uint64_t> m_lookedAt; ///< the file and line that was marked last
-    run::RunView m_preview;
+    common::run::RunView m_preview;
     QTimer m_typing;
-    timeline::Canvas* m_canvas = nullptr;
+    panels::timeline::Canvas* m_canvas = nullptr;
     QPlainTextEdit* m_lines = nullptr;
     QLabel* m_key = nullptr;
     QPlainTextEdit* m_source = nullptr;
@@ -75,4 +76,4 @@ private:
     QPushButton* m_open = nullptr;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

@@ -16,7 +16,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 namespace {
 
 /// The name by which a link points to a heading: "Times and lines" is "times-and-lines".
@@ -181,4 +181,4 @@ void showManual(const QString& folder, const QString& page, QWidget& window)
     viewer->activateWindow();
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

@@ -9,7 +9,7 @@
 class QPushButton;
 class QTextBrowser;
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 /// Shows the manual. It follows links to pages, headings and sample files, and goes back.
 class ManualViewer final : public QDialog
@@ -45,4 +45,4 @@ private:
 /// Shows a page of the manual in `folder`, beside the window. A window has one viewer.
 void showManual(const QString& folder, const QString& page, QWidget& window);
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

@@ -17,7 +17,7 @@
 #include <limits>
 #include <map>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 namespace {
 
@@ -40,7 +40,7 @@ QPlainTextEdit* programView(QWidget* parent)
 }
 
 /// Empty if no sample has the challenge's workload.
-QString sampleFor(const programs::Challenge& challenge)
+QString sampleFor(const real::programs::Challenge& challenge)
 {
     const std::map<char, const char*> samples{
         {'1', "python3 echo.py"},    {'2', "python3 ids.py"},  {'3', "python3 broadcast_once.py"},
@@ -63,7 +63,8 @@ QString spelledOut(const std::string& text)
     return shown;
 }
 
-ConsentDialog::ConsentDialog(const QString& file, const session::ProgramPlan& plan, QWidget* parent)
+ConsentDialog::ConsentDialog(const QString& file, const real::programs::ProgramPlan& plan,
+                             QWidget* parent)
     : ConsentDialog(tr("%1 wants to start this program for each of its nodes (%2).")
                         .arg(spelledOut(file.toStdString()), QString::number(plan.nodes)),
                     describe(plan), parent)
@@ -76,7 +77,7 @@ ConsentDialog::ConsentDialog(const QString& request, const QString& programs, QW
     setWindowTitle(tr("Start a program?"));
     resize(600, 300);
     auto* layout = new QVBoxLayout(this);
-    layout->setSpacing(theme::Space::medium);
+    layout->setSpacing(common::theme::Space::medium);
     layout->addWidget(paragraphOf(request, this));
     auto* view = programView(this);
     view->setPlainText(programs);
@@ -94,7 +95,7 @@ ConsentDialog::ConsentDialog(const QString& request, const QString& programs, QW
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 }
 
-QString ConsentDialog::describe(const session::ProgramPlan& plan)
+QString ConsentDialog::describe(const real::programs::ProgramPlan& plan)
 {
     QStringList lines{tr("Program: %1").arg(spelledOut(plan.file)),
                       tr("Folder: %1").arg(spelledOut(plan.folder))};
@@ -108,7 +109,7 @@ QString ConsentDialog::describe(const session::ProgramPlan& plan)
 }
 
 ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidget* parent,
-                             const programs::Challenge* challenge)
+                             const real::programs::Challenge* challenge)
     : QDialog(parent)
     , m_challenge(challenge)
     , m_watch(new QCheckBox(tr("Run again when the program changes"), this))
@@ -126,7 +127,7 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
     setWindowTitle(tr("Run my own nodes"));
     setMinimumWidth(600);
     auto* layout = new QVBoxLayout(this);
-    layout->setSpacing(theme::Space::medium);
+    layout->setSpacing(common::theme::Space::medium);
     if (challenge != nullptr) {
         layout->addLayout(makeTask());
     }
@@ -167,19 +168,21 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
 
 QLayout* ProgramDialog::makeTask()
 {
-    const auto said = [](const std::string& text) { return run::Glossary::text("program", text); };
+    const auto said = [](const std::string& text) {
+        return common::run::Glossary::text("program", text);
+    };
     setWindowTitle(tr("Challenge %1: %2").arg(q(m_challenge->id), said(m_challenge->title)));
     auto* title = paragraphOf(said(m_challenge->text), this);
     title->setProperty("kind", "lessonText");
     QStringList targets{tr("Targets:")};
     for (const auto& target : m_challenge->targets) {
-        targets << QStringLiteral("• ") + said(programs::shownTarget(target.text));
+        targets << QStringLiteral("• ") + said(real::programs::shownTarget(target.text));
     }
     auto* flags =
         paragraphOf(tr("It runs as with Maelstrom's %1").arg(q(m_challenge->flags)), this);
     flags->setProperty("kind", "small");
     auto* task = new QVBoxLayout;
-    task->setSpacing(theme::Space::small);
+    task->setSpacing(common::theme::Space::small);
     task->addWidget(title);
     task->addWidget(paragraphOf(targets.join(QLatin1Char('\n')), this));
     task->addWidget(flags);
@@ -199,10 +202,10 @@ QLayout* ProgramDialog::makeForm()
     auto* command = new QHBoxLayout;
     command->addWidget(m_command, 1);
     command->addWidget(choose);
-    for (const auto& each : modules::loaded<programs::Module>().workloadCards()) {
-        m_workload->addItem(
-            QStringLiteral("%1: %2").arg(q(each.name), run::Glossary::text(each.name, each.text)),
-            q(each.name));
+    for (const auto& each : modules::loaded<real::programs::Module>().workloadCards()) {
+        m_workload->addItem(QStringLiteral("%1: %2").arg(
+                                q(each.name), common::run::Glossary::text(each.name, each.text)),
+                            q(each.name));
     }
     m_workload->setObjectName(QStringLiteral("workload"));
     m_model->setObjectName(QStringLiteral("model"));
@@ -217,7 +220,7 @@ QLayout* ProgramDialog::makeForm()
     m_rate->setSpecialValueText(tr("only those that I send"));
     m_seed->setRange(0, std::numeric_limits<int>::max());
     auto* form = new QFormLayout;
-    form->setSpacing(theme::Space::small);
+    form->setSpacing(common::theme::Space::small);
     form->addRow(tr("Command"), command);
     form->addRow(tr("Folder"), m_folder);
     form->addRow(tr("Workload"), m_workload);
@@ -249,7 +252,7 @@ bool ProgramDialog::hasModel() const
 
 void ProgramDialog::fillIn(const QString& line)
 {
-    const auto read = scenario::parseScenario(line.toStdString());
+    const auto read = scenario::parser::parseScenario(line.toStdString());
     if (!read) {
         return;
     }
@@ -276,7 +279,7 @@ void ProgramDialog::fillIn(const QString& line)
 
 QString ProgramDialog::line() const
 {
-    scenario::Cluster cluster{"program"};
+    scenario::parser::Cluster cluster{"program"};
     cluster.settings = {{"command", m_command->text().toStdString()},
                         {"folder", m_folder->text().toStdString()},
                         {"workload", m_workload->currentData().toString().toStdString()},
@@ -318,12 +321,13 @@ void ProgramDialog::refresh()
 {
     const auto read = m_challenge != nullptr && m_command->text().isEmpty()
         ? fail(tr("Type the command of your node, or choose its file.").toStdString())
-        : scenario::parseScenario(line().toStdString());
-    const auto plan = read ? modules::loaded<programs::Module>().planPrograms(*read) : read.error();
+        : scenario::parser::parseScenario(line().toStdString());
+    const auto plan =
+        read ? modules::loaded<real::programs::Module>().planPrograms(*read) : read.error();
     m_plan = plan ? std::optional(*plan) : std::nullopt;
     m_found->setPlainText(plan ? ConsentDialog::describe(*plan)
-                               : run::Glossary::text("program", plan.error().message));
+                               : common::run::Glossary::text("program", plan.error().message));
     m_start->setEnabled(plan.has_value());
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

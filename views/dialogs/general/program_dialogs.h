@@ -12,7 +12,7 @@
 
 #include <optional>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 /// In quotes, with codes for characters that show nothing or turn the text around.
 QString spelledOut(const std::string& text);
@@ -24,10 +24,10 @@ class ConsentDialog final : public QDialog
 
 public:
     ConsentDialog(const QString& request, const QString& programs, QWidget* parent);
-    ConsentDialog(const QString& file, const session::ProgramPlan& plan, QWidget* parent);
+    ConsentDialog(const QString& file, const real::programs::ProgramPlan& plan, QWidget* parent);
 
     /// The program, each argument and the folder on a line of its own, with nothing invisible.
-    static QString describe(const session::ProgramPlan& plan);
+    static QString describe(const real::programs::ProgramPlan& plan);
 };
 
 /// Asks for a person's own program and its workload.
@@ -39,7 +39,7 @@ public:
     /// last: the cluster line to begin with; if it is empty, a sample in that folder.
     /// A challenge brings all other settings.
     ProgramDialog(const QString& last, const QString& samples, QWidget* parent,
-                  const programs::Challenge* challenge = nullptr);
+                  const real::programs::Challenge* challenge = nullptr);
 
     /// Whether the run is to start again when the program changes.
     [[nodiscard]] bool watches() const { return m_challenge != nullptr && m_watch->isChecked(); }
@@ -48,7 +48,7 @@ public:
     [[nodiscard]] QString line() const;
 
     /// What the dialog shows; nothing while that cannot run.
-    [[nodiscard]] const std::optional<session::ProgramPlan>& plan() const { return m_plan; }
+    [[nodiscard]] const std::optional<real::programs::ProgramPlan>& plan() const { return m_plan; }
 
 signals:
     void helpWanted();
@@ -61,7 +61,7 @@ private:
     void chooseFile();
     void refresh();
 
-    const programs::Challenge* m_challenge;
+    const real::programs::Challenge* m_challenge;
     QCheckBox* m_watch;
     QLineEdit* m_command;
     QLineEdit* m_folder;
@@ -74,7 +74,7 @@ private:
     QSpinBox* m_seed;
     QPlainTextEdit* m_found;
     QPushButton* m_start = nullptr;
-    std::optional<session::ProgramPlan> m_plan;
+    std::optional<real::programs::ProgramPlan> m_plan;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

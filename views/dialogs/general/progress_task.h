@@ -14,7 +14,7 @@
 #include <memory>
 #include <utility>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 /// Runs long work on another thread, with a dialog that shows its progress and can cancel it.
 class ProgressTask final
@@ -82,4 +82,4 @@ private:
     std::atomic<int> m_share = 0;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

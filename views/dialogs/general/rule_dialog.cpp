@@ -8,9 +8,9 @@
 #include <QFormLayout>
 #include <QVBoxLayout>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
-RuleDialog::RuleDialog(const run::RunView& run, QWidget* parent)
+RuleDialog::RuleDialog(const common::run::RunView& run, QWidget* parent)
     : QDialog(parent)
     , m_run(run)
     , m_type(new QComboBox(this))
@@ -24,7 +24,7 @@ RuleDialog::RuleDialog(const run::RunView& run, QWidget* parent)
     setWindowTitle(tr("Message rules"));
     setMinimumWidth(420);
     auto* column = new QVBoxLayout(this);
-    column->setSpacing(theme::Space::small);
+    column->setSpacing(common::theme::Space::small);
     column->addLayout(makeForm());
     m_preview->setProperty("kind", "small");
     m_preview->setTextFormat(Qt::PlainText);
@@ -140,8 +140,8 @@ void RuleDialog::refresh()
     m_delay->setEnabled(fate == Delay || fate == Reorder);
     m_share->setEnabled(fate != HoldOne && fate != HoldAll);
     const auto why = m_run.session().whyNot(line().toStdString());
-    m_preview->setText(why ? run::Wording::said(m_run.trace()->about(), *why) : line());
+    m_preview->setText(why ? common::run::Wording::said(m_run.trace()->about(), *why) : line());
     m_add->setEnabled(!why);
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

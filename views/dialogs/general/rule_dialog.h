@@ -10,7 +10,7 @@
 #include <QPushButton>
 #include <QSpinBox>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 /// Asks what happens to the messages of a type, or which rule is to end.
 class RuleDialog final : public QDialog
@@ -18,7 +18,7 @@ class RuleDialog final : public QDialog
     Q_OBJECT
 
 public:
-    RuleDialog(const run::RunView& run, QWidget* parent);
+    RuleDialog(const common::run::RunView& run, QWidget* parent);
 
     /// The answer as a line of a scenario.
     [[nodiscard]] QString line() const;
@@ -30,7 +30,7 @@ private:
     void listRules();
     void refresh();
 
-    const run::RunView& m_run;
+    const common::run::RunView& m_run;
     QComboBox* m_type;
     QComboBox* m_from;
     QComboBox* m_to;
@@ -42,4 +42,4 @@ private:
     int m_ended = 0; ///< the number of the rule that is to end
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

@@ -8,7 +8,7 @@
 #include <QScrollArea>
 #include <QTimer>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 namespace {
 
@@ -119,4 +119,4 @@ bool ScreenFit::eventFilter(QObject* watched, QEvent* event)
     return false;
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

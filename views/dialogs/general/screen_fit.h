@@ -2,7 +2,7 @@
 
 #include <QObject>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 /// Keeps every dialog of the program within its screen. One that cannot shrink enough scrolls above
 /// its buttons, and a message with many lines moves them to its details.
@@ -15,4 +15,4 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

@@ -13,14 +13,14 @@
 
 #include <algorithm>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 struct SystemConsent
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::window::SystemConsent)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::dialogs::general::SystemConsent)
 
 public:
-    static QString whatStarts(const session::SystemPlan& plan, bool isLesson)
+    static QString whatStarts(const real::systems::SystemPlan& plan, bool isLesson)
     {
         QStringList files;
         for (const auto& file : plan.files) {
@@ -37,11 +37,11 @@ public:
                 + QStringLiteral("\n\n") + starts;
     }
 
-    static QString whyNot(const scenario::Scenario& scenario, const Error& error)
+    static QString whyNot(const scenario::parser::Scenario& scenario, const Error& error)
     {
-        const auto module = modules::load<systems::Module>();
+        const auto module = modules::load<real::systems::Module>();
         const auto offers =
-            module ? (*module)->offeredSystems() : std::vector<session::SystemOffer>();
+            module ? (*module)->offeredSystems() : std::vector<real::systems::SystemOffer>();
         for (const auto& offer : offers) {
             QStringList packages;
             for (const auto& each : offer.missing) {
@@ -55,15 +55,16 @@ public:
         return q(error.text());
     }
 
-    static SystemOpener ask(const scenario::Scenario& scenario, QWidget* parent)
+    static SystemOpener ask(const scenario::parser::Scenario& scenario, QWidget* parent)
     {
-        const auto module = modules::load<systems::Module>();
+        const auto module = modules::load<real::systems::Module>();
         const auto plan = module ? (*module)->planSystem(scenario) : module.error();
         const auto lesson = session::realLessonAt(scenario.file);
-        const bool told = std::ranges::any_of(scenario.lines, [](const scenario::Line& line) {
-            return std::holds_alternative<scenario::Say>(line.statement)
-                || std::holds_alternative<scenario::Ask>(line.statement);
-        });
+        const bool told =
+            std::ranges::any_of(scenario.lines, [](const scenario::parser::Line& line) {
+                return std::holds_alternative<scenario::parser::Say>(line.statement)
+                    || std::holds_alternative<scenario::parser::Ask>(line.statement);
+            });
         if (!plan && !lesson) {
             return [error = plan.error()](const Progress&) { return error; };
         }
@@ -95,9 +96,9 @@ public:
     }
 };
 
-SystemOpener askToStartSystem(const scenario::Scenario& scenario, QWidget* parent)
+SystemOpener askToStartSystem(const scenario::parser::Scenario& scenario, QWidget* parent)
 {
     return SystemConsent::ask(scenario, parent);
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

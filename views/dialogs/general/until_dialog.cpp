@@ -18,14 +18,15 @@
 
 #include <algorithm>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
-using picture::Typeface;
-using theme::Space;
-using theme::Type;
+using common::theme::Space;
+using common::theme::Type;
+using render::Typeface;
 
-UntilDialog::UntilDialog(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-                         const QStringList& history, const QString& question, QWidget* parent)
+UntilDialog::UntilDialog(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+                         common::run::RunView& run, const QStringList& history,
+                         const QString& question, QWidget* parent)
     : QDialog(parent)
     , m_cursor(cursor)
     , m_run(run)
@@ -49,9 +50,10 @@ UntilDialog::UntilDialog(const theme::Theme& theme, theme::Cursor& cursor, run::
     m_field->setEditText(question);
     m_field->setMinimumWidth(460);
     m_field->setAccessibleName(tr("Question"));
-    const auto examples = run.trace() ? run::Examples(run.trace()->about()) : run::Examples();
+    const auto examples =
+        run.trace() ? common::run::Examples(run.trace()->about()) : common::run::Examples();
     m_field->setCompleter(nullptr);
-    new run::WordCompleter(*m_field->lineEdit(), run, query::Scope::Both);
+    new common::run::WordCompleter(*m_field->lineEdit(), run, analysis::query::Scope::Both);
     m_field->lineEdit()->setPlaceholderText(examples.count);
     layout->addWidget(m_field);
     m_error->setFont(data);
@@ -104,21 +106,21 @@ QLayout* UntilDialog::makeSearchRow()
         m_answer->clear();
     };
     connect(m_field, &QComboBox::editTextChanged, this, forget);
-    connect(&m_run, &run::RunView::branchChanged, this, forget);
-    connect(&m_run, &run::RunView::opened, this, forget);
+    connect(&m_run, &common::run::RunView::branchChanged, this, forget);
+    connect(&m_run, &common::run::RunView::opened, this, forget);
     return row;
 }
 
 Result<std::optional<EventId>> UntilDialog::moment(Search which, EventId from)
 {
-    const auto question =
-        query::Query::parse(m_field->currentText().trimmed().toStdString(),
-                            query::Context::of(m_run.trace()->about(), query::Scope::Both));
+    const auto question = analysis::query::Query::parse(
+        m_field->currentText().trimmed().toStdString(),
+        analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Both));
     if (!question) {
         return question.error();
     }
     const auto states = m_run.states();
-    const query::Past past{m_run.trace(), states.get(), EventId(m_run.events())};
+    const analysis::query::Past past{m_run.trace(), states.get(), EventId(m_run.events())};
     Result<std::optional<EventId>> found;
     const QScopedValueRollback searching(m_searching, true);
     ProgressTask(this, tr("Searching the recorded run…")).run([&](const Progress& progress) {
@@ -144,13 +146,13 @@ void UntilDialog::search(Search which)
                                                       : tr("There is no earlier moment."));
         return;
     }
-    using run::Wording;
+    using common::run::Wording;
     if (!m_found.take(trace, **found)) {
         return;
     }
-    const auto place =
-        tr("Event %1, at %2")
-            .arg(Wording::count(m_found->value), run::timeIn(*trace, (*trace)[*m_found].at));
+    const auto place = tr("Event %1, at %2")
+                           .arg(Wording::count(m_found->value),
+                                common::run::timeIn(*trace, (*trace)[*m_found].at));
     m_answer->setText(QStringLiteral("<a href=\"go\">%1</a> · %2")
                           .arg(place, Wording::sentence(*trace, *m_found).toHtmlEscaped()));
 }
@@ -158,8 +160,9 @@ void UntilDialog::search(Search which)
 void UntilDialog::watch()
 {
     const auto question = m_field->currentText().trimmed();
-    const auto parsed = query::Query::parse(
-        question.toStdString(), query::Context::of(m_run.trace()->about(), query::Scope::Both));
+    const auto parsed = analysis::query::Query::parse(
+        question.toStdString(),
+        analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Both));
     if (!parsed) {
         mark(parsed.error());
         return;
@@ -220,4 +223,4 @@ void UntilDialog::start()
     accept();
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

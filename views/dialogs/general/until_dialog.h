@@ -11,7 +11,7 @@
 
 #include <optional>
 
-namespace lightcone::window {
+namespace lightcone::dialogs::general {
 
 /// Asks for a condition and runs until it holds, or finds in the recorded part when it began to
 /// hold. An error is marked at its column.
@@ -20,8 +20,9 @@ class UntilDialog final : public QDialog
     Q_OBJECT
 
 public:
-    UntilDialog(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-                const QStringList& history, const QString& question, QWidget* parent);
+    UntilDialog(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+                common::run::RunView& run, const QStringList& history, const QString& question,
+                QWidget* parent);
 
     void done(int result) override;
 
@@ -43,14 +44,14 @@ private:
     [[nodiscard]] Result<std::optional<EventId>> moment(Search which, EventId from);
     void mark(const std::optional<Error>& error);
 
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
     QComboBox* m_field;
     QLabel* m_error;
     QLabel* m_answer;
     /// The moment that is shown; the next search begins there.
-    run::OfTrace<EventId> m_found{m_run};
+    common::run::OfTrace<EventId> m_found{m_run};
     bool m_searching = false;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::dialogs::general

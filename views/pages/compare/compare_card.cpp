@@ -4,13 +4,13 @@
 #include <QPainter>
 #include <QVBoxLayout>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
-using picture::Ink;
-using theme::Space;
+using common::theme::Space;
+using render::Ink;
 
-CompareCard::CompareCard(const theme::Theme& theme, const QString& title, const QString& subtitle,
-                         QWidget* parent)
+CompareCard::CompareCard(const common::theme::Theme& theme, const QString& title,
+                         const QString& subtitle, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_head(new QHBoxLayout)
@@ -35,7 +35,7 @@ CompareCard::CompareCard(const theme::Theme& theme, const QString& title, const 
     rows->setSpacing(Space::tight);
     rows->addLayout(m_head);
     rows->addLayout(m_body, 1);
-    connect(&theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+    connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }
 
 void CompareCard::paintEvent(QPaintEvent* /*event*/)
@@ -48,4 +48,4 @@ void CompareCard::paintEvent(QPaintEvent* /*event*/)
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -5,13 +5,13 @@
 #include <QHBoxLayout>
 #include <QWidget>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 /// A panel on the stage of a comparison: a title with room beside it, and the content below.
 class CompareCard : public QWidget
 {
 public:
-    CompareCard(const theme::Theme& theme, const QString& title, const QString& subtitle,
+    CompareCard(const common::theme::Theme& theme, const QString& title, const QString& subtitle,
                 QWidget* parent);
 
     [[nodiscard]] QHBoxLayout& head() { return *m_head; }
@@ -20,12 +20,12 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
     [[nodiscard]] QHBoxLayout& body() { return *m_body; }
-    [[nodiscard]] const theme::Theme& theme() const { return m_theme; }
+    [[nodiscard]] const common::theme::Theme& theme() const { return m_theme; }
 
 private:
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     QHBoxLayout* m_head;
     QHBoxLayout* m_body;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -13,13 +13,13 @@
 #include <map>
 #include <utility>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
-using charts::Panel;
-using charts::Topic;
-using measure::Chart;
-using run::Wording;
-using theme::Space;
+using analysis::metrics::Chart;
+using common::run::Wording;
+using common::theme::Space;
+using panels::charts::Panel;
+using panels::charts::Topic;
 
 namespace {
 
@@ -28,8 +28,9 @@ constexpr int panelHeight = 200;
 
 } // namespace
 
-CompareCharts::CompareCharts(const theme::Theme& theme, std::shared_ptr<const Compared> compared,
-                             const std::array<run::RunView*, 2>& runs, QWidget* parent)
+CompareCharts::CompareCharts(const common::theme::Theme& theme,
+                             std::shared_ptr<const Compared> compared,
+                             const std::array<common::run::RunView*, 2>& runs, QWidget* parent)
     : CompareCard(
         theme, tr("Both runs"),
         tr("solid (left): %1 · dashed (right): %2").arg(compared->names[0], compared->names[1]),
@@ -57,7 +58,7 @@ CompareCharts::CompareCharts(const theme::Theme& theme, std::shared_ptr<const Co
     body().addWidget(scroll);
     addTable();
     for (auto* run : runs) {
-        connect(run, &run::RunView::stateChanged, this, &CompareCharts::showDifferences);
+        connect(run, &common::run::RunView::stateChanged, this, &CompareCharts::showDifferences);
     }
 }
 
@@ -99,7 +100,7 @@ std::vector<Topic> CompareCharts::topics() const
     std::size_t gauges = 0;
     if (m_compared->runs.aligned.sameProtocol()) {
         const auto& card = m_compared->run(0).trace().about().card;
-        for (const auto& topic : charts::usualTopics(card.state, card.id)) {
+        for (const auto& topic : panels::charts::usualTopics(card.state, card.id)) {
             if (topic.kind == Topic::Kind::Gauge && gauges++ == 0) {
                 all.push_back(topic);
             }
@@ -156,14 +157,15 @@ void CompareCharts::startMeasuring()
     const auto& aligned = m_compared->runs.aligned;
     for (std::size_t i = 0; i < 2; ++i) {
         const auto& run = m_compared->run(i);
-        m_measurers.at(i) = std::make_unique<charts::Measurer>();
-        connect(m_measurers.at(i).get(), &charts::Measurer::surveyed, this,
-                [this, i](const charts::MeasurementsPtr& survey) { receive(i, survey); });
-        m_measurers.at(i)->order({.trace = run.recording.trace,
-                                  .events = run.last().value,
-                                  .states = run.recording.states,
-                                  .window = measure::Window{aligned.from, aligned.to + Duration(1)},
-                                  .topics = topics()});
+        m_measurers.at(i) = std::make_unique<panels::charts::Measurer>();
+        connect(m_measurers.at(i).get(), &panels::charts::Measurer::surveyed, this,
+                [this, i](const panels::charts::MeasurementsPtr& survey) { receive(i, survey); });
+        m_measurers.at(i)->order(
+            {.trace = run.recording.trace,
+             .events = run.last().value,
+             .states = run.recording.states,
+             .window = analysis::metrics::Window{aligned.from, aligned.to + Duration(1)},
+             .topics = topics()});
     }
     m_stateWorker.order(m_compared);
 }
@@ -172,8 +174,8 @@ void CompareCharts::startMeasuring()
 bool CompareCharts::measureStates(const Compared& compared)
 {
     const Progress progress{.cancelled = [this] { return m_stateWorker.isStale(); }};
-    const StateFigures figures{session::measureStates(compared.runs.aligned, 0, progress),
-                               session::measureStates(compared.runs.aligned, 1, progress)};
+    const StateFigures figures{explain::compare::measureStates(compared.runs.aligned, 0, progress),
+                               explain::compare::measureStates(compared.runs.aligned, 1, progress)};
     const auto take = [this, figures] {
         m_ofStates = figures;
         showDifferences();
@@ -182,7 +184,7 @@ bool CompareCharts::measureStates(const Compared& compared)
     return false;
 }
 
-void CompareCharts::receive(std::size_t side, const charts::MeasurementsPtr& survey)
+void CompareCharts::receive(std::size_t side, const panels::charts::MeasurementsPtr& survey)
 {
     m_surveys.at(side) = survey;
     if (m_surveys[0] && m_surveys[1]) {
@@ -223,7 +225,7 @@ void CompareCharts::showDifferences()
     for (std::size_t i = 0; i < 2 && m_ofStates; ++i) {
         totals.at(i).ofStates = m_ofStates->at(i);
     }
-    m_model->show(measure::compareTotals(totals[0], totals[1]), std::move(others),
+    m_model->show(analysis::metrics::compareTotals(totals[0], totals[1]), std::move(others),
                   m_compared->run(0).trace().about().card.id);
 }
 
@@ -266,4 +268,4 @@ void CompareCharts::addNodes(std::vector<DifferencesModel::Row>& rows) const
     }
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

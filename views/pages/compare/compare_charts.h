@@ -15,7 +15,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 /// The charts of both runs on one axis, and a table of the figures and states that differ. It
 /// measures on other threads, and only when it is first shown.
@@ -25,14 +25,14 @@ class CompareCharts final : public CompareCard
 
 public:
     /// The runs give the states at the moment that is shown.
-    CompareCharts(const theme::Theme& theme, std::shared_ptr<const Compared> compared,
-                  const std::array<run::RunView*, 2>& runs, QWidget* parent);
+    CompareCharts(const common::theme::Theme& theme, std::shared_ptr<const Compared> compared,
+                  const std::array<common::run::RunView*, 2>& runs, QWidget* parent);
 
     void setMoment(Instant moment);
     void toggleLog() { m_log->toggle(); }
 
     [[nodiscard]] const DifferencesModel& differences() const { return *m_model; }
-    [[nodiscard]] const std::vector<charts::Panel*>& panels() const { return m_panels; }
+    [[nodiscard]] const std::vector<panels::charts::Panel*>& panels() const { return m_panels; }
 
     /// Whether everything has been measured, if it is shown.
     [[nodiscard]] bool settled() const;
@@ -42,36 +42,36 @@ signals:
 
     /// The result of a chart's command.
     void told(const QString& sentence);
-    void exportWanted(lightcone::charts::Panel* chart);
+    void exportWanted(lightcone::panels::charts::Panel* chart);
 
 protected:
     void showEvent(QShowEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    using StateFigures = std::array<measure::OfStates, 2>;
+    using StateFigures = std::array<analysis::metrics::OfStates, 2>;
 
-    [[nodiscard]] std::vector<charts::Topic> topics() const;
-    void addPanel(const charts::Topic& topic);
+    [[nodiscard]] std::vector<panels::charts::Topic> topics() const;
+    void addPanel(const panels::charts::Topic& topic);
     void addTable();
     void layPanels();
     void startMeasuring();
     bool measureStates(const Compared& compared);
-    void receive(std::size_t side, const charts::MeasurementsPtr& survey);
+    void receive(std::size_t side, const panels::charts::MeasurementsPtr& survey);
     void showDifferences();
     void addNodes(std::vector<DifferencesModel::Row>& rows) const;
 
     std::shared_ptr<const Compared> m_compared;
-    std::array<run::RunView*, 2> m_runs;
+    std::array<common::run::RunView*, 2> m_runs;
     DifferencesModel* m_model;
     QWidget* m_grid;
     QTableView* m_table;
     QToolButton* m_log;
-    std::vector<charts::Panel*> m_panels;
-    std::array<charts::MeasurementsPtr, 2> m_surveys;
+    std::vector<panels::charts::Panel*> m_panels;
+    std::array<panels::charts::MeasurementsPtr, 2> m_surveys;
     std::optional<StateFigures> m_ofStates;
-    std::array<std::unique_ptr<charts::Measurer>, 2> m_measurers;
-    run::Worker<std::shared_ptr<const Compared>> m_stateWorker;
+    std::array<std::unique_ptr<panels::charts::Measurer>, 2> m_measurers;
+    common::run::Worker<std::shared_ptr<const Compared>> m_stateWorker;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

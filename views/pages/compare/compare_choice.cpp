@@ -11,9 +11,9 @@
 
 #include <algorithm>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
-using theme::Space;
+using common::theme::Space;
 
 namespace {
 
@@ -21,9 +21,10 @@ constexpr int choiceRole = Qt::UserRole + 1;
 
 } // namespace
 
-CompareChoice::CompareChoice(const theme::Theme& theme, const run::RunView& run,
+CompareChoice::CompareChoice(const common::theme::Theme& theme, const common::run::RunView& run,
                              const QString& path,
-                             const std::vector<library::ProtocolGroup>& shelves, QWidget* parent)
+                             const std::vector<panels::library::ProtocolGroup>& shelves,
+                             QWidget* parent)
     : QDialog(parent)
     , m_search(new QLineEdit(this))
     , m_list(new QListWidget(this))
@@ -37,7 +38,7 @@ CompareChoice::CompareChoice(const theme::Theme& theme, const run::RunView& run,
     m_search->setAccessibleName(m_search->placeholderText());
     m_search->setClearButtonEnabled(true);
     m_settings->setPlaceholderText(QStringLiteral("seed=7 nodes=5"));
-    m_settings->setFont(theme.font(picture::Typeface::Data, theme::Type::small));
+    m_settings->setFont(theme.font(render::Typeface::Data, common::theme::Type::small));
     m_settings->setToolTip(
         tr("Settings of the scenario's cluster line; all others stay unchanged"));
     m_settingsLabel->setBuddy(m_settings);
@@ -50,14 +51,14 @@ CompareChoice::CompareChoice(const theme::Theme& theme, const run::RunView& run,
     }
     auto title = QFileInfo(path).completeBaseName();
     for (const auto& shelf : shelves) {
-        const auto found = std::ranges::find(shelf.items, path, &library::Item::path);
+        const auto found = std::ranges::find(shelf.items, path, &panels::library::Item::path);
         title = found != shelf.items.end() ? found->title : title;
     }
     if (path.endsWith(QStringLiteral(".scenario"))) {
         m_same = path;
         add(tr("The same scenario with other settings"), path, {{}, path, title, {}});
     }
-    for (const auto& shelf : library::inOrder(shelves)) {
+    for (const auto& shelf : panels::library::inOrder(shelves)) {
         for (const auto& item : shelf.items) {
             if (item.path != path && !item.borrowed) {
                 add(shelf.title + QStringLiteral(" · ") + item.title, item.path,
@@ -181,4 +182,4 @@ bool CompareChoice::eventFilter(QObject* watched, QEvent* event)
     return QDialog::eventFilter(watched, event);
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -12,7 +12,7 @@
 
 #include <vector>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 /// Asks for a run to compare with: another branch, the same scenario with other settings, a
 /// scenario of the library, or a file.
@@ -30,8 +30,9 @@ public:
     };
 
     /// path: the file of the open run; empty if it has none.
-    CompareChoice(const theme::Theme& theme, const run::RunView& run, const QString& path,
-                  const std::vector<library::ProtocolGroup>& shelves, QWidget* parent);
+    CompareChoice(const common::theme::Theme& theme, const common::run::RunView& run,
+                  const QString& path, const std::vector<panels::library::ProtocolGroup>& shelves,
+                  QWidget* parent);
 
     [[nodiscard]] Choice choice() const;
 
@@ -58,4 +59,4 @@ private:
     QDialogButtonBox* m_buttons;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -15,10 +15,10 @@
 #include <cmath>
 #include <utility>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
-using run::Wording;
-using theme::Space;
+using common::run::Wording;
+using common::theme::Space;
 
 namespace {
 
@@ -37,19 +37,19 @@ QLabel* columnLabel(const QString& text, const char* kind, QWidget* parent)
 }
 
 /// 1 if the second value is clearly better, -1 if it is clearly worse.
-int rating(double first, double second, measure::Better better)
+int rating(double first, double second, analysis::metrics::Better better)
 {
     constexpr double clearly = 0.1;
     if (std::abs(first - second) <= clearly * std::max(first, second)) {
         return 0;
     }
-    return (second < first) == (better == measure::Better::Less) ? 1 : -1;
+    return (second < first) == (better == analysis::metrics::Better::Less) ? 1 : -1;
 }
 
 } // namespace
 
-CompareColumn::CompareColumn(const theme::Theme& theme, std::shared_ptr<const Compared> compared,
-                             QWidget* parent)
+CompareColumn::CompareColumn(const common::theme::Theme& theme,
+                             std::shared_ptr<const Compared> compared, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
     , m_compared(std::move(compared))
@@ -118,7 +118,8 @@ QString CompareColumn::timeText(Duration time, std::size_t side) const
     if (time >= std::chrono::minutes(1) && m_compared->runs.aligned.overlap) {
         return Wording::time(std::chrono::round<std::chrono::seconds>(time));
     }
-    return q(episodes::durationText(time, m_compared->run(side).trace().about(), m_words.at(side)));
+    return q(explain::episodes::durationText(time, m_compared->run(side).trace().about(),
+                                             m_words.at(side)));
 }
 
 QString CompareColumn::instantText(Instant at, std::size_t side) const
@@ -126,7 +127,7 @@ QString CompareColumn::instantText(Instant at, std::size_t side) const
     // Tenths of a second tell nothing in a lesson that lasts less than one.
     const bool isShort = m_compared->runs.aligned.to < Instant(std::chrono::seconds(1));
     return isShort ? timeText(at.time_since_epoch(), side)
-                   : q(episodes::instantText(at, m_compared->run(side).trace().about()));
+                   : q(explain::episodes::instantText(at, m_compared->run(side).trace().about()));
 }
 
 void CompareColumn::addSection(const QString& title)
@@ -137,8 +138,8 @@ void CompareColumn::addSection(const QString& title)
 
 void CompareColumn::addFigures()
 {
-    using charts::MeasureWords;
-    using measure::Better;
+    using analysis::metrics::Better;
+    using panels::charts::MeasureWords;
     const auto& aligned = m_compared->runs.aligned;
     const auto& [left, right] = m_compared->runs.sides;
     const auto span = timeText(aligned.to - aligned.from, 0);
@@ -174,10 +175,10 @@ void CompareColumn::addFigures()
         count(hasFailures ? tr("succeeded") : tr("answered"), left.totals.succeeded(),
               right.totals.succeeded(), Better::More);
     }
-    for (const auto& [own, other] : measure::compareTotals(left.totals, right.totals)) {
-        if (own.measure >= measure::Measure::Failed && own.measure <= measure::Measure::Unknown
-            && (own.value > 0 || other > 0)) {
-            count(own.of.empty() ? charts::MeasureWords::name(own)
+    for (const auto& [own, other] : analysis::metrics::compareTotals(left.totals, right.totals)) {
+        if (own.measure >= analysis::metrics::Measure::Failed
+            && own.measure <= analysis::metrics::Measure::Unknown && (own.value > 0 || other > 0)) {
+            count(own.of.empty() ? panels::charts::MeasureWords::name(own)
                                  : q(m_words.at(own.value > 0 ? 0 : 1).said(own.of)),
                   static_cast<std::uint64_t>(own.value.value_or(0)),
                   static_cast<std::uint64_t>(other.value_or(0)), Better::Less);
@@ -237,23 +238,23 @@ void CompareColumn::addFigure(QGridLayout& grid, const QString& name,
 
 void CompareColumn::setLinearizability(std::size_t side, const session::LinearizabilityPtr& judged)
 {
-    std::vector<judge::Standing> all;
+    std::vector<analysis::checkers::Standing> all;
     for (const auto& check : m_compared->runs.sides.at(side).checks) {
         all.push_back(check.verdict.standing());
     }
     if (judged && judged->applies && !judged->pending) {
         all.push_back(judged->verdict.standing());
     }
-    const auto broken = std::ranges::count(all, judge::Standing::Broken);
-    const auto suspect = std::ranges::count(all, judge::Standing::Suspect);
-    const auto held = std::ranges::count(all, judge::Standing::Holds);
+    const auto broken = std::ranges::count(all, analysis::checkers::Standing::Broken);
+    const auto suspect = std::ranges::count(all, analysis::checkers::Standing::Suspect);
+    const auto held = std::ranges::count(all, analysis::checkers::Standing::Holds);
     auto& cell = *m_checks.at(side);
     cell.setText(broken > 0        ? tr("%1 broken").arg(broken)
                      : suspect > 0 ? tr("%1 suspect").arg(suspect)
                      : held > 0    ? tr("%n hold", nullptr, static_cast<int>(held))
                                    : tr("not judged"));
     cell.setToolTip(plainTip(CompareWords::breach(*m_compared, side)));
-    lessons::setStyled(cell, "kind", broken > 0 ? QStringLiteral("bad") : QString());
+    lesson::setStyled(cell, "kind", broken > 0 ? QStringLiteral("bad") : QString());
 }
 
 void CompareColumn::addEpisodes()
@@ -275,7 +276,7 @@ void CompareColumn::addEpisodes()
     addSkipped();
     bool first = true;
     for (const auto& [one, other] : pairs.both) {
-        if (one.kind == episodes::Kind::Start) {
+        if (one.kind == explain::episodes::Kind::Start) {
             continue;
         }
         if (std::exchange(first, false)) {
@@ -285,11 +286,11 @@ void CompareColumn::addEpisodes()
     }
 }
 
-void CompareColumn::addEpisode(const episodes::Episode& episode, std::size_t side,
-                               const char* group, const episodes::Episode* inOther)
+void CompareColumn::addEpisode(const explain::episodes::Episode& episode, std::size_t side,
+                               const char* group, const explain::episodes::Episode* inOther)
 {
-    const auto wording =
-        episodes::wordingOf(episode, m_compared->run(side).trace().about(), m_words.at(side));
+    const auto wording = explain::episodes::wordingOf(
+        episode, m_compared->run(side).trace().about(), m_words.at(side));
     const auto time = instantText(episode.from, side);
     QStringList lines;
     if (inOther == nullptr) {
@@ -297,7 +298,8 @@ void CompareColumn::addEpisode(const episodes::Episode& episode, std::size_t sid
     } else {
         const auto when = instantText(inOther->from, 1);
         const auto title =
-            episodes::wordingOf(*inOther, m_compared->run(1).trace().about(), m_words[1]).title;
+            explain::episodes::wordingOf(*inOther, m_compared->run(1).trace().about(), m_words[1])
+                .title;
         if (title != wording.title) {
             lines << tr("In “%1” at %2: %3").arg(m_compared->names[1], when, q(title));
         } else if (when != time) {
@@ -362,10 +364,10 @@ QWidget* CompareColumn::addEntry(describe::Tone tone, const QString& title, cons
     auto* dot = new QLabel(QStringLiteral("●"), entry);
     dot->setFixedWidth(dotRoom);
     const auto colour = [this, dot, tone] {
-        dot->setStyleSheet("color: " + m_theme.colour(picture::inkOf(tone)).name());
+        dot->setStyleSheet("color: " + m_theme.colour(render::inkOf(tone)).name());
     };
     colour();
-    connect(&m_theme, &theme::Theme::changed, dot, colour);
+    connect(&m_theme, &common::theme::Theme::changed, dot, colour);
     auto* when = new QLabel(time, entry);
     when->setProperty("kind", "small");
     auto* grid = new QGridLayout(entry);
@@ -394,4 +396,4 @@ bool CompareColumn::eventFilter(QObject* watched, QEvent* event)
     return chosen;
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -13,7 +13,7 @@
 #include <array>
 #include <memory>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 /// The words of a comparison: its question, the figures of both runs, and what happened in only one
 /// of them.
@@ -22,7 +22,7 @@ class CompareColumn final : public QFrame
     Q_OBJECT
 
 public:
-    CompareColumn(const theme::Theme& theme, std::shared_ptr<const Compared> compared,
+    CompareColumn(const common::theme::Theme& theme, std::shared_ptr<const Compared> compared,
                   QWidget* parent);
 
     /// Room for buttons, below the texts.
@@ -36,7 +36,7 @@ public:
 
 signals:
     void momentChosen(lightcone::Instant moment);
-    void divergenceChosen(const lightcone::measure::Divergence& found);
+    void divergenceChosen(const lightcone::analysis::metrics::Divergence& found);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -47,8 +47,8 @@ private:
                    int better);
     void addSkipped();
     void addEpisodes();
-    void addEpisode(const episodes::Episode& episode, std::size_t side, const char* group,
-                    const episodes::Episode* inOther = nullptr);
+    void addEpisode(const explain::episodes::Episode& episode, std::size_t side, const char* group,
+                    const explain::episodes::Episode* inOther = nullptr);
     void addDivergences();
     void addSection(const QString& title);
     QWidget* addEntry(describe::Tone tone, const QString& title, const QString& time,
@@ -56,13 +56,13 @@ private:
     [[nodiscard]] QString instantText(Instant at, std::size_t side) const;
     [[nodiscard]] QString timeText(Duration time, std::size_t side) const;
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     std::shared_ptr<const Compared> m_compared;
-    std::array<picture::Words, 2> m_words;
+    std::array<render::Words, 2> m_words;
     QWidget* m_results;
     QVBoxLayout* m_list; ///< of m_results
     QVBoxLayout* m_foot;
     std::array<QLabel*, 2> m_checks{};
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -12,9 +12,9 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
-CompareOverview::CompareOverview(const theme::Theme& theme, const Compared& compared,
+CompareOverview::CompareOverview(const common::theme::Theme& theme, const Compared& compared,
                                  std::size_t which, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
@@ -24,20 +24,20 @@ CompareOverview::CompareOverview(const theme::Theme& theme, const Compared& comp
 {
     const auto& aligned = compared.runs.aligned;
     const auto& about = compared.run(which).trace().about();
-    run::Wording::translate(m_options.words, about.card.id);
+    common::run::Wording::translate(m_options.words, about.card.id);
     m_options.peer = m_peer.get();
     m_options.now = compared.run(which).end;
     m_options.fork = aligned.fork ? std::optional(aligned.from) : std::nullopt;
     showInOverview(compared.runs.sides.at(which).story, about, m_options);
     const auto gutter = [&](std::size_t side) {
-        return picture::overviewGutter(compared.run(side).trace().about(), m_options.words,
-                                       m_measure);
+        return render::overviewGutter(compared.run(side).trace().about(), m_options.words,
+                                      m_measure);
     };
     m_widest = compared.run(gutter(1) > gutter(0) ? 1 : 0).recording.trace;
     m_whole.from = aligned.fork ? compared.run(0).begin() : aligned.from;
     m_whole.to = std::max(aligned.to, m_whole.from + std::chrono::milliseconds(1));
     m_span = m_whole;
-    connect(&theme, &theme::Theme::changed, this, &CompareOverview::invalidate);
+    connect(&theme, &common::theme::Theme::changed, this, &CompareOverview::invalidate);
 }
 
 void CompareOverview::invalidate()
@@ -62,17 +62,17 @@ void CompareOverview::setMoment(Instant moment)
     update();
 }
 
-picture::Scale CompareOverview::scale() const
+render::Scale CompareOverview::scale() const
 {
-    const picture::OverviewRoom room{m_span.from, m_span.to, static_cast<double>(width()),
-                                     static_cast<double>(height())};
-    return picture::overviewScale(m_widest->about(), room, m_options.words, m_measure);
+    const render::OverviewRoom room{m_span.from, m_span.to, static_cast<double>(width()),
+                                    static_cast<double>(height())};
+    return render::overviewScale(m_widest->about(), room, m_options.words, m_measure);
 }
 
-const picture::Drawing& CompareOverview::drawing()
+const render::Drawing& CompareOverview::drawing()
 {
     if (!m_drawing) {
-        m_drawing = picture::overview(*m_index, scale(), m_options, m_measure, &m_tips);
+        m_drawing = render::overview(*m_index, scale(), m_options, m_measure, &m_tips);
     }
     return *m_drawing;
 }
@@ -82,16 +82,16 @@ void CompareOverview::paintEvent(QPaintEvent* /*event*/)
     if (m_image.isNull() || m_image.devicePixelRatio() != devicePixelRatioF()) {
         m_image = QImage(size() * devicePixelRatioF(), QImage::Format_RGB32);
         m_image.setDevicePixelRatio(devicePixelRatioF());
-        m_image.fill(m_theme.colour(picture::Ink::Panel));
+        m_image.fill(m_theme.colour(render::Ink::Panel));
         QPainter onImage(&m_image);
-        theme::Painter(m_theme).paint(onImage, drawing());
+        common::theme::Painter(m_theme).paint(onImage, drawing());
     }
     QPainter painter(this);
     painter.drawImage(0, 0, m_image);
     const auto shown = scale();
     if (const double x = shown.x(m_moment); m_moment != m_options.fork && x >= shown.gutter) {
         constexpr double belowRuler = 22;
-        painter.setPen(m_theme.colour(picture::Ink::Muted));
+        painter.setPen(m_theme.colour(render::Ink::Muted));
         painter.drawLine(QPointF(x, belowRuler), QPointF(x, height()));
     }
 }
@@ -130,8 +130,7 @@ bool CompareOverview::event(QEvent* event)
     const auto* help = static_cast<QHelpEvent*>(event);
     const QPointF at = help->pos();
     const auto subject = drawing().hit({at.x(), at.y()});
-    const bool known =
-        subject.kind != picture::Subject::Kind::None && subject.count < m_tips.size();
+    const bool known = subject.kind != render::Subject::Kind::None && subject.count < m_tips.size();
     QToolTip::showText(help->globalPos(),
                        known ? plainTip(q(m_tips[subject.count]))
                              : tr("A double click shows the messages. The wheel zooms both runs."),
@@ -139,4 +138,4 @@ bool CompareOverview::event(QEvent* event)
     return true;
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

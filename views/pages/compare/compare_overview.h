@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 /// The overview of one of two runs. With the same size and span, both have the same axis.
 class CompareOverview final : public QWidget
@@ -21,14 +21,14 @@ class CompareOverview final : public QWidget
     Q_OBJECT
 
 public:
-    CompareOverview(const theme::Theme& theme, const Compared& compared, std::size_t which,
+    CompareOverview(const common::theme::Theme& theme, const Compared& compared, std::size_t which,
                     QWidget* parent);
 
     void setSpan(Instant from, Instant to);
     void setMoment(Instant moment);
 
-    [[nodiscard]] picture::Scale scale() const;
-    [[nodiscard]] const picture::Drawing& drawing();
+    [[nodiscard]] render::Scale scale() const;
+    [[nodiscard]] const render::Drawing& drawing();
 
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 120}; }
 
@@ -53,18 +53,18 @@ protected:
 private:
     void invalidate();
 
-    const theme::Theme& m_theme;
-    theme::FontMeasure m_measure;
-    std::shared_ptr<const picture::OverviewIndex> m_index;
-    std::shared_ptr<const picture::OverviewIndex> m_peer;
+    const common::theme::Theme& m_theme;
+    common::theme::FontMeasure m_measure;
+    std::shared_ptr<const render::OverviewIndex> m_index;
+    std::shared_ptr<const render::OverviewIndex> m_peer;
     trace::TracePtr m_widest; ///< the run whose names need more room
-    picture::OverviewOptions m_options;
-    measure::Window m_whole;
-    measure::Window m_span;
+    render::OverviewOptions m_options;
+    analysis::metrics::Window m_whole;
+    analysis::metrics::Window m_span;
     Instant m_moment{};
-    std::optional<picture::Drawing> m_drawing; ///< nothing: it must be made again
+    std::optional<render::Drawing> m_drawing; ///< nothing: it must be made again
     std::vector<std::string> m_tips;
     QImage m_image; ///< of m_drawing, so that a moving cursor costs little
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

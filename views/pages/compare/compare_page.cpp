@@ -11,11 +11,11 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
-using theme::Space;
+using common::theme::Space;
 
-ComparePage::ComparePage(const theme::Theme& theme, Compared compared, QWidget* parent)
+ComparePage::ComparePage(const common::theme::Theme& theme, Compared compared, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_compared(std::make_shared<Compared>(std::move(compared)))
@@ -23,7 +23,7 @@ ComparePage::ComparePage(const theme::Theme& theme, Compared compared, QWidget* 
     , m_sides{new CompareSide(theme, *m_compared, 0, this),
               new CompareSide(theme, *m_compared, 1, this)}
     , m_charts(new CompareCharts(theme, m_compared, {&m_sides[0]->run(), &m_sides[1]->run()}, this))
-    , m_pace(Transport::defaultPace)
+    , m_pace(common::run::Transport::defaultPace)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setAccessibleName(m_compared->heading);
@@ -109,9 +109,9 @@ void ComparePage::connectSides()
             connect(&side->overview(), &CompareOverview::spanWanted, &each->overview(),
                     &CompareOverview::setSpan);
         }
-        connect(&side->timeline(), &timeline::Canvas::shownChanged, this,
+        connect(&side->timeline(), &panels::timeline::Canvas::shownChanged, this,
                 &ComparePage::matchScales);
-        connect(&side->run(), &run::RunView::linearizabilityChanged, this, [this, i, side] {
+        connect(&side->run(), &common::run::RunView::linearizabilityChanged, this, [this, i, side] {
             m_column->setLinearizability(i, side->run().linearizability());
         });
     }
@@ -123,7 +123,7 @@ void ComparePage::connectSides()
     connect(m_charts, &CompareCharts::picked, this, &ComparePage::choose);
     connect(m_charts, &CompareCharts::told, m_status, &QLabel::setText);
     connect(m_charts, &CompareCharts::exportWanted, this, &ComparePage::exportWanted);
-    connect(&m_theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+    connect(&m_theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }
 
 void ComparePage::begin()
@@ -213,7 +213,7 @@ void ComparePage::matchScales()
 }
 
 /// Each run shows its own event, although they happen at different times.
-void ComparePage::lookAt(const measure::Divergence& found)
+void ComparePage::lookAt(const analysis::metrics::Divergence& found)
 {
     choose(found.at);
     if (found.events[0] && found.events[1]) {
@@ -231,7 +231,7 @@ void ComparePage::lookAt(const measure::Divergence& found)
 
 void ComparePage::paintEvent(QPaintEvent* /*event*/)
 {
-    QPainter(this).fillRect(rect(), m_theme.colour(picture::Ink::Ground));
+    QPainter(this).fillRect(rect(), m_theme.colour(render::Ink::Ground));
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

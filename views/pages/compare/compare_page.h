@@ -18,7 +18,7 @@
 #include <memory>
 #include <optional>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 /// Two runs, one above the other, with one axis and one cursor, and a column that says how they
 /// differ. It takes the place of the main window's column and stage. Closing deletes it.
@@ -30,7 +30,7 @@ public:
     enum class Align : std::uint8_t { Time, Event };
 
     /// With a lesson, it plays both runs up to the promise that the second one breaks.
-    ComparePage(const theme::Theme& theme, Compared compared, QWidget* parent = nullptr);
+    ComparePage(const common::theme::Theme& theme, Compared compared, QWidget* parent = nullptr);
 
     void setView(CompareView view);
     void setAlign(Align align);
@@ -56,7 +56,7 @@ signals:
     /// The user wants the what-if as a branch.
     void keepWanted();
     void seedsWanted();
-    void exportWanted(lightcone::charts::Panel* chart);
+    void exportWanted(lightcone::panels::charts::Panel* chart);
 
 protected:
     bool event(QEvent* event) override;
@@ -70,7 +70,7 @@ private:
     void begin();
     void frameMessages();
     void matchScales();
-    void lookAt(const measure::Divergence& found);
+    void lookAt(const analysis::metrics::Divergence& found);
 
     // The moment: compare_play.cpp
     void addTransport();
@@ -86,7 +86,7 @@ private:
     [[nodiscard]] Instant end() const { return m_compared->runs.aligned.to; }
     [[nodiscard]] std::uint64_t events() const;
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     std::shared_ptr<Compared> m_compared;
     CompareColumn* m_column;
     std::array<CompareSide*, 2> m_sides;
@@ -105,7 +105,7 @@ private:
     std::pair<Instant, double> m_sharedScale{}; ///< of the messages: their start, and their zoom
     QTimer m_frames; ///< runs while both runs play
     QElapsedTimer m_sinceFrame;
-    std::optional<lesson::Pacing> m_story; ///< of a lesson: up to where the runs part
+    std::optional<scenario::pacing::Pacing> m_story; ///< of a lesson: up to where the runs part
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -11,10 +11,10 @@
 #include <algorithm>
 
 /// The moment that both runs show: the controls, playing and stepping.
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
-using run::Wording;
-using theme::Space;
+using common::run::Wording;
+using common::theme::Space;
 
 namespace {
 
@@ -35,7 +35,7 @@ void ComparePage::addTransport()
             button->setIcon(m_theme.icon(QString::fromLatin1(icon)));
         };
         dress();
-        connect(&m_theme, &theme::Theme::changed, button, dress);
+        connect(&m_theme, &common::theme::Theme::changed, button, dress);
         connect(button, &QPushButton::clicked, this, [this, by] { step(by); });
         row->addWidget(button);
     };
@@ -48,9 +48,9 @@ void ComparePage::addTransport()
     auto* speed = new QPushButton(tr("Speed"), m_column);
     auto* menu = new QMenu(speed);
     auto* paces = new QActionGroup(menu);
-    for (int place = 0; place + 1 < Transport::paceCount; ++place) {
-        auto* pace =
-            menu->addAction(Transport::paceText(place), this, [this, place] { m_pace = place; });
+    for (int place = 0; place + 1 < common::run::Transport::paceCount; ++place) {
+        auto* pace = menu->addAction(common::run::Transport::paceText(place), this,
+                                     [this, place] { m_pace = place; });
         pace->setCheckable(true);
         pace->setChecked(place == m_pace);
         paces->addAction(pace);
@@ -69,7 +69,7 @@ void ComparePage::addTransport()
         m_sinceFrame.restart();
         pass(wall);
     });
-    connect(&m_theme, &theme::Theme::changed, this, &ComparePage::showPlaying);
+    connect(&m_theme, &common::theme::Theme::changed, this, &ComparePage::showPlaying);
     showPlaying();
 }
 
@@ -106,7 +106,7 @@ void ComparePage::showPlaying()
 {
     m_play->setText(QLatin1Char(' ') + (isPlaying() ? tr("Pause") : tr("Play")));
     m_play->setIcon(m_theme.icon(isPlaying() ? QStringLiteral("pause") : QStringLiteral("play"),
-                                 picture::Ink::Ground));
+                                 render::Ink::Ground));
 }
 
 Instant ComparePage::storyEnd() const
@@ -145,11 +145,11 @@ void ComparePage::pass(Duration wall)
     const bool inStory = m_story && m_moment < storyEnd();
     const auto goal = inStory ? storyEnd() : end();
     // A story takes seconds however long its run is.
-    lookAt(inStory && m_pace == Transport::defaultPace
+    lookAt(inStory && m_pace == common::run::Transport::defaultPace
                ? std::max(m_story->instantAt(m_story->elapsedAt(m_moment) + wall),
                           m_moment + Duration(1))
-               : Transport::replayed(m_pace, {m_sides[0]->trace(), m_sides[1]->trace()}, m_moment,
-                                     goal, wall));
+               : common::run::Transport::replayed(
+                   m_pace, {m_sides[0]->trace(), m_sides[1]->trace()}, m_moment, goal, wall));
     if (m_moment >= goal) {
         pause();
     }
@@ -314,4 +314,4 @@ bool ComparePage::event(QEvent* event)
     return QWidget::event(event);
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -4,7 +4,7 @@
 
 #include <utility>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 namespace {
 
@@ -17,12 +17,12 @@ QString subtitleOfSide(const Compared& compared, std::size_t which)
 
 } // namespace
 
-CompareSide::CompareSide(const theme::Theme& theme, Compared& compared, std::size_t which,
+CompareSide::CompareSide(const common::theme::Theme& theme, Compared& compared, std::size_t which,
                          QWidget* parent)
     : CompareCard(theme, compared.names.at(which), subtitleOfSide(compared, which), parent)
     , m_overview(new CompareOverview(theme, compared, which, this))
-    , m_topology(new topology::Topology(theme, m_run.cursor(), m_run, this))
-    , m_timeline(new timeline::Canvas(theme, m_run.cursor(), m_run, this))
+    , m_topology(new panels::topology::Topology(theme, m_run.cursor(), m_run, this))
+    , m_timeline(new panels::timeline::Canvas(theme, m_run.cursor(), m_run, this))
 {
     m_run.cursor().setFollowsEnd(false);
     m_run.open(std::move(compared.sessions.at(which)));
@@ -36,7 +36,7 @@ CompareSide::CompareSide(const theme::Theme& theme, Compared& compared, std::siz
         picture->setMinimumSize(picture->minimumSizeHint());
         body().addWidget(picture, picture == m_topology ? 3 : 2);
     }
-    connect(&m_run.cursor(), &theme::Cursor::changed, this, [this] {
+    connect(&m_run.cursor(), &common::theme::Cursor::changed, this, [this] {
         if (std::exchange(m_given, m_run.cursor().instant()) != m_run.cursor().instant()) {
             emit moved(m_given);
         }
@@ -72,4 +72,4 @@ void CompareSide::lookAt(EventId event)
     m_run.cursor().setEvent(event, m_given);
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

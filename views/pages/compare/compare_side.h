@@ -7,7 +7,7 @@
 #include "views/panels/timeline/canvas.h"
 #include "views/panels/topology/topology.h"
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 /// What the stage of a comparison shows.
 enum class CompareView : std::uint8_t { Overview, Nodes, Messages, Charts };
@@ -19,13 +19,14 @@ class CompareSide final : public CompareCard
 
 public:
     /// Takes the session of that run.
-    CompareSide(const theme::Theme& theme, Compared& compared, std::size_t which, QWidget* parent);
+    CompareSide(const common::theme::Theme& theme, Compared& compared, std::size_t which,
+                QWidget* parent);
 
     [[nodiscard]] const trace::TracePtr& trace() const { return m_run.trace(); }
-    [[nodiscard]] run::RunView& run() { return m_run; }
+    [[nodiscard]] common::run::RunView& run() { return m_run; }
     [[nodiscard]] EventId at() const { return m_run.cursor().event(); }
     [[nodiscard]] CompareOverview& overview() { return *m_overview; }
-    [[nodiscard]] timeline::Canvas& timeline() { return *m_timeline; }
+    [[nodiscard]] panels::timeline::Canvas& timeline() { return *m_timeline; }
 
     /// A wide card shows the messages beside the nodes.
     void setView(CompareView view);
@@ -44,12 +45,12 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    run::RunView m_run;
+    common::run::RunView m_run;
     CompareOverview* m_overview;
-    topology::Topology* m_topology;
-    timeline::Canvas* m_timeline;
+    panels::topology::Topology* m_topology;
+    panels::timeline::Canvas* m_timeline;
     CompareView m_view = CompareView::Overview;
     Instant m_given{}; ///< the moment that lookAt() has set
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -4,31 +4,31 @@
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
-using run::Wording;
+using common::run::Wording;
 
-QString CompareWords::question(const scenario::Act& omitted)
+QString CompareWords::question(const scenario::parser::Act& omitted)
 {
-    if (const auto* act = std::get_if<scenario::NodeAction>(&omitted)) {
+    if (const auto* act = std::get_if<scenario::parser::NodeAction>(&omitted)) {
         const auto node = q(toText(act->node));
         switch (act->verb) {
-        case acts::Verb::Crash:
+        case faults::actions::Verb::Crash:
             return tr("What if you had not crashed %1?").arg(node);
-        case acts::Verb::Pause:
+        case faults::actions::Verb::Pause:
             return tr("What if you had not paused %1?").arg(node);
-        case acts::Verb::Isolate:
+        case faults::actions::Verb::Isolate:
             return tr("What if you had not cut off %1?").arg(node);
         default:
             break;
         }
     }
-    if (const auto* cut = std::get_if<acts::LinkAction>(&omitted);
-        cut != nullptr && cut->verb == acts::Verb::Cut) {
+    if (const auto* cut = std::get_if<faults::actions::LinkAction>(&omitted);
+        cut != nullptr && cut->verb == faults::actions::Verb::Cut) {
         return tr("What if you had not cut %1 from %2?")
             .arg(q(toText(cut->from.value())), q(toText(cut->to.value())));
     }
-    return std::holds_alternative<scenario::Partition>(omitted)
+    return std::holds_alternative<scenario::parser::Partition>(omitted)
         ? tr("What if you had not split the network?")
         : tr("What if you had left out “%1”?").arg(q(toText(omitted)));
 }
@@ -52,8 +52,8 @@ QStringList CompareWords::remarks(const Compared& compared)
     QStringList remarks;
     if (aligned.sameProtocol() && compared.lesson.isEmpty()) {
         QStringList names;
-        for (const auto& name : session::settingsThatDiffer(compared.run(0).trace().about(),
-                                                            compared.run(1).trace().about())) {
+        for (const auto& name : explain::compare::settingsThatDiffer(
+                 compared.run(0).trace().about(), compared.run(1).trace().about())) {
             names << q(name);
         }
         if (!names.isEmpty()) {
@@ -114,14 +114,14 @@ QString CompareWords::event(const trace::Trace& trace, EventId id)
         : Wording::at(trace[id].at) + QLatin1Char(' ') + Wording::sentence(trace, id);
 }
 
-QString CompareWords::name(measure::Divergence::Kind kind)
+QString CompareWords::name(analysis::metrics::Divergence::Kind kind)
 {
     const std::array names{tr("First different leader"), tr("First different answer"),
                            tr("First different outcome"), tr("First broken check")};
     return names.at(static_cast<std::size_t>(kind));
 }
 
-QString CompareWords::side(const Compared& compared, const measure::Divergence& found,
+QString CompareWords::side(const Compared& compared, const analysis::metrics::Divergence& found,
                            std::size_t side)
 {
     const auto id = found.events.at(side);
@@ -133,11 +133,11 @@ QString CompareWords::side(const Compared& compared, const measure::Divergence& 
     if (found.role.empty()) {
         return event(trace, id);
     }
-    picture::Words words;
+    render::Words words;
     Wording::translate(words, trace.about().card.id);
     return tr("%1 %2 becomes %3")
         .arg(Wording::at(trace[id].at), q(trace.about().nameOf(trace[id].node)),
              q(words.named(found.role)));
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -5,16 +5,16 @@
 #include <QCoreApplication>
 #include <QStringList>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 /// The sentences of a comparison.
 class CompareWords
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::window::CompareWords)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::pages::compare::CompareWords)
 
 public:
     /// "What if you had not crashed n4?"
-    static QString question(const scenario::Act& omitted);
+    static QString question(const scenario::parser::Act& omitted);
 
     /// "Raft · 5 nodes · seed 1"
     static QString cluster(const session::Recording&);
@@ -28,10 +28,10 @@ public:
     /// "4 s n1 → n3: AppendEntries"
     static QString event(const trace::Trace&, EventId);
 
-    static QString name(measure::Divergence::Kind);
+    static QString name(analysis::metrics::Divergence::Kind);
 
     /// What happens in one run at a divergence.
-    static QString side(const Compared&, const measure::Divergence&, std::size_t side);
+    static QString side(const Compared&, const analysis::metrics::Divergence&, std::size_t side);
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -10,13 +10,13 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 /// All that a comparison shows.
 struct Compared
 {
-    session::RunComparison runs{};
-    std::array<std::shared_ptr<const picture::OverviewIndex>, 2> indexes{};
+    explain::compare::RunComparison runs{};
+    std::array<std::shared_ptr<const render::OverviewIndex>, 2> indexes{};
     std::array<std::unique_ptr<session::Session>, 2> sessions{}; ///< until the page takes them
     std::array<QString, 2> names{}; ///< short: "main", "preVote=false", "Paxos"
     QString heading{};
@@ -33,7 +33,7 @@ struct Compared
     }
 
     /// The checks that a run breaks, earliest first.
-    [[nodiscard]] std::vector<judge::Check> broken(std::size_t side) const;
+    [[nodiscard]] std::vector<analysis::checkers::Check> broken(std::size_t side) const;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -6,18 +6,18 @@
 #include <array>
 #include <iterator>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
-using charts::MeasureWords;
-using picture::Ink;
-using picture::Typeface;
-using theme::Type;
+using common::theme::Type;
+using panels::charts::MeasureWords;
+using render::Ink;
+using render::Typeface;
 
-DifferencesModel::DifferencesModel(const theme::Theme& theme, QObject* parent)
+DifferencesModel::DifferencesModel(const common::theme::Theme& theme, QObject* parent)
     : QAbstractTableModel(parent)
     , m_theme(theme)
 {
-    connect(&theme, &theme::Theme::changed, this, [this] {
+    connect(&theme, &common::theme::Theme::changed, this, [this] {
         beginResetModel();
         endResetModel();
     });
@@ -29,7 +29,7 @@ void DifferencesModel::setTitles(const QString& left, const QString& right)
     emit headerDataChanged(Qt::Horizontal, 1, 2);
 }
 
-void DifferencesModel::show(const std::vector<measure::ComparedRow>& numbers,
+void DifferencesModel::show(const std::vector<analysis::metrics::ComparedRow>& numbers,
                             std::vector<Row> others, const std::string& protocol)
 {
     beginResetModel();
@@ -103,4 +103,4 @@ QVariant DifferencesModel::headerData(int section, Qt::Orientation orientation, 
     }
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 /// The differences between two runs: one row for each number, and the first different event. Equal
 /// values are left out.
@@ -27,12 +27,12 @@ public:
         int better = 0; ///< the right run is better (1) or worse (-1)
     };
 
-    explicit DifferencesModel(const theme::Theme& theme, QObject* parent = nullptr);
+    explicit DifferencesModel(const common::theme::Theme& theme, QObject* parent = nullptr);
 
     void setTitles(const QString& left, const QString& right);
 
     /// Shows the numbers, followed by the other rows. The protocol names its fields.
-    void show(const std::vector<measure::ComparedRow>& numbers, std::vector<Row> others,
+    void show(const std::vector<analysis::metrics::ComparedRow>& numbers, std::vector<Row> others,
               const std::string& protocol = {});
 
     [[nodiscard]] const std::vector<Row>& rows() const { return m_rows; }
@@ -44,10 +44,10 @@ public:
                                       int role) const override;
 
 private:
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     std::array<QString, 2> m_titles;
     std::vector<Row> m_rows;
     bool m_measured = false;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

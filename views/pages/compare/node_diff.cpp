@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 std::vector<NodeDiff> diffOf(const trace::ClusterState& one, const trace::ClusterState& other)
 {
@@ -26,4 +26,4 @@ std::vector<NodeDiff> diffOf(const trace::ClusterState& one, const trace::Cluste
     return diffs;
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace lightcone::window {
+namespace lightcone::pages::compare {
 
 /// The differences of one node between two moments or runs.
 struct NodeDiff
@@ -19,4 +19,4 @@ struct NodeDiff
 /// Omits nodes that are equal or that only one side has.
 std::vector<NodeDiff> diffOf(const trace::ClusterState& one, const trace::ClusterState& other);
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::compare

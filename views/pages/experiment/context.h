@@ -6,16 +6,16 @@
 
 #include <QLabel>
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
-using StudyPtr = std::shared_ptr<const experiment::Study>;
+using StudyPtr = std::shared_ptr<const search::experiment::Study>;
 
 /// What the parts of the page share.
 struct Context
 {
-    const theme::Theme& theme;
-    const experiment::Module& engine;
-    experiment::Language say;
+    const common::theme::Theme& theme;
+    const search::experiment::Module& engine;
+    search::experiment::Language say;
 };
 
 inline QLabel* plainLabel(const char* kind, const QString& text = {})
@@ -28,4 +28,4 @@ inline QLabel* plainLabel(const char* kind, const QString& text = {})
     return label;
 }
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

@@ -6,7 +6,7 @@
 #include <QStandardItemModel>
 #include <QVBoxLayout>
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 namespace {
 
 constexpr int takesQueryRole = Qt::UserRole + 1;
@@ -29,41 +29,45 @@ void disableChoiceOf(const QComboBox& other, QComboBox& box)
     }
 }
 
-std::vector<acts::NodeReference*> targetsIn(scenario::Line& line)
+std::vector<faults::actions::NodeReference*> targetsIn(scenario::parser::Line& line)
 {
-    auto* let = std::get_if<scenario::Let>(&line.statement);
-    return let != nullptr ? std::vector{&let->node}
-                          : scenario::referencesIn(std::get<acts::Act>(line.statement));
+    auto* let = std::get_if<scenario::parser::Let>(&line.statement);
+    return let != nullptr
+        ? std::vector{&let->node}
+        : scenario::parser::referencesIn(std::get<faults::actions::Act>(line.statement));
 }
 
 /// When a line is done, if the lines before it were done at `reached`; nothing if runs differ.
-std::optional<Duration> timeAfter(const scenario::Line& line, std::optional<Duration> reached)
+std::optional<Duration> timeAfter(const scenario::parser::Line& line,
+                                  std::optional<Duration> reached)
 {
-    const auto when = line.when.value_or(scenario::When{scenario::When::Kind::After});
-    if (when.kind == scenario::When::Kind::Event
-        || std::holds_alternative<scenario::Until>(line.statement)
-        || (!reached && when.kind == scenario::When::Kind::After)) {
+    const auto when =
+        line.when.value_or(scenario::parser::When{scenario::parser::When::Kind::After});
+    if (when.kind == scenario::parser::When::Kind::Event
+        || std::holds_alternative<scenario::parser::Until>(line.statement)
+        || (!reached && when.kind == scenario::parser::When::Kind::After)) {
         return std::nullopt;
     }
-    const auto* run = std::get_if<scenario::RunFor>(&line.statement);
+    const auto* run = std::get_if<scenario::parser::RunFor>(&line.statement);
     const auto before = reached.value_or(Duration());
-    return (when.kind == scenario::When::Kind::At ? std::max(before, when.time)
-                                                  : before + when.time)
+    return (when.kind == scenario::parser::When::Kind::At ? std::max(before, when.time)
+                                                          : before + when.time)
         + (run != nullptr ? run->time : Duration());
 }
 
 /// A "What if not?" measures from its fork on, where it reseeds and does the act in question.
-bool isAtFork(const experiment::Design& design, std::size_t line)
+bool isAtFork(const search::experiment::Design& design, std::size_t line)
 {
     const auto* act = lineInQuestion(design);
     const auto* own = &design.lines[line];
-    return act != nullptr && experiment::isAtEvent(act->line) && design.from > Duration()
+    return act != nullptr && search::experiment::isAtEvent(act->line) && design.from > Duration()
         && (own == act || own + 1 == act);
 }
 
 } // namespace
 
-DesignForm::DesignForm(const Context& context, experiment::Design design, scenario::PlanPtr cluster)
+DesignForm::DesignForm(const Context& context, search::experiment::Design design,
+                       scenario::parser::PlanPtr cluster)
     : m_context(context)
     , m_design(std::move(design))
     , m_cluster(std::move(cluster))
@@ -72,7 +76,7 @@ DesignForm::DesignForm(const Context& context, experiment::Design design, scenar
 {
     auto* rows = new QVBoxLayout(this);
     rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(theme::Space::tight);
+    rows->setSpacing(common::theme::Space::tight);
     addRow(0);
     addRow(1);
     addMeasure();
@@ -87,7 +91,7 @@ DesignForm::DesignForm(const Context& context, experiment::Design design, scenar
 void DesignForm::addSection(const QString& title)
 {
     auto* label = plainLabel("section", title);
-    label->setContentsMargins(0, theme::Space::tight, 0, 0);
+    label->setContentsMargins(0, common::theme::Space::tight, 0, 0);
     layout()->addWidget(label);
 }
 
@@ -115,7 +119,8 @@ void DesignForm::addRow(std::size_t which)
     for (bool hadWords = true; const auto& each : m_variables) {
         const auto& card = each.card;
         if (!each.isOffered
-            && std::ranges::count(m_design.variations, card.name, &experiment::Variation::key)
+            && std::ranges::count(m_design.variations, card.name,
+                                  &search::experiment::Variation::key)
                 == 0) {
             continue;
         }
@@ -150,7 +155,7 @@ void DesignForm::addMeasure()
         if (m_context.engine.checkMeasure(card, *m_cluster)) {
             m_measure->addItem(q(m_context.say(card.words)), q(std::string(card.name)));
             m_measure->setItemData(m_measure->count() - 1,
-                                   card.needs == experiment::MeasureCard::Needs::Query,
+                                   card.needs == search::experiment::MeasureCard::Needs::Query,
                                    takesQueryRole);
         }
     }
@@ -177,9 +182,10 @@ void DesignForm::addLines()
     m_proposal->setText(tr("Add a crash"));
     layout()->addWidget(m_lines);
     layout()->addWidget(m_proposal);
-    m_proposal->setVisible(std::ranges::any_of(m_design.lines, &experiment::RunLine::isProposed));
+    m_proposal->setVisible(
+        std::ranges::any_of(m_design.lines, &search::experiment::RunLine::isProposed));
     connect(m_lines, &QLabel::linkActivated, this, &DesignForm::askTarget);
-    connect(&m_context.theme, &theme::Theme::changed, this, &DesignForm::refresh);
+    connect(&m_context.theme, &common::theme::Theme::changed, this, &DesignForm::refresh);
     connect(m_proposal, &QCheckBox::clicked, this, [this](bool on) {
         m_design.takesProposal = on;
         m_keepsProposal = true;
@@ -199,8 +205,8 @@ void DesignForm::propose(std::size_t which)
     if (chosen == m_variables.end()) {
         return;
     }
-    const auto given =
-        std::ranges::find(m_design.variations, chosen->card.name, &experiment::Variation::key);
+    const auto given = std::ranges::find(m_design.variations, chosen->card.name,
+                                         &search::experiment::Variation::key);
     row.values->setText(
         q(m_context.engine.valuesText(given != m_design.variations.end()
                                           ? given->values
@@ -225,7 +231,7 @@ void DesignForm::change()
     emit changed();
 }
 
-Result<experiment::Design> DesignForm::design() const
+Result<search::experiment::Design> DesignForm::design() const
 {
     auto made = m_design;
     made.variations.clear();
@@ -246,9 +252,10 @@ Result<experiment::Design> DesignForm::design() const
         }
     }
     made.measure.takesMean = m_design.measure.takesMean;
-    std::erase_if(made.lines, [&](const experiment::RunLine& each) {
+    std::erase_if(made.lines, [&](const search::experiment::RunLine& each) {
         return each.only
-            && std::ranges::count(made.variations, each.only->key, &experiment::Variation::key)
+            && std::ranges::count(made.variations, each.only->key,
+                                  &search::experiment::Variation::key)
             == 0;
     });
     return made;
@@ -266,13 +273,15 @@ QString DesignForm::actText(std::size_t line, std::map<std::string, std::size_t>
                             std::string& newest) const
 {
     auto shown = m_design.lines[line].line;
-    const auto targets = hasFork(m_design) ? std::vector<acts::NodeReference*>() : targetsIn(shown);
-    const auto link = [&](std::size_t at, std::size_t target, const acts::NodeReference& who) {
+    const auto targets =
+        hasFork(m_design) ? std::vector<faults::actions::NodeReference*>() : targetsIn(shown);
+    const auto link = [&](std::size_t at, std::size_t target,
+                          const faults::actions::NodeReference& who) {
         return QStringLiteral("<a href='%1 %2' style='text-decoration:none;color:%3'>%4&nbsp;▾</a>")
             .arg(at)
             .arg(target)
-            .arg(m_context.theme.colour(picture::Ink::Calm).name(),
-                 targetText(acts::toText(who)).toHtmlEscaped());
+            .arg(m_context.theme.colour(render::Ink::Calm).name(),
+                 targetText(faults::actions::toText(who)).toHtmlEscaped());
     };
     QStringList parts;
     for (std::size_t i = 0; i < targets.size(); ++i) {
@@ -280,7 +289,7 @@ QString DesignForm::actText(std::size_t line, std::map<std::string, std::size_t>
         if (const auto let = unused.extract(who.words.text)) {
             parts << link(
                 let.mapped(), 0,
-                std::get<scenario::Let>(m_design.lines[let.mapped()].line.statement).node);
+                std::get<scenario::parser::Let>(m_design.lines[let.mapped()].line.statement).node);
         } else {
             parts << (who.words.text == newest && !m_cluster->about.names().find(newest)
                               && targetText(newest) == q(newest) && !who.query
@@ -290,16 +299,18 @@ QString DesignForm::actText(std::size_t line, std::map<std::string, std::size_t>
         newest = targets.size() == 1 ? who.words.text : "";
     }
     QString text;
-    for (const auto& piece : q(scenario::toText(shown.statement)).toHtmlEscaped().split(u'\n')) {
+    for (const auto& piece :
+         q(scenario::parser::toText(shown.statement)).toHtmlEscaped().split(u'\n')) {
         text += piece + (parts.isEmpty() ? QString() : parts.takeFirst());
     }
     return text;
 }
 
-QString DesignForm::conditionalText(const QString& text, const acts::Setting& only) const
+QString DesignForm::conditionalText(const QString& text, const faults::actions::Setting& only) const
 {
     if (lineInQuestion(m_design) == nullptr) {
-        return tr("%1 (if %2)").arg(text, q(acts::toText(std::vector{only})).toHtmlEscaped());
+        return tr("%1 (if %2)")
+            .arg(text, q(faults::actions::toText(std::vector{only})).toHtmlEscaped());
     }
     return (only.value == "with" ? tr("%1 (in one half of the runs)")
                                  : tr("%1 (in the other half)"))
@@ -330,17 +341,17 @@ void DesignForm::refresh()
     std::string newest;
     for (std::size_t i = 0; i < m_design.lines.size(); ++i) {
         const auto& each = m_design.lines[i];
-        if (const auto* until = std::get_if<scenario::Until>(&each.line.statement);
+        if (const auto* until = std::get_if<scenario::parser::Until>(&each.line.statement);
             i == 0 && until != nullptr && until->query) {
-            reached = each.line.when.value_or(scenario::When()).time;
+            reached = each.line.when.value_or(scenario::parser::When()).time;
             addRow(tr("wait until %1").arg(q(until->query->text).toHtmlEscaped()));
         }
         reached = isAtFork(m_design, i) ? m_design.from : timeAfter(each.line, reached);
-        if (const auto* let = std::get_if<scenario::Let>(&each.line.statement)) {
+        if (const auto* let = std::get_if<scenario::parser::Let>(&each.line.statement)) {
             unused[let->name.text] = i;
-        } else if (experiment::formOf<acts::Reseed>(each.line) != nullptr) {
+        } else if (search::experiment::formOf<faults::actions::Reseed>(each.line) != nullptr) {
             addRow(tr("the fork: each run gets its own seed"));
-        } else if (std::holds_alternative<acts::Act>(each.line.statement)
+        } else if (std::holds_alternative<faults::actions::Act>(each.line.statement)
                    && (!each.isProposed || m_design.takesProposal) && rows.size() <= mostShown) {
             const auto text =
                 rows.size() == mostShown ? QStringLiteral("…") : actText(i, unused, newest);
@@ -369,4 +380,4 @@ void DesignForm::askTarget(const QString& link)
                                       : m_lines->mapToGlobal(m_lines->rect().center()));
 }
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

@@ -6,7 +6,7 @@
 #include <QComboBox>
 #include <QLineEdit>
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
 /// What is varied, what is measured, and what happens in each run.
 class DesignForm final : public QWidget
@@ -15,10 +15,11 @@ class DesignForm final : public QWidget
 
 public:
     /// A design that neither varies nor measures anything gets the protocol's first variable.
-    DesignForm(const Context& context, experiment::Design design, scenario::PlanPtr cluster);
+    DesignForm(const Context& context, search::experiment::Design design,
+               scenario::parser::PlanPtr cluster);
 
     /// The error is about what people have typed.
-    [[nodiscard]] Result<experiment::Design> design() const;
+    [[nodiscard]] Result<search::experiment::Design> design() const;
     void setSeeds(std::size_t seeds) { m_design.seeds = seeds; }
 
 signals:
@@ -38,7 +39,8 @@ private:
     void watch(QLineEdit& field);
     void propose(std::size_t which);
     void change();
-    [[nodiscard]] QString conditionalText(const QString& text, const acts::Setting& only) const;
+    [[nodiscard]] QString conditionalText(const QString& text,
+                                          const faults::actions::Setting& only) const;
     void refresh();
     [[nodiscard]] QString actText(std::size_t line, std::map<std::string, std::size_t>& unused,
                                   std::string& newest) const;
@@ -46,10 +48,10 @@ private:
     void askTarget(const QString& link);
 
     const Context& m_context;
-    experiment::Design m_design;
-    scenario::PlanPtr m_cluster;
-    std::vector<experiment::Variable> m_variables;
-    std::array<Row, experiment::mostVariations> m_rows;
+    search::experiment::Design m_design;
+    scenario::parser::PlanPtr m_cluster;
+    std::vector<search::experiment::Variable> m_variables;
+    std::array<Row, search::experiment::mostVariations> m_rows;
     QComboBox* m_measure = new QComboBox;
     QLineEdit* m_query = new QLineEdit;
     QLabel* m_lines = plainLabel("");
@@ -58,4 +60,4 @@ private:
     bool m_keepsProposal = false;
 };
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

@@ -17,9 +17,9 @@
 #include <QTabBar>
 #include <QTreeWidget>
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
-using theme::Space;
+using common::theme::Space;
 
 namespace {
 
@@ -44,7 +44,7 @@ void showIfAny(QLabel& label, const QString& text)
 
 } // namespace
 
-ExperimentPage::ExperimentPage(Context context, const experiment::Design& design,
+ExperimentPage::ExperimentPage(Context context, const search::experiment::Design& design,
                                const StudyPtr& known)
     : m_context(std::move(context))
     , m_runner(m_context.engine)
@@ -83,7 +83,7 @@ ExperimentPage::ExperimentPage(Context context, const experiment::Design& design
         showTitle();
         refresh();
     } else {
-        start(known ? known->samples : experiment::Samples());
+        start(known ? known->samples : search::experiment::Samples());
     }
 }
 
@@ -225,7 +225,7 @@ QWidget* ExperimentPage::makeRunCard()
     return rows->parentWidget();
 }
 
-void ExperimentPage::start(experiment::Samples known)
+void ExperimentPage::start(search::experiment::Samples known)
 {
     if (known.empty()) {
         m_study.reset();
@@ -254,15 +254,16 @@ void ExperimentPage::goOn()
         return;
     }
     if (const auto& made = m_study->experiment; m_study->outcome.done == m_study->outcome.wanted) {
-        m_form->setSeeds(std::min(2 * made.design.seeds, experiment::mostRuns / made.cases.size()));
+        m_form->setSeeds(
+            std::min(2 * made.design.seeds, search::experiment::mostRuns / made.cases.size()));
     }
     start(m_study->samples);
 }
 
-experiment::ChartKind ExperimentPage::chartKind() const
+search::experiment::ChartKind ExperimentPage::chartKind() const
 {
-    return m_tabs->currentIndex() == 1 ? experiment::ChartKind::Distribution
-                                       : experiment::ChartKind::Curve;
+    return m_tabs->currentIndex() == 1 ? search::experiment::ChartKind::Distribution
+                                       : search::experiment::ChartKind::Curve;
 }
 
 void ExperimentPage::refresh()
@@ -288,8 +289,8 @@ void ExperimentPage::refresh()
 
 void ExperimentPage::showTelling()
 {
-    const auto told =
-        m_study ? m_context.engine.tellingOf(*m_study, m_context.say) : experiment::Telling();
+    const auto told = m_study ? m_context.engine.tellingOf(*m_study, m_context.say)
+                              : search::experiment::Telling();
     const bool isBroken = m_study && m_study->outcome.broken > 0;
     QStringList remarks;
     std::ranges::transform(told.remarks, std::back_inserter(remarks), q);
@@ -301,15 +302,15 @@ void ExperimentPage::showTelling()
               !m_isRunning   ? q(told.result)
                   : !m_study ? tr("Starting…")
                              : tr("%1 of %2 runs…")
-                                   .arg(run::Wording::count(m_study->outcome.done),
-                                        run::Wording::count(m_study->outcome.wanted)));
+                                   .arg(common::run::Wording::count(m_study->outcome.done),
+                                        common::run::Wording::count(m_study->outcome.wanted)));
     showIfAny(*m_remarks, remarks.join(u'\n'));
     showIfAny(*m_checks, isBroken ? QString() : q(told.checks));
     showIfAny(*m_method, q(told.method + "\n" + told.assumptions).trimmed());
     showTable(told);
 }
 
-void ExperimentPage::showTable(const experiment::Telling& told)
+void ExperimentPage::showTable(const search::experiment::Telling& told)
 {
     const QSignalBlocker quiet(m_table);
     m_table->clear();
@@ -338,8 +339,8 @@ std::optional<std::size_t> ExperimentPage::selected() const
 /// A run of the case that people have picked, or else of the one that won.
 std::optional<std::size_t> ExperimentPage::favourite() const
 {
-    const auto isOfLines = [](const experiment::Variable& each) {
-        return each.of == experiment::Variable::Of::Lines;
+    const auto isOfLines = [](const search::experiment::Variable& each) {
+        return each.of == search::experiment::Variable::Of::Lines;
     };
     if (!m_study || std::ranges::all_of(m_study->experiment.variables, isOfLines)) {
         return std::nullopt;
@@ -390,17 +391,17 @@ Result<void> ExperimentPage::write(const QString& path) const
     const auto format = QFileInfo(path).suffix().toLower().toStdString();
     if (format == "png" || format == "pdf") {
         auto* sheet = m_chart->parentWidget();
-        return theme::writePicture(path, sheet->size(),
-                                   [sheet](QPainter& painter) { sheet->render(&painter); });
+        return common::theme::writePicture(path, sheet->size(),
+                                           [sheet](QPainter& painter) { sheet->render(&painter); });
     }
-    if (!m_study || std::ranges::count(experiment::fileFormats, format) == 0) {
+    if (!m_study || std::ranges::count(search::experiment::fileFormats, format) == 0) {
         return fail(tr("The name must end in .html, .svg, .png, .pdf, .csv, .json or .scenario.")
                         .toStdString());
     }
     QFile tokens(QStringLiteral(":/theme/tokens.json"));
-    const auto colours = picture::Palette::read(
+    const auto colours = render::Palette::read(
         tokens.open(QIODevice::ReadOnly) ? tokens.readAll().toStdString() : "",
-        picture::Shade::Light);
+        render::Shade::Light);
     return colours ? writeFile(
                path.toStdString(),
                m_context.engine.fileOf(*m_study, format, {*colours, chartKind(), m_context.say}))
@@ -416,4 +417,4 @@ void ExperimentPage::keyPressEvent(QKeyEvent* event)
     }
 }
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

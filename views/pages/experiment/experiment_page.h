@@ -7,7 +7,7 @@ class QPushButton;
 class QTabBar;
 class QTreeWidget;
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
 class DesignForm;
 class RunStory;
@@ -22,7 +22,8 @@ class ExperimentPage final : public QWidget
 public:
     /// Requires a design whose cluster can start. `known` may be nullptr; if it has ended or was
     /// stopped, it is only shown.
-    ExperimentPage(Context context, const experiment::Design& design, const StudyPtr& known);
+    ExperimentPage(Context context, const search::experiment::Design& design,
+                   const StudyPtr& known);
     ~ExperimentPage() override;
 
     /// nullptr while there are no runs.
@@ -33,7 +34,7 @@ public:
     Result<void> write(const QString& path) const;
 
 signals:
-    void studied(const lightcone::experiments::StudyPtr& study);
+    void studied(const lightcone::pages::experiment::StudyPtr& study);
     /// plays: it has no end, and people go on with it.
     void runWanted(const QString& scenario, const QString& name, bool plays);
     void fileWanted(bool ofResult);
@@ -46,17 +47,17 @@ private:
     QLayout* makeButtons();
     QWidget* makeResults();
     QWidget* makeRunCard();
-    void start(experiment::Samples known = {});
+    void start(search::experiment::Samples known = {});
     void showTitle();
     void goOn();
     void refresh();
     void showTelling();
-    void showTable(const experiment::Telling& told);
+    void showTable(const search::experiment::Telling& told);
     void select(std::optional<std::size_t> run);
     void openSelected();
     [[nodiscard]] std::optional<std::size_t> selected() const;
     [[nodiscard]] std::optional<std::size_t> favourite() const;
-    [[nodiscard]] experiment::ChartKind chartKind() const;
+    [[nodiscard]] search::experiment::ChartKind chartKind() const;
 
     Context m_context;
     StudyRunner m_runner;
@@ -88,4 +89,4 @@ private:
     QPushButton* m_open = nullptr;
 };
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

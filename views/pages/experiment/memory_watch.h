@@ -4,7 +4,7 @@
 
 #include <atomic>
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
 /// Tells runs to stop before they take the memory that the window needs. No allocation fails at
 /// the limit of a control group: the kernel would end the program, with its unsaved work.
@@ -33,4 +33,4 @@ private:
     std::atomic<bool> m_isFull = false;
 };
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

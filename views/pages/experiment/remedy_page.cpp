@@ -9,9 +9,9 @@
 #include <QPushButton>
 #include <QScrollArea>
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
-using theme::Space;
+using common::theme::Space;
 
 namespace {
 
@@ -64,7 +64,8 @@ RemedyPage::RemedyPage(Context context, std::shared_ptr<RemedyStudy> study)
     head->addWidget(plainLabel("lessonTitle", tr("What would have helped?")), 1);
     head->addWidget(back);
     const auto& about = m_study->branch.trace->about();
-    const auto incident = incidents::textOf(m_study->incident, about, m_context.say.protocol);
+    const auto incident =
+        explain::incidents::textOf(m_study->incident, about, m_context.say.protocol);
     auto* sheet = new QFrame;
     sheet->setProperty("kind", "sheet");
     auto* rows = new QVBoxLayout(sheet);
@@ -92,7 +93,7 @@ bool RemedyPage::settled() const
 /// On the worker's thread.
 bool RemedyPage::search(const RemedyStudy& study)
 {
-    const auto publish = [this](const Result<experiment::Remedies>& found) {
+    const auto publish = [this](const Result<search::experiment::Remedies>& found) {
         QMetaObject::invokeMethod(this, [this, found] { present(found); });
     };
     MemoryWatch memory;
@@ -111,7 +112,7 @@ bool RemedyPage::search(const RemedyStudy& study)
     return false;
 }
 
-void RemedyPage::present(const Result<experiment::Remedies>& found)
+void RemedyPage::present(const Result<search::experiment::Remedies>& found)
 {
     if (!found || found->isDone) {
         m_progress->hide();
@@ -139,7 +140,7 @@ void RemedyPage::present(const Result<experiment::Remedies>& found)
         label->setAlignment(Qt::AlignCenter);
         grid->addWidget(label, 0, column, 1, span);
     };
-    const int costs = static_cast<int>(experiment::costMeasures.size());
+    const int costs = static_cast<int>(search::experiment::costMeasures.size());
     const int harms = static_cast<int>(text.columns.size()) - costs;
     addHeading(text.harmHeading, 1, harms);
     addHeading(text.costHeading, 1 + harms, costs);
@@ -158,8 +159,8 @@ void RemedyPage::present(const Result<experiment::Remedies>& found)
 }
 
 /// `remedy` is nullptr for the baseline.
-void RemedyPage::addRow(QGridLayout& grid, const experiment::RemediesText::Row& text,
-                        const experiment::Remedy* remedy)
+void RemedyPage::addRow(QGridLayout& grid, const search::experiment::RemediesText::Row& text,
+                        const search::experiment::Remedy* remedy)
 {
     const int row = grid.rowCount();
     const bool isSure = remedy == nullptr || remedy->isConfirmed;
@@ -196,4 +197,4 @@ void RemedyPage::keyPressEvent(QKeyEvent* event)
     }
 }
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

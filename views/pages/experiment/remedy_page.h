@@ -7,14 +7,14 @@ class QGridLayout;
 class QProgressBar;
 class QScrollArea;
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
 /// An incident, and what has been found to help. It outlives its page.
 struct RemedyStudy
 {
     session::Branch branch{};
-    incidents::Incident incident{};
-    std::optional<experiment::Remedies> found{};
+    explain::incidents::Incident incident{};
+    std::optional<search::experiment::Remedies> found{};
 };
 
 /// "What would have helped?" It searches at once, unless the study is done. Closing deletes it.
@@ -36,16 +36,16 @@ protected:
 
 private:
     bool search(const RemedyStudy& study);
-    void present(const Result<experiment::Remedies>& found);
-    void addRow(QGridLayout& grid, const experiment::RemediesText::Row& text,
-                const experiment::Remedy* remedy);
+    void present(const Result<search::experiment::Remedies>& found);
+    void addRow(QGridLayout& grid, const search::experiment::RemediesText::Row& text,
+                const search::experiment::Remedy* remedy);
 
     Context m_context;
     std::shared_ptr<RemedyStudy> m_study;
     QLabel* m_answer = plainLabel("incidentTitle");
     QProgressBar* m_progress;
     QScrollArea* m_scroll;
-    run::Worker<RemedyStudy> m_worker; ///< last, because its thread uses the rest
+    common::run::Worker<RemedyStudy> m_worker; ///< last, because its thread uses the rest
 };
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

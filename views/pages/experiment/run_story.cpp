@@ -8,7 +8,7 @@
 
 #include <QPainter>
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
 namespace {
 
@@ -16,9 +16,9 @@ namespace {
 Instant timeOfReseed(const trace::Trace& trace)
 {
     Instant time{};
-    const analysis::Model model(trace);
+    const analysis::requests::Model model(trace);
     for (const auto& act : model.acts()) {
-        time = act.verb == acts::Verb::Reseed ? trace[act.event].at : time;
+        time = act.verb == faults::actions::Verb::Reseed ? trace[act.event].at : time;
     }
     return time;
 }
@@ -46,8 +46,8 @@ void RunStory::setScenario(const std::string& text)
 /// On the worker's thread.
 bool RunStory::simulate(const std::string& text)
 {
-    auto parsed = scenario::parseScenario(text);
-    const auto plan = parsed ? scenario::prepare(std::move(*parsed)) : parsed.error();
+    auto parsed = scenario::parser::parseScenario(text);
+    const auto plan = parsed ? scenario::parser::prepare(std::move(*parsed)) : parsed.error();
     MemoryWatch memory;
     const auto made = plan ? session::recordScenario(
                           *plan, {.cancelled = [&] { return m_worker.isStale() || memory.poll(); }})
@@ -63,10 +63,10 @@ bool RunStory::simulate(const std::string& text)
     if (!made) {
         return false;
     }
-    const auto index = std::make_shared<picture::OverviewIndex>(made->trace);
+    const auto index = std::make_shared<render::OverviewIndex>(made->trace);
     index->grow();
     const auto story =
-        episodes::storyOf(made->trace, made->states, made->run->last(), made->run->now());
+        explain::episodes::storyOf(made->trace, made->states, made->run->last(), made->run->now());
     QMetaObject::invokeMethod(this, [this, text, index, story, events = made->trace] {
         if (text == m_scenario) {
             m_trace = events;
@@ -77,17 +77,18 @@ bool RunStory::simulate(const std::string& text)
     return false;
 }
 
-void RunStory::tell(const episodes::Story& story)
+void RunStory::tell(const explain::episodes::Story& story)
 {
     const auto& words = m_context.say.protocol;
     m_options = {.now = story.now, .words = words};
-    episodes::showInOverview(story, m_trace->about(), m_options);
+    explain::episodes::showInOverview(story, m_trace->about(), m_options);
     QStringList parts;
     const auto fork = timeOfReseed(*m_trace);
     for (const auto& episode : story.episodes) {
         const bool isPast = !episode.open && episode.from < fork && episode.to <= fork;
-        if ((episode.kind != episodes::Kind::Start && !isPast) || story.episodes.size() == 1) {
-            const auto wording = episodes::wordingOf(episode, m_trace->about(), words);
+        if ((episode.kind != explain::episodes::Kind::Start && !isPast)
+            || story.episodes.size() == 1) {
+            const auto wording = explain::episodes::wordingOf(episode, m_trace->about(), words);
             QStringList lines;
             std::ranges::transform(wording.lines, std::back_inserter(lines), q);
             parts << (lines.isEmpty() ? q(wording.title)
@@ -101,17 +102,17 @@ void RunStory::tell(const episodes::Story& story)
 void RunStory::paintEvent(QPaintEvent* /*event*/)
 {
     if (m_index) {
-        const picture::OverviewRoom room{
+        const render::OverviewRoom room{
             {},
             std::max(m_options.now, Instant(std::chrono::milliseconds(1))),
             static_cast<double>(width()),
             static_cast<double>(height())};
         const auto scale =
-            picture::overviewScale(m_trace->about(), room, m_options.words, m_measure);
+            render::overviewScale(m_trace->about(), room, m_options.words, m_measure);
         QPainter painter(this);
-        theme::Painter(m_context.theme)
-            .paint(painter, picture::overview(*m_index, scale, m_options, m_measure));
+        common::theme::Painter(m_context.theme)
+            .paint(painter, render::overview(*m_index, scale, m_options, m_measure));
     }
 }
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

@@ -5,7 +5,7 @@
 #include "views/common/run/worker.h"
 #include "views/pages/experiment/context.h"
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
 /// The overview of the one run that is selected. Only this run is recorded and explained.
 class RunStory final : public QWidget
@@ -27,15 +27,15 @@ protected:
 
 private:
     bool simulate(const std::string& text);
-    void tell(const episodes::Story& story);
+    void tell(const explain::episodes::Story& story);
 
     const Context& m_context;
-    theme::FontMeasure m_measure;
+    common::theme::FontMeasure m_measure;
     std::string m_scenario;
     trace::TracePtr m_trace;
-    std::shared_ptr<const picture::OverviewIndex> m_index;
-    picture::OverviewOptions m_options;
-    run::Worker<std::string> m_worker;
+    std::shared_ptr<const render::OverviewIndex> m_index;
+    render::OverviewOptions m_options;
+    common::run::Worker<std::string> m_worker;
 };
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

@@ -7,9 +7,9 @@
 #include <QLineSeries>
 #include <QValueAxis>
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
-using picture::Ink;
+using render::Ink;
 
 StudyChart::StudyChart(const Context& context)
     : QChartView(new QChart)
@@ -29,14 +29,14 @@ StudyChart::StudyChart(const Context& context)
         axis->hide();
         chart()->addAxis(axis, side);
     }
-    connect(&context.theme, &theme::Theme::changed, this, &StudyChart::rebuild);
+    connect(&context.theme, &common::theme::Theme::changed, this, &StudyChart::rebuild);
 }
 
-void StudyChart::setStudy(StudyPtr study, experiment::ChartKind kind)
+void StudyChart::setStudy(StudyPtr study, search::experiment::ChartKind kind)
 {
     m_study = std::move(study);
-    m_chart =
-        m_study ? m_context.engine.chartOf(*m_study, kind, m_context.say) : experiment::Chart();
+    m_chart = m_study ? m_context.engine.chartOf(*m_study, kind, m_context.say)
+                      : search::experiment::Chart();
     setAccessibleName(q(m_chart.title));
     rebuild();
 }
@@ -55,7 +55,7 @@ void StudyChart::rebuild()
     chart()->removeAllSeries();
     chart()->setPlotArea({m_plot.x - m_plot.width / 100, m_plot.y - m_plot.height / 100,
                           m_plot.width * 1.02, m_plot.height * 1.02});
-    const auto lineOf = [](const std::vector<picture::Point>& points, QObject* owner = nullptr) {
+    const auto lineOf = [](const std::vector<render::Point>& points, QObject* owner = nullptr) {
         auto* line = new QLineSeries(owner);
         for (const auto& point : points) {
             line->append(point.x, point.y);
@@ -85,9 +85,9 @@ void StudyChart::rebuild()
     viewport()->update();
 }
 
-QPointF StudyChart::placeOf(const experiment::Chart::Dot& dot) const
+QPointF StudyChart::placeOf(const search::experiment::Chart::Dot& dot) const
 {
-    const auto at = experiment::placeIn(m_plot, dot.at);
+    const auto at = search::experiment::placeIn(m_plot, dot.at);
     return {at.x, at.y};
 }
 
@@ -99,12 +99,12 @@ void StudyChart::drawForeground(QPainter* painter, const QRectF& /*rect*/)
     drawing.height = height();
     for (const auto& dot : m_chart.dots) {
         if (dot.run == m_selected) {
-            const auto at = experiment::placeIn(m_plot, dot.at);
-            drawing.add(picture::EllipseItem{at, 7, 7, {Ink::Panel}, true, {Ink::Text, 2}, true});
-            drawing.add(picture::EllipseItem{at, 3, 3, {dot.ink}});
+            const auto at = search::experiment::placeIn(m_plot, dot.at);
+            drawing.add(render::EllipseItem{at, 7, 7, {Ink::Panel}, true, {Ink::Text, 2}, true});
+            drawing.add(render::EllipseItem{at, 3, 3, {dot.ink}});
         }
     }
-    theme::Painter(m_context.theme).paint(*painter, drawing);
+    common::theme::Painter(m_context.theme).paint(*painter, drawing);
 }
 
 void StudyChart::resizeEvent(QResizeEvent* event)
@@ -161,7 +161,8 @@ void StudyChart::keyPressEvent(QKeyEvent* event)
         event->ignore();
         return;
     }
-    const auto here = std::ranges::find(dots, m_selected.value_or(0), &experiment::Chart::Dot::run)
+    const auto here =
+        std::ranges::find(dots, m_selected.value_or(0), &search::experiment::Chart::Dot::run)
         - dots.begin();
     const auto cases = std::ranges::count_if(m_study->outcome.cases,
                                              [](const auto& each) { return !each.ranked.empty(); });
@@ -170,4 +171,4 @@ void StudyChart::keyPressEvent(QKeyEvent* event)
     emit picked(dots.begin()[std::clamp<std::ptrdiff_t>(next, 0, std::ssize(dots) - 1)].run);
 }
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

@@ -4,7 +4,7 @@
 
 #include <QChartView>
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
 /// The curve or the distribution. Each dot is a run, which the mouse or the arrow keys choose.
 class StudyChart final : public QChartView
@@ -14,11 +14,11 @@ class StudyChart final : public QChartView
 public:
     explicit StudyChart(const Context& context);
 
-    void setStudy(StudyPtr study, experiment::ChartKind kind);
+    void setStudy(StudyPtr study, search::experiment::ChartKind kind);
     void setSelected(std::optional<std::size_t> run);
 
-    [[nodiscard]] const experiment::Chart& shown() const { return m_chart; }
-    [[nodiscard]] QPointF placeOf(const experiment::Chart::Dot& dot) const;
+    [[nodiscard]] const search::experiment::Chart& shown() const { return m_chart; }
+    [[nodiscard]] QPointF placeOf(const search::experiment::Chart::Dot& dot) const;
 
 signals:
     void picked(std::size_t run);
@@ -37,11 +37,11 @@ private:
     [[nodiscard]] std::optional<std::size_t> runAt(QPointF point) const;
 
     const Context& m_context;
-    theme::FontMeasure m_measure;
+    common::theme::FontMeasure m_measure;
     StudyPtr m_study;
-    experiment::Chart m_chart;
-    picture::Rect m_plot;
+    search::experiment::Chart m_chart;
+    render::Rect m_plot;
     std::optional<std::size_t> m_selected;
 };
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

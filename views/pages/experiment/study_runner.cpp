@@ -4,15 +4,16 @@
 
 #include <QDeadlineTimer>
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
-StudyRunner::StudyRunner(const experiment::Module& engine)
+StudyRunner::StudyRunner(const search::experiment::Module& engine)
     : m_engine(engine)
     , m_worker([this](Order& order) { return work(order); })
 {
 }
 
-void StudyRunner::start(Result<experiment::Design> design, experiment::Samples known)
+void StudyRunner::start(Result<search::experiment::Design> design,
+                        search::experiment::Samples known)
 {
     m_worker.order({++m_newest, std::move(design), {{}, std::move(known)}});
 }
@@ -39,10 +40,10 @@ Result<void> StudyRunner::advance(Order& order)
         return fail(MemoryWatch::problem);
     }
     study.outcome =
-        m_engine.outcomeOf(study.experiment, study.samples, experiment::Judging::NotYet);
+        m_engine.outcomeOf(study.experiment, study.samples, search::experiment::Judging::NotYet);
     if (isStopped() || study.outcome.done == study.outcome.wanted) {
         study.outcome =
-            m_engine.outcomeOf(study.experiment, study.samples, experiment::Judging::Now);
+            m_engine.outcomeOf(study.experiment, study.samples, search::experiment::Judging::Now);
     }
     return done;
 }
@@ -50,7 +51,7 @@ Result<void> StudyRunner::advance(Order& order)
 bool StudyRunner::work(Order& order)
 {
     const auto done = advance(order);
-    const auto study = std::make_shared<const experiment::Study>(order.study);
+    const auto study = std::make_shared<const search::experiment::Study>(order.study);
     QMetaObject::invokeMethod(this, [this, done, study, number = order.number] {
         if (number == m_newest && done) {
             emit grew(study);
@@ -61,4 +62,4 @@ bool StudyRunner::work(Order& order)
     return done && !study->outcome.isJudged;
 }
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

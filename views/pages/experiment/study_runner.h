@@ -5,7 +5,7 @@
 
 #include <atomic>
 
-namespace lightcone::experiments {
+namespace lightcone::pages::experiment {
 
 /// Does the runs of one experiment at a time on other threads, and reports while they arrive.
 class StudyRunner final : public QObject
@@ -13,33 +13,33 @@ class StudyRunner final : public QObject
     Q_OBJECT
 
 public:
-    explicit StudyRunner(const experiment::Module& engine);
+    explicit StudyRunner(const search::experiment::Module& engine);
 
     /// Nothing more is reported of earlier ones. `known`: runs that are done already.
-    void start(Result<experiment::Design> design, experiment::Samples known = {});
+    void start(Result<search::experiment::Design> design, search::experiment::Samples known = {});
 
     /// The runs so far are judged, and reported once more.
     void stop() { m_stopped = m_newest; }
 
 signals:
-    void grew(const lightcone::experiments::StudyPtr& study);
+    void grew(const lightcone::pages::experiment::StudyPtr& study);
     void failed(const QString& why);
 
 private:
     struct Order
     {
         std::uint64_t number;
-        Result<experiment::Design> design;
-        experiment::Study study;
+        Result<search::experiment::Design> design;
+        search::experiment::Study study;
     };
 
     Result<void> advance(Order& order);
     bool work(Order& order);
 
-    const experiment::Module& m_engine;
+    const search::experiment::Module& m_engine;
     std::uint64_t m_newest = 0;
     std::atomic<std::uint64_t> m_stopped = 0;
-    run::Worker<Order> m_worker;
+    common::run::Worker<Order> m_worker;
 };
 
-} // namespace lightcone::experiments
+} // namespace lightcone::pages::experiment

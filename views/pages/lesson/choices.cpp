@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 namespace {
 
 std::vector<std::string> plainTexts(const QStringList& texts)
@@ -27,7 +27,7 @@ Choices::Choices(QWidget* parent)
     , m_row(new QBoxLayout(QBoxLayout::LeftToRight, this))
 {
     m_row->setContentsMargins(0, 0, 0, 0);
-    m_row->setSpacing(theme::Space::small);
+    m_row->setSpacing(common::theme::Space::small);
 }
 
 void Choices::show(const QStringList& texts)
@@ -45,7 +45,7 @@ void Choices::show(const QStringList& texts)
     }
     for (int i = 0; i < texts.size(); ++i) {
         const QString key(
-            QLatin1Char(course::keyOfChoice(plainTexts(texts), static_cast<std::size_t>(i))));
+            QLatin1Char(lessons::keyOfChoice(plainTexts(texts), static_cast<std::size_t>(i))));
         auto* button =
             new WrappingButton(QStringLiteral("%1   %2").arg(key, texts[i]), Qt::AlignLeft, this);
         button->setProperty("choice", true);
@@ -60,7 +60,7 @@ void Choices::show(const QStringList& texts)
 
 void Choices::press(char key)
 {
-    if (const auto index = course::choiceOfKey(plainTexts(m_texts), key)) {
+    if (const auto index = lessons::choiceOfKey(plainTexts(m_texts), key)) {
         emit chosen(static_cast<int>(*index));
     }
 }
@@ -82,4 +82,4 @@ void Choices::resizeEvent(QResizeEvent* event)
     place();
 }
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -5,7 +5,7 @@
 
 class QBoxLayout;
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
 /// The answers of a question as buttons: beside each other if they fit, otherwise below.
 class Choices final : public QWidget
@@ -47,4 +47,4 @@ private:
     bool m_stacked = false;
 };
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
-using course::ComparedFigure;
-using picture::Ink;
+using lessons::ComparedFigure;
+using render::Ink;
 
 namespace {
 
@@ -17,7 +17,7 @@ constexpr double mostDots = 30;
 class Comparison
 {
 public:
-    Comparison(const course::ComparedChoices& compared, const theme::Theme& theme)
+    Comparison(const lessons::ComparedChoices& compared, const common::theme::Theme& theme)
         : m_compared(compared)
         , m_theme(theme)
     {
@@ -103,19 +103,19 @@ private:
         return html;
     }
 
-    const course::ComparedChoices& m_compared;
-    const theme::Theme& m_theme;
+    const lessons::ComparedChoices& m_compared;
+    const common::theme::Theme& m_theme;
 };
 
 } // namespace
 
-QString comparisonOf(const std::optional<course::ComparedChoices>& compared,
-                     const theme::Theme& theme)
+QString comparisonOf(const std::optional<lessons::ComparedChoices>& compared,
+                     const common::theme::Theme& theme)
 {
     return compared ? Comparison(*compared, theme).html() : QString();
 }
 
-QString barOf(double share, Ink ink, const theme::Theme& theme)
+QString barOf(double share, Ink ink, const common::theme::Theme& theme)
 {
     const auto filled = share > 0 ? std::max(std::llround(100 * share), 1LL) : 0;
     const auto cell = [&](long long percent, Ink fill) {
@@ -128,4 +128,4 @@ QString barOf(double share, Ink ink, const theme::Theme& theme)
         .arg(cell(filled, ink), cell(100 - filled, Ink::Line));
 }
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -3,12 +3,12 @@
 #include "engine/lessons/trial_wording.h"
 #include "views/common/theme/theme.h"
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
 /// The figures as HTML; empty for nothing. The better one of each figure is green.
-QString comparisonOf(const std::optional<course::ComparedChoices>&, const theme::Theme&);
+QString comparisonOf(const std::optional<lessons::ComparedChoices>&, const common::theme::Theme&);
 
 /// A bar as HTML, filled from 0 to 1.
-QString barOf(double share, picture::Ink, const theme::Theme&);
+QString barOf(double share, render::Ink, const common::theme::Theme&);
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

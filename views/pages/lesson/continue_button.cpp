@@ -4,9 +4,9 @@
 
 #include <cmath>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
-ContinueButton::ContinueButton(const theme::Theme& theme, QWidget* parent)
+ContinueButton::ContinueButton(const common::theme::Theme& theme, QWidget* parent)
     : QPushButton(parent)
     , m_theme(theme)
 {
@@ -32,9 +32,9 @@ void ContinueButton::paintEvent(QPaintEvent* event)
     constexpr double margin = 8;
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(m_theme.colour(picture::Ink::Ground, 0.7), 2, Qt::SolidLine, Qt::RoundCap));
+    painter.setPen(QPen(m_theme.colour(render::Ink::Ground, 0.7), 2, Qt::SolidLine, Qt::RoundCap));
     const double y = height() - 5;
     painter.drawLine(QPointF(margin, y), QPointF(margin + (width() - 2 * margin) * m_share, y));
 }
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -4,7 +4,7 @@
 
 #include <QPushButton>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
 /// The Continue button. A subtle line at its lower edge shows how much reading time has passed.
 class ContinueButton final : public QPushButton
@@ -12,7 +12,7 @@ class ContinueButton final : public QPushButton
     Q_OBJECT
 
 public:
-    explicit ContinueButton(const theme::Theme& theme, QWidget* parent = nullptr);
+    explicit ContinueButton(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
     /// From 0 (no line) to 1.
     void setProgress(double share);
@@ -21,8 +21,8 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     double m_share = 0;
 };
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -10,10 +10,10 @@
 
 #include <algorithm>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
-using picture::Ink;
-using theme::Space;
+using common::theme::Space;
+using render::Ink;
 
 namespace {
 
@@ -31,7 +31,7 @@ int textOf(const Player& player)
 
 } // namespace
 
-Dots::Dots(const theme::Theme& theme, Player& player, QWidget* parent)
+Dots::Dots(const common::theme::Theme& theme, Player& player, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_player(player)
@@ -39,7 +39,7 @@ Dots::Dots(const theme::Theme& theme, Player& player, QWidget* parent)
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     setCursor(Qt::PointingHandCursor);
     connect(&player, &Player::changed, this, &Dots::refresh);
-    connect(&theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+    connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
     refresh();
 }
 
@@ -145,7 +145,7 @@ void Dots::mousePressEvent(QMouseEvent* event)
     }
 }
 
-Heading::Heading(const theme::Theme& theme, Player& player, QWidget* parent)
+Heading::Heading(const common::theme::Theme& theme, Player& player, QWidget* parent)
     : QWidget(parent)
     , m_player(player)
     , m_place(new QLabel(this))
@@ -200,4 +200,4 @@ QString Heading::timeText(Duration left)
     return seconds < 50 ? tr("under 1 min left") : tr("about %1 min left").arg((seconds + 30) / 60);
 }
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

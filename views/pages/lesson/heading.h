@@ -6,7 +6,7 @@
 #include <QLabel>
 #include <QWidget>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
 /// Shows a lesson's texts as dots: past, current and upcoming. A click on a past dot shows its
 /// text.
@@ -15,7 +15,7 @@ class Dots final : public QWidget
     Q_OBJECT
 
 public:
-    Dots(const theme::Theme& theme, Player& player, QWidget* parent = nullptr);
+    Dots(const common::theme::Theme& theme, Player& player, QWidget* parent = nullptr);
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override { return sizeHint(); }
@@ -31,7 +31,7 @@ private:
     [[nodiscard]] QRectF dotAt(int index) const;
     [[nodiscard]] int indexAt(QPointF at) const;
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     Player& m_player;
     int m_count = 0;
     int m_now = -1; ///< the present text; -1 before the first
@@ -44,7 +44,7 @@ class Heading final : public QWidget
     Q_OBJECT
 
 public:
-    Heading(const theme::Theme& theme, Player& player, QWidget* parent = nullptr);
+    Heading(const common::theme::Theme& theme, Player& player, QWidget* parent = nullptr);
 
     void setLesson(const LessonCard& lesson);
 
@@ -60,4 +60,4 @@ private:
     QLabel* m_left;
 };
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -3,7 +3,7 @@
 #include <QString>
 #include <QStringList>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
 /// What the library and the scenario say about the open lesson, in the window's language.
 struct LessonCard
@@ -19,4 +19,4 @@ struct LessonCard
     bool hasTwin = false; ///< it is about a real system, and the simulator has the same story
 };
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -9,12 +9,12 @@
 #include <chrono>
 #include <cmath>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
-using picture::Ink;
-using picture::Typeface;
-using run::Wording;
-using theme::Type;
+using common::run::Wording;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
 namespace {
 
@@ -23,15 +23,16 @@ constexpr Duration captionSpan = std::chrono::seconds(1);
 constexpr std::size_t buckets = 48;
 constexpr std::ptrdiff_t manyRequests = 100; ///< in the window
 
-const measure::Line* lineOf(const measure::Plot& plot, const char* name)
+const analysis::metrics::Line* lineOf(const analysis::metrics::Plot& plot, const char* name)
 {
-    const auto found = std::ranges::find(plot.lines, name, &measure::Line::name);
+    const auto found = std::ranges::find(plot.lines, name, &analysis::metrics::Line::name);
     return found == plot.lines.end() ? nullptr : &*found;
 }
 
 } // namespace
 
-LoadChart::LoadChart(const theme::Theme& theme, run::RunView& run, Player& player, QWidget* parent)
+LoadChart::LoadChart(const common::theme::Theme& theme, common::run::RunView& run, Player& player,
+                     QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
@@ -44,13 +45,13 @@ LoadChart::LoadChart(const theme::Theme& theme, run::RunView& run, Player& playe
             refresh();
         }
     });
-    connect(&theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+    connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
     m_drawn.start();
     refresh();
 }
 
 /// The time range from the previous text to the displayed moment.
-measure::Window LoadChart::window() const
+analysis::metrics::Window LoadChart::window() const
 {
     const auto& stops = m_player.story().stops();
     const bool moves = m_player.phase() == Player::Phase::Moving;
@@ -70,7 +71,7 @@ void LoadChart::refresh()
         return;
     }
     if (!m_meter || m_meter->trace() != m_run.trace()) {
-        m_meter = std::make_unique<measure::Meter>(m_run.trace());
+        m_meter = std::make_unique<analysis::metrics::Meter>(m_run.trace());
     }
     if (m_meter->size().value < m_run.events()) {
         m_meter->grow(EventId(m_run.events()));
@@ -83,16 +84,18 @@ void LoadChart::refresh()
     }
     // One bucket of a curve holds too few requests for a number.
     const auto span = std::min(captionSpan, seen.to - seen.from);
-    const auto answers = measure::latencyIn(*m_meter, {end - span, end});
+    const auto answers = analysis::metrics::latencyIn(*m_meter, {end - span, end});
     m_span = tr("Measured over the last %1").arg(Wording::time(rounded(span)));
-    const auto cut = measure::Cut::of(seen, buckets);
-    const auto latency = measure::plotOf(*m_meter, measure::Chart::Latency, cut);
+    const auto cut = analysis::metrics::Cut::of(seen, buckets);
+    const auto latency =
+        analysis::metrics::plotOf(*m_meter, analysis::metrics::Chart::Latency, cut);
     if (const auto* slowest = lineOf(latency, "p99"); slowest != nullptr && answers.count() > 0) {
         m_curves.push_back(
             {tr("99 of 100 answers within %1").arg(Wording::time(rounded(answers.quantile(0.99)))),
              slowest->values, Ink::Cursor});
     }
-    const auto throughput = measure::plotOf(*m_meter, measure::Chart::Throughput, cut);
+    const auto throughput =
+        analysis::metrics::plotOf(*m_meter, analysis::metrics::Chart::Throughput, cut);
     if (const auto* done = lineOf(throughput, "done"); done != nullptr && span > Duration{}) {
         const auto rate =
             static_cast<double>(answers.count()) / std::chrono::duration<double>(span).count();
@@ -159,4 +162,4 @@ void LoadChart::draw(QPainter& painter, const Curve& curve, const QRectF& place)
     painter.drawPath(path);
 }
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

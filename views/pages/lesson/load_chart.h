@@ -10,7 +10,7 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
 /// Latency and requests a second since the last text. Only shown where many requests pass, because
 /// single ones can be followed in the picture.
@@ -19,7 +19,7 @@ class LoadChart final : public QWidget
     Q_OBJECT
 
 public:
-    LoadChart(const theme::Theme& theme, run::RunView& run, Player& player,
+    LoadChart(const common::theme::Theme& theme, common::run::RunView& run, Player& player,
               QWidget* parent = nullptr);
 
     [[nodiscard]] QSize sizeHint() const override { return {210, 112}; }
@@ -34,20 +34,20 @@ private:
     {
         QString words;
         std::vector<double> values{};
-        picture::Ink ink = picture::Ink::Calm;
+        render::Ink ink = render::Ink::Calm;
     };
 
     void refresh();
-    [[nodiscard]] measure::Window window() const;
+    [[nodiscard]] analysis::metrics::Window window() const;
     void draw(QPainter& painter, const Curve& curve, const QRectF& place) const;
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     Player& m_player;
-    std::unique_ptr<measure::Meter> m_meter;
+    std::unique_ptr<analysis::metrics::Meter> m_meter;
     std::vector<Curve> m_curves;
     QString m_span; ///< says over which time the curves' words are measured
     QElapsedTimer m_drawn;
 };
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

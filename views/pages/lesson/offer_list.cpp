@@ -12,9 +12,9 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
-using theme::Space;
+using common::theme::Space;
 
 namespace {
 
@@ -98,8 +98,8 @@ void OfferList::rebuild()
         title->setMinimumWidth(1);
         column->addWidget(title);
         if (!m_offers[i].entries.empty()) {
-            m_offers[i].kind == course::OfferGroup::Kind::Slider ? addSlider(i, *column, *title)
-                                                                 : addButtons(i, *column);
+            m_offers[i].kind == lessons::OfferGroup::Kind::Slider ? addSlider(i, *column, *title)
+                                                                  : addButtons(i, *column);
         }
     }
     refresh();
@@ -124,7 +124,7 @@ void OfferList::refresh()
 void OfferList::addButtons(std::size_t group, QBoxLayout& column)
 {
     const auto& offered = m_offers[group];
-    const bool areTasks = offered.kind == course::OfferGroup::Kind::Tasks;
+    const bool areTasks = offered.kind == lessons::OfferGroup::Kind::Tasks;
     std::vector<WrappingButton*> buttons;
     for (std::size_t i = 0; i < offered.entries.size(); ++i) {
         auto* made =
@@ -174,4 +174,4 @@ void OfferList::addSlider(std::size_t group, QBoxLayout& column, QLabel& title)
     });
 }
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

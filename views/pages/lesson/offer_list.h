@@ -12,7 +12,7 @@ class QAction;
 class QBoxLayout;
 class QLabel;
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
 /// The switches, sliders and buttons for what a lesson offers. A control appears with the text that
 /// speaks of it, and the others above it at the end, so that it keeps its place.
@@ -40,10 +40,10 @@ private:
 
     Player& m_player;
     QBoxLayout* m_outer;
-    std::vector<course::OfferGroup> m_offers;
+    std::vector<lessons::OfferGroup> m_offers;
     std::vector<QWidget*> m_groups; ///< one for each of them
     WrappingButton* m_command;
     std::vector<std::function<void()>> m_updates; ///< show the state of the trial
 };
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

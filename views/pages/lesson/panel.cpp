@@ -15,10 +15,10 @@
 
 #include <algorithm>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
-using picture::Ink;
-using theme::Space;
+using common::theme::Space;
+using render::Ink;
 
 namespace {
 
@@ -62,14 +62,15 @@ void showIfAny(QLabel& label, const QString& text)
 }
 
 /// The recording of a real system cannot go on, so it can only be looked at.
-void leaveStory(Player& player, const run::RunView& run)
+void leaveStory(Player& player, const common::run::RunView& run)
 {
     run.takesActs() ? player.exploreFreely() : player.explore();
 }
 
 } // namespace
 
-Panel::Panel(const theme::Theme& theme, run::RunView& run, Player& player, QWidget* parent)
+Panel::Panel(const common::theme::Theme& theme, common::run::RunView& run, Player& player,
+             QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
     , m_run(run)
@@ -108,9 +109,10 @@ Panel::Panel(const theme::Theme& theme, run::RunView& run, Player& player, QWidg
     connect(m_more, &QLabel::linkActivated, this, &Panel::follow);
     connect(&player, &Player::changed, this, &Panel::refresh);
     connect(&player, &Player::offersChanged, this, [this] { m_typos = m_player.typos(); });
-    connect(&run, &run::RunView::stagingChanged, this, &Panel::refresh, Qt::QueuedConnection);
+    connect(&run, &common::run::RunView::stagingChanged, this, &Panel::refresh,
+            Qt::QueuedConnection);
     connect(&player, &Player::ticked, this, [this] { m_continue->setProgress(m_player.read()); });
-    connect(&theme, &theme::Theme::changed, this, &Panel::refresh);
+    connect(&theme, &common::theme::Theme::changed, this, &Panel::refresh);
     refresh();
 }
 
@@ -412,7 +414,7 @@ QString Panel::emphasised(const QString& text) const
     const auto colour = m_theme.colour(Ink::Cursor).name();
     for (const auto node : m_player.focus().nodes) {
         const auto name =
-            q(course::shownName(m_run.trace()->about(), node, m_player.pictureWords()))
+            q(lessons::shownName(m_run.trace()->about(), node, m_player.pictureWords()))
                 .toHtmlEscaped();
         // "server 1" can begin a sentence, but the word "a" is not the node A.
         const auto capital = name.left(1).toUpper() + name.mid(1);
@@ -462,4 +464,4 @@ void Panel::resizeEvent(QResizeEvent* event)
     arrange();
 }
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -17,7 +17,7 @@ class QBoxLayout;
 class QScrollArea;
 class QShortcut;
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
 /// The column beside the pictures: the heading; the text, the question or the verdict; what can be
 /// tried; and the buttons to go on and back, which keep their place.
@@ -26,7 +26,8 @@ class Panel final : public QFrame
     Q_OBJECT
 
 public:
-    Panel(const theme::Theme& theme, run::RunView& run, Player& player, QWidget* parent = nullptr);
+    Panel(const common::theme::Theme& theme, common::run::RunView& run, Player& player,
+          QWidget* parent = nullptr);
 
     void setLesson(const LessonCard& lesson);
 
@@ -88,12 +89,12 @@ private:
 
     // panel_pages.cpp
     [[nodiscard]] Page page() const;
-    void draw(const course::Entry&, const course::Column&, Page&) const;
+    void draw(const lessons::Entry&, const lessons::Column&, Page&) const;
     [[nodiscard]] QString warnings() const;
     [[nodiscard]] QString howToAct() const;
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     Player& m_player;
     LessonCard m_lesson;
     Heading* m_heading;
@@ -116,10 +117,10 @@ private:
     QPushButton* m_next; ///< in the place of m_automatic beyond the story
     QPushButton* m_explore;
     std::vector<QShortcut*> m_numbers; ///< choose an answer
-    std::vector<scenario::OfferFlaw> m_typos;
+    std::vector<scenario::parser::OfferFlaw> m_typos;
     QString m_said; ///< the text that a screen reader has heard
     bool m_playing = false;
     bool m_scrolls = false; ///< to a new text
 };
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

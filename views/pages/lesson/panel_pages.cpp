@@ -8,9 +8,9 @@
 
 #include <algorithm>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
-using run::Wording;
+using common::run::Wording;
 
 namespace {
 
@@ -29,7 +29,7 @@ QString Panel::warnings() const
     QString all;
     for (std::size_t i = 0; i < std::min(m_typos.size(), most); ++i) {
         all += QStringLiteral("<p style=\"color:%1\"><small>%2</small></p>")
-                   .arg(m_theme.colour(picture::Ink::Bad).name(),
+                   .arg(m_theme.colour(render::Ink::Bad).name(),
                         tr("Line %1 of this lesson: %2")
                             .arg(m_typos[i].line)
                             .arg(q(m_typos[i].text))
@@ -55,10 +55,10 @@ QString Panel::howToAct() const
               "run then goes on and shows what follows.");
 }
 
-void Panel::draw(const course::Entry& entry, const course::Column& column, Page& page) const
+void Panel::draw(const lessons::Entry& entry, const lessons::Column& column, Page& page) const
 {
-    using Kind = course::Entry::Kind;
-    using picture::Ink;
+    using Kind = lessons::Entry::Kind;
+    using render::Ink;
     const auto text = q(entry.text);
     const auto add = [&](const char* form, Ink ink = Ink::Text) {
         page.more += QString::fromUtf8(form)
@@ -111,9 +111,9 @@ void Panel::draw(const course::Entry& entry, const course::Column& column, Page&
 /// The links that it adds lead to other parts of the window.
 Panel::Page Panel::page() const
 {
-    course::ColumnHost host{.words = m_player.pictureWords(),
-                            .howToAct = m_run.isRecorded() ? "" : howToAct().toStdString(),
-                            .plays = m_playing};
+    lessons::ColumnHost host{.words = m_player.pictureWords(),
+                             .howToAct = m_run.isRecorded() ? "" : howToAct().toStdString(),
+                             .plays = m_playing};
     for (const auto& text : m_lesson.learned) {
         host.learned.push_back(text.toStdString());
     }
@@ -140,4 +140,4 @@ Panel::Page Panel::page() const
     return page;
 }
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -9,9 +9,9 @@
 
 #include <utility>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
-using course::LessonJob;
+using lessons::LessonJob;
 
 namespace {
 
@@ -20,7 +20,8 @@ constexpr int readingInterval = 50;
 
 } // namespace
 
-Player::Player(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, QObject* parent)
+Player::Player(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+               common::run::RunView& run, QObject* parent)
     : QObject(parent)
     , m_theme(theme)
     , m_sharedCursor(cursor)
@@ -34,13 +35,13 @@ Player::Player(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
         input(&Machine::advance, passed);
         emit ticked();
     });
-    connect(&run, &run::RunView::opened, this, &Player::look);
-    connect(&run, &run::RunView::branchChanged, this, &Player::look);
-    connect(&cursor, &theme::Cursor::changed, this, &Player::look);
-    connect(&run, &run::RunView::stagingChanged, this,
+    connect(&run, &common::run::RunView::opened, this, &Player::look);
+    connect(&run, &common::run::RunView::branchChanged, this, &Player::look);
+    connect(&cursor, &common::theme::Cursor::changed, this, &Player::look);
+    connect(&run, &common::run::RunView::stagingChanged, this,
             [this] { setShowsEverything(m_run.staged().showsEverything()); });
-    connect(&run, &run::RunView::acted, this, [this] { input(&Machine::acted); });
-    connect(&run, &run::RunView::changed, this, [this] {
+    connect(&run, &common::run::RunView::acted, this, [this] { input(&Machine::acted); });
+    connect(&run, &common::run::RunView::changed, this, [this] {
         look();
         if (!m_executes && m_run.isOpen()) {
             input(&Machine::engineReported,
@@ -68,7 +69,7 @@ void Player::setTranslate(const Translate& translate)
     };
     m_offers = nullptr;
     input(&Machine::setWords,
-          course::LessonWords{
+          lessons::LessonWords{
               [translate](const std::string& text) { return translate(text).toStdString(); },
               named(tr("explored")), named(tr("lesson")), named(tr("task %1")),
               named(tr("solution %1")), named(tr("%1: %2"))});
@@ -79,17 +80,18 @@ QString Player::translated(const std::string& text) const
     return q(words().translate(text));
 }
 
-picture::Words Player::pictureWords() const
+render::Words Player::pictureWords() const
 {
-    picture::Words words;
-    run::Wording::translate(words, m_run.trace() ? m_run.trace()->about().card.id : std::string());
+    render::Words words;
+    common::run::Wording::translate(words,
+                                    m_run.trace() ? m_run.trace()->about().card.id : std::string());
     return words.staged(m_run.staging());
 }
 
 void Player::follow(const std::string& wanted)
 {
     setMoves(!m_theme.reducedMotion());
-    const auto acts = course::follow(*this, wanted);
+    const auto acts = lessons::follow(*this, wanted);
     executeOutput();
     // The first act may begin a branch at the cursor. The others follow it there.
     for (auto at = m_sharedCursor.event(); const auto& line : acts) {
@@ -120,7 +122,7 @@ void Player::look()
     }
     const auto& cursor = m_sharedCursor;
     input(&Machine::see, m_run.snapshot(),
-          course::LessonCursor{cursor.event(), cursor.instant(), cursor.followsEnd()});
+          lessons::LessonCursor{cursor.event(), cursor.instant(), cursor.followsEnd()});
     if (std::exchange(m_selected, cursor.node()) != cursor.node()) {
         input(&Machine::holdStill);
     }
@@ -162,9 +164,9 @@ void Player::executeOutput()
     }
 }
 
-void Player::execute(const course::LessonCommand& command)
+void Player::execute(const lessons::LessonCommand& command)
 {
-    using Kind = course::LessonCommand::Kind;
+    using Kind = lessons::LessonCommand::Kind;
     switch (command.kind) {
     case Kind::StartPlayback:
         emit playWanted();
@@ -205,4 +207,4 @@ void Player::start(LessonJob job)
     });
 }
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

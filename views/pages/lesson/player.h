@@ -13,25 +13,25 @@
 #include <array>
 #include <atomic>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
-using course::rounded;
-using course::Stop;
-using course::Story;
+using lessons::rounded;
+using lessons::Stop;
+using lessons::Story;
 
 /// Translates a text of the scenario, or returns it unchanged.
 using Translate = std::function<QString(const std::string&)>;
 
-/// Hosts a course::LessonMachine in the window: it gives it the run, the cursor, a clock and
+/// Hosts a lessons::LessonMachine in the window: it gives it the run, the cursor, a clock and
 /// threads for its jobs. The machine explains the functions.
-class Player final : public QObject, private course::LessonMachine
+class Player final : public QObject, private lessons::LessonMachine
 {
     Q_OBJECT
-    using Machine = course::LessonMachine;
+    using Machine = lessons::LessonMachine;
 
 public:
-    Player(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-           QObject* parent = nullptr);
+    Player(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+           common::run::RunView& run, QObject* parent = nullptr);
     ~Player() override;
 
     void setTranslate(const Translate& translate);
@@ -42,12 +42,12 @@ public:
 
     [[nodiscard]] const Machine& machine() const { return *this; }
     /// Those of the pictures, with their stage.
-    [[nodiscard]] picture::Words pictureWords() const;
+    [[nodiscard]] render::Words pictureWords() const;
     /// Does what an entry of the column says.
     void follow(const std::string& wanted);
 
     void tell() { input(&Machine::tell); }
-    void skipTo(const course::Bookmark& to) { input(&Machine::skipTo, to); }
+    void skipTo(const lessons::Bookmark& to) { input(&Machine::skipTo, to); }
     void goOn() { input(&Machine::goOn); }
     void goBack() { input(&Machine::goBack); }
     void goTo(std::size_t stop) { input(&Machine::goTo, stop); }
@@ -113,14 +113,14 @@ private:
 
     void look();
     void executeOutput();
-    void execute(const course::LessonCommand& command);
-    void start(course::LessonJob job);
+    void execute(const lessons::LessonCommand& command);
+    void start(lessons::LessonJob job);
 
-    const theme::Theme& m_theme;
-    theme::Cursor& m_sharedCursor;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::theme::Cursor& m_sharedCursor;
+    common::run::RunView& m_run;
     const session::Session* m_session = nullptr; ///< only to tell it from the next one
-    const scenario::Offers* m_offers = nullptr; ///< likewise
+    const scenario::parser::Offers* m_offers = nullptr; ///< likewise
     NodeId m_selected{};
     bool m_executes = false; ///< what the run and the cursor signal now is the machine's own doing
     QTimer m_timer;
@@ -129,4 +129,4 @@ private:
     QThreadPool m_pool;
 };
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

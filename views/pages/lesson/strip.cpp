@@ -6,13 +6,13 @@
 #include <QHBoxLayout>
 #include <QVBoxLayout>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
-using theme::Space;
+using common::theme::Space;
 
 namespace {
 
-QToolButton* quietTool(const theme::Theme& theme, const QString& icon, const QString& hint,
+QToolButton* quietTool(const common::theme::Theme& theme, const QString& icon, const QString& hint,
                        QWidget* parent)
 {
     auto* button = new QToolButton(parent);
@@ -22,17 +22,17 @@ QToolButton* quietTool(const theme::Theme& theme, const QString& icon, const QSt
     button->setToolTip(hint);
     button->setAccessibleName(hint);
     const auto paint = [&theme, button, icon] {
-        button->setIcon(theme.icon(icon, picture::Ink::Muted));
+        button->setIcon(theme.icon(icon, render::Ink::Muted));
     };
-    QObject::connect(&theme, &theme::Theme::changed, button, paint);
+    QObject::connect(&theme, &common::theme::Theme::changed, button, paint);
     paint();
     return button;
 }
 
 } // namespace
 
-Strip::Strip(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, Player& player,
-             QWidget* parent)
+Strip::Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+             common::run::RunView& run, Player& player, QWidget* parent)
     : QFrame(parent)
     , m_cursor(cursor)
     , m_run(run)
@@ -88,9 +88,9 @@ Strip::Strip(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run
         }
     });
     connect(&player, &Player::changed, this, &Strip::refresh);
-    connect(&cursor, &theme::Cursor::changed, this, &Strip::refresh);
-    connect(&run, &run::RunView::changed, this, &Strip::refresh);
-    connect(&run, &run::RunView::opened, this, [this] { m_closed = {}; });
+    connect(&cursor, &common::theme::Cursor::changed, this, &Strip::refresh);
+    connect(&run, &common::run::RunView::changed, this, &Strip::refresh);
+    connect(&run, &common::run::RunView::opened, this, [this] { m_closed = {}; });
     refresh();
 }
 
@@ -146,4 +146,4 @@ void Strip::ask(const session::Question& question)
     show();
 }
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -8,7 +8,7 @@
 #include <QPushButton>
 #include <QToolButton>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
 /// The text of the moment while the person plays freely, with the way back to the lesson.
 class Strip final : public QFrame
@@ -16,8 +16,8 @@ class Strip final : public QFrame
     Q_OBJECT
 
 public:
-    Strip(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, Player& player,
-          QWidget* parent = nullptr);
+    Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+          common::run::RunView& run, Player& player, QWidget* parent = nullptr);
 
 signals:
     /// The person wants to go on with the lesson.
@@ -29,8 +29,8 @@ private:
     void refresh();
     void ask(const session::Question& question);
 
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
     Player& m_player;
     QLabel* m_text;
     QLabel* m_place;
@@ -42,4 +42,4 @@ private:
     EventId m_closed{}; ///< the text that the user has dismissed
 };
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -4,7 +4,7 @@
 #include <QEvent>
 #include <QStyle>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 namespace {
 
 void restyle(QWidget& widget)
@@ -30,4 +30,4 @@ void setStyled(QWidget& widget, const char* property, const QVariant& value)
     }
 }
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -3,9 +3,9 @@
 #include <QVariant>
 #include <QWidget>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
 /// Sets a property that the style sheet reads, for a widget and everything in it.
 void setStyled(QWidget& widget, const char* property, const QVariant& value);
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -7,10 +7,10 @@
 
 #include <algorithm>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 namespace {
 
-constexpr int besideText = theme::Space::small + 2;
+constexpr int besideText = common::theme::Space::small + 2;
 
 } // namespace
 
@@ -63,7 +63,7 @@ QGridLayout* gridOf(const std::vector<WrappingButton*>& buttons)
     });
     const int columns = narrow && buttons.size() > 1 ? 2 : 1;
     auto* grid = new QGridLayout;
-    grid->setSpacing(theme::Space::tight + 2);
+    grid->setSpacing(common::theme::Space::tight + 2);
     for (int i = 0; auto* each : buttons) {
         grid->addWidget(each, i / columns, i % columns);
         grid->setColumnStretch(i % columns, 1);
@@ -72,4 +72,4 @@ QGridLayout* gridOf(const std::vector<WrappingButton*>& buttons)
     return grid;
 }
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

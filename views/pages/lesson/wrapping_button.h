@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
 /// A button whose text breaks into lines if it is too narrow.
 class WrappingButton final : public QPushButton
@@ -33,4 +33,4 @@ private:
 /// Two in a row if all are short.
 QGridLayout* gridOf(const std::vector<WrappingButton*>& buttons);
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -14,7 +14,7 @@
 #include <algorithm>
 #include <numeric>
 
-namespace lightcone::window {
+namespace lightcone::pages::programs {
 
 namespace {
 
@@ -22,10 +22,10 @@ constexpr int stepRole = Qt::UserRole;
 
 QString inOurWords(const std::string& text)
 {
-    return run::Glossary::text("program", text);
+    return common::run::Glossary::text("program", text);
 }
 
-QString sentenceOf(const programs::StoryStep& step)
+QString sentenceOf(const real::programs::StoryStep& step)
 {
     return step.guess ? FollowPanel::tr("A guess: %1").arg(inOurWords(step.text))
                       : inOurWords(step.text);
@@ -33,17 +33,17 @@ QString sentenceOf(const programs::StoryStep& step)
 
 } // namespace
 
-StoryView::StoryView(const theme::Theme& theme, QWidget* parent)
+StoryView::StoryView(const common::theme::Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
 {
     setMouseTracking(true);
     setAccessibleName(tr("Who got the value from whom"));
     parent->installEventFilter(this);
-    connect(&theme, &theme::Theme::changed, this, &StoryView::layOut);
+    connect(&theme, &common::theme::Theme::changed, this, &StoryView::layOut);
 }
 
-void StoryView::setStory(const programs::Story& story, std::optional<std::size_t> chosen)
+void StoryView::setStory(const real::programs::Story& story, std::optional<std::size_t> chosen)
 {
     m_story = story;
     m_chosen = chosen;
@@ -53,12 +53,12 @@ void StoryView::setStory(const programs::Story& story, std::optional<std::size_t
 void StoryView::layOut()
 {
     const auto room = parentWidget()->size();
-    const programs::StoryLook look{
+    const real::programs::StoryLook look{
         static_cast<double>(room.width()), static_cast<double>(room.height()), m_chosen,
         [](const std::string& text) { return inOurWords(text).toStdString(); }};
-    m_drawing = m_story.steps.empty()
-        ? picture::Drawing{look.width, look.height, {}}
-        : modules::loaded<programs::Module>().drawStory(m_story, look, theme::FontMeasure(m_theme));
+    m_drawing = m_story.steps.empty() ? render::Drawing{look.width, look.height, {}}
+                                      : modules::loaded<real::programs::Module>().drawStory(
+                                          m_story, look, common::theme::FontMeasure(m_theme));
     resize(static_cast<int>(m_drawing.width), static_cast<int>(m_drawing.height));
     update();
 }
@@ -74,15 +74,15 @@ bool StoryView::eventFilter(QObject* watched, QEvent* event)
 void StoryView::paintEvent(QPaintEvent* /*event*/)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
-    theme::Painter(m_theme).paint(painter, m_drawing);
+    painter.fillRect(rect(), m_theme.colour(render::Ink::Ground));
+    common::theme::Painter(m_theme).paint(painter, m_drawing);
 }
 
 std::optional<std::size_t> StoryView::stepAt(QPointF at) const
 {
     const auto subject = m_drawing.hit({at.x(), at.y()});
-    return subject.kind == picture::Subject::Kind::Event ? std::optional(subject.count)
-                                                         : std::nullopt;
+    return subject.kind == render::Subject::Kind::Event ? std::optional(subject.count)
+                                                        : std::nullopt;
 }
 
 void StoryView::mouseMoveEvent(QMouseEvent* event)
@@ -99,8 +99,8 @@ void StoryView::mousePressEvent(QMouseEvent* event)
     }
 }
 
-FollowPanel::FollowPanel(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-                         QWidget* parent)
+FollowPanel::FollowPanel(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+                         common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_cursor(cursor)
@@ -114,7 +114,7 @@ FollowPanel::FollowPanel(const theme::Theme& theme, theme::Cursor& cursor, run::
     , m_steps(new QListWidget(this))
     , m_evidence(new QLabel(this))
     , m_worker([this](Order& order) {
-        const auto& module = modules::loaded<programs::Module>();
+        const auto& module = modules::loaded<real::programs::Module>();
         auto story = module.follow(*order.trace, order.last, order.value);
         if (!story && order.value && order.why == Why::Offered) {
             story = module.follow(*order.trace, order.last, std::nullopt);
@@ -143,14 +143,15 @@ FollowPanel::FollowPanel(const theme::Theme& theme, theme::Cursor& cursor, run::
     body->addWidget(m_scroll, 7);
     body->addLayout(words, 3);
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(theme::Space::small, theme::Space::small, theme::Space::small, 0);
+    layout->setContentsMargins(common::theme::Space::small, common::theme::Space::small,
+                               common::theme::Space::small, 0);
     layout->addLayout(makeHead());
     layout->addLayout(body, 1);
     connect(m_view, &StoryView::chosen, this,
             [this](int step) { chooseStep(static_cast<std::size_t>(step)); });
     connect(m_steps, &QListWidget::currentRowChanged, this, &FollowPanel::choose);
     connect(m_steps, &QListWidget::itemClicked, this, [this] { choose(m_steps->currentRow()); });
-    connect(&theme, &theme::Theme::changed, this, &FollowPanel::listSteps);
+    connect(&theme, &common::theme::Theme::changed, this, &FollowPanel::listSteps);
     m_again.setSingleShot(true);
     m_again.setInterval(500);
     connect(&m_again, &QTimer::timeout, this, [this] {
@@ -160,8 +161,8 @@ FollowPanel::FollowPanel(const theme::Theme& theme, theme::Cursor& cursor, run::
             order(m_value, Why::Grown);
         }
     });
-    connect(&run, &run::RunView::branchChanged, this, &FollowPanel::forgetStory);
-    connect(&run, &run::RunView::changed, this, [this] {
+    connect(&run, &common::run::RunView::branchChanged, this, &FollowPanel::forgetStory);
+    connect(&run, &common::run::RunView::changed, this, [this] {
         if (isVisible() && !m_again.isActive()) {
             m_again.start();
         }
@@ -189,7 +190,7 @@ QLayout* FollowPanel::makeHead()
     m_headline->setTextFormat(Qt::PlainText);
     m_headline->setWordWrap(true);
     auto* head = new QHBoxLayout;
-    head->setSpacing(theme::Space::small);
+    head->setSpacing(common::theme::Space::small);
     head->addWidget(m_headline, 1);
     head->addWidget(m_what);
     head->addWidget(m_values);
@@ -224,13 +225,13 @@ void FollowPanel::forgetStory()
 
 void FollowPanel::order(std::optional<std::int64_t> value, Why why)
 {
-    if (m_run.trace() && modules::load<programs::Module>()) {
+    if (m_run.trace() && modules::load<real::programs::Module>()) {
         m_events = m_run.events();
         m_worker.order({m_run.trace(), EventId(m_events), value, why, ++m_orders});
     }
 }
 
-void FollowPanel::take(const Order& order, const Result<programs::Story>& story)
+void FollowPanel::take(const Order& order, const Result<real::programs::Story>& story)
 {
     if (order.number != m_orders
         || !m_story.take(order.trace, story ? std::optional(*story) : std::nullopt)) {
@@ -238,9 +239,9 @@ void FollowPanel::take(const Order& order, const Result<programs::Story>& story)
     }
     m_headline->setText(inOurWords(story ? story->headline : story.error().message));
     m_evidence->setText(story ? inOurWords(story->evidence) : QString());
-    m_view->setStory(m_story->value_or(programs::Story{}), std::nullopt);
+    m_view->setStory(m_story->value_or(real::programs::Story{}), std::nullopt);
     listSteps();
-    picture::Lit lit;
+    render::Lit lit;
     if (story) {
         m_value = story->subject;
         listValues();
@@ -292,7 +293,7 @@ void FollowPanel::listSteps()
     std::vector<std::size_t> places(steps.size());
     std::iota(places.begin(), places.end(), 0);
     std::ranges::stable_sort(places, {}, [&](std::size_t place) {
-        const bool never = steps[place].way == programs::StoryStep::Way::Never;
+        const bool never = steps[place].way == real::programs::StoryStep::Way::Never;
         return std::tuple(never, never && !steps[place].stop,
                           never ? EventId{} : steps[place].event);
     });
@@ -300,11 +301,11 @@ void FollowPanel::listSteps()
         const auto& step = steps[place];
         auto* item = new QListWidgetItem(sentenceOf(step), m_steps);
         item->setData(stepRole, static_cast<qulonglong>(place));
-        const bool bad = step.stop && step.is == programs::StoryStep::Is::Bad;
-        const bool behind = step.way == programs::StoryStep::Way::Never && !step.stop;
-        item->setForeground(m_theme.colour(bad          ? picture::Ink::Bad
-                                               : behind ? picture::Ink::Muted
-                                                        : picture::Ink::Text));
+        const bool bad = step.stop && step.is == real::programs::StoryStep::Is::Bad;
+        const bool behind = step.way == real::programs::StoryStep::Way::Never && !step.stop;
+        item->setForeground(m_theme.colour(bad          ? render::Ink::Bad
+                                               : behind ? render::Ink::Muted
+                                                        : render::Ink::Text));
     }
 }
 
@@ -320,7 +321,7 @@ void FollowPanel::showStretch()
         if (step.message) {
             first = std::min(first, step.message);
             last = std::max(last,
-                            step.way == programs::StoryStep::Way::Came && step.stop
+                            step.way == real::programs::StoryStep::Way::Came && step.stop
                                     && !(*m_story)->ofCounter
                                 ? step.message
                                 : step.event);
@@ -358,4 +359,4 @@ void FollowPanel::choose(int row)
     }
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::programs

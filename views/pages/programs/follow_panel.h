@@ -16,7 +16,7 @@
 
 #include <optional>
 
-namespace lightcone::window {
+namespace lightcone::pages::programs {
 
 /// The tree of a story. It takes the room of its scroll area, or more if the boxes need it.
 class StoryView final : public QWidget
@@ -24,10 +24,10 @@ class StoryView final : public QWidget
     Q_OBJECT
 
 public:
-    StoryView(const theme::Theme& theme, QWidget* parent);
+    StoryView(const common::theme::Theme& theme, QWidget* parent);
 
-    void setStory(const programs::Story& story, std::optional<std::size_t> chosen);
-    [[nodiscard]] const picture::Drawing& drawing() const { return m_drawing; }
+    void setStory(const real::programs::Story& story, std::optional<std::size_t> chosen);
+    [[nodiscard]] const render::Drawing& drawing() const { return m_drawing; }
 
 signals:
     void chosen(int step);
@@ -42,10 +42,10 @@ private:
     void layOut();
     [[nodiscard]] std::optional<std::size_t> stepAt(QPointF at) const;
 
-    const theme::Theme& m_theme;
-    programs::Story m_story;
+    const common::theme::Theme& m_theme;
+    real::programs::Story m_story;
     std::optional<std::size_t> m_chosen;
-    picture::Drawing m_drawing;
+    render::Drawing m_drawing;
 };
 
 /// Follows one value through a run of programs: a tree, and a sentence for each of its boxes.
@@ -54,8 +54,8 @@ class FollowPanel final : public QWidget
     Q_OBJECT
 
 public:
-    FollowPanel(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-                QWidget* parent);
+    FollowPanel(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+                common::run::RunView& run, QWidget* parent);
 
     /// Follows that value if a client has sent it, otherwise the first that went wrong. The cursor
     /// then goes to the cause.
@@ -64,12 +64,12 @@ public:
     /// Forgets the story of another run.
     void clear();
 
-    [[nodiscard]] const std::optional<programs::Story>& story() const { return *m_story; }
+    [[nodiscard]] const std::optional<real::programs::Story>& story() const { return *m_story; }
 
 signals:
     /// A story that follow() has asked for is shown.
     void told();
-    void litChanged(const picture::Lit& lit);
+    void litChanged(const render::Lit& lit);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -89,16 +89,16 @@ private:
     QLayout* makeHead();
     void forgetStory();
     void order(std::optional<std::int64_t> value, Why why);
-    void take(const Order& order, const Result<programs::Story>& story);
+    void take(const Order& order, const Result<real::programs::Story>& story);
     void listValues();
     void listSteps();
     void showStretch();
     void choose(int row);
     void chooseStep(std::size_t step);
 
-    const theme::Theme& m_theme;
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
     QLabel* m_what;
     QComboBox* m_values;
     QLabel* m_count;
@@ -108,11 +108,11 @@ private:
     QListWidget* m_steps;
     QLabel* m_evidence;
     QTimer m_again;
-    run::OfTrace<std::optional<programs::Story>> m_story{m_run};
+    common::run::OfTrace<std::optional<real::programs::Story>> m_story{m_run};
     std::optional<std::int64_t> m_value; ///< of the newest story; another branch follows it too
     std::uint64_t m_orders = 0;
     std::uint64_t m_events = 0; ///< of the run, at the last order
-    run::Worker<Order> m_worker; ///< last, because its thread calls this object
+    common::run::Worker<Order> m_worker; ///< last, because its thread calls this object
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::programs

@@ -7,9 +7,9 @@
 
 #include <utility>
 
-namespace lightcone::window {
+namespace lightcone::pages::programs {
 
-ResultStrip::ResultStrip(const theme::Theme& theme, QWidget* parent)
+ResultStrip::ResultStrip(const common::theme::Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
     , m_title(new QLabel(this))
@@ -23,23 +23,23 @@ ResultStrip::ResultStrip(const theme::Theme& theme, QWidget* parent)
     m_news->setObjectName(QStringLiteral("resultNews"));
     m_news->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     auto* head = new QHBoxLayout;
-    head->setSpacing(theme::Space::medium);
+    head->setSpacing(common::theme::Space::medium);
     for (auto* label : {m_title, m_news}) {
         label->setTextFormat(Qt::PlainText);
         head->addWidget(label, label == m_news ? 1 : 0);
     }
-    m_targets->setSpacing(theme::Space::small);
+    m_targets->setSpacing(common::theme::Space::small);
     auto* words = new QVBoxLayout;
-    words->setSpacing(theme::Space::tight);
+    words->setSpacing(common::theme::Space::tight);
     words->addLayout(head);
     words->addLayout(m_targets);
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(theme::Space::wide, 6, theme::Space::medium, 6);
+    row->setContentsMargins(common::theme::Space::wide, 6, common::theme::Space::medium, 6);
     row->addLayout(words, 1);
     row->addLayout(m_offers);
     setSizePolicy(QSizePolicy::Ignored,
                   QSizePolicy::Fixed); // many targets must not widen the window
-    connect(&theme, &theme::Theme::changed, this, &ResultStrip::fill);
+    connect(&theme, &common::theme::Theme::changed, this, &ResultStrip::fill);
 }
 
 void ResultStrip::setContent(Content content)
@@ -47,7 +47,7 @@ void ResultStrip::setContent(Content content)
     // Many targets fill their line.
     if (content.targets.size() > 2) {
         for (const auto& each : std::exchange(content.figures, {})) {
-            content.news += QStringLiteral("  ·  ") + run::Glossary::text("program", each);
+            content.news += QStringLiteral("  ·  ") + common::run::Glossary::text("program", each);
         }
     }
     m_title->setText(content.title);
@@ -61,10 +61,10 @@ void ResultStrip::setContent(Content content)
     }
 }
 
-QWidget* ResultStrip::makeChip(const programs::TargetOutcome& target)
+QWidget* ResultStrip::makeChip(const real::programs::TargetOutcome& target)
 {
-    using Is = programs::TargetOutcome::Is;
-    using picture::Ink;
+    using Is = real::programs::TargetOutcome::Is;
+    using render::Ink;
     const auto ink = target.is == Is::Met ? Ink::Good
         : target.is == Is::Missed         ? Ink::Bad
                                           : Ink::Muted;
@@ -72,8 +72,8 @@ QWidget* ResultStrip::makeChip(const programs::TargetOutcome& target)
         : target.is == Is::Missed          ? QStringLiteral("✗ ")
         : target.is == Is::Measured        ? QString()
                                            : QStringLiteral("○ ");
-    auto text = run::Glossary::text("program", programs::shownTarget(target.target));
-    const auto measured = run::Glossary::text("program", target.measured);
+    auto text = common::run::Glossary::text("program", real::programs::shownTarget(target.target));
+    const auto measured = common::run::Glossary::text("program", target.measured);
     if (!target.brokenRule.empty()) {
         text = measured;
     } else if (target.is != Is::Open && !target.isFurther) {
@@ -117,7 +117,7 @@ void ResultStrip::fill()
     if (!m_content.figures.empty()) {
         QStringList figures;
         for (const auto& each : m_content.figures) {
-            figures << run::Glossary::text("program", each);
+            figures << common::run::Glossary::text("program", each);
         }
         auto* label = new QLabel(figures.join(QStringLiteral("  ·  ")), this);
         label->setObjectName(QStringLiteral("figures"));
@@ -138,4 +138,4 @@ void ResultStrip::fill()
     }
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::programs

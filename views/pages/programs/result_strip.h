@@ -11,7 +11,7 @@
 
 #include <vector>
 
-namespace lightcone::window {
+namespace lightcone::pages::programs {
 
 /// A row above the stage: what a run of programs is about, the targets of its challenge, its
 /// figures, and what to do when it has failed.
@@ -24,12 +24,12 @@ public:
     {
         QString title{};
         QString news{};
-        std::vector<programs::TargetOutcome> targets{};
+        std::vector<real::programs::TargetOutcome> targets{};
         std::vector<std::string> figures{};
         std::vector<std::pair<QString, QAction*>> offers{};
     };
 
-    ResultStrip(const theme::Theme& theme, QWidget* parent);
+    ResultStrip(const common::theme::Theme& theme, QWidget* parent);
 
     void setContent(Content content);
 
@@ -38,9 +38,9 @@ signals:
 
 private:
     void fill();
-    QWidget* makeChip(const programs::TargetOutcome& target);
+    QWidget* makeChip(const real::programs::TargetOutcome& target);
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     Content m_content;
     QLabel* m_title;
     QLabel* m_news;
@@ -48,4 +48,4 @@ private:
     QHBoxLayout* m_offers = new QHBoxLayout;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::programs

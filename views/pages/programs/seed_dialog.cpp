@@ -12,9 +12,9 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::window {
+namespace lightcone::pages::programs {
 
-SeedDialog::SeedDialog(scenario::Scenario scenario, trace::TracePtr failed, QWidget* parent)
+SeedDialog::SeedDialog(scenario::parser::Scenario scenario, trace::TracePtr failed, QWidget* parent)
     : QDialog(parent)
     , m_scenario(std::move(scenario))
     , m_failed(std::move(failed))
@@ -48,7 +48,7 @@ SeedDialog::SeedDialog(scenario::Scenario scenario, trace::TracePtr failed, QWid
     m_open = buttons->addButton(tr("Open the small run"), QDialogButtonBox::AcceptRole);
     m_choices = makeChoices();
     auto* layout = new QVBoxLayout(this);
-    layout->setSpacing(theme::Space::medium);
+    layout->setSpacing(common::theme::Space::medium);
     for (auto* part :
          std::initializer_list<QWidget*>{about, m_choices, m_news, m_bar, m_text, buttons}) {
         layout->addWidget(part);
@@ -74,7 +74,7 @@ SeedDialog::~SeedDialog()
 QWidget* SeedDialog::makeChoices()
 {
     m_seeds->setRange(1, 10'000);
-    m_seeds->setValue(static_cast<int>(programs::SearchOptions().seeds));
+    m_seeds->setValue(static_cast<int>(real::programs::SearchOptions().seeds));
     auto* choices = new QWidget(this);
     auto* form = new QFormLayout(choices);
     form->setContentsMargins(0, 0, 0, 0);
@@ -98,33 +98,35 @@ void SeedDialog::begin()
     auto scenario = m_scenario;
     if (m_partitions->isChecked()) {
         auto& settings = scenario.cluster.settings;
-        const auto given = std::ranges::find(settings, "nemesis", &scenario::Setting::key);
+        const auto given = std::ranges::find(settings, "nemesis", &scenario::parser::Setting::key);
         if (given != settings.end()) {
             given->value += ",partition";
         } else {
             settings.push_back({"nemesis", "partition"});
         }
     }
-    programs::SearchOptions wishes;
+    real::programs::SearchOptions wishes;
     wishes.seeds = static_cast<std::uint32_t>(m_seeds->value());
     wishes.seedTime = std::chrono::hours(24); // the person can stop it
     m_cancelled = false;
     m_found.reset();
     m_thread = std::thread([this, scenario, wishes] {
-        const auto& module = modules::loaded<programs::Module>();
+        const auto& module = modules::loaded<real::programs::Module>();
         Progress progress;
         progress.cancelled = [this] { return m_cancelled.load(); };
         progress.describe = [this](const std::string& text) {
             QMetaObject::invokeMethod(
-                this, [this, text] { m_news->setText(run::Glossary::text("program", text)); },
+                this,
+                [this, text] { m_news->setText(common::run::Glossary::text("program", text)); },
                 Qt::QueuedConnection);
         };
         const auto plan = module.planPrograms(scenario);
-        Result<programs::SeedsTried> result = plan ? fail({}) : plan.error();
+        Result<real::programs::SeedsTried> result = plan ? fail({}) : plan.error();
         if (plan && m_failed) {
             const auto shrunk = module.shrinkFailure(*plan->settings, *m_failed, wishes, progress);
-            result = shrunk ? Result<programs::SeedsTried>(programs::SeedsTried{0, 0, 0, *shrunk})
-                            : shrunk.error();
+            result = shrunk
+                ? Result<real::programs::SeedsTried>(real::programs::SeedsTried{0, 0, 0, *shrunk})
+                : shrunk.error();
         } else if (plan) {
             result = module.searchSeeds(*plan->settings, wishes, progress);
         }
@@ -134,9 +136,11 @@ void SeedDialog::begin()
     showButtons();
 }
 
-QString SeedDialog::summaryOf(const programs::Shrunk& shrunk, bool wasRepeated)
+QString SeedDialog::summaryOf(const real::programs::Shrunk& shrunk, bool wasRepeated)
 {
-    const auto said = [](const std::string& text) { return run::Glossary::text("program", text); };
+    const auto said = [](const std::string& text) {
+        return common::run::Glossary::text("program", text);
+    };
     if (wasRepeated && shrunk.repeats > 0) {
         return tr("Shrunk from %1 to %2. When it was found, it failed in %3 of %4 runs.")
             .arg(said(shrunk.before.text()), said(shrunk.after.text()))
@@ -147,12 +151,12 @@ QString SeedDialog::summaryOf(const programs::Shrunk& shrunk, bool wasRepeated)
         .arg(said(shrunk.before.text()), said(shrunk.after.text()), said(shrunk.howOften()));
 }
 
-void SeedDialog::end(const Result<programs::SeedsTried>& result)
+void SeedDialog::end(const Result<real::programs::SeedsTried>& result)
 {
     m_thread.join();
     QStringList news;
     if (!result) {
-        news << run::Glossary::text("program", result.error().message);
+        news << common::run::Glossary::text("program", result.error().message);
     } else if (result->found) {
         m_found = result->found;
         if (result->tried > 0) {
@@ -161,7 +165,7 @@ void SeedDialog::end(const Result<programs::SeedsTried>& result)
                         .arg(result->tried)
                         .arg(result->seed);
         }
-        news << run::Glossary::text("program", m_found->text) << summaryOf(*m_found);
+        news << common::run::Glossary::text("program", m_found->text) << summaryOf(*m_found);
         if (!m_found->smallest) {
             news << tr("Shrinking was cut short, so a smaller run may exist.");
         }
@@ -188,4 +192,4 @@ void SeedDialog::showButtons()
     adjustSize();
 }
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::programs

@@ -14,7 +14,7 @@
 #include <optional>
 #include <thread>
 
-namespace lightcone::window {
+namespace lightcone::pages::programs {
 
 /// Tries many seeds with a person's programs, or shrinks a run of them that has failed.
 class SeedDialog final : public QDialog
@@ -23,24 +23,24 @@ class SeedDialog final : public QDialog
 
 public:
     /// scenario: that of the open run. With a failed trace, the dialog begins to shrink it at once.
-    SeedDialog(scenario::Scenario scenario, trace::TracePtr failed, QWidget* parent);
+    SeedDialog(scenario::parser::Scenario scenario, trace::TracePtr failed, QWidget* parent);
     ~SeedDialog() override;
 
     void begin();
     void reject() override;
 
     [[nodiscard]] bool isWorking() const { return m_thread.joinable(); }
-    [[nodiscard]] const std::optional<programs::Shrunk>& found() const { return m_found; }
+    [[nodiscard]] const std::optional<real::programs::Shrunk>& found() const { return m_found; }
 
     /// "Shrunk from … to …. It failed in 8 of 8 runs."
-    static QString summaryOf(const programs::Shrunk& shrunk, bool wasRepeated = false);
+    static QString summaryOf(const real::programs::Shrunk& shrunk, bool wasRepeated = false);
 
 private:
     QWidget* makeChoices();
-    void end(const Result<programs::SeedsTried>& result);
+    void end(const Result<real::programs::SeedsTried>& result);
     void showButtons();
 
-    scenario::Scenario m_scenario;
+    scenario::parser::Scenario m_scenario;
     trace::TracePtr m_failed;
     QSpinBox* m_seeds;
     QCheckBox* m_partitions;
@@ -51,9 +51,9 @@ private:
     QPushButton* m_begin = nullptr;
     QPushButton* m_stop = nullptr;
     QPushButton* m_open = nullptr;
-    std::optional<programs::Shrunk> m_found;
+    std::optional<real::programs::Shrunk> m_found;
     std::atomic<bool> m_cancelled = false;
     std::thread m_thread;
 };
 
-} // namespace lightcone::window
+} // namespace lightcone::pages::programs

@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-namespace lightcone::start {
+namespace lightcone::pages::start {
 
 Protocol protocolOfCard(const node::Card& card,
                         std::string (*valuesText)(const node::ParameterCard&))
@@ -68,9 +68,9 @@ void NewRunDialog::makeMainFields(const Protocol& protocol)
             auto* list = new QComboBox(this);
             for (const auto& choice : setting.choices) {
                 // The prefix keeps a value apart from the same word in a node's state.
-                auto label =
-                    run::Glossary::text(protocol.id.toStdString(), "choice/" + choice.toStdString())
-                        .section(u'/', -1);
+                auto label = common::run::Glossary::text(protocol.id.toStdString(),
+                                                         "choice/" + choice.toStdString())
+                                 .section(u'/', -1);
                 label.replace(QRegularExpression("(?<=[a-z])(?=[A-Z])"), QStringLiteral(" "));
                 list->addItem(label.toLower(), choice);
             }
@@ -117,4 +117,4 @@ void NewRunDialog::showAllSettings(bool all)
     resize(width(), all ? unfoldedHeight : minimumSizeHint().height());
 }
 
-} // namespace lightcone::start
+} // namespace lightcone::pages::start

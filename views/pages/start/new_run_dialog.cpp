@@ -19,9 +19,9 @@
 #include <limits>
 #include <utility>
 
-namespace lightcone::start {
+namespace lightcone::pages::start {
 
-using theme::Space;
+using common::theme::Space;
 
 namespace {
 
@@ -43,7 +43,7 @@ QString protocolOf(const QString& cluster)
 void translate(Protocol& protocol)
 {
     const auto say = [id = protocol.id.toStdString()](QString& text) {
-        text = run::Glossary::text(id, text.toStdString());
+        text = common::run::Glossary::text(id, text.toStdString());
     };
     say(protocol.title);
     for (auto& setting : protocol.settings) {
@@ -55,16 +55,17 @@ void translate(Protocol& protocol)
     }
 }
 
-scenario::Proposal proposalOf(const QString& cluster)
+scenario::parser::Proposal proposalOf(const QString& cluster)
 {
-    const auto parsed = scenario::parseScenario(cluster.toStdString());
-    return parsed ? proposalFor(parsed->cluster) : scenario::Proposal{};
+    const auto parsed = scenario::parser::parseScenario(cluster.toStdString());
+    return parsed ? proposalFor(parsed->cluster) : scenario::parser::Proposal{};
 }
 
-QString valueIn(const std::vector<scenario::Setting>& settings, const QString& name,
+QString valueIn(const std::vector<scenario::parser::Setting>& settings, const QString& name,
                 const QString& otherwise)
 {
-    const auto found = std::ranges::find(settings, name.toStdString(), &scenario::Setting::key);
+    const auto found =
+        std::ranges::find(settings, name.toStdString(), &scenario::parser::Setting::key);
     return found != settings.end() ? q(found->value) : otherwise;
 }
 
@@ -179,8 +180,8 @@ NewRunDialog::NewRunDialog(std::vector<Protocol> protocols, QWidget* parent)
 QLayout* NewRunDialog::makeForm()
 {
     m_regions->setObjectName(QStringLiteral("regions"));
-    for (const auto& each : acts::geographies) {
-        m_regions->addItem(run::Glossary::text({}, std::string(each.title)),
+    for (const auto& each : faults::actions::geographies) {
+        m_regions->addItem(common::run::Glossary::text({}, std::string(each.title)),
                            q(std::string(each.name)));
         m_regions->setItemData(m_regions->count() - 1, q(std::string(each.regions)),
                                Qt::ToolTipRole);
@@ -328,13 +329,13 @@ void NewRunDialog::showProtocol()
 
 void NewRunDialog::fillIn(const QString& cluster)
 {
-    const auto parsed = scenario::parseScenario(cluster.toStdString());
+    const auto parsed = scenario::parser::parseScenario(cluster.toStdString());
     for (const auto& setting :
-         parsed ? parsed->cluster.settings : std::vector<scenario::Setting>()) {
+         parsed ? parsed->cluster.settings : std::vector<scenario::parser::Setting>()) {
         const auto value = q(setting.value);
         if (setting.key == "seed") {
             m_seed->setValue(value.toInt());
-        } else if (setting.key == acts::geographySetting) {
+        } else if (setting.key == faults::actions::geographySetting) {
             m_regions->setCurrentIndex(std::max(m_regions->findData(value), 0));
         } else if (auto* field = findChild<QLineEdit*>(q(setting.key))) {
             field->setText(value);
@@ -379,9 +380,9 @@ void NewRunDialog::propose()
     if (m_protocols.empty()) {
         return;
     }
-    const auto own = scenario::parseScenario(written().toStdString());
-    const auto added = own ? settingsForMistake(own->cluster, scenario::Needs::Helpful)
-                           : std::vector<scenario::Setting>();
+    const auto own = scenario::parser::parseScenario(written().toStdString());
+    const auto added = own ? settingsForMistake(own->cluster, scenario::parser::Needs::Helpful)
+                           : std::vector<scenario::parser::Setting>();
     m_added = q(toText(added));
     const auto proposal = proposalOf(written() + u' ' + m_added);
     const QSignalBlocker quiet(m_settings);
@@ -396,9 +397,9 @@ void NewRunDialog::propose()
     if (const QSignalBlocker quietRate(m_rate); !m_hasOwnRate) {
         m_rate->setValue(static_cast<int>(proposal.rate));
     }
-    m_doings->setText(run::Glossary::text(protocol.id.toStdString(), proposal.words));
+    m_doings->setText(common::run::Glossary::text(protocol.id.toStdString(), proposal.words));
     m_doings->setEnabled(m_traffic->isChecked());
-    const auto usual = scenario::Plan().settings;
+    const auto usual = scenario::parser::Plan().settings;
     for (const auto& [field, time] :
          {std::pair(m_timeout, usual.clientTimeout), std::pair(m_patience, usual.clientPatience)}) {
         const auto text = q(toScenarioText(time));
@@ -411,7 +412,7 @@ void NewRunDialog::propose()
     }
     const auto plan = own ? prepare(*own, added) : own.error();
     if (const auto why = plan ? whyMistakeCannotAct(**plan) : std::nullopt) {
-        lines << run::Wording::said((*plan)->about, *why);
+        lines << common::run::Wording::said((*plan)->about, *why);
     }
     m_needs->setText(lines.join(u'\n'));
     m_needs->setVisible(!lines.isEmpty());
@@ -460,7 +461,7 @@ QString NewRunDialog::written(bool withRegions) const
         }
     }
     if (withRegions && m_regions->currentIndex() > 0) {
-        add(q(std::string(acts::geographySetting)), m_regions->currentData().toString());
+        add(q(std::string(faults::actions::geographySetting)), m_regions->currentData().toString());
     }
     if (const auto mistake = m_mistake->currentData().toString(); !mistake.isEmpty()) {
         add(QStringLiteral("mistake"), mistake);
@@ -475,4 +476,4 @@ QString NewRunDialog::written(bool withRegions) const
     return words.join(QLatin1Char(' '));
 }
 
-} // namespace lightcone::start
+} // namespace lightcone::pages::start

@@ -25,7 +25,7 @@ struct Card;
 struct ParameterCard;
 } // namespace lightcone::node
 
-namespace lightcone::start {
+namespace lightcone::pages::start {
 
 /// A setting of a protocol's cluster.
 struct Setting
@@ -128,4 +128,4 @@ private:
     QString m_added; ///< the settings that the mistake brings
 };
 
-} // namespace lightcone::start
+} // namespace lightcone::pages::start

@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-namespace lightcone::start {
+namespace lightcone::pages::start {
 
 struct Lesson
 {
@@ -71,4 +71,4 @@ struct Path
     }
 };
 
-} // namespace lightcone::start
+} // namespace lightcone::pages::start

@@ -10,12 +10,12 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::start {
+namespace lightcone::pages::start {
 
-using picture::Ink;
-using picture::Typeface;
-using theme::Space;
-using theme::Type;
+using common::theme::Space;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
 namespace {
 
@@ -25,7 +25,7 @@ constexpr int messagesShown = 4; ///< there and back, twice
 
 } // namespace
 
-PathCard::PathCard(const theme::Theme& theme, Path path, QWidget* parent)
+PathCard::PathCard(const common::theme::Theme& theme, Path path, QWidget* parent)
     : QAbstractButton(parent)
     , m_theme(theme)
     , m_path(std::move(path))
@@ -46,7 +46,7 @@ PathCard::PathCard(const theme::Theme& theme, Path path, QWidget* parent)
                                        .arg(m_path.finished())
                                        .arg(m_path.core().size()));
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    connect(&theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+    connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
     m_frames.setInterval(frameTime);
     connect(&m_frames, &QTimer::timeout, this, [this] {
         if (++m_frame == messagesShown * framesOfMessage) {
@@ -201,4 +201,4 @@ void PathCard::paintCluster(QPainter& painter, const QRectF& room) const
     }
 }
 
-} // namespace lightcone::start
+} // namespace lightcone::pages::start

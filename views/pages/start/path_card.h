@@ -8,7 +8,7 @@
 
 #include <optional>
 
-namespace lightcone::start {
+namespace lightcone::pages::start {
 
 /// A path on the start page: a picture of its cluster, its name, and how far the person has come.
 /// When it is chosen or pointed at, messages cross the picture for a moment.
@@ -17,7 +17,7 @@ class PathCard final : public QAbstractButton
     Q_OBJECT
 
 public:
-    PathCard(const theme::Theme& theme, Path path, QWidget* parent = nullptr);
+    PathCard(const common::theme::Theme& theme, Path path, QWidget* parent = nullptr);
 
     [[nodiscard]] QSize sizeHint() const override { return {142, 160}; }
 
@@ -34,10 +34,10 @@ private:
     [[nodiscard]] QRect clusterRoom() const;
     void paintCluster(QPainter& painter, const QRectF& room) const;
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     Path m_path;
     QTimer m_frames; ///< runs while messages travel
     int m_frame = 0;
 };
 
-} // namespace lightcone::start
+} // namespace lightcone::pages::start

@@ -19,12 +19,12 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::start {
+namespace lightcone::pages::start {
 
-using picture::Ink;
-using picture::Typeface;
-using theme::Space;
-using theme::Type;
+using common::theme::Space;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
 namespace {
 
@@ -61,7 +61,8 @@ QScrollArea* scrollable(QWidget* content)
 
 } // namespace
 
-StartPage::StartPage(const theme::Theme& theme, const std::vector<Way>& ways, QWidget* parent)
+StartPage::StartPage(const common::theme::Theme& theme, const std::vector<Way>& ways,
+                     QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
 {
@@ -73,7 +74,7 @@ StartPage::StartPage(const theme::Theme& theme, const std::vector<Way>& ways, QW
     side->setFixedWidth(sideWidth);
     row->addWidget(side);
     row->addWidget(scrollable(makeCourse()), 1);
-    connect(&theme, &theme::Theme::changed, this, [this] {
+    connect(&theme, &common::theme::Theme::changed, this, [this] {
         showLessons();
         update();
     });
@@ -216,7 +217,7 @@ void StartPage::listTopics()
     for (const auto& path : m_paths) {
         for (const auto& lesson : path.lessons) {
             for (const auto& topic : lesson.topics) {
-                if ((chinese || !run::hasIdeographs(topic))
+                if ((chinese || !common::run::hasIdeographs(topic))
                     && !terms.contains(topic, Qt::CaseInsensitive)) {
                     terms << topic;
                 }
@@ -225,8 +226,8 @@ void StartPage::listTopics()
     }
     const QCollator collator;
     std::ranges::sort(terms, [&](const QString& one, const QString& other) {
-        const bool first = run::hasIdeographs(one);
-        return first != run::hasIdeographs(other)
+        const bool first = common::run::hasIdeographs(one);
+        return first != common::run::hasIdeographs(other)
             ? first
             : collator.compare(one.toCaseFolded(), other.toCaseFolded()) < 0;
     });
@@ -292,7 +293,7 @@ void StartPage::setRecent(const QStringList& files)
     }
     m_recent->addWidget(label(tr("Recent"), "section", this));
     for (const auto& file : files.mid(0, mostRecent)) {
-        auto* button = new QPushButton(run::nameOfFileSet(file), this);
+        auto* button = new QPushButton(common::run::nameOfFileSet(file), this);
         button->setProperty("link", true);
         button->setToolTip(plainTip(file));
         // Postponed, because opening a file replaces these buttons.
@@ -444,8 +445,8 @@ void StartPage::showFound()
     std::vector<Hit> hits;
     for (const auto& path : m_paths) {
         for (const auto& lesson : path.lessons) {
-            if (const int rank =
-                    run::rankOf(typed, run::Findable::of(lesson, lesson.file), path.title);
+            if (const int rank = common::run::rankOf(
+                    typed, common::run::Findable::of(lesson, lesson.file), path.title);
                 rank > 0 && !lesson.borrowed) {
                 hits.push_back({rank, &lesson, &path});
             }
@@ -534,4 +535,4 @@ void StartPage::resizeEvent(QResizeEvent* event)
     placeCards();
 }
 
-} // namespace lightcone::start
+} // namespace lightcone::pages::start

@@ -19,7 +19,7 @@
 class QGridLayout;
 class QVBoxLayout;
 
-namespace lightcone::start {
+namespace lightcone::pages::start {
 
 /// What a person sees first: the paths with their lessons, a search, an index of topics, and other
 /// ways to begin.
@@ -29,7 +29,8 @@ class StartPage final : public QWidget
 
 public:
     /// ways: the commands beside the lessons.
-    StartPage(const theme::Theme& theme, const std::vector<Way>& ways, QWidget* parent = nullptr);
+    StartPage(const common::theme::Theme& theme, const std::vector<Way>& ways,
+              QWidget* parent = nullptr);
 
     void setPaths(std::vector<Path> paths);
     void setRecent(const QStringList& files);
@@ -79,7 +80,7 @@ private:
     [[nodiscard]] const Path* nextPath() const;
     void openLesson(const QTreeWidgetItem* item);
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     std::vector<Path> m_paths;
     std::vector<PathCard*> m_cards;
     int m_chosen = 0;
@@ -94,4 +95,4 @@ private:
     QTreeWidget* m_lessons = nullptr;
 };
 
-} // namespace lightcone::start
+} // namespace lightcone::pages::start

@@ -4,14 +4,14 @@
 
 #include <utility>
 
-namespace lightcone::start {
+namespace lightcone::pages::start {
 
-using picture::Ink;
-using picture::Typeface;
-using theme::Space;
-using theme::Type;
+using common::theme::Space;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
-WayButton::WayButton(const theme::Theme& theme, Way way, QWidget* parent)
+WayButton::WayButton(const common::theme::Theme& theme, Way way, QWidget* parent)
     : QAbstractButton(parent)
     , m_theme(theme)
     , m_way(std::move(way))
@@ -24,7 +24,7 @@ WayButton::WayButton(const theme::Theme& theme, Way way, QWidget* parent)
     setToolTip(m_way.action->toolTip());
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     connect(this, &QAbstractButton::clicked, m_way.action, &QAction::trigger);
-    connect(&theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+    connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }
 
 void WayButton::paintEvent(QPaintEvent* /*event*/)
@@ -54,4 +54,4 @@ void WayButton::paintEvent(QPaintEvent* /*event*/)
                      painter.fontMetrics().elidedText(m_way.hint, Qt::ElideRight, below.width()));
 }
 
-} // namespace lightcone::start
+} // namespace lightcone::pages::start

@@ -5,7 +5,7 @@
 #include <QAbstractButton>
 #include <QAction>
 
-namespace lightcone::start {
+namespace lightcone::pages::start {
 
 /// A way to start without a lesson.
 struct Way
@@ -21,7 +21,7 @@ class WayButton final : public QAbstractButton
     Q_OBJECT
 
 public:
-    WayButton(const theme::Theme& theme, Way way, QWidget* parent = nullptr);
+    WayButton(const common::theme::Theme& theme, Way way, QWidget* parent = nullptr);
 
     [[nodiscard]] QSize sizeHint() const override { return {200, 46}; }
 
@@ -29,8 +29,8 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     Way m_way;
 };
 
-} // namespace lightcone::start
+} // namespace lightcone::pages::start

@@ -16,10 +16,10 @@
 
 #include <algorithm>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
-using picture::Ink;
-using theme::Space;
+using common::theme::Space;
+using render::Ink;
 
 namespace {
 
@@ -30,7 +30,8 @@ constexpr int panelHeight = 200;
 
 } // namespace
 
-Charts::Charts(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, QWidget* parent)
+Charts::Charts(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+               common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_cursor(cursor)
@@ -60,16 +61,16 @@ Charts::Charts(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
         }
     });
 
-    connect(&run, &run::RunView::opened, this, &Charts::restart);
-    connect(&run, &run::RunView::branchChanged, this, &Charts::restart);
+    connect(&run, &common::run::RunView::opened, this, &Charts::restart);
+    connect(&run, &common::run::RunView::branchChanged, this, &Charts::restart);
     const auto soon = [this] {
         if (!m_soon.isActive()) {
             m_soon.start();
         }
     };
-    connect(&run, &run::RunView::grew, this, soon);
-    connect(&run, &run::RunView::selectionChanged, this, soon);
-    connect(&cursor, &theme::Cursor::changed, this, &Charts::refreshCursor);
+    connect(&run, &common::run::RunView::grew, this, soon);
+    connect(&run, &common::run::RunView::selectionChanged, this, soon);
+    connect(&cursor, &common::theme::Cursor::changed, this, &Charts::refreshCursor);
     connect(&m_surveyor, &Measurer::surveyed, this, &Charts::receive);
     restart();
 }
@@ -327,7 +328,7 @@ void Charts::order()
     if (m_window->isChecked()) {
         order.window = m_timeline;
     } else if (const auto range = m_run.selection().range(); range && range->from < range->to) {
-        order.window = measure::Window{range->from, range->to};
+        order.window = analysis::metrics::Window{range->from, range->to};
     }
     m_surveyor.order(std::move(order));
 }
@@ -353,7 +354,7 @@ void Charts::refreshCursor()
     const auto& selection = m_run.selection();
     auto band = m_window->isChecked() || selection.range() ? std::nullopt : m_timeline;
     if (selection.request() || selection.episode()) {
-        band = measure::Window{selection.innerRange()->from, selection.innerRange()->to};
+        band = analysis::metrics::Window{selection.innerRange()->from, selection.innerRange()->to};
     }
     for (auto* panel : m_panels) {
         panel->setMoment(m_cursor.instant());
@@ -363,7 +364,7 @@ void Charts::refreshCursor()
 
 void Charts::setTimeline(Instant first, Instant last)
 {
-    const measure::Window window{first, last};
+    const analysis::metrics::Window window{first, last};
     if (m_timeline == window) {
         return;
     }
@@ -432,7 +433,7 @@ Result<void> Charts::write(const QString& path)
             std::ranges::for_each(m_panels, [shown](Panel* panel) { panel->setMenuShown(shown); });
         };
         showMenus(false);
-        auto done = theme::writePicture(path, m_canvas->size(), [this](QPainter& painter) {
+        auto done = common::theme::writePicture(path, m_canvas->size(), [this](QPainter& painter) {
             painter.fillRect(m_canvas->rect(), m_theme.colour(Ink::Panel));
             m_canvas->render(&painter, QPoint(), QRegion(), DrawWindowBackground | DrawChildren);
         });
@@ -449,4 +450,4 @@ Result<void> Charts::write(const QString& path)
     return writeFile(path.toStdString(), text.toStdString());
 }
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

@@ -19,7 +19,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
 /// Charts of a run. They share one time axis, which shows the whole run, the selected range or the
 /// timeline's. They follow a run that continues. Dragging in a chart selects a range.
@@ -28,8 +28,8 @@ class Charts final : public QWidget
     Q_OBJECT
 
 public:
-    Charts(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-           QWidget* parent = nullptr);
+    Charts(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+           common::run::RunView& run, QWidget* parent = nullptr);
 
     /// Sets the range that the timeline shows.
     void setTimeline(Instant first, Instant last);
@@ -59,7 +59,7 @@ signals:
     void percentileChosen(double percentile);
     void told(const QString& sentence);
     /// The user wants to export this chart; nullptr: all of them.
-    void exportWanted(lightcone::charts::Panel* chart);
+    void exportWanted(lightcone::panels::charts::Panel* chart);
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -82,15 +82,15 @@ private:
     [[nodiscard]] describe::ShapePtr stateShape() const;
     [[nodiscard]] std::string protocol() const;
 
-    const theme::Theme& m_theme;
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
     Measurer m_surveyor;
     QTimer m_soon; ///< limits the rate of measure requests
     QStringList m_wanted; ///< the user's choice; empty: none
     std::vector<Panel*> m_panels;
     MeasurementsPtr m_survey;
-    std::optional<measure::Window> m_timeline;
+    std::optional<analysis::metrics::Window> m_timeline;
     std::uint64_t m_version = 1;
     std::uint64_t m_serial = 0;
     bool m_log = false;
@@ -107,4 +107,4 @@ private:
     QGridLayout* m_grid;
 };
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

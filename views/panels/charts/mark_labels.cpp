@@ -4,7 +4,7 @@
 #include <numeric>
 #include <utility>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
 std::vector<std::optional<double>> placeLabels(const std::vector<MarkLabel>& marks, double left,
                                                double right)
@@ -39,4 +39,4 @@ std::vector<std::optional<double>> placeLabels(const std::vector<MarkLabel>& mar
     return places;
 }
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

@@ -3,14 +3,14 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
 /// The line of a fault in a chart, and the width of its label.
 struct MarkLabel
 {
     double x = 0;
     double width = 0;
-    int weight = 0; ///< see measure::Mark
+    int weight = 0; ///< see analysis::metrics::Mark
 };
 
 /// The left edge of each label; nothing where there is no room. The marks are ordered from left to
@@ -19,4 +19,4 @@ struct MarkLabel
 std::vector<std::optional<double>> placeLabels(const std::vector<MarkLabel>&, double left,
                                                double right);
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

@@ -5,19 +5,19 @@
 
 #include <cmath>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
-using measure::Measure;
-using measure::Unit;
+using analysis::metrics::Measure;
+using analysis::metrics::Unit;
 
-QString MeasureWords::name(const measure::Reading& reading, const std::string& protocol)
+QString MeasureWords::name(const analysis::metrics::Reading& reading, const std::string& protocol)
 {
-    const auto label = measure::definitionOf(reading.measure).label;
+    const auto label = analysis::metrics::definitionOf(reading.measure).label;
     const auto of = reading.measure == Measure::MessagesOfKind ? QString::fromStdString(reading.of)
-        : reading.measure == Measure::Failed ? run::Glossary::text(protocol, reading.of)
-                                             : run::Glossary::field(protocol, reading.of);
-    return QString::fromStdString(measure::labelOf(
-        run::Glossary::text(protocol, std::string(label)).toStdString(), of.toStdString()));
+        : reading.measure == Measure::Failed ? common::run::Glossary::text(protocol, reading.of)
+                                             : common::run::Glossary::field(protocol, reading.of);
+    return QString::fromStdString(analysis::metrics::labelOf(
+        common::run::Glossary::text(protocol, std::string(label)).toStdString(), of.toStdString()));
 }
 
 QString MeasureWords::value(Unit unit, const std::optional<double>& value)
@@ -41,7 +41,7 @@ QString MeasureWords::value(Unit unit, const std::optional<double>& value)
     }
 }
 
-QString MeasureWords::difference(const measure::ComparedRow& row)
+QString MeasureWords::difference(const analysis::metrics::ComparedRow& row)
 {
     if (!row.left.value || !row.right) {
         return {};
@@ -58,14 +58,14 @@ QString MeasureWords::difference(const measure::ComparedRow& row)
             + value(row.left.unit, std::abs(b - a));
 }
 
-int MeasureWords::judge(const measure::ComparedRow& row)
+int MeasureWords::judge(const analysis::metrics::ComparedRow& row)
 {
     if (!row.left.value || !row.right || *row.left.value == *row.right
-        || row.left.better == measure::Better::Neither) {
+        || row.left.better == analysis::metrics::Better::Neither) {
         return 0;
     }
     const bool more = *row.right > *row.left.value;
-    return more == (row.left.better == measure::Better::More) ? 1 : -1;
+    return more == (row.left.better == analysis::metrics::Better::More) ? 1 : -1;
 }
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

@@ -7,23 +7,24 @@
 
 #include <string>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
 /// Texts for a run's numbers and for differences between two runs.
 class MeasureWords
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::charts::MeasureWords)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::panels::charts::MeasureWords)
 
 public:
     /// The protocol names its fields.
-    static QString name(const measure::Reading& reading, const std::string& protocol = {});
-    static QString value(measure::Unit unit, const std::optional<double>& value);
+    static QString name(const analysis::metrics::Reading& reading,
+                        const std::string& protocol = {});
+    static QString value(analysis::metrics::Unit unit, const std::optional<double>& value);
 
     /// The difference of the right run: "+12", "÷ 21"; empty if a number is missing.
-    static QString difference(const measure::ComparedRow& row);
+    static QString difference(const analysis::metrics::ComparedRow& row);
 
     /// Whether the right run is better (1), worse (-1) or neither (0).
-    static int judge(const measure::ComparedRow& row);
+    static int judge(const analysis::metrics::ComparedRow& row);
 };
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

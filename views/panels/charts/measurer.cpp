@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
 namespace {
 
@@ -30,8 +30,8 @@ public:
     MeasurementsPtr make(const MeasureRequest& order, Stale stale)
     {
         if (!m_meter || m_version != order.version || m_meter->trace() != order.trace) {
-            m_meter = std::make_unique<measure::Meter>(order.trace);
-            m_readings = std::make_unique<measure::Readings>(order.trace, order.states);
+            m_meter = std::make_unique<analysis::metrics::Meter>(order.trace);
+            m_readings = std::make_unique<analysis::metrics::Readings>(order.trace, order.states);
             m_version = order.version;
         }
         m_readings->setStates(order.states);
@@ -44,9 +44,9 @@ public:
         made->events = m_meter->size().value;
         made->now = m_meter->now();
         made->begin = made->events > 0 ? (*order.trace)[EventId(1)].at : Instant{};
-        made->window = order.window.value_or(measure::Window{made->begin, endOf(*made)});
-        made->cut = measure::Cut::of(made->window, order.buckets);
-        made->totals = measure::totalsOf(*m_meter);
+        made->window = order.window.value_or(analysis::metrics::Window{made->begin, endOf(*made)});
+        made->cut = analysis::metrics::Cut::of(made->window, order.buckets);
+        made->totals = analysis::metrics::totalsOf(*m_meter);
         for (const auto& mark : m_meter->marks()) {
             if (mark.at >= made->window.from && mark.at <= made->window.to) {
                 made->marks.push_back(mark);
@@ -68,7 +68,7 @@ private:
 
     /// Reading states is slow, so results are updated in between.
     template <class Stale>
-    bool read(const MeasureRequest& order, const measure::Cut& cut, Stale stale)
+    bool read(const MeasureRequest& order, const analysis::metrics::Cut& cut, Stale stale)
     {
         const bool any = std::ranges::any_of(
             order.topics, [](const Topic& topic) { return topic.kind == Topic::Kind::Gauge; });
@@ -82,13 +82,13 @@ private:
         Figure figure{topic};
         switch (topic.kind) {
         case Topic::Kind::Plot:
-            figure.lines = measure::plotOf(*m_meter, topic.chart, survey.cut).lines;
+            figure.lines = analysis::metrics::plotOf(*m_meter, topic.chart, survey.cut).lines;
             break;
         case Topic::Kind::Distribution:
-            figure.latency = measure::latencyIn(*m_meter, survey.window);
+            figure.latency = analysis::metrics::latencyIn(*m_meter, survey.window);
             break;
         case Topic::Kind::Share:
-            figure.shares = measure::sharesIn(*m_meter, survey.window);
+            figure.shares = analysis::metrics::sharesIn(*m_meter, survey.window);
             break;
         case Topic::Kind::Gauge: {
             const auto& gauges = m_readings->gauges();
@@ -103,8 +103,8 @@ private:
         return figure;
     }
 
-    std::unique_ptr<measure::Meter> m_meter;
-    std::unique_ptr<measure::Readings> m_readings;
+    std::unique_ptr<analysis::metrics::Meter> m_meter;
+    std::unique_ptr<analysis::metrics::Readings> m_readings;
     std::uint64_t m_version = 0;
 };
 
@@ -121,4 +121,4 @@ Measurer::Measurer(QObject* parent)
 {
 }
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

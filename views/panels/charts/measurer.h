@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
 /// What should be measured.
 struct MeasureRequest
@@ -22,7 +22,7 @@ struct MeasureRequest
     std::uint64_t version = 0; ///< changes with the trace
     std::uint64_t events = 0; ///< how many may be read
     std::shared_ptr<const trace::StateSource> states{}; ///< nullptr: no gauges
-    std::optional<measure::Window> window{}; ///< nothing: the whole run
+    std::optional<analysis::metrics::Window> window{}; ///< nothing: the whole run
     std::size_t buckets = 128; ///< the largest number
     std::vector<Topic> topics{};
     std::uint64_t serial = 0;
@@ -32,24 +32,24 @@ struct MeasureRequest
 struct Figure
 {
     Topic topic{};
-    std::vector<measure::Line> lines{}; ///< one value for each time bucket
+    std::vector<analysis::metrics::Line> lines{}; ///< one value for each time bucket
     Histogram latency{}; ///< for Distribution
-    std::vector<measure::Share> shares{}; ///< for Share
+    std::vector<analysis::metrics::Share> shares{}; ///< for Share
 };
 
 /// The numbers of a run or of part of it.
 struct Measurements
 {
-    measure::Window window{};
-    measure::Cut cut{};
+    analysis::metrics::Window window{};
+    analysis::metrics::Cut cut{};
     Instant begin{}; ///< of the run
     Instant now{}; ///< how far the run has been measured
     std::uint64_t events = 0;
     bool complete = false; ///< everything that was requested has been measured
     std::vector<Figure> figures{};
-    std::vector<measure::Mark> marks{}; ///< within the window
+    std::vector<analysis::metrics::Mark> marks{}; ///< within the window
     std::string protocol{}; ///< whose words name some lines
-    measure::Totals totals{}; ///< of the measured part of the run
+    analysis::metrics::Totals totals{}; ///< of the measured part of the run
     trace::TracePtr trace{};
     std::uint64_t version = 0;
     std::uint64_t serial = 0;
@@ -74,10 +74,10 @@ public:
     [[nodiscard]] bool idle() const { return m_worker.idle(); }
 
 signals:
-    void surveyed(const lightcone::charts::MeasurementsPtr& survey);
+    void surveyed(const lightcone::panels::charts::MeasurementsPtr& survey);
 
 private:
-    run::Worker<MeasureRequest> m_worker;
+    common::run::Worker<MeasureRequest> m_worker;
 };
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

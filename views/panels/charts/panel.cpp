@@ -13,14 +13,14 @@
 #include <QPainter>
 #include <QVBoxLayout>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
-using picture::Ink;
-using picture::Typeface;
-using theme::Space;
-using theme::Type;
+using common::theme::Space;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
-Panel::Panel(const theme::Theme& theme, Topic topic, QWidget* parent)
+Panel::Panel(const common::theme::Theme& theme, Topic topic, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
     , m_topic(std::move(topic))
@@ -75,7 +75,7 @@ Panel::Panel(const theme::Theme& theme, Topic topic, QWidget* parent)
         connect(m_plot, &PlotView::picked, this, &Panel::picked);
     }
     dress();
-    connect(&theme, &theme::Theme::changed, this, &Panel::dress);
+    connect(&theme, &common::theme::Theme::changed, this, &Panel::dress);
 }
 
 void Panel::dress()
@@ -127,7 +127,7 @@ void Panel::setMoment(Instant moment)
     }
 }
 
-void Panel::setBand(std::optional<measure::Window> band)
+void Panel::setBand(std::optional<analysis::metrics::Window> band)
 {
     if (m_plot != nullptr) {
         m_plot->setBand(band);
@@ -163,11 +163,11 @@ Result<void> Panel::write(const QString& path)
         return writeFile(path.toStdString(), m_model->csv().toStdString());
     }
     setMenuShown(false);
-    const auto done = theme::writePicture(path, size(), [this](QPainter& painter) {
+    const auto done = common::theme::writePicture(path, size(), [this](QPainter& painter) {
         render(&painter, QPoint(), QRegion(), DrawWindowBackground | DrawChildren);
     });
     setMenuShown(true);
     return done;
 }
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

@@ -9,7 +9,7 @@
 #include <QLabel>
 #include <QToolButton>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
 /// One chart with its title, legend and commands.
 class Panel final : public QFrame
@@ -17,7 +17,7 @@ class Panel final : public QFrame
     Q_OBJECT
 
 public:
-    Panel(const theme::Theme& theme, Topic topic, QWidget* parent = nullptr);
+    Panel(const common::theme::Theme& theme, Topic topic, QWidget* parent = nullptr);
 
     [[nodiscard]] const Topic& topic() const { return m_topic; }
 
@@ -25,7 +25,7 @@ public:
     void show(const MeasurementsPtr& left, const MeasurementsPtr& right = {});
     void setLog(bool log);
     void setMoment(Instant moment);
-    void setBand(std::optional<measure::Window> band);
+    void setBand(std::optional<analysis::metrics::Window> band);
 
     /// Writes the chart. The file's extension decides: png, svg, pdf or csv.
     Result<void> write(const QString& path);
@@ -62,7 +62,7 @@ private:
 
     void fillMenu(QMenu& menu);
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     Topic m_topic;
     PlotModel* m_model;
     PlotView* m_plot = nullptr;
@@ -75,4 +75,4 @@ private:
     MeasurementsPtr m_right;
 };
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

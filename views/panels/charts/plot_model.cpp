@@ -8,7 +8,7 @@
 #include <cmath>
 #include <iterator>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
 namespace {
 
@@ -190,4 +190,4 @@ QString PlotModel::csv() const
     return text;
 }
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

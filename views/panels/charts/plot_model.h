@@ -7,7 +7,7 @@
 
 #include <vector>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
 /// A chart's numbers as a table: one row per instant, one column per line. For two runs, the right
 /// run's columns follow the left run's.
@@ -50,4 +50,4 @@ private:
     std::vector<Column> m_columns;
 };
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

@@ -13,11 +13,11 @@
 #include <vector>
 
 // What is painted on top of the lines.
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
-using picture::Ink;
-using picture::Typeface;
-using theme::Type;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
 /// 0, 90, 99, …: as many as fit, always including the last.
 void PlotView::paintPercents(QPainter& painter, const QRectF& area) const
@@ -136,7 +136,7 @@ std::vector<PlotView::ShownMark> PlotView::marksIn(const QRectF& area) const
         for (std::size_t i = 0; survey && i < survey->marks.size(); ++i) {
             const auto& mark = survey->marks[i];
             const auto x = xOf(mark.at);
-            const auto same = [&](const measure::Mark& other) {
+            const auto same = [&](const analysis::metrics::Mark& other) {
                 return other.at == mark.at && other.text == mark.text;
             };
             const bool known =
@@ -229,4 +229,4 @@ void PlotView::paintReadout(QPainter& painter, const QRectF& area) const
     }
 }
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

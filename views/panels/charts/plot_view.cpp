@@ -13,11 +13,11 @@
 #include <cmath>
 #include <cstdint>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
-using picture::Ink;
-using picture::Typeface;
-using theme::Type;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
 namespace {
 
@@ -54,7 +54,7 @@ double stepFor(double most, bool whole = false)
 
 } // namespace
 
-PlotView::PlotView(const theme::Theme& theme, Topic topic, QWidget* parent)
+PlotView::PlotView(const common::theme::Theme& theme, Topic topic, QWidget* parent)
     : QChartView(new QChart, parent)
     , m_theme(theme)
     , m_topic(std::move(topic))
@@ -85,7 +85,7 @@ PlotView::PlotView(const theme::Theme& theme, Topic topic, QWidget* parent)
     // labels are painted by this class; Qt's have evenly spaced values with six digits
     m_x->setLabelsVisible(false);
     dress();
-    connect(&theme, &theme::Theme::changed, this, [this] {
+    connect(&theme, &common::theme::Theme::changed, this, [this] {
         dress();
         rebuild();
     });
@@ -124,42 +124,44 @@ void PlotView::setMoment(Instant moment)
     viewport()->update();
 }
 
-void PlotView::setBand(std::optional<measure::Window> band)
+void PlotView::setBand(std::optional<analysis::metrics::Window> band)
 {
     m_band = band;
     viewport()->update();
 }
 
-picture::Ink PlotView::inkOf(const std::string& line)
+render::Ink PlotView::inkOf(const std::string& line)
 {
     if (m_topic.kind == Topic::Kind::Plot) {
-        static const std::map<std::string, Ink> known{{"p50", Ink::Busy},
-                                                      {"p90", Ink::Strong},
-                                                      {"p99", Ink::Calm},
-                                                      {"p99.9", Ink::Bad},
-                                                      {"most", Ink::Faint},
-                                                      {"done", Ink::Good},
-                                                      {measure::succeededRequests, Ink::Good},
-                                                      {"refused", Ink::Strong},
-                                                      {"unknown", Ink::Bad},
-                                                      {measure::runningOperations, Ink::Calm},
-                                                      {measure::queuedOperations, Ink::Bad}};
+        static const std::map<std::string, Ink> known{
+            {"p50", Ink::Busy},
+            {"p90", Ink::Strong},
+            {"p99", Ink::Calm},
+            {"p99.9", Ink::Bad},
+            {"most", Ink::Faint},
+            {"done", Ink::Good},
+            {analysis::metrics::succeededRequests, Ink::Good},
+            {"refused", Ink::Strong},
+            {"unknown", Ink::Bad},
+            {analysis::metrics::runningOperations, Ink::Calm},
+            {analysis::metrics::queuedOperations, Ink::Bad}};
         const auto found = known.find(line);
-        const bool own = m_topic.chart == measure::Chart::Latency
-            || m_topic.chart == measure::Chart::Throughput
-            || m_topic.chart == measure::Chart::Waiting;
+        const bool own = m_topic.chart == analysis::metrics::Chart::Latency
+            || m_topic.chart == analysis::metrics::Chart::Throughput
+            || m_topic.chart == analysis::metrics::Chart::Waiting;
         if (own && found != known.end()) {
             return found->second;
         }
     }
-    if (line == measure::otherKinds) {
+    if (line == analysis::metrics::otherKinds) {
         return Ink::Faint;
     }
     // A line keeps its colour when its rank changes. Red is reserved for faults.
     static constexpr std::array inks{Ink::Calm,  Ink::Strong, Ink::Good, Ink::Owner3, Ink::Owner4,
                                      Ink::Muted, Ink::Owner5, Ink::Busy, Ink::Owner6, Ink::Text};
     const auto place = m_places.emplace(line, m_places.size()).first->second;
-    if (m_topic.kind == Topic::Kind::Plot && m_topic.chart == measure::Chart::Throughput) {
+    if (m_topic.kind == Topic::Kind::Plot
+        && m_topic.chart == analysis::metrics::Chart::Throughput) {
         return place % 2 == 0 ? Ink::Cursor : Ink::Calm; // a failure, as in the timeline
     }
     return inks.at(place % inks.size());
@@ -167,15 +169,15 @@ picture::Ink PlotView::inkOf(const std::string& line)
 
 void PlotView::collect(const Measurements& survey, const Figure& figure, bool dashed)
 {
-    const auto isZero = [](const measure::Line& line) {
+    const auto isZero = [](const analysis::metrics::Line& line) {
         return std::ranges::none_of(line.values, [](double each) { return each > 0; });
     };
     const bool anything = !std::ranges::all_of(figure.lines, isZero);
     // The parts of "done" are drawn in its place.
     const bool hasParts = m_topic.kind == Topic::Kind::Plot
-        && m_topic.chart == measure::Chart::Throughput
-        && std::ranges::count(figure.lines, std::string(measure::succeededRequests),
-                              &measure::Line::name)
+        && m_topic.chart == analysis::metrics::Chart::Throughput
+        && std::ranges::count(figure.lines, std::string(analysis::metrics::succeededRequests),
+                              &analysis::metrics::Line::name)
             > 0;
     for (std::size_t place = hasParts ? 1 : 0; place < figure.lines.size(); ++place) {
         const auto& line = figure.lines[place];
@@ -205,7 +207,8 @@ void PlotView::collect(const Measurements& survey, const Figure& figure, bool da
             stroke.parts.resize(1);
         }
         // Lines without any value are hidden, unless all are.
-        const bool isMain = hasParts ? line.name == measure::succeededRequests : place == 0;
+        const bool isMain =
+            hasParts ? line.name == analysis::metrics::succeededRequests : place == 0;
         const bool needed = m_topic.kind == Topic::Kind::Plot ? isMain : !anything;
         if (needed || !isZero(line)) {
             m_strokes.push_back(std::move(stroke));
@@ -282,7 +285,8 @@ void PlotView::layAxes(double most, double least, bool whole)
         layPercentiles();
         return;
     }
-    const auto window = m_left ? m_left->window : measure::Window{{}, Instant(Duration(1'000'000))};
+    const auto window =
+        m_left ? m_left->window : analysis::metrics::Window{{}, Instant(Duration(1'000'000))};
     const auto from = countOf(window.from);
     const auto to = std::max(countOf(window.to), from + 1);
     m_x->setRange(from, to);
@@ -354,7 +358,8 @@ QString PlotView::legend() const
             static const QRegularExpression percentile(QStringLiteral("^p[0-9.]+$"));
             auto name = stroke.name.toHtmlEscaped();
             if (!m_right && m_topic.kind == Topic::Kind::Plot
-                && m_topic.chart == measure::Chart::Latency && name.contains(percentile)) {
+                && m_topic.chart == analysis::metrics::Chart::Latency
+                && name.contains(percentile)) {
                 name = QStringLiteral(R"(<a href="%1" style="color:%2">p%1</a>)")
                            .arg(name.mid(1), m_theme.colour(Ink::Text).name());
             }
@@ -388,14 +393,15 @@ QString PlotView::whyNothing() const
     const auto* figure = m_left->figure(m_topic);
     const bool zeros =
         m_log && figure != nullptr
-        && std::ranges::any_of(figure->lines, [](const measure::Line& line) {
+        && std::ranges::any_of(figure->lines, [](const analysis::metrics::Line& line) {
                return std::ranges::any_of(line.values, [](double each) { return each == 0; });
            });
     if (zeros) {
         return tr("A logarithmic scale cannot show zero.");
     }
     const bool latency = !overTime()
-        || (m_topic.kind == Topic::Kind::Plot && m_topic.chart == measure::Chart::Latency);
+        || (m_topic.kind == Topic::Kind::Plot
+            && m_topic.chart == analysis::metrics::Chart::Latency);
     return latency ? tr("No request was answered here.") : tr("Nothing to show here.");
 }
 
@@ -455,16 +461,16 @@ QStringList PlotView::readout(double x) const
     return lines;
 }
 
-std::optional<episodes::RequestPick> PlotView::requestAt(Instant moment) const
+std::optional<explain::episodes::RequestPick> PlotView::requestAt(Instant moment) const
 {
-    using measure::Chart;
+    using analysis::metrics::Chart;
     const auto chart = m_topic.chart;
     if (!m_left || m_topic.kind != Topic::Kind::Plot
         || (chart != Chart::Latency && chart != Chart::Throughput && chart != Chart::Waiting)) {
         return std::nullopt;
     }
     const auto reach = std::max(m_left->cut.width(), instantAt(xOf(moment) + clickReach) - moment);
-    return episodes::RequestPick{
+    return explain::episodes::RequestPick{
         .from = moment - reach, .to = moment + reach, .prefersFailed = chart != Chart::Latency};
 }
 
@@ -532,4 +538,4 @@ void PlotView::keyPressEvent(QKeyEvent* event)
     viewport()->update();
 }
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

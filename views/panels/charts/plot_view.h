@@ -14,11 +14,11 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 struct RequestPick;
 }
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
 /// The percentile axis ends at 99.999 %, five nines.
 constexpr double percentileNines = 5;
@@ -33,7 +33,7 @@ class PlotView final : public QChartView
     Q_OBJECT
 
 public:
-    PlotView(const theme::Theme& theme, Topic topic, QWidget* parent = nullptr);
+    PlotView(const common::theme::Theme& theme, Topic topic, QWidget* parent = nullptr);
 
     /// `right` may be nullptr.
     void show(const MeasurementsPtr& left, const MeasurementsPtr& right);
@@ -45,7 +45,7 @@ public:
     void setMoment(Instant moment);
 
     /// Marks the range that the timeline shows; nothing: no mark.
-    void setBand(std::optional<measure::Window> band);
+    void setBand(std::optional<analysis::metrics::Window> band);
 
     /// The unit of the vertical axis: "ms".
     [[nodiscard]] QString unit() const { return m_unit.name; }
@@ -63,7 +63,7 @@ public:
     [[nodiscard]] Instant instantAt(double x) const;
 
     /// The request that a click at that moment means; nothing if the chart is not about requests.
-    [[nodiscard]] std::optional<episodes::RequestPick> requestAt(Instant moment) const;
+    [[nodiscard]] std::optional<explain::episodes::RequestPick> requestAt(Instant moment) const;
 
     [[nodiscard]] QSize sizeHint() const override { return {360, 170}; }
     [[nodiscard]] QSize minimumSizeHint() const override { return {180, 120}; }
@@ -85,7 +85,7 @@ private:
     struct Stroke
     {
         QString name;
-        picture::Ink ink = picture::Ink::Calm;
+        render::Ink ink = render::Ink::Calm;
         bool dashed = false;
         std::vector<QList<QPointF>> parts{};
     };
@@ -114,12 +114,12 @@ private:
     void paintTimes(QPainter& painter, const QRectF& area) const;
     void paintPercents(QPainter& painter, const QRectF& area) const;
     void paintReadout(QPainter& painter, const QRectF& area) const;
-    [[nodiscard]] picture::Ink inkOf(const std::string& line);
+    [[nodiscard]] render::Ink inkOf(const std::string& line);
     [[nodiscard]] bool overTime() const { return m_topic.kind != Topic::Kind::Distribution; }
     [[nodiscard]] QStringList valuesAt(const Measurements& survey, std::size_t bucket,
                                        const QString& side) const;
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     Topic m_topic;
     MeasurementsPtr m_left;
     MeasurementsPtr m_right;
@@ -127,7 +127,7 @@ private:
     TopicWords::Unit m_unit;
     Duration m_timeStep{1}; ///< the distance between two time labels
     std::optional<Instant> m_moment;
-    std::optional<measure::Window> m_band;
+    std::optional<analysis::metrics::Window> m_band;
     QValueAxis* m_x;
     QValueAxis* m_y;
     QLogValueAxis* m_logY;
@@ -139,4 +139,4 @@ private:
     std::optional<double> m_pressed;
 };
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
-using picture::Ink;
-using picture::Typeface;
-using theme::Type;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
 namespace {
 
@@ -23,12 +23,13 @@ QString percent(const std::optional<double>& share)
 
 } // namespace
 
-ShareBars::ShareBars(const theme::Theme& theme, QWidget* parent)
+ShareBars::ShareBars(const common::theme::Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
 {
-    setAccessibleName(TopicWords::title({Topic::Kind::Share, measure::Chart::Latency, {}}));
-    connect(&theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+    setAccessibleName(
+        TopicWords::title({Topic::Kind::Share, analysis::metrics::Chart::Latency, {}}));
+    connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }
 
 void ShareBars::show(const MeasurementsPtr& left, const MeasurementsPtr& right)
@@ -44,7 +45,7 @@ void ShareBars::show(const MeasurementsPtr& left, const MeasurementsPtr& right)
 
 void ShareBars::take(const MeasurementsPtr& survey, std::optional<double> Row::*side)
 {
-    const Topic topic{Topic::Kind::Share, measure::Chart::Latency, {}};
+    const Topic topic{Topic::Kind::Share, analysis::metrics::Chart::Latency, {}};
     const auto* figure = survey ? survey->figure(topic) : nullptr;
     if (figure == nullptr) {
         return;
@@ -130,4 +131,4 @@ void ShareBars::paintEvent(QPaintEvent*)
     }
 }
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

@@ -5,7 +5,7 @@
 
 #include <QWidget>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
 /// Each node's share of messages and requests, as one bar per run.
 class ShareBars final : public QWidget
@@ -13,7 +13,7 @@ class ShareBars final : public QWidget
     Q_OBJECT
 
 public:
-    explicit ShareBars(const theme::Theme& theme, QWidget* parent = nullptr);
+    explicit ShareBars(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
     /// `right` may be nullptr.
     void show(const MeasurementsPtr& left, const MeasurementsPtr& right);
@@ -37,9 +37,9 @@ private:
     void take(const MeasurementsPtr& survey, std::optional<double> Row::*side);
     [[nodiscard]] QString textOf(const Row& row) const;
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     std::vector<Row> m_rows;
     bool m_two = false;
 };
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

@@ -13,10 +13,10 @@
 #include <iterator>
 #include <string>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
-using measure::Chart;
-using measure::Gauge;
+using analysis::metrics::Chart;
+using analysis::metrics::Gauge;
 
 namespace {
 
@@ -147,17 +147,18 @@ QString TopicWords::line(const Topic& topic, const std::string& name, const std:
         return name == "most" ? tr("most") : q(name);
     }
     if (topic.chart == Chart::Throughput) {
-        return name == "done"                    ? tr("done")
-            : name == "refused"                  ? tr("refused")
-            : name == "unknown"                  ? tr("unknown")
-            : name == measure::succeededRequests ? tr("succeeded")
-                                                 : run::Glossary::text(protocol, name);
+        return name == "done"   ? tr("done")
+            : name == "refused" ? tr("refused")
+            : name == "unknown" ? tr("unknown")
+            : name == analysis::metrics::succeededRequests
+            ? tr("succeeded")
+            : common::run::Glossary::text(protocol, name);
     }
     if (topic.chart == Chart::Waiting) {
-        return name == measure::queuedOperations ? tr("in line") : tr("under way");
+        return name == analysis::metrics::queuedOperations ? tr("in line") : tr("under way");
     }
     const bool byType = topic.chart == Chart::Messages || topic.chart == Chart::Bytes;
-    return byType && name == measure::otherKinds ? tr("others") : q(name);
+    return byType && name == analysis::metrics::otherKinds ? tr("others") : q(name);
 }
 
 Scale TopicWords::scale(const Topic& topic)
@@ -246,8 +247,8 @@ std::vector<Topic> topicsOf(const describe::ShapePtr& state, const std::string& 
             topics.push_back({Topic::Kind::Share, Chart::Latency, {}});
         }
     }
-    for (auto& gauge : measure::gaugesOf(state)) {
-        auto field = run::Glossary::field(protocol, gauge.path);
+    for (auto& gauge : analysis::metrics::gaugesOf(state)) {
+        auto field = common::run::Glossary::field(protocol, gauge.path);
         topics.push_back({Topic::Kind::Gauge, Chart::Latency, std::move(gauge), std::move(field)});
     }
     return topics;
@@ -297,4 +298,4 @@ std::vector<Topic> polledTopics(const describe::ShapePtr& state, const std::stri
     return topics;
 }
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

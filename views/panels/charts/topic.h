@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 
 /// The subject of a panel: one of the engine's charts, the latency distribution, the nodes' shares,
 /// or a number in the nodes' states.
@@ -20,8 +20,8 @@ struct Topic
     // With an underlying type here, lupdate 6.8 misses the classes that follow.
     enum class Kind { Plot, Distribution, Share, Gauge };
     Kind kind = Kind::Plot;
-    measure::Chart chart = measure::Chart::Latency; ///< for Plot
-    measure::Gauge gauge{}; ///< for Gauge
+    analysis::metrics::Chart chart = analysis::metrics::Chart::Latency; ///< for Plot
+    analysis::metrics::Gauge gauge{}; ///< for Gauge
     QString field{}; ///< for Gauge: its path in the window's language
 
     /// The key in the settings: "latency", "gauge/commitIndex/lag".
@@ -35,7 +35,7 @@ enum class Scale : std::uint8_t { Time, PerSecond, BytesPerSecond, Count, Part }
 /// Texts for topics and their values.
 class TopicWords
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::charts::TopicWords)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::panels::charts::TopicWords)
 
 public:
     static QString title(const Topic& topic);
@@ -70,4 +70,4 @@ std::vector<Topic> usualTopics(const describe::ShapePtr& state, const std::strin
 /// The same for a run that has only polled states: epochs, how far members lag, and levels.
 std::vector<Topic> polledTopics(const describe::ShapePtr& state, const std::string& protocol);
 
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

@@ -4,17 +4,17 @@
 #include "engine/session/editing/run_editor.h"
 #include "views/common/theme/text.h"
 
-namespace lightcone::editor {
+namespace lightcone::panels::editor {
 
-Document::Document(run::RunView& run, QObject* parent)
+Document::Document(common::run::RunView& run, QObject* parent)
     : QObject(parent)
     , m_run(run)
 {
     m_pause.setSingleShot(true);
     m_pause.setInterval(std::chrono::milliseconds(300));
     connect(&m_pause, &QTimer::timeout, this, &Document::simulate);
-    connect(&run, &run::RunView::branchChanged, this, &Document::takeBranch);
-    connect(&run, &run::RunView::changed, this, &Document::read);
+    connect(&run, &common::run::RunView::branchChanged, this, &Document::takeBranch);
+    connect(&run, &common::run::RunView::changed, this, &Document::read);
 }
 
 void Document::setShown(bool shown)
@@ -33,7 +33,7 @@ void Document::report(State state, std::vector<Error> errors)
 void Document::start(std::function<Job(const Progress&)> work)
 {
     if (!m_worker) {
-        m_worker = std::make_unique<run::Worker<Job>>([](Job& job) {
+        m_worker = std::make_unique<common::run::Worker<Job>>([](Job& job) {
             job();
             return false;
         });
@@ -134,7 +134,7 @@ void Document::simulate()
     }
     start([this, branch = m_run.snapshot().branch(),
            text = m_text.toStdString()](const Progress& progress) -> Job {
-        auto errors = scenario::allErrorsIn(text, {});
+        auto errors = scenario::parser::allErrorsIn(text, {});
         if (errors.empty()) {
             const auto run = session::runEditedText(session::RunSoFar::of(branch), text, progress);
             if (run) {
@@ -169,4 +169,4 @@ void Document::keep(const session::EditedRun& edited)
     m_run.soon();
 }
 
-} // namespace lightcone::editor
+} // namespace lightcone::panels::editor

@@ -8,7 +8,7 @@ namespace lightcone::session {
 struct EditedRun;
 }
 
-namespace lightcone::editor {
+namespace lightcone::panels::editor {
 
 /// The text of the current branch. It follows the run, and the run follows what is typed. It only
 /// ever simulates, and does that on another thread.
@@ -24,7 +24,7 @@ public:
         Wrong, ///< the last good run stays
     };
 
-    Document(run::RunView&, QObject* parent);
+    Document(common::run::RunView&, QObject* parent);
 
     [[nodiscard]] const QString& text() const { return m_text; }
     [[nodiscard]] State state() const { return m_state; }
@@ -36,7 +36,7 @@ public:
     /// By line: why the text is wrong, or else the failures and remarks of its run.
     [[nodiscard]] const std::vector<Error>& errors() const { return m_errors; }
 
-    [[nodiscard]] run::FileWatch& file() { return m_file; }
+    [[nodiscard]] common::run::FileWatch& file() { return m_file; }
 
     /// Runs the text after a pause in typing. Edits in a row are one branch, and one Undo.
     void edit(const QString& text);
@@ -64,8 +64,8 @@ private:
     /// `work` runs on the worker. What it returns runs here, unless it is outdated by then.
     void start(std::function<Job(const Progress&)> work);
 
-    run::RunView& m_run;
-    run::FileWatch m_file;
+    common::run::RunView& m_run;
+    common::run::FileWatch m_file;
     QString m_text;
     QString m_runText; ///< the last good one
     State m_state = State::ReadOnly;
@@ -76,7 +76,8 @@ private:
     std::uint64_t m_generation = 0;
     bool m_isShown = false;
     QTimer m_pause;
-    std::unique_ptr<run::Worker<Job>> m_worker; ///< last, because its thread uses this object
+    std::unique_ptr<common::run::Worker<Job>>
+        m_worker; ///< last, because its thread uses this object
 };
 
-} // namespace lightcone::editor
+} // namespace lightcone::panels::editor

@@ -9,20 +9,20 @@
 #include <QSyntaxHighlighter>
 #include <QTextBlock>
 
-namespace lightcone::editor {
+namespace lightcone::panels::editor {
 
-using picture::Ink;
+using render::Ink;
 
 namespace {
 
 class ScenarioHighlighter final : public QSyntaxHighlighter
 {
 public:
-    ScenarioHighlighter(const theme::Theme& theme, QTextDocument* document)
+    ScenarioHighlighter(const common::theme::Theme& theme, QTextDocument* document)
         : QSyntaxHighlighter(document)
         , m_theme(theme)
     {
-        connect(&theme, &theme::Theme::changed, this, &QSyntaxHighlighter::rehighlight);
+        connect(&theme, &common::theme::Theme::changed, this, &QSyntaxHighlighter::rehighlight);
     }
 
 protected:
@@ -33,7 +33,7 @@ protected:
                                   Ink::Calm, Ink::Good,   Ink::Muted};
         const auto line = text.toLatin1().toStdString(); // one byte for each of Qt's positions
         bool inText = previousBlockState() == 1;
-        for (const auto& token : scenario::tokensOf(line, inText)) {
+        for (const auto& token : scenario::parser::tokensOf(line, inText)) {
             setFormat(static_cast<int>(token.text.data() - line.data()),
                       static_cast<int>(token.text.size()),
                       m_theme.colour(inks.at(static_cast<std::size_t>(token.kind))));
@@ -42,12 +42,13 @@ protected:
     }
 
 private:
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
 };
 
 } // namespace
 
-ScenarioEdit::ScenarioEdit(const theme::Theme& theme, const run::RunView& run, QWidget* parent)
+ScenarioEdit::ScenarioEdit(const common::theme::Theme& theme, const common::run::RunView& run,
+                           QWidget* parent)
     : QPlainTextEdit(parent)
     , m_theme(theme)
     , m_run(run)
@@ -55,7 +56,7 @@ ScenarioEdit::ScenarioEdit(const theme::Theme& theme, const run::RunView& run, Q
     , m_words(new QStringListModel(this))
     , m_completer(new QCompleter(m_words, this))
 {
-    setFont(theme.font(picture::Typeface::Data, theme::Type::body));
+    setFont(theme.font(render::Typeface::Data, common::theme::Type::body));
     setStyleSheet(
         QStringLiteral("QPlainTextEdit { background: transparent; border: 0; padding: 0 }"));
     setTabChangesFocus(true);
@@ -118,7 +119,7 @@ void ScenarioEdit::resizeEvent(QResizeEvent* event)
 void ScenarioEdit::placeNumbers()
 {
     const int room = fontMetrics().horizontalAdvance(QString::number(std::max(blockCount(), 10)))
-        + theme::Space::small;
+        + common::theme::Space::small;
     setViewportMargins(room, 0, 0, 0);
     m_numbers->setGeometry(contentsRect().left(), contentsRect().top(), room,
                            contentsRect().height());
@@ -136,9 +137,9 @@ void ScenarioEdit::paintNumbers()
         const auto number = static_cast<std::size_t>(block.blockNumber()) + 1;
         const bool isWrong = std::ranges::count(m_errors, number, &Error::line) > 0;
         painter.setPen(m_theme.colour(isWrong ? Ink::Bad : Ink::Muted));
-        painter.drawText(
-            QRectF(0, top, m_numbers->width() - theme::Space::tight, fontMetrics().height()),
-            Qt::AlignRight, QString::number(number));
+        painter.drawText(QRectF(0, top, m_numbers->width() - common::theme::Space::tight,
+                                fontMetrics().height()),
+                         Qt::AlignRight, QString::number(number));
     }
 }
 
@@ -197,7 +198,7 @@ void ScenarioEdit::keyPressEvent(QKeyEvent* event)
 void ScenarioEdit::complete(bool isAsked)
 {
     const auto before = toPlainText().left(textCursor().position()).toStdString();
-    const auto found = scenario::completionsAfter(before, m_run.trace()->about());
+    const auto found = scenario::parser::completionsAfter(before, m_run.trace()->about());
     QStringList words;
     std::ranges::transform(found.words, std::back_inserter(words), q);
     if (words.isEmpty()
@@ -210,7 +211,7 @@ void ScenarioEdit::complete(bool isAsked)
     m_completer->popup()->setStyleSheet(QStringLiteral("QListView { border: 1px solid %1 }")
                                             .arg(m_theme.colour(Ink::Faint).name()));
     auto box = cursorRect().translated(viewport()->pos());
-    box.setWidth(m_completer->popup()->sizeHintForColumn(0) + 2 * theme::Space::section);
+    box.setWidth(m_completer->popup()->sizeHintForColumn(0) + 2 * common::theme::Space::section);
     m_completer->complete(box);
 }
 
@@ -219,4 +220,4 @@ void ScenarioEdit::insertCompletion(const QString& word)
     insertPlainText(word.mid(m_completer->completionPrefix().size()));
 }
 
-} // namespace lightcone::editor
+} // namespace lightcone::panels::editor

@@ -7,13 +7,13 @@
 #include <QPlainTextEdit>
 #include <QStringListModel>
 
-namespace lightcone::editor {
+namespace lightcone::panels::editor {
 
 /// A text field for the scenario language, with line numbers, colours and completion.
 class ScenarioEdit final : public QPlainTextEdit
 {
 public:
-    ScenarioEdit(const theme::Theme&, const run::RunView&, QWidget* parent);
+    ScenarioEdit(const common::theme::Theme&, const common::run::RunView&, QWidget* parent);
 
     /// Marks the lines with errors, and tints one more line unless that is 0.
     void mark(std::vector<Error> errors, int tinted);
@@ -33,12 +33,12 @@ private:
     void complete(bool isAsked);
     void insertCompletion(const QString& word);
 
-    const theme::Theme& m_theme;
-    const run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    const common::run::RunView& m_run;
     QWidget* m_numbers;
     QStringListModel* m_words;
     QCompleter* m_completer;
     std::vector<Error> m_errors;
 };
 
-} // namespace lightcone::editor
+} // namespace lightcone::panels::editor

@@ -9,9 +9,10 @@
 #include <QScrollBar>
 #include <QVBoxLayout>
 
-namespace lightcone::editor {
+namespace lightcone::panels::editor {
 
-ScenarioPane::ScenarioPane(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+ScenarioPane::ScenarioPane(const common::theme::Theme& theme, common::run::RunView& run,
+                           QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
@@ -56,7 +57,7 @@ void ScenarioPane::build()
         });
     }
     connect(m_document, &Document::changed, this, &ScenarioPane::refresh);
-    connect(&m_theme, &theme::Theme::changed, this, &ScenarioPane::refresh);
+    connect(&m_theme, &common::theme::Theme::changed, this, &ScenarioPane::refresh);
     refresh();
 }
 
@@ -109,7 +110,7 @@ void ScenarioPane::refresh()
     m_edit->mark(errors, m_previewLine);
     m_errors->clear();
     for (const auto& error : errors) {
-        const auto sentence = run::Wording::said(m_run.trace()->about(), error.message);
+        const auto sentence = common::run::Wording::said(m_run.trace()->about(), error.message);
         m_errors->addItem(error.line == 0 ? sentence
                                           : tr("Line %1: %2").arg(error.line).arg(sentence));
     }
@@ -132,4 +133,4 @@ QString ScenarioPane::statusText() const
     return tr("The run follows the text.");
 }
 
-} // namespace lightcone::editor
+} // namespace lightcone::panels::editor

@@ -8,7 +8,7 @@
 class QLabel;
 class QListWidget;
 
-namespace lightcone::editor {
+namespace lightcone::panels::editor {
 
 class ScenarioEdit;
 
@@ -19,7 +19,7 @@ class ScenarioPane final : public QWidget
     Q_OBJECT
 
 public:
-    ScenarioPane(const theme::Theme&, run::RunView&, QWidget* parent);
+    ScenarioPane(const common::theme::Theme&, common::run::RunView&, QWidget* parent);
 
     [[nodiscard]] Document& document() const { return *m_document; }
 
@@ -36,8 +36,8 @@ private:
     void showText(const QString&);
     [[nodiscard]] QString statusText() const;
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     Document* m_document;
     ScenarioEdit* m_edit = nullptr;
     QListWidget* m_errors = nullptr;
@@ -49,4 +49,4 @@ private:
     bool m_isFilling = false;
 };
 
-} // namespace lightcone::editor
+} // namespace lightcone::panels::editor

@@ -21,38 +21,39 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::panels::episodes {
 
-using theme::Space;
+using common::theme::Space;
 
 namespace {
 
 /// A live run has the time of day, which people can look up in their own logs.
 QString timeOfRow(const trace::Trace& trace, Instant at)
 {
-    const auto local = run::localTime(trace, at);
-    return local.isEmpty() ? q(instantText(at, trace.about())) : local.section(u'.', 0, 0);
+    const auto local = common::run::localTime(trace, at);
+    return local.isEmpty() ? q(explain::episodes::instantText(at, trace.about()))
+                           : local.section(u'.', 0, 0);
 }
 
 /// None for an episode whose events are gone.
-EventId identityOf(const incidents::Outline::Entry& entry)
+EventId identityOf(const explain::incidents::Outline::Entry& entry)
 {
-    const auto* episode = std::get_if<Episode>(&entry);
-    return episode == nullptr ? std::get<incidents::Incident>(entry).event
+    const auto* episode = std::get_if<explain::episodes::Episode>(&entry);
+    return episode == nullptr ? std::get<explain::incidents::Incident>(entry).event
         : episode->dropped    ? EventId{}
                               : episode->event;
 }
 
-void presentEntry(EpisodeRow& row, const incidents::Outline::Entry& entry,
-                  const trace::Trace& trace, const picture::Words& words)
+void presentEntry(EpisodeRow& row, const explain::incidents::Outline::Entry& entry,
+                  const trace::Trace& trace, const render::Words& words)
 {
-    if (const auto* episode = std::get_if<Episode>(&entry)) {
-        auto [title, lines, tone] = wordingOf(*episode, trace.about(), words);
+    if (const auto* episode = std::get_if<explain::episodes::Episode>(&entry)) {
+        auto [title, lines, tone] = explain::episodes::wordingOf(*episode, trace.about(), words);
         return row.present({std::move(title), tone, std::move(lines)},
                            timeOfRow(trace, episode->from));
     }
-    const auto& incident = std::get<incidents::Incident>(entry);
-    auto text = incidents::textOf(incident, trace.about(), words);
+    const auto& incident = std::get<explain::incidents::Incident>(entry);
+    auto text = explain::incidents::textOf(incident, trace.about(), words);
     for (std::size_t i = 0; i < text.lines.size(); ++i) {
         auto& time = text.lines[i].time;
         time = time.empty() ? time : timeOfRow(trace, incident.lines[i].at).toStdString();
@@ -62,7 +63,7 @@ void presentEntry(EpisodeRow& row, const incidents::Outline::Entry& entry,
 
 } // namespace
 
-EpisodeList::EpisodeList(const theme::Theme& theme, run::RunView& run,
+EpisodeList::EpisodeList(const common::theme::Theme& theme, common::run::RunView& run,
                          std::function<bool(EventId)> canUndo, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
@@ -115,17 +116,17 @@ EpisodeList::EpisodeList(const theme::Theme& theme, run::RunView& run,
             invalidate();
         }
     });
-    connect(&run, &run::RunView::storyChanged, this, &EpisodeList::invalidate);
-    connect(&run, &run::RunView::selectionChanged, this, [this] {
+    connect(&run, &common::run::RunView::storyChanged, this, &EpisodeList::invalidate);
+    connect(&run, &common::run::RunView::selectionChanged, this, [this] {
         markCurrent();
         invalidate();
     });
-    connect(&run, &run::RunView::changed, this, &EpisodeList::invalidate);
-    connect(&run, &run::RunView::opened, this, [this] {
+    connect(&run, &common::run::RunView::changed, this, &EpisodeList::invalidate);
+    connect(&run, &common::run::RunView::opened, this, [this] {
         m_followsEnd = true;
         refresh();
     });
-    connect(&run.cursor(), &theme::Cursor::changed, this, &EpisodeList::invalidate);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &EpisodeList::invalidate);
     refresh();
 }
 
@@ -196,7 +197,7 @@ void EpisodeList::invalidate()
 void EpisodeList::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    theme::paintFocusFrame(painter, *this, m_theme);
+    common::theme::paintFocusFrame(painter, *this, m_theme);
 }
 
 void EpisodeList::showEvent(QShowEvent*)
@@ -221,7 +222,7 @@ void EpisodeList::addRow()
     connect(row, &EpisodeRow::chosen, this, [this, place] { choose(place); });
     connect(row, &EpisodeRow::messagesWanted, this, [this, place] {
         if (const auto* episode = episodeOf(place)) {
-            goTo(place, *episode, focusOf(*episode, *m_run.trace()).event);
+            goTo(place, *episode, explain::episodes::focusOf(*episode, *m_run.trace()).event);
         }
     });
     connect(row, &EpisodeRow::lineChosen, this,
@@ -233,8 +234,9 @@ void EpisodeList::addRow()
             const auto request = incident->typical->request.begin;
             selectRow(place);
             m_run.selection().pick({request});
-        } else if (const auto pick = episode != nullptr ? pickOf(*episode, m_run.trace()->about())
-                                                        : std::nullopt) {
+        } else if (const auto pick = episode != nullptr
+                       ? explain::episodes::pickOf(*episode, m_run.trace()->about())
+                       : std::nullopt) {
             m_run.selection().pick(*pick);
         }
     });
@@ -260,21 +262,21 @@ void EpisodeList::addRow()
     });
 }
 
-const incidents::Incident* EpisodeList::incidentOf(std::size_t row) const
+const explain::incidents::Incident* EpisodeList::incidentOf(std::size_t row) const
 {
     const auto& all = m_shown->entries;
-    return row < all.size() ? std::get_if<incidents::Incident>(&all[row]) : nullptr;
+    return row < all.size() ? std::get_if<explain::incidents::Incident>(&all[row]) : nullptr;
 }
 
 /// Of an incident, the first one that it tells.
-const Episode* EpisodeList::episodeOf(std::size_t row) const
+const explain::episodes::Episode* EpisodeList::episodeOf(std::size_t row) const
 {
     const auto& all = m_shown->entries;
     if (const auto* incident = incidentOf(row)) {
         return incident->episodes.empty() ? nullptr
                                           : &m_shown->story->episodes[incident->episodes.front()];
     }
-    return row < all.size() ? &std::get<Episode>(all[row]) : nullptr;
+    return row < all.size() ? &std::get<explain::episodes::Episode>(all[row]) : nullptr;
 }
 
 /// Of several faults, each has its link in the table.
@@ -284,13 +286,14 @@ EventId EpisodeList::undoableActOf(std::size_t row) const
     const auto* episode = incident == nullptr ? episodeOf(row)
         : incident->suspects.size() == 1 ? &incident->lines[incident->suspects.front().line].episode
                                          : nullptr;
-    const bool isFault = episode != nullptr && episode->kind == Kind::Fault && episode->count == 1;
+    const bool isFault = episode != nullptr && episode->kind == explain::episodes::Kind::Fault
+        && episode->count == 1;
     return isFault && episode->act && m_canUndo(episode->act) ? episode->act : EventId{};
 }
 
 /// Of the current incident, or else of the newest one. An open one is measured only while the run
 /// stands still, because its figures would always be out of date.
-void EpisodeList::showTable(const picture::Words& words)
+void EpisodeList::showTable(const render::Words& words)
 {
     auto row = currentRow();
     for (auto i = m_rows.size(); i > 0 && incidentOf(row) == nullptr; --i) {
@@ -311,7 +314,7 @@ void EpisodeList::showTable(const picture::Words& words)
     for (std::size_t i = 0; i < m_rows.size(); ++i) {
         m_rows[i]->offerRemedies(i == row && incident != nullptr && incident->isSimulated
                                  && !snapshot.question);
-        m_rows[i]->presentTable(isMeasured && i == row ? std::optional(incidents::textOf(
+        m_rows[i]->presentTable(isMeasured && i == row ? std::optional(explain::incidents::textOf(
                                     *incident, m_costs->table(), m_run.trace()->about(), words))
                                                        : std::nullopt);
     }
@@ -322,11 +325,11 @@ void EpisodeList::refresh()
     m_stale = false;
     const auto& trace = m_run.trace();
     const auto story = m_shown->story = m_run.story();
-    picture::Words words;
-    run::Wording::translate(words, trace ? trace->about().card.id : std::string());
-    const auto before =
-        std::exchange(m_shown->entries,
-                      story ? m_run.outline()->entries : std::vector<incidents::Outline::Entry>());
+    render::Words words;
+    common::run::Wording::translate(words, trace ? trace->about().card.id : std::string());
+    const auto before = std::exchange(m_shown->entries,
+                                      story ? m_run.outline()->entries
+                                            : std::vector<explain::incidents::Outline::Entry>());
     const auto& all = m_shown->entries;
     while (m_rows.size() > all.size()) {
         m_rows.back()->hide();
@@ -352,12 +355,13 @@ void EpisodeList::refresh()
     showPresent(story.get(), words);
 }
 
-void EpisodeList::showPresent(const Story* story, const picture::Words& words)
+void EpisodeList::showPresent(const explain::episodes::Story* story, const render::Words& words)
 {
     QStringList sentences;
     // The present could reveal the answer to an open question.
     if (story != nullptr && story->last && !m_run.snapshot().question) {
-        for (const auto& sentence : presentOf(*story, m_run.trace()->about(), words)) {
+        for (const auto& sentence :
+             explain::episodes::presentOf(*story, m_run.trace()->about(), words)) {
             sentences << q(sentence);
         }
     }
@@ -395,10 +399,11 @@ void EpisodeList::markCurrent()
         const auto* episode = episodeOf(i);
         const auto& about = m_run.trace()->about();
         const bool hasEvents = i == current && episode != nullptr && !episode->dropped;
-        m_rows[i]->setCurrent(
-            i == current,
-            {hasEvents && trace::capabilitiesOf(about).seesRequests, hasEvents && undoableActOf(i),
-             incidentOf(i) == nullptr && episode != nullptr && pickOf(*episode, about)});
+        m_rows[i]->setCurrent(i == current,
+                              {hasEvents && trace::capabilitiesOf(about).seesRequests,
+                               hasEvents && undoableActOf(i),
+                               incidentOf(i) == nullptr && episode != nullptr
+                                   && explain::episodes::pickOf(*episode, about)});
     }
 }
 
@@ -417,10 +422,10 @@ void EpisodeList::choose(std::size_t row)
 {
     if (incidentOf(row) != nullptr
         && (row != currentRow()
-            || m_run.selection().path() != std::vector{run::Selection::Level::Incident})) {
+            || m_run.selection().path() != std::vector{common::run::Selection::Level::Incident})) {
         selectRow(row);
     } else if (const auto* episode = episodeOf(row)) {
-        goTo(row, *episode, focusOf(*episode, *m_run.trace()).event);
+        goTo(row, *episode, explain::episodes::focusOf(*episode, *m_run.trace()).event);
     }
 }
 
@@ -433,13 +438,13 @@ void EpisodeList::chooseLine(std::size_t row, std::size_t line)
     // The story has a fault together with what followed it.
     const auto& chosen = incident->lines[line];
     const auto& all = m_shown->story->episodes;
-    const auto whole = std::ranges::find_if(all, [&](const Episode& each) {
+    const auto whole = std::ranges::find_if(all, [&](const explain::episodes::Episode& each) {
         return each.event == chosen.episode.event && each.type == chosen.episode.type;
     });
     goTo(row, whole != all.end() ? *whole : chosen.episode, chosen.event);
 }
 
-void EpisodeList::goTo(std::size_t row, const Episode& shown, EventId step)
+void EpisodeList::goTo(std::size_t row, const explain::episodes::Episode& shown, EventId step)
 {
     if (!m_run.has(step)) {
         return;
@@ -447,12 +452,12 @@ void EpisodeList::goTo(std::size_t row, const Episode& shown, EventId step)
     const auto episode = shown; // the signals below can make the list anew
     selectRow(row);
     // A change of the load and the end of an incident have no figure.
-    const bool hasFigure =
-        incidentOf(row) == nullptr || episode.kind != Kind::Start || !episode.evidence.empty();
+    const bool hasFigure = incidentOf(row) == nullptr
+        || episode.kind != explain::episodes::Kind::Start || !episode.evidence.empty();
     if (hasFigure) {
         m_run.selection().selectEpisode(episode, step);
     }
-    const auto focus = focusOf(episode, *m_run.trace());
+    const auto focus = explain::episodes::focusOf(episode, *m_run.trace());
     const auto at = m_run.timeOf(step);
     m_run.cursor().setEvent(step, at);
     if (hasFigure && focus.from <= at && at <= focus.to) {
@@ -475,4 +480,4 @@ void EpisodeList::keyPressEvent(QKeyEvent* event)
     }
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::panels::episodes

@@ -16,7 +16,7 @@ class QScrollArea;
 class QToolButton;
 class QVBoxLayout;
 
-namespace lightcone::episodes {
+namespace lightcone::panels::episodes {
 
 class CostWorker;
 class EpisodeRow;
@@ -28,8 +28,8 @@ class EpisodeList final : public QWidget
 
 public:
     /// canUndo: whether the run can be repeated without the fault that an Act event made.
-    EpisodeList(const theme::Theme& theme, run::RunView& run, std::function<bool(EventId)> canUndo,
-                QWidget* parent = nullptr);
+    EpisodeList(const common::theme::Theme& theme, common::run::RunView& run,
+                std::function<bool(EventId)> canUndo, QWidget* parent = nullptr);
     ~EpisodeList() override;
 
     void showChecks(int held, int broken, int suspect);
@@ -42,7 +42,7 @@ public:
 signals:
     void messagesWanted(lightcone::Instant from, lightcone::Instant to);
     void whatIfWanted(lightcone::EventId act);
-    void remediesWanted(const lightcone::incidents::Incident& incident);
+    void remediesWanted(const lightcone::explain::incidents::Incident& incident);
     void checksWanted();
     void copyWanted(); ///< of the selected episode
 
@@ -55,31 +55,31 @@ private:
     /// What the rows were made of.
     struct Shown
     {
-        std::shared_ptr<const Story> story{};
-        std::vector<incidents::Outline::Entry> entries{};
+        std::shared_ptr<const explain::episodes::Story> story{};
+        std::vector<explain::incidents::Outline::Entry> entries{};
     };
 
     [[nodiscard]] int endOfScroll() const;
     void makePresent(QVBoxLayout& column);
     void invalidate();
     void refresh();
-    void showTable(const picture::Words& words);
-    [[nodiscard]] const Episode* episodeOf(std::size_t row) const;
-    [[nodiscard]] const incidents::Incident* incidentOf(std::size_t row) const;
+    void showTable(const render::Words& words);
+    [[nodiscard]] const explain::episodes::Episode* episodeOf(std::size_t row) const;
+    [[nodiscard]] const explain::incidents::Incident* incidentOf(std::size_t row) const;
     [[nodiscard]] EventId undoableActOf(std::size_t row) const;
-    void showPresent(const Story* story, const picture::Words& words);
+    void showPresent(const explain::episodes::Story* story, const render::Words& words);
     void addRow();
     [[nodiscard]] std::size_t currentRow() const;
     void markCurrent();
     void choose(std::size_t row);
     void chooseLine(std::size_t row, std::size_t line);
     void selectRow(std::size_t row);
-    void goTo(std::size_t row, const Episode&, EventId step);
+    void goTo(std::size_t row, const explain::episodes::Episode&, EventId step);
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     std::function<bool(EventId)> m_canUndo;
-    run::OfTrace<Shown> m_shown{m_run};
+    common::run::OfTrace<Shown> m_shown{m_run};
     std::unique_ptr<CostWorker> m_costs;
     std::vector<EpisodeRow*> m_rows;
     QScrollArea* m_scroll;
@@ -93,4 +93,4 @@ private:
     bool m_followsEnd = true;
 };
 
-} // namespace lightcone::episodes
+} // namespace lightcone::panels::episodes

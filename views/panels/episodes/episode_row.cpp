@@ -12,10 +12,10 @@
 #include <QStyle>
 #include <QToolButton>
 
-namespace lightcone::episodes {
+namespace lightcone::panels::episodes {
 
-using picture::Ink;
-using theme::Space;
+using common::theme::Space;
+using render::Ink;
 
 namespace {
 
@@ -68,7 +68,7 @@ QString withWholeDurations(QString text)
     return text.replace(gap, QString(QChar(QChar::Nbsp)));
 }
 
-EpisodeRow::EpisodeRow(const theme::Theme& theme, QWidget* parent)
+EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
     , m_title(new QLabel(this))
@@ -92,7 +92,7 @@ EpisodeRow::EpisodeRow(const theme::Theme& theme, QWidget* parent)
     m_typical->setObjectName(QStringLiteral("typicalRequest"));
     m_remedies->setObjectName(QStringLiteral("remedies"));
     m_remedies->hide();
-    connect(&theme, &theme::Theme::changed, this, [this] { // the colours stand in the HTML
+    connect(&theme, &common::theme::Theme::changed, this, [this] { // the colours stand in the HTML
         showSteps();
         presentTable(m_table);
     });
@@ -166,7 +166,7 @@ void EpisodeRow::follow(const QString& link)
     }
 }
 
-void EpisodeRow::present(const incidents::IncidentText& text, const QString& time)
+void EpisodeRow::present(const explain::incidents::IncidentText& text, const QString& time)
 {
     m_text = text;
     const auto* kind = text.lines.empty()  ? "episodeTitle"
@@ -228,7 +228,7 @@ void EpisodeRow::showSteps()
     update();
 }
 
-void EpisodeRow::presentTable(const std::optional<incidents::TableText>& table)
+void EpisodeRow::presentTable(const std::optional<explain::incidents::TableText>& table)
 {
     m_table = table;
     m_costs->setVisible(table.has_value());
@@ -325,4 +325,4 @@ void EpisodeRow::mouseReleaseEvent(QMouseEvent* event)
     }
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::panels::episodes

@@ -9,7 +9,7 @@ class QLabel;
 class QPushButton;
 class QToolButton;
 
-namespace lightcone::episodes {
+namespace lightcone::panels::episodes {
 
 /// Keeps each duration on one line with its unit.
 QString withWholeDurations(QString text);
@@ -28,11 +28,11 @@ public:
         bool request = false; ///< each row offers this one
     };
 
-    EpisodeRow(const theme::Theme& theme, QWidget* parent);
+    EpisodeRow(const common::theme::Theme& theme, QWidget* parent);
 
     /// An episode has only a headline and a summary.
-    void present(const incidents::IncidentText& text, const QString& time);
-    void presentTable(const std::optional<incidents::TableText>& table);
+    void present(const explain::incidents::IncidentText& text, const QString& time);
+    void presentTable(const std::optional<explain::incidents::TableText>& table);
     /// Only an incident that did harm shows the button.
     void offerRemedies(bool offered);
     void setCurrent(bool current, Links links);
@@ -57,11 +57,11 @@ protected:
 private:
     void showSteps();
     void follow(const QString& link);
-    [[nodiscard]] QString linkTo(const QString& target, const QString& html, picture::Ink) const;
+    [[nodiscard]] QString linkTo(const QString& target, const QString& html, render::Ink) const;
 
-    const theme::Theme& m_theme;
-    incidents::IncidentText m_text;
-    std::optional<incidents::TableText> m_table;
+    const common::theme::Theme& m_theme;
+    explain::incidents::IncidentText m_text;
+    std::optional<explain::incidents::TableText> m_table;
     bool m_unfolded = false;
     bool m_current = false;
     QLabel* m_title;
@@ -77,4 +77,4 @@ private:
     QToolButton* m_copy;
 };
 
-} // namespace lightcone::episodes
+} // namespace lightcone::panels::episodes

@@ -13,9 +13,9 @@
 
 #include <algorithm>
 
-namespace lightcone::events {
+namespace lightcone::panels::events {
 
-using picture::Ink;
+using render::Ink;
 
 namespace {
 
@@ -26,7 +26,7 @@ constexpr int widthForAllColumns = 760;
 
 } // namespace
 
-EventList::EventList(const theme::Theme& theme, EventModel& model, QWidget* parent)
+EventList::EventList(const common::theme::Theme& theme, EventModel& model, QWidget* parent)
     : QAbstractScrollArea(parent)
     , m_theme(theme)
     , m_model(model)
@@ -56,7 +56,7 @@ EventList::EventList(const theme::Theme& theme, EventModel& model, QWidget* pare
         m_current = -1;
         arrange();
     });
-    connect(&theme, &theme::Theme::changed, this, redraw);
+    connect(&theme, &common::theme::Theme::changed, this, redraw);
     arrange();
 }
 
@@ -195,7 +195,7 @@ void EventList::paintRow(QPainter& painter, int row, int y)
         const auto index = m_model.index(row, column);
         const QRect cell(m_header->sectionViewportPosition(column) + margin, y,
                          m_header->sectionSize(column) - 2 * margin, rowHeight);
-        const auto font = brief ? m_theme.font(picture::Typeface::Ui, theme::Type::small)
+        const auto font = brief ? m_theme.font(render::Typeface::Ui, common::theme::Type::small)
                                 : index.data(Qt::FontRole).value<QFont>();
         painter.setFont(font);
         painter.setPen(index.data(Qt::ForegroundRole).value<QColor>());
@@ -279,4 +279,4 @@ void EventList::scrollContentsBy(int /*dx*/, int /*dy*/)
     viewport()->update();
 }
 
-} // namespace lightcone::events
+} // namespace lightcone::panels::events

@@ -5,7 +5,7 @@
 #include <QAbstractScrollArea>
 #include <QHeaderView>
 
-namespace lightcone::events {
+namespace lightcone::panels::events {
 
 /// Shows the visible rows of an EventModel. Qt's table view has a cost for each row, which is too
 /// much for millions.
@@ -14,7 +14,7 @@ class EventList final : public QAbstractScrollArea
     Q_OBJECT
 
 public:
-    EventList(const theme::Theme& theme, EventModel& model, QWidget* parent = nullptr);
+    EventList(const common::theme::Theme& theme, EventModel& model, QWidget* parent = nullptr);
 
     [[nodiscard]] int current() const { return m_current; }
 
@@ -50,11 +50,11 @@ private:
     [[nodiscard]] QModelIndex indexAt(const QPoint& at) const;
     void choose(int row);
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     EventModel& m_model;
     QHeaderView* m_header;
     int m_current = -1;
     bool m_wideTime = false;
 };
 
-} // namespace lightcone::events
+} // namespace lightcone::panels::events

@@ -13,10 +13,10 @@
 #include <algorithm>
 #include <limits>
 
-namespace lightcone::events {
+namespace lightcone::panels::events {
 
-using picture::Ink;
-using run::Wording;
+using common::run::Wording;
+using render::Ink;
 using trace::Kind;
 
 namespace {
@@ -33,7 +33,7 @@ bool travels(Kind kind)
 Ink inkOf(const trace::Trace& trace, EventId id)
 {
     const auto& event = trace[id];
-    const auto voice = travels(event.kind) ? picture::voiceOf(trace, id) : node::Voice::Plain;
+    const auto voice = travels(event.kind) ? render::voiceOf(trace, id) : node::Voice::Plain;
     if (voice == node::Voice::Refusal || trace.reasons().of(id)) {
         return Ink::Bad;
     }
@@ -56,7 +56,7 @@ Ink inkOf(const trace::Trace& trace, EventId id)
     case Kind::Act:
         return Ink::Cursor;
     default: {
-        const auto ink = picture::inkOf(Wording::toneOf(event.payload));
+        const auto ink = render::inkOf(Wording::toneOf(event.payload));
         return ink == Ink::Muted ? Ink::Text : ink;
     }
     }
@@ -64,24 +64,26 @@ Ink inkOf(const trace::Trace& trace, EventId id)
 
 } // namespace
 
-EventModel::EventModel(const theme::Theme& theme, run::RunView& run, QObject* parent)
+EventModel::EventModel(const common::theme::Theme& theme, common::run::RunView& run,
+                       QObject* parent)
     : QAbstractTableModel(parent)
     , m_theme(theme)
     , m_run(run)
 {
     m_rows->all = std::min(run.events(), mostRows);
-    connect(&run, &run::RunView::branchChanged, this, &EventModel::restart);
-    connect(&run, &run::RunView::grew, this, [this](quint64, quint64 to) { grew(to); });
+    connect(&run, &common::run::RunView::branchChanged, this, &EventModel::restart);
+    connect(&run, &common::run::RunView::grew, this, [this](quint64, quint64 to) { grew(to); });
     connect(&m_search, &Search::progressed, this, &EventModel::take);
 }
 
 Result<void> EventModel::setFilter(const QString& question)
 {
     const auto text = question.trimmed();
-    std::optional<query::Query> parsed;
+    std::optional<analysis::query::Query> parsed;
     if (!text.isEmpty() && m_run.trace()) {
-        const auto context = query::Context::of(m_run.trace()->about(), query::Scope::Events);
-        auto result = query::Query::parse(text.toStdString(), context);
+        const auto context =
+            analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Events);
+        auto result = analysis::query::Query::parse(text.toStdString(), context);
         if (!result) {
             return result.error();
         }
@@ -100,8 +102,9 @@ void EventModel::restart()
     m_search.stop();
     *m_rows = {.all = std::min(m_run.events(), mostRows)};
     if (!m_filter.isEmpty() && m_run.trace()) {
-        const auto context = query::Context::of(m_run.trace()->about(), query::Scope::Events);
-        auto parsed = query::Query::parse(m_filter.toStdString(), context);
+        const auto context =
+            analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Events);
+        auto parsed = analysis::query::Query::parse(m_filter.toStdString(), context);
         if (parsed) {
             m_question = *parsed;
             m_search.start(*m_question, m_run.trace(), m_run.events());
@@ -196,7 +199,7 @@ QString EventModel::cell(EventId id, int column) const
     case Number:
         return Wording::count(id.value);
     case Time:
-        return run::bothTimes(trace, event.at);
+        return common::run::bothTimes(trace, event.at);
     case Node:
         return event.node ? q(about.nameOf(event.node)) : QString();
     case Kind:
@@ -289,7 +292,7 @@ QVariant EventModel::data(const QModelIndex& index, int role) const
             return plainTip(cell(id, Content) + u'\n'
                             + q(describe::toText(event.payload->describe(), names)));
         }
-        return index.column() == Cause ? run::Evidence::guessedCause(*m_run.trace(), id)
+        return index.column() == Cause ? common::run::Evidence::guessedCause(*m_run.trace(), id)
                                        : QString();
     case Qt::TextAlignmentRole:
         return static_cast<int>(
@@ -310,9 +313,8 @@ QVariant EventModel::data(const QModelIndex& index, int role) const
             return m_theme.colour(Ink::Text);
         }
     case Qt::FontRole:
-        return m_theme.font(index.column() == Kind ? picture::Typeface::Ui
-                                                   : picture::Typeface::Data,
-                            theme::Type::small);
+        return m_theme.font(index.column() == Kind ? render::Typeface::Ui : render::Typeface::Data,
+                            common::theme::Type::small);
     case BriefRole:
         return brief(id);
     case FilterRole:
@@ -347,4 +349,4 @@ QVariant EventModel::headerData(int section, Qt::Orientation orientation, int ro
     }
 }
 
-} // namespace lightcone::events
+} // namespace lightcone::panels::events

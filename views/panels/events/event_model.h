@@ -11,7 +11,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::events {
+namespace lightcone::panels::events {
 
 /// The events of the current branch, or those that match a filter. Nothing is copied: a row is an
 /// event number, and its texts are created on access.
@@ -27,7 +27,8 @@ public:
         BriefRole, ///< kind, peer and content in one text, for a narrow list
     };
 
-    EventModel(const theme::Theme& theme, run::RunView& run, QObject* parent = nullptr);
+    EventModel(const common::theme::Theme& theme, common::run::RunView& run,
+               QObject* parent = nullptr);
 
     /// An empty filter matches everything. The error is the query's.
     Result<void> setFilter(const QString& question);
@@ -68,12 +69,12 @@ private:
     [[nodiscard]] QString brief(EventId id) const;
     [[nodiscard]] QString question(EventId id, int column) const;
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     QString m_filter;
-    std::optional<query::Query> m_question;
+    std::optional<analysis::query::Query> m_question;
     Search m_search;
-    run::OfTrace<Rows> m_rows{m_run};
+    common::run::OfTrace<Rows> m_rows{m_run};
 };
 
-} // namespace lightcone::events
+} // namespace lightcone::panels::events

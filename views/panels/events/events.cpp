@@ -8,12 +8,13 @@
 #include <QMenu>
 #include <QVBoxLayout>
 
-namespace lightcone::events {
+namespace lightcone::panels::events {
 
-using run::Wording;
-using theme::Space;
+using common::run::Wording;
+using common::theme::Space;
 
-Events::Events(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, QWidget* parent)
+Events::Events(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+               common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_cursor(cursor)
     , m_run(run)
@@ -52,7 +53,7 @@ Events::Events(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
         }
     });
     connect(m_list, &EventList::menuAsked, this, &Events::showMenu);
-    connect(&cursor, &theme::Cursor::changed, this, &Events::follow);
+    connect(&cursor, &common::theme::Cursor::changed, this, &Events::follow);
     connect(&m_model, &EventModel::progressed, this, &Events::showProgress);
     connect(&m_model, &QAbstractItemModel::rowsInserted, this, &Events::showProgress);
     showProgress();
@@ -128,7 +129,7 @@ void Events::showMenu(const QModelIndex& index, const QPoint& at)
         menu.addSeparator();
         menu.addAction(trace::isCauseGuessed(*m_run.trace(), event) ? tr("Go to its guessed cause")
                                                                     : tr("Go to its cause"),
-                       this, run::onThisTrace(m_run, [this, cause] {
+                       this, common::run::onThisTrace(m_run, [this, cause] {
                            if (m_run.has(cause)) {
                                m_cursor.setEvent(cause, m_run.timeOf(cause));
                            }
@@ -137,4 +138,4 @@ void Events::showMenu(const QModelIndex& index, const QPoint& at)
     menu.exec(at);
 }
 
-} // namespace lightcone::events
+} // namespace lightcone::panels::events

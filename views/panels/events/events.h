@@ -11,7 +11,7 @@
 #include <QProgressBar>
 #include <QWidget>
 
-namespace lightcone::events {
+namespace lightcone::panels::events {
 
 /// The list of events. It follows the cursor and can move it.
 class Events final : public QWidget
@@ -19,8 +19,8 @@ class Events final : public QWidget
     Q_OBJECT
 
 public:
-    Events(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-           QWidget* parent = nullptr);
+    Events(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+           common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] EventModel& model() { return m_model; }
 
@@ -37,8 +37,8 @@ private:
     void showProgress();
     void showMenu(const QModelIndex& index, const QPoint& at);
 
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
     EventModel m_model;
 
     QLabel* m_error;
@@ -47,4 +47,4 @@ private:
     EventList* m_list;
 };
 
-} // namespace lightcone::events
+} // namespace lightcone::panels::events

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::events {
+namespace lightcone::panels::events {
 namespace {
 
 // A chunk takes a few milliseconds, so that stopping is quick and progress is smooth.
@@ -21,7 +21,8 @@ Search::~Search()
     stop();
 }
 
-void Search::start(const query::Query& question, const trace::TracePtr& trace, std::uint64_t events)
+void Search::start(const analysis::query::Query& question, const trace::TracePtr& trace,
+                   std::uint64_t events)
 {
     stop();
     m_wanted = events;
@@ -78,9 +79,9 @@ std::uint64_t Search::wanted() const
     return m_wanted;
 }
 
-void Search::work(query::Query question, trace::TracePtr trace)
+void Search::work(analysis::query::Query question, trace::TracePtr trace)
 {
-    query::EventFilter filter(std::move(question), std::move(trace));
+    analysis::query::EventFilter filter(std::move(question), std::move(trace));
     std::vector<std::uint64_t> found;
     while (true) {
         std::uint64_t until = 0;
@@ -109,4 +110,4 @@ void Search::work(query::Query question, trace::TracePtr trace)
     }
 }
 
-} // namespace lightcone::events
+} // namespace lightcone::panels::events

@@ -14,7 +14,7 @@
 #include <thread>
 #include <vector>
 
-namespace lightcone::events {
+namespace lightcone::panels::events {
 
 /// Evaluates a query for every event of a trace on a separate thread, and continues as the trace
 /// grows. The window fetches the results.
@@ -27,7 +27,8 @@ public:
     ~Search() override;
 
     /// Starts a new search. `events`: how many may be read.
-    void start(const query::Query& question, const trace::TracePtr& trace, std::uint64_t events);
+    void start(const analysis::query::Query& question, const trace::TracePtr& trace,
+               std::uint64_t events);
 
     /// More events may be read.
     void grow(std::uint64_t events);
@@ -50,7 +51,7 @@ signals:
     void progressed();
 
 private:
-    void work(query::Query question, trace::TracePtr trace);
+    void work(analysis::query::Query question, trace::TracePtr trace);
 
     std::thread m_thread;
     mutable std::mutex m_mutex;
@@ -63,4 +64,4 @@ private:
     bool m_told = false; ///< progressed() is queued
 };
 
-} // namespace lightcone::events
+} // namespace lightcone::panels::events

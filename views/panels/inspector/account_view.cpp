@@ -5,9 +5,9 @@
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
-using picture::Account;
+using render::Account;
 
 namespace {
 
@@ -19,7 +19,8 @@ bool isRawPart(Account::Part part)
 
 } // namespace
 
-AccountView::AccountView(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+AccountView::AccountView(const common::theme::Theme& theme, common::run::RunView& run,
+                         QWidget* parent)
     : QLabel(parent)
     , m_theme(theme)
     , m_run(run)
@@ -35,9 +36,9 @@ AccountView::AccountView(const theme::Theme& theme, run::RunView& run, QWidget* 
     m_rest.setSingleShot(true);
     m_rest.setInterval(700);
     connect(&m_rest, &QTimer::timeout, this, &AccountView::order);
-    connect(&run, &run::RunView::changed, this, &AccountView::order);
-    connect(&run, &run::RunView::branchChanged, this, &AccountView::write);
-    connect(&theme, &theme::Theme::changed, this, &AccountView::write);
+    connect(&run, &common::run::RunView::changed, this, &AccountView::order);
+    connect(&run, &common::run::RunView::branchChanged, this, &AccountView::write);
+    connect(&theme, &common::theme::Theme::changed, this, &AccountView::write);
     connect(this, &QLabel::linkActivated, this, &AccountView::follow);
 }
 
@@ -72,19 +73,19 @@ void AccountView::order()
     *m_ordered = wanted;
     m_rest.start();
     Order made{topic, m_run.trace(), m_run.states(), wanted.second};
-    run::Wording::translate(made.words, made.trace->about().card.id);
+    common::run::Wording::translate(made.words, made.trace->about().card.id);
     m_worker.order(std::move(made));
 }
 
 void AccountView::work(const Order& order)
 {
-    picture::AccountSource source{*order.trace, order.states.get(), order.last, order.words};
+    render::AccountSource source{*order.trace, order.states.get(), order.last, order.words};
     if (m_analysed != order.trace) {
-        m_analysis = std::make_shared<analysis::Analysis>(*order.trace);
+        m_analysis = std::make_shared<analysis::requests::Analysis>(*order.trace);
         m_analysed = order.trace;
     }
     source.groundOf = [&](EventId step) {
-        return episodes::groundOfStep(*m_analysis, step, order.last, order.words);
+        return explain::episodes::groundOfStep(*m_analysis, step, order.last, order.words);
     };
     const auto& topic = order.topic;
     auto account = topic.message ? accountOfMessage(source, topic.message)
@@ -138,24 +139,24 @@ QString AccountView::htmlOf(std::size_t index) const
     };
     const auto muted = [this](const QString& html) {
         return QStringLiteral("<span style=\"color:%1\">%2</span>")
-            .arg(m_theme.colour(picture::Ink::Muted).name(), html);
+            .arg(m_theme.colour(render::Ink::Muted).name(), html);
     };
     auto head = escaped(line.head);
     const auto text = escaped(line.text);
     if (line.part == Account::Part::Changed || isRawPart(line.part)) {
-        const auto font = m_theme.font(picture::Typeface::Data, theme::Type::small);
+        const auto font = m_theme.font(render::Typeface::Data, common::theme::Type::small);
         return QStringLiteral(
                    "<div style=\"margin-top:2px;font-family:'%1';font-size:%2pt\">%3 %4</div>")
             .arg(font.families().first(), QString::number(font.pointSizeF()), muted(head), text);
     }
     if (line.link != Account::Link::None) {
         head = QStringLiteral("<a href=\"%1\" style=\"text-decoration:none;color:%2\">%3</a>")
-                   .arg(QString::number(index), m_theme.colour(picture::Ink::Calm).name(), head);
+                   .arg(QString::number(index), m_theme.colour(render::Ink::Calm).name(), head);
     }
     if (line.link == Account::Link::Event) {
         head += u' '
             + muted(QStringLiteral("· %1")
-                        .arg(run::timeIn(*m_run.trace(), m_run.timeOf(line.event)))
+                        .arg(common::run::timeIn(*m_run.trace(), m_run.timeOf(line.event)))
                         .replace(u' ', QChar::Nbsp));
     }
     return QStringLiteral("<div style=\"margin-top:5px\">%1%2%3</div>")
@@ -165,12 +166,13 @@ QString AccountView::htmlOf(std::size_t index) const
 void AccountView::write()
 {
     const auto points = [this](double pixels) {
-        return QString::number(m_theme.font(picture::Typeface::Ui, pixels).pointSizeF());
+        return QString::number(m_theme.font(render::Typeface::Ui, pixels).pointSizeF());
     };
     QString html;
     if (!m_account->title.empty()) {
         html = QStringLiteral("<div style=\"font-weight:600;font-size:%1pt\">%2</div>")
-                   .arg(points(theme::Type::large), q(m_account->title).left(300).toHtmlEscaped());
+                   .arg(points(common::theme::Type::large),
+                        q(m_account->title).left(300).toHtmlEscaped());
     }
     auto part = Account::Part::Lead;
     for (std::size_t i = 0; i < m_account->lines.size(); ++i) {
@@ -178,7 +180,8 @@ void AccountView::write()
             part = m_account->lines[i].part;
             html +=
                 QStringLiteral("<div style=\"margin-top:12px;color:%1;font-size:%2pt\">%3</div>")
-                    .arg(m_theme.colour(picture::Ink::Muted).name(), points(theme::Type::tiny),
+                    .arg(m_theme.colour(render::Ink::Muted).name(),
+                         points(common::theme::Type::tiny),
                          !isRawPart(part)
                              ? headingOf(part)
                              : QStringLiteral(
@@ -216,4 +219,4 @@ void AccountView::follow(const QString& link)
     }
 }
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

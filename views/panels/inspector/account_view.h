@@ -8,11 +8,11 @@
 #include <QLabel>
 #include <QTimer>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 class Analysis;
 }
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 /// A message, or else a node with its last step, or else a step, or nothing.
 struct AccountTopic
@@ -32,12 +32,12 @@ class AccountView final : public QLabel
 public:
     using Topic = AccountTopic;
 
-    AccountView(const theme::Theme& theme, run::RunView& run, QWidget* parent);
+    AccountView(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
     /// The account follows when another thread has made it.
     void tell(const Topic& topic);
 
-    [[nodiscard]] const picture::Account& account() const { return *m_account; }
+    [[nodiscard]] const render::Account& account() const { return *m_account; }
     [[nodiscard]] bool isPlaying() const { return m_isPlaying; }
     void setPlaying(bool plays) { m_isPlaying = plays; }
 
@@ -56,7 +56,7 @@ private:
         trace::TracePtr trace{};
         std::shared_ptr<const trace::StateSource> states{};
         EventId last{};
-        picture::Words words{};
+        render::Words words{};
     };
 
     void order();
@@ -64,19 +64,19 @@ private:
     void write();
     void follow(const QString& link);
     [[nodiscard]] QString htmlOf(std::size_t index) const;
-    [[nodiscard]] static QString headingOf(picture::Account::Part part);
+    [[nodiscard]] static QString headingOf(render::Account::Part part);
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
-    run::OfTrace<Topic> m_topic{m_run};
-    run::OfTrace<std::pair<Topic, EventId>> m_ordered{m_run};
-    run::OfTrace<picture::Account> m_account{m_run};
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
+    common::run::OfTrace<Topic> m_topic{m_run};
+    common::run::OfTrace<std::pair<Topic, EventId>> m_ordered{m_run};
+    common::run::OfTrace<render::Account> m_account{m_run};
     bool m_isPlaying = false;
     bool m_showsContent = false;
     QTimer m_rest; ///< between two accounts while the run plays
     trace::TracePtr m_analysed; ///< only for the worker's thread, like m_analysis
-    std::shared_ptr<analysis::Analysis> m_analysis;
-    run::Worker<Order> m_worker; ///< last, because its thread calls this object
+    std::shared_ptr<analysis::requests::Analysis> m_analysis;
+    common::run::Worker<Order> m_worker; ///< last, because its thread calls this object
 };
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

@@ -9,19 +9,20 @@
 
 #include <algorithm>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
-using picture::Ink;
-using run::Wording;
+using common::run::Wording;
+using render::Ink;
 
-CheckModel::CheckModel(const theme::Theme& theme, run::RunView& run, QObject* parent)
+CheckModel::CheckModel(const common::theme::Theme& theme, common::run::RunView& run,
+                       QObject* parent)
     : QAbstractTableModel(parent)
     , m_theme(theme)
     , m_run(run)
 {
-    connect(&run, &run::RunView::changed, this, &CheckModel::refresh);
-    connect(&run, &run::RunView::linearizabilityChanged, this, &CheckModel::refresh);
-    connect(&theme, &theme::Theme::changed, this, [this] {
+    connect(&run, &common::run::RunView::changed, this, &CheckModel::refresh);
+    connect(&run, &common::run::RunView::linearizabilityChanged, this, &CheckModel::refresh);
+    connect(&theme, &common::theme::Theme::changed, this, [this] {
         if (!m_rows.empty()) {
             emit dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
         }
@@ -52,7 +53,7 @@ std::vector<CheckModel::Row> CheckModel::gathered() const
         addFindings(rows, check.verdict.isBroken() ? check.recorded : EventId());
     }
     const bool hasItsOwn =
-        std::ranges::any_of(m_run.snapshot().checks, [](const judge::Check& check) {
+        std::ranges::any_of(m_run.snapshot().checks, [](const analysis::checkers::Check& check) {
             return check.card.name == "linearizability";
         });
     if (m_run.linearizability() && !(hasItsOwn && !m_run.linearizability()->applies)) {
@@ -117,7 +118,8 @@ CheckModel::Row CheckModel::linearizable(const session::Linearizability& lineari
     row.text = tr("Each operation of a client takes effect at one moment between its request and "
                   "its reply.")
         + QStringLiteral("\nHerlihy and Wing 1990");
-    const bool gaveUp = verdict.standing() == judge::Standing::NotJudged && !verdict.isVacuous();
+    const bool gaveUp =
+        verdict.standing() == analysis::checkers::Standing::NotJudged && !verdict.isVacuous();
     row.state = !linearizability.applies ? State::NotApplicable
         : gaveUp                         ? State::GaveUp
                                          : stateOf({{},
@@ -167,12 +169,12 @@ int CheckModel::notJudged() const
     return count(State::NotJudged) + count(State::Suspect);
 }
 
-CheckModel::State CheckModel::stateOf(const judge::Check& check)
+CheckModel::State CheckModel::stateOf(const analysis::checkers::Check& check)
 {
     if (check.pending) {
         return State::Ahead;
     }
-    using judge::Standing;
+    using analysis::checkers::Standing;
     const auto standing = check.verdict.standing();
     return standing == Standing::Broken ? State::Broken
         : standing == Standing::Suspect ? State::Suspect
@@ -180,7 +182,7 @@ CheckModel::State CheckModel::stateOf(const judge::Check& check)
                                         : State::NotJudged;
 }
 
-QIcon CheckModel::icon(const theme::Theme& theme, State state)
+QIcon CheckModel::icon(const common::theme::Theme& theme, State state)
 {
     switch (state) {
     case State::Holds:
@@ -282,4 +284,4 @@ QVariant CheckModel::headerData(int section, Qt::Orientation orientation, int ro
     return section == What ? tr("Checks") : tr("So far");
 }
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

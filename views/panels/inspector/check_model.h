@@ -9,7 +9,7 @@
 
 #include <vector>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 /// The protocol's invariants and the scenario's expectations, and whether they hold.
 class CheckModel final : public QAbstractTableModel
@@ -48,16 +48,17 @@ public:
         friend bool operator==(const Row&, const Row&) = default;
     };
 
-    CheckModel(const theme::Theme& theme, run::RunView& run, QObject* parent = nullptr);
+    CheckModel(const common::theme::Theme& theme, common::run::RunView& run,
+               QObject* parent = nullptr);
 
     [[nodiscard]] int count(State state) const;
     [[nodiscard]] int held() const;
     [[nodiscard]] int settled() const; ///< how many are decided
     [[nodiscard]] int notJudged() const;
 
-    static State stateOf(const judge::Check& check);
+    static State stateOf(const analysis::checkers::Check& check);
 
-    static QIcon icon(const theme::Theme& theme, State state);
+    static QIcon icon(const common::theme::Theme& theme, State state);
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -73,10 +74,11 @@ private:
 
     [[nodiscard]] QString outcome(const Row& row) const;
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     std::vector<Row> m_rows;
-    run::OfTrace<bool> m_hasEvents{m_run}; ///< false while the rows are those of another trace
+    common::run::OfTrace<bool> m_hasEvents{
+        m_run}; ///< false while the rows are those of another trace
 };
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

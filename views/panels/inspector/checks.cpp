@@ -3,11 +3,12 @@
 #include <QHeaderView>
 #include <QVBoxLayout>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
-using theme::Space;
+using common::theme::Space;
 
-Checks::Checks(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, QWidget* parent)
+Checks::Checks(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+               common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_cursor(cursor)
     , m_run(run)
@@ -36,8 +37,8 @@ Checks::Checks(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
     connect(m_list, &QTreeView::clicked, this, &Checks::go);
     connect(m_list, &QTreeView::activated, this, &Checks::go);
     connect(m_list->selectionModel(), &QItemSelectionModel::currentChanged, this, &Checks::explain);
-    connect(&run, &run::RunView::changed, this, &Checks::refresh);
-    connect(&run, &run::RunView::linearizabilityChanged, this, &Checks::refresh);
+    connect(&run, &common::run::RunView::changed, this, &Checks::refresh);
+    connect(&run, &common::run::RunView::linearizabilityChanged, this, &Checks::refresh);
     refresh();
     explain();
 }
@@ -69,4 +70,4 @@ void Checks::go(const QModelIndex& index)
     }
 }
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

@@ -7,7 +7,7 @@
 #include <QTreeView>
 #include <QWidget>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 /// The list of checks. A click on a broken one goes to the event that broke it.
 class Checks final : public QWidget
@@ -15,8 +15,8 @@ class Checks final : public QWidget
     Q_OBJECT
 
 public:
-    Checks(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-           QWidget* parent = nullptr);
+    Checks(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+           common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] const CheckModel& model() const { return m_model; }
 
@@ -29,11 +29,11 @@ private:
     void explain();
     void go(const QModelIndex& index);
 
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
     CheckModel m_model;
     QTreeView* m_list;
     QLabel* m_about;
 };
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

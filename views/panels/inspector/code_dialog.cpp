@@ -10,13 +10,13 @@
 #include <QSyntaxHighlighter>
 #include <QVBoxLayout>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 namespace {
 
 class CodeColours final : public QSyntaxHighlighter
 {
 public:
-    CodeColours(const theme::Theme& theme, QTextDocument* document)
+    CodeColours(const common::theme::Theme& theme, QTextDocument* document)
         : QSyntaxHighlighter(document)
         , m_theme(theme)
     {
@@ -25,7 +25,7 @@ public:
 protected:
     void highlightBlock(const QString& line) override
     {
-        using picture::Ink;
+        using render::Ink;
         static const QRegularExpression parts(
             QStringLiteral("(//.*)|(\"(?:[^\"\\\\]|\\\\.)*\")|"
                            "\\b(if|else|for|while|switch|case|break|continue|return)\\b"));
@@ -38,12 +38,12 @@ protected:
     }
 
 private:
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
 };
 
 } // namespace
 
-CodeDialog::CodeDialog(const theme::Theme& theme, const QString& rule,
+CodeDialog::CodeDialog(const common::theme::Theme& theme, const QString& rule,
                        std::vector<session::RuleCode> places, QWidget* parent)
     : QDialog(parent)
     , m_theme(theme)
@@ -69,7 +69,7 @@ CodeDialog::CodeDialog(const theme::Theme& theme, const QString& rule,
     m_code->setAccessibleName(windowTitle());
     m_code->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     m_code->setLineWrapMode(QPlainTextEdit::NoWrap);
-    m_code->setFont(theme.font(picture::Typeface::Data, theme::Type::body));
+    m_code->setFont(theme.font(render::Typeface::Data, common::theme::Type::body));
     auto* colours = new CodeColours(theme, m_code->document());
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     auto* foot = new QHBoxLayout;
@@ -79,7 +79,7 @@ CodeDialog::CodeDialog(const theme::Theme& theme, const QString& rule,
     column->addWidget(title);
     column->addWidget(m_code, 1);
     column->addLayout(foot);
-    connect(&theme, &theme::Theme::changed, colours, &QSyntaxHighlighter::rehighlight);
+    connect(&theme, &common::theme::Theme::changed, colours, &QSyntaxHighlighter::rehighlight);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(choice, &QComboBox::currentIndexChanged, this, &CodeDialog::showPlace);
     showPlace(0);
@@ -98,11 +98,11 @@ void CodeDialog::showPlace(int index)
     QTextEdit::ExtraSelection lit;
     lit.cursor =
         QTextCursor(m_code->document()->findBlockByNumber(static_cast<int>(place.line) - 1));
-    lit.format.setBackground(m_theme.colour(picture::Ink::Calm, 0.2));
+    lit.format.setBackground(m_theme.colour(render::Ink::Calm, 0.2));
     lit.format.setProperty(QTextFormat::FullWidthSelection, true);
     m_code->setExtraSelections({lit});
     m_code->setTextCursor(lit.cursor);
     m_code->centerCursor();
 }
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

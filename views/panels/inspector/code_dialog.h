@@ -7,7 +7,7 @@
 
 class QPlainTextEdit;
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 /// The protocol's source at the lines that follow a rule.
 class CodeDialog final : public QDialog
@@ -16,7 +16,7 @@ class CodeDialog final : public QDialog
 
 public:
     /// `places` must not be empty.
-    CodeDialog(const theme::Theme& theme, const QString& rule,
+    CodeDialog(const common::theme::Theme& theme, const QString& rule,
                std::vector<session::RuleCode> places, QWidget* parent);
 
 protected:
@@ -25,9 +25,9 @@ protected:
 private:
     void showPlace(int index);
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     std::vector<session::RuleCode> m_places;
     QPlainTextEdit* m_code;
 };
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

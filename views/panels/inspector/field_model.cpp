@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 using describe::Facet;
 using describe::ShapeKind;
@@ -441,4 +441,4 @@ QVariant FieldModel::headerData(int section, Qt::Orientation orientation, int ro
     }
 }
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

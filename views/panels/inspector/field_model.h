@@ -9,7 +9,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 /// A value as a tree, with one row for each field, element or entry. A row has its current and its
 /// previous text. The rows of a container are created on access. A new value updates existing rows,
@@ -91,4 +91,4 @@ private:
     std::unique_ptr<Row> m_root;
 };
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

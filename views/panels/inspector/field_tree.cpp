@@ -12,12 +12,12 @@
 
 #include <algorithm>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
-using picture::Ink;
-using picture::Typeface;
-using theme::Space;
-using theme::Type;
+using common::theme::Space;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
 namespace {
 
@@ -27,7 +27,7 @@ constexpr int barWidth = 3;
 class FieldDelegate final : public QStyledItemDelegate
 {
 public:
-    FieldDelegate(const theme::Theme& theme, QObject* parent)
+    FieldDelegate(const common::theme::Theme& theme, QObject* parent)
         : QStyledItemDelegate(parent)
         , m_theme(theme)
     {
@@ -77,12 +77,12 @@ public:
     }
 
 private:
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
 };
 
 } // namespace
 
-FieldTree::FieldTree(const theme::Theme& theme, QWidget* parent)
+FieldTree::FieldTree(const common::theme::Theme& theme, QWidget* parent)
     : QTreeView(parent)
     , m_theme(theme)
 {
@@ -284,4 +284,4 @@ void FieldTree::contextMenuEvent(QContextMenuEvent* event)
     menu.exec(event->globalPos());
 }
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

@@ -5,7 +5,7 @@
 #include <QSet>
 #include <QTreeView>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 /// Shows a FieldModel at full height; the surrounding view scrolls. Changed rows are highlighted,
 /// with the old value struck through at the right. Minor fields are folded away until the step
@@ -15,7 +15,7 @@ class FieldTree final : public QTreeView
     Q_OBJECT
 
 public:
-    explicit FieldTree(const theme::Theme& theme, QWidget* parent = nullptr);
+    explicit FieldTree(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
     void setModel(QAbstractItemModel* model) override;
 
@@ -50,8 +50,8 @@ private:
     [[nodiscard]] int nameWidth() const;
     [[nodiscard]] int rowsBelow(const QModelIndex& parent) const;
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     bool m_all = false;
 };
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

@@ -6,18 +6,19 @@
 
 #include <algorithm>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
-using picture::Ink;
-using run::Wording;
+using common::run::Wording;
+using render::Ink;
 
-FlightModel::FlightModel(const theme::Theme& theme, run::RunView& run, QObject* parent)
+FlightModel::FlightModel(const common::theme::Theme& theme, common::run::RunView& run,
+                         QObject* parent)
     : QAbstractTableModel(parent)
     , m_theme(theme)
     , m_run(run)
 {
-    connect(&run, &run::RunView::stateChanged, this, &FlightModel::refresh);
-    connect(&run, &run::RunView::branchChanged, this, [this] {
+    connect(&run, &common::run::RunView::stateChanged, this, &FlightModel::refresh);
+    connect(&run, &common::run::RunView::branchChanged, this, [this] {
         beginResetModel();
         m_rows->clear();
         m_messages = 0;
@@ -171,7 +172,7 @@ QVariant FlightModel::data(const QModelIndex& index, int role) const
             return m_theme.colour(next.cut ? Ink::Bad : next.held ? Ink::Cursor : Ink::Muted);
         }
         if (index.column() == What) {
-            return m_theme.colour(next.timer.empty() ? picture::inkOf(Wording::toneOf(next.payload))
+            return m_theme.colour(next.timer.empty() ? render::inkOf(Wording::toneOf(next.payload))
                                                      : Ink::Cursor);
         }
         return {};
@@ -197,4 +198,4 @@ QVariant FlightModel::headerData(int section, Qt::Orientation orientation, int r
     }
 }
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 /// The possible next events, soonest first: messages under way and armed timers.
 class FlightModel final : public QAbstractTableModel
@@ -41,7 +41,8 @@ public:
         }
     };
 
-    FlightModel(const theme::Theme& theme, run::RunView& run, QObject* parent = nullptr);
+    FlightModel(const common::theme::Theme& theme, common::run::RunView& run,
+                QObject* parent = nullptr);
 
     /// Reads the run view's current state.
     void refresh();
@@ -68,11 +69,11 @@ private:
     [[nodiscard]] QString whenText(const Next& next) const;
     [[nodiscard]] std::string timerWords(const Next& next) const;
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
-    run::OfTrace<std::vector<Next>> m_rows{m_run};
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
+    common::run::OfTrace<std::vector<Next>> m_rows{m_run};
     Instant m_now{};
     int m_messages = 0;
 };
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

@@ -7,12 +7,12 @@
 #include <QMessageBox>
 #include <QVBoxLayout>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
-using theme::Space;
+using common::theme::Space;
 
-Flights::Flights(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-                 QWidget* parent)
+Flights::Flights(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+                 common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_cursor(cursor)
     , m_run(run)
@@ -66,7 +66,7 @@ Flights::Flights(const theme::Theme& theme, theme::Cursor& cursor, run::RunView&
             &Flights::refresh);
     connect(&m_model, &QAbstractItemModel::layoutChanged, this, &Flights::refresh);
     connect(&m_model, &QAbstractItemModel::modelReset, this, &Flights::refresh);
-    connect(&run, &run::RunView::changed, this, &Flights::refresh);
+    connect(&run, &common::run::RunView::changed, this, &Flights::refresh);
     refresh();
 }
 
@@ -127,7 +127,8 @@ void Flights::fillMenu(const QPoint& at)
         menu.addAction(tr("Delay…"), m_delay, &QPushButton::click);
         menu.addSeparator();
         const auto sent = m_model.at(row()).message;
-        menu.addAction(tr("Go to where it was sent"), this, run::onThisTrace(m_run, [this, sent] {
+        menu.addAction(tr("Go to where it was sent"), this,
+                       common::run::onThisTrace(m_run, [this, sent] {
                            if (m_run.has(sent)) {
                                m_cursor.setEvent(sent, (*m_run.trace())[sent].at);
                            }
@@ -153,4 +154,4 @@ void Flights::refresh()
     emit counted(m_model.messages());
 }
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

@@ -8,7 +8,7 @@
 #include <QTreeView>
 #include <QWidget>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 /// The list of possible next events with commands for each.
 class Flights final : public QWidget
@@ -16,8 +16,8 @@ class Flights final : public QWidget
     Q_OBJECT
 
 public:
-    Flights(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-            QWidget* parent = nullptr);
+    Flights(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+            common::run::RunView& run, QWidget* parent = nullptr);
 
     [[nodiscard]] const FlightModel& model() const { return m_model; }
 
@@ -36,8 +36,8 @@ private:
     [[nodiscard]] int row() const;
     [[nodiscard]] std::string messageLine(const char* verb) const;
 
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
     FlightModel m_model;
     QTreeView* m_list;
     QLabel* m_hint;
@@ -47,4 +47,4 @@ private:
     QPushButton* m_delay;
 };
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

@@ -21,13 +21,13 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
-using picture::Ink;
-using picture::Typeface;
-using run::Wording;
-using theme::Space;
-using theme::Type;
+using common::run::Wording;
+using common::theme::Space;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
 namespace {
 
@@ -37,9 +37,9 @@ constexpr qsizetype longestCause = 240; ///< in characters; the tooltip has the 
 /// As the node's card names it.
 QString roleOf(const trace::About& about, const trace::NodeState& node)
 {
-    picture::Words words;
+    render::Words words;
     Wording::translate(words, about.card.id);
-    return q(picture::roleOf(about, node, words).name);
+    return q(render::roleOf(about, node, words).name);
 }
 
 /// Keeps the beginning and the end, which names the sender.
@@ -88,8 +88,8 @@ bool linkIsCut(const trace::ClusterState& state, NodeId from, NodeId to)
 
 } // namespace
 
-Inspector::Inspector(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-                     QWidget* parent)
+Inspector::Inspector(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+                     common::run::RunView& run, QWidget* parent)
     : QScrollArea(parent)
     , m_theme(theme)
     , m_cursor(cursor)
@@ -98,20 +98,20 @@ Inspector::Inspector(const theme::Theme& theme, theme::Cursor& cursor, run::RunV
     setWidgetResizable(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     build();
-    connect(&cursor, &theme::Cursor::changed, this, &Inspector::followCursor);
-    connect(&run, &run::RunView::opened, this, [this] {
+    connect(&cursor, &common::theme::Cursor::changed, this, &Inspector::followCursor);
+    connect(&run, &common::run::RunView::opened, this, [this] {
         m_followed = {};
         refresh();
     });
-    connect(&run, &run::RunView::stateChanged, this, &Inspector::choose);
-    connect(&run, &run::RunView::beforeChanged, this, &Inspector::refresh);
-    connect(&run, &run::RunView::changed, this, [this] {
+    connect(&run, &common::run::RunView::stateChanged, this, &Inspector::choose);
+    connect(&run, &common::run::RunView::beforeChanged, this, &Inspector::refresh);
+    connect(&run, &common::run::RunView::changed, this, [this] {
         if (follow()) {
             choose();
         }
         refreshSafety();
     });
-    connect(&theme, &theme::Theme::changed, this, &Inspector::refresh);
+    connect(&theme, &common::theme::Theme::changed, this, &Inspector::refresh);
     refresh();
 }
 
@@ -268,7 +268,7 @@ bool Inspector::refreshAccount()
     const auto& trace = m_run.trace();
     const auto& state = m_run.state();
     if (trace && !m_covered && m_run.has(m_cursor.message())) {
-        topic.message = picture::messageBehind(*trace, m_cursor.message());
+        topic.message = render::messageBehind(*trace, m_cursor.message());
     }
     if (!topic.message && !m_covered && state && m_run.has(state->event)
         && trace->marks().rules().size() > 0) {
@@ -276,10 +276,10 @@ bool Inspector::refreshAccount()
         const bool isHere = !m_isPicked && !m_account->isPlaying()
             && (!m_cursor.node() || m_cursor.node() == event.node);
         if (isHere && event.node == node()) {
-            topic.step = picture::shownStep(*trace, *state, std::array{node()});
+            topic.step = render::shownStep(*trace, *state, std::array{node()});
         }
         if (isHere && !topic.step) {
-            topic.message = picture::messageBehind(*trace, state->event);
+            topic.message = render::messageBehind(*trace, state->event);
         }
         if (topic == AccountView::Topic() && step() && !isClient(node())) {
             topic = {{}, node(), step(), state->event};
@@ -348,7 +348,7 @@ void Inspector::refreshHeader()
     m_name->setText(q(about.nameOf(node.id)));
     const auto last = node.lastStep;
     auto role = roleOf(about, node);
-    const bool here = last && picture::stepBehind(*m_run.trace(), m_cursor.event()) == last;
+    const bool here = last && render::stepBehind(*m_run.trace(), m_cursor.event()) == last;
     if (here && m_run.before() && m_run.beforeEvent().value + 1 == last.value) {
         const auto* before = m_run.before()->node(node.id);
         const auto old = before != nullptr ? roleOf(about, *before) : QString();
@@ -363,7 +363,7 @@ void Inspector::refreshHeader()
     const auto ink = node.life == trace::Life::Crashed ? Ink::Bad : Ink::Strong;
     m_role->setStyleSheet(QStringLiteral("color: %1;").arg(m_theme.colour(ink).name()));
     m_when->setFont(m_theme.font(Typeface::Data, Type::small));
-    m_when->setText(run::timeIn(*m_run.trace(), m_run.state()->now));
+    m_when->setText(common::run::timeIn(*m_run.trace(), m_run.state()->now));
     if (!last) {
         m_because->setText(tr("It has done nothing yet."));
         m_because->setVisible(!isClient(node.id)); // clients take no steps
@@ -411,7 +411,7 @@ void Inspector::refreshFields()
 {
     const auto& node = *shown();
     const auto last = node.lastStep;
-    const bool here = last && picture::stepBehind(*m_run.trace(), m_cursor.event()) == last;
+    const bool here = last && render::stepBehind(*m_run.trace(), m_cursor.event()) == last;
     describe::Value before;
     if (here && m_run.before() && m_run.beforeEvent().value + 1 == last.value) {
         if (const auto* old = m_run.before()->node(node.id)) {
@@ -471,7 +471,7 @@ void Inspector::refreshNext()
             return [this, line = std::move(line)] { m_run.act(line, m_cursor.event()); };
         };
         const auto hint = atEnd ? QString() : tr("Starts a new branch at the cursor.");
-        m_next[used]->show(cut ? Ink::Bad : picture::inkOf(Wording::toneOf(flight.payload)), what,
+        m_next[used]->show(cut ? Ink::Bad : render::inkOf(Wording::toneOf(flight.payload)), what,
                            when,
                            {{tr("Deliver"), hint, deed("deliver #" + number)},
                             {tr("Drop"), hint, deed("drop #" + number)}});
@@ -559,4 +559,4 @@ void Inspector::refreshSafety()
     m_safetyTitle->setVisible(!checks.empty());
 }
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

@@ -13,7 +13,7 @@
 
 #include <vector>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 class AccountView;
 class UpcomingEvent;
@@ -27,8 +27,8 @@ class Inspector final : public QScrollArea
     Q_OBJECT
 
 public:
-    Inspector(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-              QWidget* parent = nullptr);
+    Inspector(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+              common::run::RunView& run, QWidget* parent = nullptr);
 
     /// Whether the fields that few people need are shown, too.
     void showAllFields(bool all);
@@ -67,9 +67,9 @@ private:
     /// The step whose result is shown: the node's newest at the cursor.
     [[nodiscard]] EventId step() const;
 
-    const theme::Theme& m_theme;
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
     NodeId m_followed{}; ///< the node of the current event
     NodeId m_selected{};
     EventId m_event{};
@@ -106,4 +106,4 @@ private:
     QVBoxLayout* m_safetyRoom = nullptr;
 };
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

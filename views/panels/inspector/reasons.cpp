@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 namespace {
 
 constexpr qsizetype mostReasons = 4;
@@ -16,7 +16,7 @@ constexpr std::uint64_t eventsWithReasons = 5000; ///< before the cursor; older 
 
 } // namespace
 
-Reasons::Reasons(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+Reasons::Reasons(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent)
     : QLabel(parent)
     , m_theme(theme)
     , m_run(run)
@@ -25,7 +25,7 @@ Reasons::Reasons(const theme::Theme& theme, run::RunView& run, QWidget* parent)
     setTextFormat(Qt::RichText);
     setWordWrap(true);
     setMinimumWidth(1);
-    setContentsMargins(0, theme::Space::small, 0, 0);
+    setContentsMargins(0, common::theme::Space::small, 0, 0);
     setTextInteractionFlags(Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard);
     connect(this, &QLabel::linkActivated, this, [this](const QString& link) {
         if (const EventId event(link.toULongLong()); event && event.value <= m_run.events()) {
@@ -34,7 +34,7 @@ Reasons::Reasons(const theme::Theme& theme, run::RunView& run, QWidget* parent)
     });
 }
 
-QString Reasons::line(EventId id, picture::Ink ink) const
+QString Reasons::line(EventId id, render::Ink ink) const
 {
     const auto& trace = *m_run.trace();
     const auto& event = trace[id];
@@ -47,9 +47,9 @@ QString Reasons::line(EventId id, picture::Ink ink) const
     }
     return QStringLiteral("<a href=\"%1\" style=\"color:%2\">%3</a> %4 "
                           "<span style=\"color:%5\">%6</span>")
-        .arg(QString::number(id.value), m_theme.colour(picture::Ink::Muted).name(),
-             run::timeIn(trace, event.at), ends.join(QStringLiteral(" → ")),
-             m_theme.colour(ink).name(), run::Wording::words(trace, id).toHtmlEscaped());
+        .arg(QString::number(id.value), m_theme.colour(render::Ink::Muted).name(),
+             common::run::timeIn(trace, event.at), ends.join(QStringLiteral(" → ")),
+             m_theme.colour(ink).name(), common::run::Wording::words(trace, id).toHtmlEscaped());
 }
 
 void Reasons::showEarlier(NodeId node)
@@ -61,8 +61,8 @@ void Reasons::showEarlier(NodeId node)
          --id) {
         const auto& event = trace[EventId(id)];
         if (trace::isStep(event) && (event.node == node || event.peer == node)
-            && picture::reasonOf(trace, EventId(id))) {
-            lines.prepend(line(EventId(id), picture::Ink::Text));
+            && render::reasonOf(trace, EventId(id))) {
+            lines.prepend(line(EventId(id), render::Ink::Text));
         }
     }
     showLines(lines);
@@ -76,16 +76,16 @@ void Reasons::showCurrent(NodeId node)
     // While the run plays, this line would come and go too quickly to be read.
     const EventId here(now);
     if (here && !m_run.snapshot().running && trace[here].at == m_run.cursor().instant()
-        && !run::Wording::words(trace, here).isEmpty()) {
-        const auto reason = picture::reasonOf(trace, here);
-        const bool refuses = picture::voiceOf(trace, here) == node::Voice::Refusal
+        && !common::run::Wording::words(trace, here).isEmpty()) {
+        const auto reason = render::reasonOf(trace, here);
+        const bool refuses = render::voiceOf(trace, here) == node::Voice::Refusal
             || (reason && reason->kind == node::Reason::Kind::Refuses);
-        lines << line(here, refuses ? picture::Ink::Bad : picture::Ink::Text);
+        lines << line(here, refuses ? render::Ink::Bad : render::Ink::Text);
     }
     if (here && !m_run.snapshot().running && trace[here].node == node) {
-        for (const auto& known : run::Evidence::linesOf(trace, here)) {
+        for (const auto& known : common::run::Evidence::linesOf(trace, here)) {
             lines << QStringLiteral("<i style=\"color:%1\">%2</i>")
-                         .arg(m_theme.colour(picture::Ink::Muted).name(), known.toHtmlEscaped());
+                         .arg(m_theme.colour(render::Ink::Muted).name(), known.toHtmlEscaped());
         }
     }
     showLines(lines);
@@ -97,4 +97,4 @@ void Reasons::showLines(const QStringList& lines)
     setVisible(!lines.isEmpty());
 }
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

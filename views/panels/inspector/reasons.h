@@ -5,7 +5,7 @@
 
 #include <QLabel>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 /// Messages with their words and reasons. A click goes to the step that decided.
 class Reasons final : public QLabel
@@ -13,7 +13,7 @@ class Reasons final : public QLabel
     Q_OBJECT
 
 public:
-    Reasons(const theme::Theme& theme, run::RunView& run, QWidget* parent);
+    Reasons(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
     /// The message at the cursor, and what is known about it. Both functions hide the label if
     /// there is nothing to say.
@@ -24,10 +24,10 @@ public:
 
 private:
     void showLines(const QStringList& lines);
-    [[nodiscard]] QString line(EventId event, picture::Ink ink) const;
+    [[nodiscard]] QString line(EventId event, render::Ink ink) const;
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
 };
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

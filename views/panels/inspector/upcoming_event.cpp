@@ -5,12 +5,12 @@
 #include <QHBoxLayout>
 #include <QStyle>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
-using picture::Ink;
-using picture::Typeface;
-using theme::Space;
-using theme::Type;
+using common::theme::Space;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
 namespace {
 
@@ -35,7 +35,7 @@ QToolButton* addLink(QBoxLayout* layout, QWidget* parent)
 
 } // namespace
 
-UpcomingEvent::UpcomingEvent(const theme::Theme& theme, QWidget* parent)
+UpcomingEvent::UpcomingEvent(const common::theme::Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
 {
@@ -103,7 +103,7 @@ void UpcomingEvent::resizeEvent(QResizeEvent* event)
     elide();
 }
 
-CheckLine::CheckLine(const theme::Theme& theme, QWidget* parent)
+CheckLine::CheckLine(const common::theme::Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
 {
@@ -135,4 +135,4 @@ void CheckLine::show(const QString& name, const QString& text, CheckModel::State
     setVisible(true);
 }
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

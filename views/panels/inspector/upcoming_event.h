@@ -9,7 +9,7 @@
 
 #include <functional>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 /// One possible next event on one line, with its commands.
 class UpcomingEvent final : public QFrame
@@ -25,9 +25,9 @@ public:
         bool possible = true;
     };
 
-    explicit UpcomingEvent(const theme::Theme& theme, QWidget* parent = nullptr);
+    explicit UpcomingEvent(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
-    void show(picture::Ink ink, const QString& what, const QString& when,
+    void show(render::Ink ink, const QString& what, const QString& when,
               const std::vector<Intervention>& interventions);
 
 protected:
@@ -36,13 +36,13 @@ protected:
 private:
     void elide();
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     QLabel* m_dot;
     QLabel* m_what;
     QLabel* m_when;
     std::vector<QToolButton*> m_buttons;
     QString m_text;
-    picture::Ink m_ink = picture::Ink::Muted;
+    render::Ink m_ink = render::Ink::Muted;
 };
 
 /// One invariant: whether it holds, or where it was broken.
@@ -51,7 +51,7 @@ class CheckLine final : public QFrame
     Q_OBJECT
 
 public:
-    explicit CheckLine(const theme::Theme& theme, QWidget* parent = nullptr);
+    explicit CheckLine(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
     void show(const QString& name, const QString& text, CheckModel::State state,
               const QString& where);
@@ -60,10 +60,10 @@ signals:
     void clicked();
 
 private:
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     QLabel* m_icon;
     QLabel* m_name;
     QToolButton* m_where;
 };
 
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

@@ -15,12 +15,12 @@
 #include <algorithm>
 #include <array>
 
-namespace lightcone::library {
+namespace lightcone::panels::library {
 
-using picture::Ink;
-using picture::Typeface;
-using theme::Space;
-using theme::Type;
+using common::theme::Space;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
 namespace {
 
@@ -58,7 +58,7 @@ constexpr int padding = 4; ///< above and below a text, in pixels
 class LibraryDelegate final : public QStyledItemDelegate
 {
 public:
-    LibraryDelegate(const theme::Theme& theme, QObject* parent)
+    LibraryDelegate(const common::theme::Theme& theme, QObject* parent)
         : QStyledItemDelegate(parent)
         , m_theme(theme)
     {
@@ -116,7 +116,7 @@ private:
         return row.adjusted(6 + static_cast<int>(level) * step, 0, -6, 0);
     }
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
 };
 
 } // namespace
@@ -168,7 +168,7 @@ void LibraryModel::show(std::vector<ProtocolGroup> shelves, const QStringList& r
     if (!recent.isEmpty()) {
         auto* files = add(*m_root, Level::Family, tr("Recent files"), {}, {});
         for (const auto& path : recent) {
-            add(*files, Level::Item, run::nameOfFileSet(path), path, path);
+            add(*files, Level::Item, common::run::nameOfFileSet(path), path, path);
         }
     }
     endResetModel();
@@ -230,7 +230,7 @@ QVariant LibraryModel::data(const QModelIndex& index, int role) const
     }
 }
 
-Library::Library(const theme::Theme& theme, QWidget* parent)
+Library::Library(const common::theme::Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_search(new QLineEdit(this))
     , m_tree(new QTreeView(this))
@@ -287,7 +287,8 @@ Library::Library(const theme::Theme& theme, QWidget* parent)
             open(index);
         }
     });
-    connect(&theme, &theme::Theme::changed, m_tree->viewport(), qOverload<>(&QWidget::update));
+    connect(&theme, &common::theme::Theme::changed, m_tree->viewport(),
+            qOverload<>(&QWidget::update));
 }
 
 bool Library::eventFilter(QObject* watched, QEvent* event)
@@ -360,4 +361,4 @@ void Library::focusSearch()
     m_search->selectAll();
 }
 
-} // namespace lightcone::library
+} // namespace lightcone::panels::library

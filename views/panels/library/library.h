@@ -12,7 +12,7 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::library {
+namespace lightcone::panels::library {
 
 /// A scenario that can be opened.
 struct Item
@@ -95,7 +95,7 @@ class Library final : public QWidget
     Q_OBJECT
 
 public:
-    explicit Library(const theme::Theme& theme, QWidget* parent = nullptr);
+    explicit Library(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
     void show(std::vector<ProtocolGroup> shelves, const QStringList& recent);
 
@@ -126,4 +126,4 @@ private:
     QString m_group; ///< in which a file was chosen last
 };
 
-} // namespace lightcone::library
+} // namespace lightcone::panels::library

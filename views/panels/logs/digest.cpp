@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::logs {
+namespace lightcone::panels::logs {
 namespace {
 
-void indexLinesOf(const importing::Input& input, LogFile& file)
+void indexLinesOf(const real::logs::Input& input, LogFile& file)
 {
     file.text = input.text;
     for (std::size_t at = 0; at < file.text.size();) {
@@ -27,10 +27,10 @@ void digestEvent(Digest& digest, EventId id, const trace::Event& event)
         }
         return;
     }
-    if (const auto verdict = judge::verdictIn(event)) {
+    if (const auto verdict = analysis::checkers::verdictIn(event)) {
         const auto culprit =
             event.cause ? trace::loggedOf((*digest.trace)[event.cause]) : std::nullopt;
-        if (culprit && verdict->standing() >= judge::Standing::Suspect) {
+        if (culprit && verdict->standing() >= analysis::checkers::Standing::Suspect) {
             auto& standing = digest.files[culprit->file].culprits[culprit->line];
             standing = std::max(standing, verdict->standing());
         }
@@ -54,13 +54,13 @@ void digestEvent(Digest& digest, EventId id, const trace::Event& event)
 
 } // namespace
 
-Digester::Digester(run::RunView& run, QObject* parent)
+Digester::Digester(common::run::RunView& run, QObject* parent)
     : QObject(parent)
     , m_run(run)
     , m_worker([this](const Order& order) { return work(order); })
 {
-    connect(&run, &run::RunView::opened, this, &Digester::begin);
-    connect(&run, &run::RunView::branchChanged, this, [this] {
+    connect(&run, &common::run::RunView::opened, this, &Digester::begin);
+    connect(&run, &common::run::RunView::branchChanged, this, [this] {
         if (isFollowing()) {
             m_awaited = m_run.trace();
             m_worker.order({m_awaited, nullptr});
@@ -128,4 +128,4 @@ bool Digester::work(const Order& order)
     return false;
 }
 
-} // namespace lightcone::logs
+} // namespace lightcone::panels::logs

@@ -15,9 +15,9 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::logs {
+namespace lightcone::panels::logs {
 
-using InputsPtr = std::shared_ptr<const std::vector<importing::Input>>;
+using InputsPtr = std::shared_ptr<const std::vector<real::logs::Input>>;
 
 /// One file of an imported run.
 struct LogFile
@@ -27,7 +27,8 @@ struct LogFile
     std::string_view text{};
     std::vector<std::pair<std::uint64_t, EventId>> events{}; ///< by line
     std::map<std::uint64_t, std::string> unread{}; ///< by line
-    std::map<std::uint64_t, judge::Standing> culprits{}; ///< lines that break a rule, or may
+    std::map<std::uint64_t, analysis::checkers::Standing>
+        culprits{}; ///< lines that break a rule, or may
 };
 
 /// What the panels need of an imported run, found in one pass over its events.
@@ -49,7 +50,7 @@ class Digester final : public QObject
     Q_OBJECT
 
 public:
-    explicit Digester(run::RunView& run, QObject* parent = nullptr);
+    explicit Digester(common::run::RunView& run, QObject* parent = nullptr);
 
     /// The files from which that run was read. Call this before it is opened.
     void expect(trace::TracePtr trace, InputsPtr inputs);
@@ -76,11 +77,11 @@ private:
     };
     bool work(const Order& order);
 
-    run::RunView& m_run;
+    common::run::RunView& m_run;
     Order m_expected{};
     trace::TracePtr m_awaited;
-    run::OfTrace<DigestPtr> m_digest{m_run};
-    run::Worker<Order> m_worker;
+    common::run::OfTrace<DigestPtr> m_digest{m_run};
+    common::run::Worker<Order> m_worker;
 };
 
-} // namespace lightcone::logs
+} // namespace lightcone::panels::logs

@@ -11,11 +11,11 @@
 
 #include <algorithm>
 
-namespace lightcone::logs {
+namespace lightcone::panels::logs {
 
-using judge::Standing;
-using picture::Ink;
-using run::Wording;
+using analysis::checkers::Standing;
+using common::run::Wording;
+using render::Ink;
 
 namespace {
 
@@ -45,8 +45,8 @@ EventId subjectOfFinding(const trace::Trace& trace, EventId finding)
 
 } // namespace
 
-Findings::Findings(const theme::Theme& theme, run::RunView& run, const Digester& digester,
-                   QWidget* parent)
+Findings::Findings(const common::theme::Theme& theme, common::run::RunView& run,
+                   const Digester& digester, QWidget* parent)
     : QTextBrowser(parent)
     , m_theme(theme)
     , m_run(run)
@@ -55,9 +55,9 @@ Findings::Findings(const theme::Theme& theme, run::RunView& run, const Digester&
     setAccessibleName(tr("Findings"));
     setOpenLinks(false);
     setFrameShape(QFrame::NoFrame);
-    document()->setDocumentMargin(theme::Space::medium);
+    document()->setDocumentMargin(common::theme::Space::medium);
     connect(this, &QTextBrowser::anchorClicked, this, &Findings::follow);
-    connect(&theme, &theme::Theme::changed, this, &Findings::refresh);
+    connect(&theme, &common::theme::Theme::changed, this, &Findings::refresh);
     connect(&digester, &Digester::changed, this, [this] {
         m_chosen.clear();
         verticalScrollBar()->setValue(0);
@@ -102,7 +102,7 @@ EventId Findings::firstSight() const
         return {};
     }
     const auto& checks = m_run.snapshot().checks;
-    const auto worst = judge::worstOf(checks);
+    const auto worst = analysis::checkers::worstOf(checks);
     EventId first{};
     for (const auto& check : checks) {
         if (worst >= Standing::Suspect && check.verdict.standing() == worst) {
@@ -139,7 +139,7 @@ QString Findings::link(const QString& target, const QString& text) const
 QString Findings::linkTo(EventId event) const
 {
     const auto& trace = *m_run.trace();
-    const auto place = run::Evidence::place(trace, event);
+    const auto place = common::run::Evidence::place(trace, event);
     return link(QStringLiteral("event:%1").arg(event.value),
                 place.isEmpty() ? tr("event %1").arg(Wording::count(event.value)) : place);
 }
@@ -192,7 +192,7 @@ QString Findings::source() const
     return findingsParagraph(parts.join(QStringLiteral(" · ")), 0);
 }
 
-QString Findings::rule(const judge::Check& check) const
+QString Findings::rule(const analysis::checkers::Check& check) const
 {
     const auto standing = check.verdict.standing();
     return findingsParagraph(
@@ -211,7 +211,7 @@ QString Findings::verdict() const
 {
     const auto& checks = m_run.snapshot().checks;
     auto html = section(tr("VERDICT"));
-    if (judge::worstOf(checks) == Standing::NotJudged) {
+    if (analysis::checkers::worstOf(checks) == Standing::NotJudged) {
         html += findingsParagraph(inked(Ink::Text,
                                         m_offersMapping
                                             ? tr("Nothing is judged. If this is Raft, mark its "
@@ -351,4 +351,4 @@ void Findings::setFilter(const QString& query)
     }
 }
 
-} // namespace lightcone::logs
+} // namespace lightcone::panels::logs

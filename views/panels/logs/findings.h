@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::logs {
+namespace lightcone::panels::logs {
 
 /// One page about an imported run: the verdict with its culprits, the topics, and
 /// how much was read and corrected. Each finding is a link to its place.
@@ -18,7 +18,7 @@ class Findings final : public QTextBrowser
     Q_OBJECT
 
 public:
-    Findings(const theme::Theme& theme, run::RunView& run, const Digester& digester,
+    Findings(const common::theme::Theme& theme, common::run::RunView& run, const Digester& digester,
              QWidget* parent = nullptr);
 
     /// Which links the page offers. runs: how many the files hold.
@@ -31,7 +31,7 @@ public:
     /// times; otherwise none.
     [[nodiscard]] EventId firstSight() const;
 
-    static QString nameOf(judge::Standing standing);
+    static QString nameOf(analysis::checkers::Standing standing);
 
 signals:
     void eventWanted(lightcone::EventId event);
@@ -48,18 +48,18 @@ private:
     [[nodiscard]] QString topicsQuery() const;
     [[nodiscard]] QString source() const;
     [[nodiscard]] QString verdict() const;
-    [[nodiscard]] QString rule(const judge::Check& check) const;
+    [[nodiscard]] QString rule(const analysis::checkers::Check& check) const;
     [[nodiscard]] QString summaries() const;
     [[nodiscard]] QString topics() const;
     [[nodiscard]] QString corrections() const;
     [[nodiscard]] QString link(const QString& target, const QString& text) const;
     [[nodiscard]] QString linkTo(EventId event) const;
-    [[nodiscard]] QString inked(picture::Ink ink, const QString& text) const;
+    [[nodiscard]] QString inked(render::Ink ink, const QString& text) const;
     [[nodiscard]] QString section(const QString& title) const;
     [[nodiscard]] QString said(const std::string& text) const;
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     const Digester& m_digester;
     bool m_offersMapping = false;
     std::size_t m_runs = 0;
@@ -67,4 +67,4 @@ private:
     std::vector<std::string> m_chosen;
 };
 
-} // namespace lightcone::logs
+} // namespace lightcone::panels::logs

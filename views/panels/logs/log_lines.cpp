@@ -13,11 +13,11 @@
 
 #include <algorithm>
 
-namespace lightcone::logs {
+namespace lightcone::panels::logs {
 
-using picture::Ink;
-using run::Wording;
-using theme::Space;
+using common::run::Wording;
+using common::theme::Space;
+using render::Ink;
 
 namespace {
 
@@ -85,8 +85,8 @@ EventId eventWithLine(const trace::Trace& trace, EventId id)
 
 } // namespace
 
-LogLines::LogLines(const theme::Theme& theme, run::RunView& run, const Digester& digester,
-                   QWidget* parent)
+LogLines::LogLines(const common::theme::Theme& theme, common::run::RunView& run,
+                   const Digester& digester, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
@@ -133,8 +133,8 @@ LogLines::LogLines(const theme::Theme& theme, run::RunView& run, const Digester&
     });
     connect(&digester, &Digester::changed, this, &LogLines::restart);
     connect(&digester, &Digester::renewed, this, &LogLines::renew);
-    connect(&theme, &theme::Theme::changed, this, &LogLines::restart);
-    connect(&run.cursor(), &theme::Cursor::changed, this, &LogLines::follow);
+    connect(&theme, &common::theme::Theme::changed, this, &LogLines::restart);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &LogLines::follow);
     restart();
 }
 
@@ -150,7 +150,7 @@ void LogLines::restart()
     m_unreadButton->setChecked(false);
     m_unreadButton->setText(tr("Not understood: %1").arg(Wording::count(unread)));
     m_unreadButton->setVisible(unread > 0);
-    const auto font = m_theme.font(picture::Typeface::Data, theme::Type::small);
+    const auto font = m_theme.font(render::Typeface::Data, common::theme::Type::small);
     m_text->setFont(font);
     m_unread->setFont(font);
     follow();
@@ -193,7 +193,7 @@ void LogLines::follow()
         m_text->setExtraSelections({});
         return;
     }
-    m_place->setText(run::Evidence::place(trace, told));
+    m_place->setText(common::run::Evidence::place(trace, told));
     m_place->setToolTip(plainTip(q(logged->file)));
     showLine(logged->file, logged->line);
 }
@@ -273,7 +273,7 @@ void LogLines::load(const LogFile& file, std::uint64_t line)
         const auto culprit = file.culprits.find(number);
         if (culprit != file.culprits.end()) {
             write(QString::number(number) + QStringLiteral("! ") + text,
-                  culprit->second == judge::Standing::Broken ? Ink::Bad : Ink::Cursor);
+                  culprit->second == analysis::checkers::Standing::Broken ? Ink::Bad : Ink::Cursor);
             continue;
         }
         write(QString::number(number) + QLatin1String(unread ? "? " : "  "), Ink::Calm);
@@ -312,4 +312,4 @@ bool LogLines::eventFilter(QObject* watched, QEvent* event)
     return QWidget::eventFilter(watched, event);
 }
 
-} // namespace lightcone::logs
+} // namespace lightcone::panels::logs

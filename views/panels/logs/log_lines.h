@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::logs {
+namespace lightcone::panels::logs {
 
 /// The line of the event at the cursor, among the lines around it in its file. A click on a line
 /// leads to its event. It also lists the lines that were not understood.
@@ -20,7 +20,7 @@ class LogLines final : public QWidget
     Q_OBJECT
 
 public:
-    LogLines(const theme::Theme& theme, run::RunView& run, const Digester& digester,
+    LogLines(const common::theme::Theme& theme, common::run::RunView& run, const Digester& digester,
              QWidget* parent = nullptr);
 
     void showUnread() { m_unreadButton->setChecked(true); }
@@ -38,8 +38,8 @@ private:
     void load(const LogFile& file, std::uint64_t line);
     void goToLine(int row);
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     const Digester& m_digester;
     QLabel* m_place;
     QToolButton* m_unreadButton;
@@ -52,4 +52,4 @@ private:
     bool m_clicked = false; ///< the cursor is moved by this panel, whose text then keeps still
 };
 
-} // namespace lightcone::logs
+} // namespace lightcone::panels::logs

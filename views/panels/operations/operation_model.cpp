@@ -6,17 +6,17 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::operations {
+namespace lightcone::panels::operations {
 
-using measure::RequestRow;
-using run::Wording;
+using analysis::metrics::RequestRow;
+using common::run::Wording;
 
 namespace {
 
 Duration spentIn(const RequestRow& row, int column)
 {
     const auto part = static_cast<std::size_t>(column - OperationModel::FirstSpent);
-    return row.spent.*measure::spentParts.at(part).value;
+    return row.spent.*analysis::metrics::spentParts.at(part).value;
 }
 
 std::int64_t sortKey(const RequestRow& row, int column)
@@ -56,7 +56,7 @@ int alignmentOf(int column)
 
 } // namespace
 
-OperationModel::OperationModel(const theme::Theme& theme, QObject* parent)
+OperationModel::OperationModel(const common::theme::Theme& theme, QObject* parent)
     : QAbstractTableModel(parent)
     , m_theme(theme)
     , m_worker([this](const Order& order) {
@@ -103,20 +103,20 @@ OperationModel::Table OperationModel::find(const Order& order)
         return table;
     }
     if (!m_requests) {
-        m_requests = std::make_shared<measure::RequestTable>(*wanted.trace);
+        m_requests = std::make_shared<analysis::metrics::RequestTable>(*wanted.trace);
     }
     m_requests->grow(wanted.last, Instant{});
     auto& rows = table.rows = m_requests->rows();
     table.total = rows.size();
     if (wanted.where) {
-        query::EventFilter filter(*wanted.where, wanted.trace);
+        analysis::query::EventFilter filter(*wanted.where, wanted.trace);
         m_requests->keepFitting(rows, [&](EventId, const trace::Event&) { return filter.next(); });
         table.problem = filter.problem() ? filter.problem()->message : "";
     }
     if (wanted.unanswered) {
         std::erase_if(rows, [](const RequestRow& row) { return row.request.isAnswered(); });
     }
-    measure::keepSlowest(rows, wanted.percentile);
+    analysis::metrics::keepSlowest(rows, wanted.percentile);
     const int sign = wanted.order == Qt::AscendingOrder ? 1 : -1;
     std::ranges::stable_sort(
         rows, {}, [&](const RequestRow& row) { return sign * sortKey(row, wanted.column); });
@@ -130,12 +130,12 @@ int OperationModel::rowCount(const QModelIndex& parent) const
 
 int OperationModel::columnCount(const QModelIndex& parent) const
 {
-    return parent.isValid() ? 0 : FirstSpent + int{measure::spentParts.size()};
+    return parent.isValid() ? 0 : FirstSpent + int{analysis::metrics::spentParts.size()};
 }
 
 QString OperationModel::outcomeOf(const RequestRow& row) const
 {
-    if (row.request.outcome == analysis::Outcome::Failed) {
+    if (row.request.outcome == analysis::requests::Outcome::Failed) {
         return q(m_words.said(
             m_table->trace->about().card.pictures.failures[row.request.failure].words));
     }
@@ -154,8 +154,9 @@ QString OperationModel::causeOf(const RequestRow& row) const
         return {};
     }
     const auto& cause = row.wentWrong() ? row.harm.failure : row.harm.delay;
-    const auto text =
-        cause ? q(episodes::causeText(*cause, m_table->trace->about(), m_words)) : QString();
+    const auto text = cause
+        ? q(explain::episodes::causeText(*cause, m_table->trace->about(), m_words))
+        : QString();
     return text.isEmpty() ? tr("not known") : text;
 }
 
@@ -164,7 +165,7 @@ QString OperationModel::textOf(const RequestRow& row, int column) const
     const auto& about = m_table->trace->about();
     switch (column) {
     case Name:
-        return q(analysis::nameOf(row.request.id, about));
+        return q(analysis::requests::nameOf(row.request.id, about));
     case Request:
         return Wording::content(about, (*m_table->trace)[row.request.begin]);
     case Latency:
@@ -202,12 +203,12 @@ QVariant OperationModel::data(const QModelIndex& index, int role) const
         return alignmentOf(column);
     }
     if (role == Qt::ForegroundRole && column == Outcome && row.wentWrong()) {
-        return m_theme.colour(picture::Ink::Bad);
+        return m_theme.colour(render::Ink::Bad);
     }
     // A part that took most of the time stands out.
     if (role == Qt::ForegroundRole && column >= FirstSpent) {
-        return m_theme.colour(spentIn(row, column) > row.latency / 2 ? picture::Ink::Cursor
-                                                                     : picture::Ink::Muted);
+        return m_theme.colour(spentIn(row, column) > row.latency / 2 ? render::Ink::Cursor
+                                                                     : render::Ink::Muted);
     }
     return {};
 }
@@ -236,4 +237,4 @@ QVariant OperationModel::headerData(int section, Qt::Orientation orientation, in
     }
 }
 
-} // namespace lightcone::operations
+} // namespace lightcone::panels::operations

@@ -12,14 +12,14 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::operations {
+namespace lightcone::panels::operations {
 
 /// Which operations the table shows, and in which order.
 struct Selection
 {
     trace::TracePtr trace{};
     EventId last{};
-    std::optional<query::Query> where{};
+    std::optional<analysis::query::Query> where{};
     double percentile = 0;
     bool unanswered = false;
     int column = 0;
@@ -44,7 +44,7 @@ public:
         FirstSpent,
     };
 
-    explicit OperationModel(const theme::Theme& theme, QObject* parent = nullptr);
+    explicit OperationModel(const common::theme::Theme& theme, QObject* parent = nullptr);
 
     /// The model is reset when the rows are there.
     void select(Selection selection);
@@ -53,7 +53,10 @@ public:
     void clear();
 
     [[nodiscard]] bool settled() const { return m_table->serial == m_serial; }
-    [[nodiscard]] const std::vector<measure::RequestRow>& rows() const { return m_table->rows; }
+    [[nodiscard]] const std::vector<analysis::metrics::RequestRow>& rows() const
+    {
+        return m_table->rows;
+    }
     [[nodiscard]] const trace::TracePtr& trace() const { return m_table->trace; } ///< of the rows
     [[nodiscard]] std::size_t total() const { return m_table->total; }
 
@@ -71,7 +74,7 @@ private:
     {
         std::uint64_t serial = 0;
         trace::TracePtr trace{};
-        std::vector<measure::RequestRow> rows{};
+        std::vector<analysis::metrics::RequestRow> rows{};
         std::size_t total = 0;
         std::string problem{};
     };
@@ -79,18 +82,18 @@ private:
 
     [[nodiscard]] Table find(const Order& order);
     void take(std::shared_ptr<const Table> table);
-    [[nodiscard]] QString textOf(const measure::RequestRow& row, int column) const;
-    [[nodiscard]] QString outcomeOf(const measure::RequestRow& row) const;
-    [[nodiscard]] QString causeOf(const measure::RequestRow& row) const;
+    [[nodiscard]] QString textOf(const analysis::metrics::RequestRow& row, int column) const;
+    [[nodiscard]] QString outcomeOf(const analysis::metrics::RequestRow& row) const;
+    [[nodiscard]] QString causeOf(const analysis::metrics::RequestRow& row) const;
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     std::shared_ptr<const Table> m_table = std::make_shared<Table>();
     std::uint64_t m_serial = 0;
-    picture::Words m_words; ///< of the table's protocol
+    render::Words m_words; ///< of the table's protocol
     // Used by the worker only.
     trace::TracePtr m_indexed;
-    std::shared_ptr<measure::RequestTable> m_requests;
-    run::Worker<Order> m_worker;
+    std::shared_ptr<analysis::metrics::RequestTable> m_requests;
+    common::run::Worker<Order> m_worker;
 };
 
-} // namespace lightcone::operations
+} // namespace lightcone::panels::operations

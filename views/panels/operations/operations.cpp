@@ -10,9 +10,9 @@
 
 #include <algorithm>
 
-namespace lightcone::operations {
+namespace lightcone::panels::operations {
 
-using theme::Space;
+using common::theme::Space;
 
 namespace {
 
@@ -21,7 +21,8 @@ constexpr int measuredRows = 50; ///< for the width of a column
 
 } // namespace
 
-Operations::Operations(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+Operations::Operations(const common::theme::Theme& theme, common::run::RunView& run,
+                       QWidget* parent)
     : QWidget(parent)
     , m_run(run)
     , m_model(theme)
@@ -63,10 +64,10 @@ Operations::Operations(const theme::Theme& theme, run::RunView& run, QWidget* pa
         m_model.clear();
         outdate();
     };
-    connect(&run, &run::RunView::grew, this, outdate);
-    connect(&run, &run::RunView::opened, this, restart);
-    connect(&run, &run::RunView::branchChanged, this, restart);
-    connect(&run, &run::RunView::requestPicked, this, &Operations::markSelected);
+    connect(&run, &common::run::RunView::grew, this, outdate);
+    connect(&run, &common::run::RunView::opened, this, restart);
+    connect(&run, &common::run::RunView::branchChanged, this, restart);
+    connect(&run, &common::run::RunView::requestPicked, this, &Operations::markSelected);
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, [this] { m_model.settled() ? order() : update(); });
 }
@@ -133,9 +134,9 @@ void Operations::order()
                         header->sortIndicatorSection(),
                         header->sortIndicatorOrder()};
     if (!m_query.isEmpty() && m_run.trace()) {
-        auto where =
-            query::Query::parse(m_query.toStdString(),
-                                query::Context::of(m_run.trace()->about(), query::Scope::Events));
+        auto where = analysis::query::Query::parse(
+            m_query.toStdString(),
+            analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Events));
         if (!where) {
             showError(q(where.error().text()));
             return;
@@ -156,8 +157,8 @@ void Operations::showRows()
     const auto& rows = m_model.rows();
     m_count->setText(m_model.total() == 0 ? tr("No requests yet")
                                           : tr("%1 of %2")
-                                                .arg(run::Wording::count(rows.size()),
-                                                     run::Wording::count(m_model.total())));
+                                                .arg(common::run::Wording::count(rows.size()),
+                                                     common::run::Wording::count(m_model.total())));
     showError(q(m_model.problem()));
     fitColumns();
     markSelected();
@@ -205,4 +206,4 @@ void Operations::choose(const QModelIndex& index)
     }
 }
 
-} // namespace lightcone::operations
+} // namespace lightcone::panels::operations

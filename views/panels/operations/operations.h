@@ -9,7 +9,7 @@
 #include <QTimer>
 #include <QWidget>
 
-namespace lightcone::operations {
+namespace lightcone::panels::operations {
 
 /// The table of the clients' operations, with its filters. It computes nothing while it is hidden.
 class Operations final : public QWidget
@@ -17,7 +17,8 @@ class Operations final : public QWidget
     Q_OBJECT
 
 public:
-    Operations(const theme::Theme& theme, run::RunView& run, QWidget* parent = nullptr);
+    Operations(const common::theme::Theme& theme, common::run::RunView& run,
+               QWidget* parent = nullptr);
 
     [[nodiscard]] OperationModel& model() { return m_model; }
 
@@ -40,7 +41,7 @@ private:
     void showError(const QString& sentence);
     void choose(const QModelIndex& index);
 
-    run::RunView& m_run;
+    common::run::RunView& m_run;
     OperationModel m_model;
     QComboBox* m_which;
     QLabel* m_count;
@@ -51,4 +52,4 @@ private:
     bool m_outdated = true;
 };
 
-} // namespace lightcone::operations
+} // namespace lightcone::panels::operations

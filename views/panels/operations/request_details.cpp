@@ -11,10 +11,10 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
-namespace lightcone::operations {
+namespace lightcone::panels::operations {
 
-using picture::Ink;
-using theme::Space;
+using common::theme::Space;
+using render::Ink;
 
 namespace {
 
@@ -22,12 +22,12 @@ namespace {
 class PassageBar final : public QWidget
 {
 public:
-    PassageBar(const theme::Theme& theme, const run::RunView& run)
+    PassageBar(const common::theme::Theme& theme, const common::run::RunView& run)
         : m_theme(theme)
         , m_run(run)
     {
         setFixedHeight(Space::medium);
-        connect(&run, &run::RunView::selectionChanged, this, qOverload<>(&QWidget::update));
+        connect(&run, &common::run::RunView::selectionChanged, this, qOverload<>(&QWidget::update));
     }
 
 protected:
@@ -45,21 +45,22 @@ protected:
         double x = 0;
         for (const auto& passage : story->passages) {
             const double part = least + room * passage.length() / story->latency;
-            painter.setBrush(m_theme.colour(episodes::inkOf(passage), 0.6));
+            painter.setBrush(m_theme.colour(explain::episodes::inkOf(passage), 0.6));
             painter.drawRoundedRect(QRectF(x, 0, part - 1, height()), 2, 2);
             x += part;
         }
     }
 
 private:
-    const theme::Theme& m_theme;
-    const run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    const common::run::RunView& m_run;
 };
 
 } // namespace
 
-RequestDetails::RequestDetails(const theme::Theme& theme, run::RunView& run, QWidget& others,
-                               std::function<bool(EventId)> canUndo, QWidget* parent)
+RequestDetails::RequestDetails(const common::theme::Theme& theme, common::run::RunView& run,
+                               QWidget& others, std::function<bool(EventId)> canUndo,
+                               QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
@@ -87,11 +88,11 @@ RequestDetails::RequestDetails(const theme::Theme& theme, run::RunView& run, QWi
     column->addWidget(m_scroll, 1);
     column->addWidget(&others, 1);
     connect(m_back, &QToolButton::clicked, this, [this] { follow(QStringLiteral("back")); });
-    connect(&run, &run::RunView::selectionChanged, this, &RequestDetails::read);
-    connect(&run, &run::RunView::requestPicked, this,
+    connect(&run, &common::run::RunView::selectionChanged, this, &RequestDetails::read);
+    connect(&run, &common::run::RunView::requestPicked, this,
             [this] { m_scroll->verticalScrollBar()->setValue(0); });
-    connect(&run.cursor(), &theme::Cursor::changed, this, &RequestDetails::present);
-    connect(&theme, &theme::Theme::changed, this, &RequestDetails::read);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &RequestDetails::present);
+    connect(&theme, &common::theme::Theme::changed, this, &RequestDetails::read);
     present();
     QTimer::singleShot(0, this, &RequestDetails::read); // m_canUndo needs the whole window
 }
@@ -131,7 +132,7 @@ QString RequestDetails::link(const QString& target, const QString& text, Ink ink
         .arg(target, m_theme.colour(ink).name(), text.toHtmlEscaped());
 }
 
-QString RequestDetails::htmlOf(const episodes::RequestWording::Part& part) const
+QString RequestDetails::htmlOf(const explain::episodes::RequestWording::Part& part) const
 {
     auto html = q(part.text).toHtmlEscaped();
     for (const auto& each : part.links) {
@@ -154,7 +155,7 @@ QString RequestDetails::passagesHtml() const
                                "</td><td width=\"100%\">%3</td></tr>")
                     .arg(m_theme.colour(Ink::Calm, shade).name(QColor::HexArgb),
                          link(QStringLiteral("passage:%1").arg(i), q(part.time),
-                              episodes::inkOf(passage)),
+                              explain::episodes::inkOf(passage)),
                          htmlOf(part));
     }
     return QStringLiteral("<table cellspacing=0 cellpadding=4>%1</table>").arg(rows);
@@ -183,9 +184,9 @@ void RequestDetails::read()
 {
     m_story = m_run.selection().request();
     if (m_story) {
-        picture::Words words;
-        run::Wording::translate(words, m_run.trace()->about().card.id);
-        m_wording = episodes::wordingOf(*m_story, *m_run.trace(), words);
+        render::Words words;
+        common::run::Wording::translate(words, m_run.trace()->about().card.id);
+        m_wording = explain::episodes::wordingOf(*m_story, *m_run.trace(), words);
         m_title->setText(q(m_wording.title));
         m_head->setText(QStringLiteral("<div style=\"color:%1\"><big><b>%2</b></big></div>"
                                        "<div style=\"margin:3px 0\">%3</div>"
@@ -234,11 +235,12 @@ void RequestDetails::follow(const QString& link)
     } else if (verb == u"copy") {
         emit copyWanted();
     } else if (verb == u"events") {
-        emit eventsWanted(QStringLiteral("operation == ")
-                          + q(analysis::nameOf(story->request.id, m_run.trace()->about())));
+        emit eventsWanted(
+            QStringLiteral("operation == ")
+            + q(analysis::requests::nameOf(story->request.id, m_run.trace()->about())));
     } else if (verb == u"back") {
         cursor.setNode(story->request.id.client);
     }
 }
 
-} // namespace lightcone::operations
+} // namespace lightcone::panels::operations

@@ -12,7 +12,7 @@ class QLabel;
 class QScrollArea;
 class QToolButton;
 
-namespace lightcone::operations {
+namespace lightcone::panels::operations {
 
 /// The story of the selected request. While a node or a message is selected, it gives way to their
 /// details, and offers the way back.
@@ -22,7 +22,7 @@ class RequestDetails final : public QWidget
 
 public:
     /// canUndo: whether the run can be repeated without the fault that an Act event made.
-    RequestDetails(const theme::Theme& theme, run::RunView& run, QWidget& others,
+    RequestDetails(const common::theme::Theme& theme, common::run::RunView& run, QWidget& others,
                    std::function<bool(EventId)> canUndo, QWidget* parent);
 
 signals:
@@ -38,17 +38,17 @@ private:
     void present();
     void follow(const QString& link);
     [[nodiscard]] QString link(const QString& target, const QString& text,
-                               picture::Ink ink = picture::Ink::Calm) const;
-    [[nodiscard]] QString htmlOf(const episodes::RequestWording::Part& part) const;
+                               render::Ink ink = render::Ink::Calm) const;
+    [[nodiscard]] QString htmlOf(const explain::episodes::RequestWording::Part& part) const;
     [[nodiscard]] QString passagesHtml() const;
     [[nodiscard]] QString offersHtml() const;
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     QWidget& m_others;
     std::function<bool(EventId)> m_canUndo;
-    run::Selection::RequestPtr m_story; ///< of m_wording
-    episodes::RequestWording m_wording;
+    common::run::Selection::RequestPtr m_story; ///< of m_wording
+    explain::episodes::RequestWording m_wording;
     QToolButton* m_back;
     QScrollArea* m_scroll;
     QLabel* m_title;
@@ -57,4 +57,4 @@ private:
     QLabel* m_offers;
 };
 
-} // namespace lightcone::operations
+} // namespace lightcone::panels::operations

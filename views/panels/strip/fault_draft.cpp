@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-namespace lightcone::strip {
+namespace lightcone::panels::strip {
 
-Grip gripAt(const picture::Rect& bar, double x)
+Grip gripAt(const render::Rect& bar, double x)
 {
     const double inside = std::clamp((bar.width - 12) / 2, 0.0, 8.0);
     return x < bar.x + inside            ? Grip::Start
@@ -42,11 +42,11 @@ FaultDraft FaultDraft::moved(Grip grip, Duration by, Duration step, Instant now)
     return draft;
 }
 
-acts::Verb newFaultVerb(Qt::KeyboardModifiers modifiers)
+faults::actions::Verb newFaultVerb(Qt::KeyboardModifiers modifiers)
 {
-    return modifiers.testFlag(Qt::ShiftModifier)  ? acts::Verb::Pause
-        : modifiers.testFlag(Qt::ControlModifier) ? acts::Verb::Isolate
-                                                  : acts::Verb::Crash;
+    return modifiers.testFlag(Qt::ShiftModifier)  ? faults::actions::Verb::Pause
+        : modifiers.testFlag(Qt::ControlModifier) ? faults::actions::Verb::Isolate
+                                                  : faults::actions::Verb::Crash;
 }
 
-} // namespace lightcone::strip
+} // namespace lightcone::panels::strip

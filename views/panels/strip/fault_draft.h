@@ -4,7 +4,7 @@
 
 #include <Qt>
 
-namespace lightcone::strip {
+namespace lightcone::panels::strip {
 
 // In pixels: from where a press is a drag, and the least width of a step in time.
 constexpr double dragDistance = 6;
@@ -16,7 +16,7 @@ enum class Grip : std::uint8_t { Whole, Start, End };
 
 /// Ends can be gripped a little outside of the bar, so that a short bar keeps its middle.
 constexpr double gripReach = 5;
-Grip gripAt(const picture::Rect& bar, double x);
+Grip gripAt(const render::Rect& bar, double x);
 Qt::CursorShape cursorOf(Grip);
 
 /// The nearest multiple of `step`.
@@ -28,7 +28,7 @@ struct FaultDraft
     Instant from{};
     std::optional<Instant> to{}; ///< nothing: it does not end
     NodeId newNode{}; ///< none: it keeps its nodes
-    acts::Verb verb = acts::Verb::Other; ///< of a new fault
+    faults::actions::Verb verb = faults::actions::Verb::Other; ///< of a new fault
     bool isDeleted = false;
 
     /// What moves lands on a multiple of `step`, within a run that ends at `now`. An end that
@@ -36,7 +36,7 @@ struct FaultDraft
     [[nodiscard]] FaultDraft moved(Grip, Duration by, Duration step, Instant now) const;
 
     /// A fault of the whole network takes no node.
-    void giveTo(NodeId node, const picture::ActBar& bar)
+    void giveTo(NodeId node, const render::ActBar& bar)
     {
         newNode = !bar.act || (bar.node && bar.node != node) ? node : NodeId{};
     }
@@ -45,6 +45,6 @@ struct FaultDraft
 };
 
 /// The kind of a new fault: a crash, with Shift a pause, with Ctrl an isolation.
-acts::Verb newFaultVerb(Qt::KeyboardModifiers);
+faults::actions::Verb newFaultVerb(Qt::KeyboardModifiers);
 
-} // namespace lightcone::strip
+} // namespace lightcone::panels::strip

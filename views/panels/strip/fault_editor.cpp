@@ -8,7 +8,7 @@
 
 #include <atomic>
 
-namespace lightcone::strip {
+namespace lightcone::panels::strip {
 
 namespace {
 
@@ -21,22 +21,23 @@ constexpr qint64 followMilliseconds = 200;
 struct FaultEditor::Job
 {
     session::Branch branch;
-    picture::ActBar bar;
-    picture::Words words;
+    render::ActBar bar;
+    render::Words words;
     Instant cursor{};
     bool followsEnd = false;
     std::atomic<bool> isCancelled = false;
 
     // For the worker's thread.
     std::optional<session::RunEditor> editor;
-    incidents::RunCost cost;
+    explain::incidents::RunCost cost;
 
     [[nodiscard]] session::FaultEdit editOf(const FaultDraft& draft) const
     {
         if (!bar.act) {
-            acts::NodeReference node;
+            faults::actions::NodeReference node;
             node.words.text = branch.trace->about().nameOf(draft.newNode);
-            return session::AddFault{acts::NodeAction{draft.verb, node}, draft.from, draft.to};
+            return session::AddFault{faults::actions::NodeAction{draft.verb, node}, draft.from,
+                                     draft.to};
         }
         if (draft.isDeleted) {
             return session::DeleteFault{bar.act};
@@ -53,15 +54,16 @@ struct FaultEditor::Job
     }
 
     /// The gravest figures that differ.
-    [[nodiscard]] std::string changeTo(const incidents::Impact& impact) const
+    [[nodiscard]] std::string changeTo(const explain::incidents::Impact& impact) const
     {
         constexpr int maxFigures = 3;
         std::string text;
         int count = 0;
-        for (const auto column : incidents::allColumns) {
+        for (const auto column : explain::incidents::allColumns) {
             const auto before =
-                incidents::figureText(cost.impact, column, branch.trace->about(), words);
-            const auto after = incidents::figureText(impact, column, branch.trace->about(), words);
+                explain::incidents::figureText(cost.impact, column, branch.trace->about(), words);
+            const auto after =
+                explain::incidents::figureText(impact, column, branch.trace->about(), words);
             if (before != after && count++ < maxFigures) {
                 text += (text.empty() ? "" : " · ") + before.first + " " + before.second + " → "
                     + after.second;
@@ -80,7 +82,7 @@ struct FaultEditor::Job
                 return {.draft = draft, .error = made.error().message};
             }
             editor = std::move(*made);
-            cost = incidents::runCostOf(run.trace(), run.end, std::nullopt);
+            cost = explain::incidents::runCostOf(run.trace(), run.end, std::nullopt);
         }
         auto edited = isFinal ? editor->apply(editOf(draft), progress)
                               : editor->preview(editOf(draft), progress);
@@ -88,8 +90,8 @@ struct FaultEditor::Job
             return {.draft = draft, .error = edited.error().message};
         }
         DraftResult result{draft, std::move(*edited)};
-        result.cost =
-            incidents::runCostOf(result.edited.run.trace(), result.edited.run.end, cost.slowAfter);
+        result.cost = explain::incidents::runCostOf(result.edited.run.trace(),
+                                                    result.edited.run.end, cost.slowAfter);
         result.costChange = changeTo(result.cost.impact);
         auto state = result.edited.states->at(trace::eventAt(result.edited.run.trace(), cursor));
         state.now = cursor;
@@ -98,14 +100,14 @@ struct FaultEditor::Job
     }
 };
 
-FaultEditor::FaultEditor(run::RunView& run, QObject* parent)
+FaultEditor::FaultEditor(common::run::RunView& run, QObject* parent)
     : QObject(parent)
     , m_run(run)
     , m_worker([this](const Order& order) { return order.job && work(order); })
 {
-    connect(&run, &run::RunView::acted, this, &FaultEditor::cancel);
-    connect(&run, &run::RunView::branchChanged, this, &FaultEditor::followRun);
-    connect(&run, &run::RunView::grew, this, [this] {
+    connect(&run, &common::run::RunView::acted, this, &FaultEditor::cancel);
+    connect(&run, &common::run::RunView::branchChanged, this, &FaultEditor::followRun);
+    connect(&run, &common::run::RunView::grew, this, [this] {
         if (m_state == State::Committed) {
             cancel();
         }
@@ -124,7 +126,7 @@ bool FaultEditor::canEdit() const
     return m_run.trace() && m_run.events() > 0 && session::isEditable(m_run.snapshot().branch());
 }
 
-bool FaultEditor::begin(const picture::ActBar& bar)
+bool FaultEditor::begin(const render::ActBar& bar)
 {
     if (isActive() || !canEdit()) {
         return false;
@@ -137,7 +139,7 @@ bool FaultEditor::begin(const picture::ActBar& bar)
     m_job->bar = m_bar;
     m_job->cursor = m_run.cursor().instant();
     m_job->followsEnd = m_run.cursor().followsEnd();
-    run::Wording::translate(m_job->words, m_run.trace()->about().card.id);
+    common::run::Wording::translate(m_job->words, m_run.trace()->about().card.id);
     m_draft = original();
     m_state = State::Editing;
     emit began();
@@ -265,7 +267,7 @@ QString FaultEditor::branchName() const
     return (!m_bar.act              ? tr("added at %1")
                 : m_draft.isDeleted ? tr("deleted at %1")
                                     : tr("edited at %1"))
-        .arg(run::Wording::at(m_draft.from));
+        .arg(common::run::Wording::at(m_draft.from));
 }
 
-} // namespace lightcone::strip
+} // namespace lightcone::panels::strip

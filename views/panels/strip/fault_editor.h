@@ -7,14 +7,14 @@
 #include "views/common/run/worker.h"
 #include "views/panels/strip/fault_draft.h"
 
-namespace lightcone::strip {
+namespace lightcone::panels::strip {
 
 /// What a draft does to the run.
 struct DraftResult
 {
     FaultDraft draft{};
     session::EditedRun edited{};
-    incidents::RunCost cost{};
+    explain::incidents::RunCost cost{};
     std::string costChange{}; ///< "outage 3.3 s → 212 ms · errors 57 → 0"; empty for none
     std::string error{}; ///< if it is not empty, there is no run
     session::StatePtr state{}; ///< at the time of the cursor
@@ -35,14 +35,14 @@ public:
         Committed, ///< its branch is shown, and has not changed since
     };
 
-    FaultEditor(run::RunView& run, QObject* parent);
+    FaultEditor(common::run::RunView& run, QObject* parent);
     ~FaultEditor() override;
 
     [[nodiscard]] bool canEdit() const;
 
     /// Pauses the run. A bar without an act stands for a new fault. False while another edit is
     /// active, or if the run cannot be edited.
-    bool begin(const picture::ActBar&);
+    bool begin(const render::ActBar&);
     void update(const FaultDraft&);
     void commit();
     void cancel();
@@ -50,7 +50,7 @@ public:
     [[nodiscard]] State state() const { return m_state; }
     [[nodiscard]] bool isEditing() const { return m_state == State::Editing; }
     [[nodiscard]] bool isActive() const { return isEditing() || m_state == State::Committing; }
-    [[nodiscard]] const picture::ActBar& bar() const { return m_bar; }
+    [[nodiscard]] const render::ActBar& bar() const { return m_bar; }
     [[nodiscard]] FaultDraft original() const { return {m_bar.from, m_bar.to}; }
     [[nodiscard]] const FaultDraft& draft() const { return m_draft; }
 
@@ -82,16 +82,16 @@ private:
     void followRun();
     [[nodiscard]] QString branchName() const;
 
-    run::RunView& m_run;
+    common::run::RunView& m_run;
     State m_state = State::Idle;
-    picture::ActBar m_bar;
+    render::ActBar m_bar;
     FaultDraft m_draft;
     DraftResultPtr m_result;
     DraftResultPtr m_outdated;
     std::optional<int> m_percent;
     bool m_awaitsBranch = false;
     std::shared_ptr<Job> m_job;
-    run::Worker<Order> m_worker; ///< last, because its thread uses this object
+    common::run::Worker<Order> m_worker; ///< last, because its thread uses this object
 };
 
-} // namespace lightcone::strip
+} // namespace lightcone::panels::strip

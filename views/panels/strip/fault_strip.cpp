@@ -10,32 +10,32 @@
 #include <QGuiApplication>
 #include <QPainter>
 
-namespace lightcone::strip {
+namespace lightcone::panels::strip {
 
-using picture::Ink;
-using picture::Rect;
-using picture::RectItem;
-using picture::RunStrip;
+using render::Ink;
+using render::Rect;
+using render::RectItem;
+using render::RunStrip;
 
 namespace {
 
 constexpr double labelSize = 11;
 constexpr double barHeight = 19;
 
-RectItem outlineOf(const Rect& rect, const picture::Stroke& stroke)
+RectItem outlineOf(const Rect& rect, const render::Stroke& stroke)
 {
     return {rect, std::min(4.0, rect.width / 2), {}, false, stroke, true};
 }
 
-picture::TextItem labelIn(const Rect& rect, const std::string& text, Ink ink,
-                          const picture::TextMeasure& measure)
+render::TextItem labelIn(const Rect& rect, const std::string& text, Ink ink,
+                         const render::TextMeasure& measure)
 {
     return fit(measure,
-               {{rect.x + 7, rect.centre().y + 4}, text, ink, labelSize, picture::Typeface::UiBold},
+               {{rect.x + 7, rect.centre().y + 4}, text, ink, labelSize, render::Typeface::UiBold},
                rect.width - 12);
 }
 
-void drawGrips(picture::Drawing& drawing, const Rect& bar)
+void drawGrips(render::Drawing& drawing, const Rect& bar)
 {
     if (bar.width > 12) {
         for (const double x : {bar.x + 2, bar.x + bar.width - 3.5}) {
@@ -46,7 +46,8 @@ void drawGrips(picture::Drawing& drawing, const Rect& bar)
 
 } // namespace
 
-FaultStrip::FaultStrip(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& run,
+                       QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
@@ -59,20 +60,20 @@ FaultStrip::FaultStrip(const theme::Theme& theme, run::RunView& run, QWidget* pa
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setAccessibleName(tr("Faults and answers of the whole run"));
-    connect(&theme, &theme::Theme::changed, this, [this] {
-        m_painter = theme::Painter(m_theme);
+    connect(&theme, &common::theme::Theme::changed, this, [this] {
+        m_painter = common::theme::Painter(m_theme);
         update();
     });
-    connect(&run, &run::RunView::opened, this, [this] {
+    connect(&run, &common::run::RunView::opened, this, [this] {
         m_painted = {};
         update();
     });
-    connect(&run, &run::RunView::changed, this, &FaultStrip::refresh);
-    connect(&run, &run::RunView::storyChanged, this, &FaultStrip::refresh);
-    connect(&run, &run::RunView::selectionChanged, this, qOverload<>(&QWidget::update));
-    connect(&run.cursor(), &theme::Cursor::changed, this, qOverload<>(&QWidget::update));
+    connect(&run, &common::run::RunView::changed, this, &FaultStrip::refresh);
+    connect(&run, &common::run::RunView::storyChanged, this, &FaultStrip::refresh);
+    connect(&run, &common::run::RunView::selectionChanged, this, qOverload<>(&QWidget::update));
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, qOverload<>(&QWidget::update));
     connect(m_editor, &FaultEditor::began, this, [this] {
-        m_oldHarm = runStrip() ? runStrip()->harm : picture::TimeSpans{};
+        m_oldHarm = runStrip() ? runStrip()->harm : render::TimeSpans{};
         m_shown->preview.reset();
         m_shown->previewLabel = m_editor->bar().label;
         setFocus(); // so that Esc arrives here
@@ -87,7 +88,7 @@ FaultStrip::FaultStrip(const theme::Theme& theme, run::RunView& run, QWidget* pa
     });
 }
 
-void FaultStrip::markViewed(std::optional<run::TimeRange> range)
+void FaultStrip::markViewed(std::optional<common::run::TimeRange> range)
 {
     if (std::exchange(m_viewed, range) != range) {
         update();
@@ -99,13 +100,14 @@ void FaultStrip::refresh()
     Order order;
     if (m_run.trace() && isVisible()) {
         const auto& about = m_run.trace()->about();
-        run::Wording::translate(order.words, about.card.id);
-        const picture::Scale room{.width = static_cast<double>(width()),
-                                  .gutter = m_run.trace() == m_input.trace
-                                      ? m_input.scale.gutter
-                                      : picture::overviewGutter(about, order.words, m_measure)};
-        order.input = {m_run.trace(), EventId(m_run.events()), m_run.now(),
-                       m_run.story(), m_editor->preview(),     run::wholeRunScale(m_run, room)};
+        common::run::Wording::translate(order.words, about.card.id);
+        const render::Scale room{.width = static_cast<double>(width()),
+                                 .gutter = m_run.trace() == m_input.trace
+                                     ? m_input.scale.gutter
+                                     : render::overviewGutter(about, order.words, m_measure)};
+        order.input = {m_run.trace(),       EventId(m_run.events()),
+                       m_run.now(),         m_run.story(),
+                       m_editor->preview(), common::run::wholeRunScale(m_run, room)};
     }
     if (order.input != m_input) {
         m_input = order.input;
@@ -126,19 +128,20 @@ bool FaultStrip::work(const Order& order)
         m_index.emplace(input.trace);
     }
     m_index->grow(input.last);
-    const auto draw = [&](const picture::RunStripIndex& index, const episodes::Story* story) {
-        picture::OverviewOptions options{
+    const auto draw = [&](const render::RunStripIndex& index,
+                          const explain::episodes::Story* story) {
+        render::OverviewOptions options{
             .peer = &m_index->overview(), .now = input.now, .words = order.words};
         if (story != nullptr) {
             showInOverview(*story, input.trace->about(), options);
         }
         return std::make_shared<const RunStrip>(
-            picture::runStrip(index, input.scale, options, m_measure));
+            render::runStrip(index, input.scale, options, m_measure));
     };
     const auto strip = draw(*m_index, input.story.get());
     Picture preview;
     if (input.preview) {
-        picture::RunStripIndex index(input.preview->edited.run.recording.trace);
+        render::RunStripIndex index(input.preview->edited.run.recording.trace);
         index.grow(trace::newestEvent);
         preview = draw(index, &input.preview->cost.story);
     }
@@ -158,7 +161,7 @@ void FaultStrip::receive(const Order& order, const Picture& strip, const Picture
     m_shown->preview = preview;
     if (preview) {
         const auto bar = std::ranges::find(preview->bars, order.input.preview->edited.fault,
-                                           &picture::ActBar::act);
+                                           &render::ActBar::act);
         if (bar != preview->bars.end()) {
             m_shown->previewLabel = bar->label;
         }
@@ -167,7 +170,7 @@ void FaultStrip::receive(const Order& order, const Picture& strip, const Picture
     update();
 }
 
-picture::Drawing FaultStrip::drawing() const
+render::Drawing FaultStrip::drawing() const
 {
     if (!runStrip()) {
         return {};
@@ -200,11 +203,11 @@ picture::Drawing FaultStrip::drawing() const
     return drawing;
 }
 
-void FaultStrip::drawBars(picture::Drawing& drawing) const
+void FaultStrip::drawBars(render::Drawing& drawing) const
 {
     const bool canEdit = m_editor->canEdit();
-    const auto isFault = [](const picture::Item& item) {
-        return item.subject.kind == picture::Subject::Kind::Fault;
+    const auto isFault = [](const render::Item& item) {
+        return item.subject.kind == render::Subject::Kind::Fault;
     };
     if (canEdit && m_editor->state() == FaultEditor::State::Idle
         && std::ranges::none_of(runStrip()->faults.items, isFault)) {
@@ -225,7 +228,7 @@ void FaultStrip::drawBars(picture::Drawing& drawing) const
             std::erase_if(drawing.items, [&](const auto& item) {
                 return !isShared && item.subject == bar.subject;
             });
-            drawing.add(outlineOf(bar.rect, {Ink::Muted, 1.2, picture::Dash::Dashed}));
+            drawing.add(outlineOf(bar.rect, {Ink::Muted, 1.2, render::Dash::Dashed}));
             continue;
         }
         if (canEdit) {
@@ -252,7 +255,7 @@ Rect FaultStrip::editedRect() const
     for (const double y :
          {wanted.y, RunStrip::faultsTop, runStrip()->faults.height - barHeight - 1}) {
         const Rect rect{wanted.x, y, wanted.width, barHeight};
-        if (std::ranges::none_of(runStrip()->bars, [&](const picture::ActBar& bar) {
+        if (std::ranges::none_of(runStrip()->bars, [&](const render::ActBar& bar) {
                 return bar.act != own.act && bar.rect.overlaps(rect);
             })) {
             return rect;
@@ -261,7 +264,7 @@ Rect FaultStrip::editedRect() const
     return wanted;
 }
 
-void FaultStrip::drawEdit(picture::Drawing& drawing) const
+void FaultStrip::drawEdit(render::Drawing& drawing) const
 {
     const auto& scale = runStrip()->scale;
     const double top = runStrip()->faults.height + RunStrip::answersTop - 3;
@@ -273,7 +276,7 @@ void FaultStrip::drawEdit(picture::Drawing& drawing) const
             ++span;
         }
         drawing.add(outlineOf({left, top, scale.x(span->to) - left, drawing.height - top - 2},
-                              {Ink::Bad, 1.2, picture::Dash::Dashed}));
+                              {Ink::Bad, 1.2, render::Dash::Dashed}));
     }
     const auto rect = editedRect();
     if (m_editor->isActive() && !m_editor->draft().isDeleted) {
@@ -289,11 +292,11 @@ void FaultStrip::drawEdit(picture::Drawing& drawing) const
 }
 
 /// Next to the bar where that covers no other bar, or else over the ruler.
-void FaultStrip::drawEditLabel(picture::Drawing& drawing, const Rect& bar) const
+void FaultStrip::drawEditLabel(render::Drawing& drawing, const Rect& bar) const
 {
     const auto text = editLabel().toStdString();
     const double wide =
-        std::min(m_measure.width(text, picture::Typeface::UiBold, labelSize) + 14, drawing.width);
+        std::min(m_measure.width(text, render::Typeface::UiBold, labelSize) + 14, drawing.width);
     Rect box{std::clamp(bar.centre().x - wide / 2, 0.0, drawing.width - wide), 0, wide, barHeight};
     for (const auto& place : {Rect{box.x, std::max(bar.y - barHeight - 3, 0.0), wide, barHeight},
                               Rect{bar.x + bar.width + 8, bar.y, wide, barHeight}}) {
@@ -317,14 +320,14 @@ QString FaultStrip::editLabel() const
     if (m_editor->isActive()) {
         // These are the times that the figures belong to.
         const auto& draft = result && !percent ? result->draft : m_editor->draft();
-        const auto from = run::Wording::at(draft.from);
-        parts << (draft.to ? from + QStringLiteral(" – ") + run::Wording::at(*draft.to)
+        const auto from = common::run::Wording::at(draft.from);
+        parts << (draft.to ? from + QStringLiteral(" – ") + common::run::Wording::at(*draft.to)
                            : tr("from %1").arg(from));
     }
     if (percent) {
         parts << tr("simulating, %1 %").arg(*percent);
     } else if (result && !result->error.empty() && m_run.trace()) {
-        parts << run::Wording::said(m_run.trace()->about(), result->error);
+        parts << common::run::Wording::said(m_run.trace()->about(), result->error);
     } else if (result) {
         parts << (result->costChange.empty() ? tr("the same cost") : q(result->costChange));
         if (const auto skipped = result->edited.skipped.size(); skipped > 0) {
@@ -349,4 +352,4 @@ void FaultStrip::paintEvent(QPaintEvent* /*event*/)
     }
 }
 
-} // namespace lightcone::strip
+} // namespace lightcone::panels::strip

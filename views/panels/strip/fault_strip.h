@@ -7,7 +7,7 @@
 
 #include <QWidget>
 
-namespace lightcone::strip {
+namespace lightcone::panels::strip {
 
 /// The faults and answers of the whole run. A drag selects a range, or edits a fault.
 class FaultStrip final : public QWidget
@@ -15,16 +15,16 @@ class FaultStrip final : public QWidget
     Q_OBJECT
 
 public:
-    using Picture = std::shared_ptr<const picture::RunStrip>;
+    using Picture = std::shared_ptr<const render::RunStrip>;
 
-    FaultStrip(const theme::Theme& theme, run::RunView& run, QWidget* parent);
+    FaultStrip(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
     [[nodiscard]] FaultEditor& editor() const { return *m_editor; }
 
     /// Of the trace that is shown; nullptr until another thread has laid it out.
     [[nodiscard]] const Picture& runStrip() const { return m_shown->strip; }
     /// With the selection, the cursor and the edit.
-    [[nodiscard]] picture::Drawing drawing() const;
+    [[nodiscard]] render::Drawing drawing() const;
     /// What stands beside the edited bar.
     [[nodiscard]] QString editLabel() const;
     [[nodiscard]] bool settled() const { return !m_input.trace || m_received == m_serial; }
@@ -33,7 +33,7 @@ public:
     void setNodeFinder(std::function<NodeId(QPointF)> finder) { m_nodeAt = std::move(finder); }
 
     /// Underlines in the ruler the part of the run that the timeline shows.
-    void markViewed(std::optional<run::TimeRange>);
+    void markViewed(std::optional<common::run::TimeRange>);
 
 signals:
     void rangeSelected();
@@ -54,22 +54,22 @@ private:
         trace::TracePtr trace{};
         EventId last{};
         Instant now{};
-        std::shared_ptr<const episodes::Story> story{};
+        std::shared_ptr<const explain::episodes::Story> story{};
         DraftResultPtr preview{};
-        picture::Scale scale{};
+        render::Scale scale{};
         friend bool operator==(const Input&, const Input&) = default;
     };
     struct Order
     {
         Input input{};
-        picture::Words words{};
+        render::Words words{};
         std::uint64_t serial = 0;
     };
     struct Press
     {
         QPointF position{};
         Instant at{};
-        std::optional<picture::ActBar> bar{};
+        std::optional<render::ActBar> bar{};
         bool isDrag = false;
     };
     struct Shown
@@ -84,15 +84,15 @@ private:
     void refresh();
     bool work(const Order&);
     void receive(const Order&, const Picture& strip, const Picture& preview);
-    void drawBars(picture::Drawing&) const;
-    void drawEdit(picture::Drawing&) const;
-    void drawEditLabel(picture::Drawing&, const picture::Rect& bar) const;
-    [[nodiscard]] picture::Rect editedRect() const;
+    void drawBars(render::Drawing&) const;
+    void drawEdit(render::Drawing&) const;
+    void drawEditLabel(render::Drawing&, const render::Rect& bar) const;
+    [[nodiscard]] render::Rect editedRect() const;
 
     // fault_strip_input.cpp
-    [[nodiscard]] const picture::ActBar* barAt(QPointF) const;
-    [[nodiscard]] const picture::ActBar* focusedBar() const;
-    [[nodiscard]] picture::Subject subjectAt(QPointF) const;
+    [[nodiscard]] const render::ActBar* barAt(QPointF) const;
+    [[nodiscard]] const render::ActBar* focusedBar() const;
+    [[nodiscard]] render::Subject subjectAt(QPointF) const;
     [[nodiscard]] QString tipAt(QPointF) const;
     void click(const Press&);
     void goTo(Instant);
@@ -102,23 +102,23 @@ private:
     void moveByKey(int direction, Qt::KeyboardModifiers);
     void focusNextBar(int direction);
     void giveToNextNode(int direction);
-    void addByKey(acts::Verb);
+    void addByKey(faults::actions::Verb);
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     FaultEditor* m_editor;
     std::function<NodeId(QPointF)> m_nodeAt;
-    theme::Painter m_painter;
-    const theme::FontMeasure m_measure;
-    run::OfTrace<Shown> m_shown{m_run};
-    picture::Drawing m_painted; ///< stays until the picture of another trace is ready
-    picture::TimeSpans m_oldHarm; ///< before the edit
-    std::optional<run::TimeRange> m_viewed;
+    common::theme::Painter m_painter;
+    const common::theme::FontMeasure m_measure;
+    common::run::OfTrace<Shown> m_shown{m_run};
+    render::Drawing m_painted; ///< stays until the picture of another trace is ready
+    render::TimeSpans m_oldHarm; ///< before the edit
+    std::optional<common::run::TimeRange> m_viewed;
     Input m_input;
     std::uint64_t m_serial = 0;
     std::uint64_t m_received = 0;
-    std::optional<picture::RunStripIndex> m_index; ///< for the worker's thread
-    run::Worker<Order> m_worker; ///< last, because its thread uses the members above
+    std::optional<render::RunStripIndex> m_index; ///< for the worker's thread
+    common::run::Worker<Order> m_worker; ///< last, because its thread uses the members above
 };
 
-} // namespace lightcone::strip
+} // namespace lightcone::panels::strip

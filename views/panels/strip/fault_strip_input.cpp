@@ -7,10 +7,10 @@
 #include <QMenu>
 #include <QToolTip>
 
-namespace lightcone::strip {
+namespace lightcone::panels::strip {
 
-using picture::ActBar;
-using picture::Subject;
+using render::ActBar;
+using render::Subject;
 
 namespace {
 
@@ -29,7 +29,7 @@ const ActBar* FaultStrip::barAt(QPointF at) const
         return nullptr;
     }
     // Among faults that are drawn as one, a long one must not hide a short one.
-    const picture::Point point{at.x(), at.y()};
+    const render::Point point{at.x(), at.y()};
     const auto rank = [&](const ActBar& bar) {
         return std::pair(!bar.rect.contains(point),
                          bar.rect.width + std::abs(bar.rect.centre().x - point.x));
@@ -173,7 +173,7 @@ void FaultStrip::click(const Press& press)
     const auto& harm = runStrip()->harm;
     if (subject.kind == Subject::Kind::Operation && !harm.empty()) {
         // A label can stand beside the requests that it counts, so the nearest ones are meant.
-        const auto span = std::ranges::min(harm, {}, [&](const picture::TimeSpan& each) {
+        const auto span = std::ranges::min(harm, {}, [&](const render::TimeSpan& each) {
             return std::max(each.from - press.at, press.at - each.to);
         });
         m_run.selection().pick({.from = span.from, .to = span.to, .prefersFailed = true});
@@ -192,7 +192,7 @@ void FaultStrip::contextMenuEvent(QContextMenuEvent* event)
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const auto offer = [&](const QString& text, const FaultDraft& draft) {
-        menu->addAction(text, this, run::onThisTrace(m_run, [this, edited = *bar, draft] {
+        menu->addAction(text, this, common::run::onThisTrace(m_run, [this, edited = *bar, draft] {
                             if (m_editor->begin(edited)) {
                                 m_editor->update(draft);
                                 m_editor->commit();
@@ -273,7 +273,7 @@ void FaultStrip::moveByKey(int direction, Qt::KeyboardModifiers modifiers)
     } else if (grip == Grip::Whole) {
         goTo(snapped(at + direction * step, step));
     } else {
-        auto range = m_run.selection().range().value_or(run::TimeRange{at, at});
+        auto range = m_run.selection().range().value_or(common::run::TimeRange{at, at});
         (grip == Grip::End ? range.to : range.from) += direction * step;
         m_run.selection().selectRange(range.from, range.to);
         emit rangeSelected();
@@ -313,7 +313,7 @@ void FaultStrip::giveToNextNode(int direction)
 }
 
 /// Over the selected range, or else for some steps from the cursor.
-void FaultStrip::addByKey(acts::Verb verb)
+void FaultStrip::addByKey(faults::actions::Verb verb)
 {
     const auto& members = runStrip()->members;
     if (members.empty() || !m_editor->begin({})) {
@@ -321,7 +321,8 @@ void FaultStrip::addByKey(acts::Verb verb)
     }
     const auto step = roundStep(runStrip()->scale, keyStep);
     const auto from = snapped(std::min(m_run.cursor().instant(), m_run.now() - 20 * step), step);
-    const auto range = m_run.selection().range().value_or(run::TimeRange{from, from + 10 * step});
+    const auto range =
+        m_run.selection().range().value_or(common::run::TimeRange{from, from + 10 * step});
     const auto node = m_run.cursor().node();
     m_editor->update({.from = range.from,
                       .to = range.to < m_run.now() ? std::optional(range.to) : std::nullopt,
@@ -329,4 +330,4 @@ void FaultStrip::addByKey(acts::Verb verb)
                       .verb = verb});
 }
 
-} // namespace lightcone::strip
+} // namespace lightcone::panels::strip

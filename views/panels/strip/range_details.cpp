@@ -9,10 +9,10 @@
 #include <QTimer>
 #include <QVBoxLayout>
 
-namespace lightcone::strip {
+namespace lightcone::panels::strip {
 
-RangeDetails::RangeDetails(const theme::Theme& theme, run::RunView& run, QWidget& others,
-                           QWidget* parent)
+RangeDetails::RangeDetails(const common::theme::Theme& theme, common::run::RunView& run,
+                           QWidget& others, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
@@ -27,7 +27,7 @@ RangeDetails::RangeDetails(const theme::Theme& theme, run::RunView& run, QWidget
     m_text->setFocusPolicy(Qt::TabFocus);
     m_text->setWordWrap(true);
     m_text->setAlignment(Qt::AlignTop);
-    m_text->setMargin(theme::Space::medium);
+    m_text->setMargin(common::theme::Space::medium);
     m_scroll->setAccessibleName(tr("Figures of the range"));
     m_scroll->setWidget(m_text);
     m_scroll->setWidgetResizable(true);
@@ -42,14 +42,14 @@ RangeDetails::RangeDetails(const theme::Theme& theme, run::RunView& run, QWidget
             m_run.selection().pick({request});
         }
     });
-    connect(&run, &run::RunView::branchChanged, this, [this] {
+    connect(&run, &common::run::RunView::branchChanged, this, [this] {
         *m_shown = {};
         m_worker.order({});
     });
-    connect(&run, &run::RunView::selectionChanged, this, &RangeDetails::refresh);
-    connect(&run, &run::RunView::storyChanged, this, &RangeDetails::refresh);
-    connect(&run.cursor(), &theme::Cursor::changed, this, &RangeDetails::refresh);
-    connect(&theme, &theme::Theme::changed, this, &RangeDetails::showText);
+    connect(&run, &common::run::RunView::selectionChanged, this, &RangeDetails::refresh);
+    connect(&run, &common::run::RunView::storyChanged, this, &RangeDetails::refresh);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &RangeDetails::refresh);
+    connect(&theme, &common::theme::Theme::changed, this, &RangeDetails::showText);
     refresh();
 }
 
@@ -63,7 +63,7 @@ void RangeDetails::refresh()
     if (shows && isVisible() && range != m_shown->range) {
         *m_shown = {range, std::nullopt};
         Order order{m_run.trace(), EventId(m_run.events()), m_run.now(), *range};
-        run::Wording::translate(order.words, m_run.trace()->about().card.id);
+        common::run::Wording::translate(order.words, m_run.trace()->about().card.id);
         m_worker.order(std::move(order));
         // The text of a quick result replaces the old one without a flicker.
         QTimer::singleShot(100, this, [this, range] {
@@ -84,9 +84,9 @@ bool RangeDetails::work(const Order& order)
         return false;
     }
     if (!m_analysis) {
-        m_analysis = std::make_shared<analysis::Analysis>(*order.trace);
+        m_analysis = std::make_shared<analysis::requests::Analysis>(*order.trace);
     }
-    const auto summary = incidents::summarizeRange(
+    const auto summary = explain::incidents::summarizeRange(
         *m_analysis, order.last, order.now, order.range.from, order.range.to, order.words,
         {.cancelled = [this] { return m_worker.isStale(); }});
     if (!m_worker.isStale()) {
@@ -111,16 +111,17 @@ void RangeDetails::showText()
         return;
     }
     const auto& about = m_run.trace()->about();
-    picture::Words words;
-    run::Wording::translate(words, about.card.id);
+    render::Words words;
+    common::run::Wording::translate(words, about.card.id);
     if (summary->groups.empty()) {
         m_text->setText(tr("The run shows no request in this range."));
         return;
     }
     auto html = QStringLiteral("<h4>%1</h4><table width='100%'>").arg(tr("Figures of the range"));
-    for (const auto column : incidents::allColumns) {
-        const auto [label, value] = incidents::figureText(summary->impact, column, about, words);
-        if (column == incidents::Column::Successes || (value != "0" && !value.empty())) {
+    for (const auto column : explain::incidents::allColumns) {
+        const auto [label, value] =
+            explain::incidents::figureText(summary->impact, column, about, words);
+        if (column == explain::incidents::Column::Successes || (value != "0" && !value.empty())) {
             html += QStringLiteral("<tr><td>%1</td><td align='right'><b>%2</b></td></tr>")
                         .arg(q(label), q(value));
         }
@@ -133,18 +134,20 @@ void RangeDetails::showText()
     m_text->setText(html);
 }
 
-QString RangeDetails::htmlOf(const incidents::WaitGroup& group, const picture::Words& words) const
+QString RangeDetails::htmlOf(const explain::incidents::WaitGroup& group,
+                             const render::Words& words) const
 {
     const auto& about = m_run.trace()->about();
-    const auto count = QStringLiteral("<b>%1</b>").arg(run::Wording::count(group.count));
+    const auto count = QStringLiteral("<b>%1</b>").arg(common::run::Wording::count(group.count));
     const auto heading = group.label.empty()
         ? tr("%1 neither slow nor failed").arg(count)
         : tr("%1 like this: %2").arg(count, q(group.label).toHtmlEscaped());
     QStringList details;
     if (group.errors > 0) {
-        details << tr("%1 without success").arg(run::Wording::count(group.errors));
+        details << tr("%1 without success").arg(common::run::Wording::count(group.errors));
     }
-    if (const auto median = episodes::durationText(group.median, about, words); !median.empty()) {
+    if (const auto median = explain::episodes::durationText(group.median, about, words);
+        !median.empty()) {
         details << tr("median %1").arg(q(median));
     }
     QString links;
@@ -153,13 +156,13 @@ QString RangeDetails::htmlOf(const incidents::WaitGroup& group, const picture::W
             links += QStringLiteral(
                          "<a href=\"%1\" style='color:%2; text-decoration:none'>%3</a>&nbsp; ")
                          .arg(QString::number(request.begin.value),
-                              m_theme.colour(picture::Ink::Calm).name(),
-                              q(analysis::nameOf(request.id, about)).toHtmlEscaped());
+                              m_theme.colour(render::Ink::Calm).name(),
+                              q(analysis::requests::nameOf(request.id, about)).toHtmlEscaped());
         }
     }
     return QStringLiteral("<p>%1<br><span style='color:%2'>%3</span><br>%4</p>")
-        .arg(heading, m_theme.colour(picture::Ink::Muted).name(),
+        .arg(heading, m_theme.colour(render::Ink::Muted).name(),
              details.join(QStringLiteral(" · ")), links);
 }
 
-} // namespace lightcone::strip
+} // namespace lightcone::panels::strip

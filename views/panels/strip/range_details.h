@@ -11,7 +11,7 @@
 class QLabel;
 class QScrollArea;
 
-namespace lightcone::strip {
+namespace lightcone::panels::strip {
 
 /// The figures and the requests of the selected range or incident. It shows `others` while anything
 /// else is selected.
@@ -20,7 +20,8 @@ class RangeDetails final : public QWidget
     Q_OBJECT
 
 public:
-    RangeDetails(const theme::Theme& theme, run::RunView& run, QWidget& others, QWidget* parent);
+    RangeDetails(const common::theme::Theme& theme, common::run::RunView& run, QWidget& others,
+                 QWidget* parent);
 
 protected:
     void showEvent(QShowEvent* /*event*/) override { refresh(); }
@@ -31,31 +32,31 @@ private:
         trace::TracePtr trace{}; ///< nullptr: only frees the analysis
         EventId last{};
         Instant now{};
-        run::TimeRange range{};
-        picture::Words words{};
+        common::run::TimeRange range{};
+        render::Words words{};
     };
     struct Shown
     {
-        std::optional<run::TimeRange> range{};
-        std::optional<incidents::RangeSummary> summary{};
+        std::optional<common::run::TimeRange> range{};
+        std::optional<explain::incidents::RangeSummary> summary{};
     };
 
     void refresh();
     bool work(const Order&);
     void showText();
-    [[nodiscard]] QString htmlOf(const incidents::WaitGroup&, const picture::Words&) const;
+    [[nodiscard]] QString htmlOf(const explain::incidents::WaitGroup&, const render::Words&) const;
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     QWidget& m_others;
     QScrollArea* m_scroll;
     QLabel* m_text;
-    run::OfTrace<Shown> m_shown{m_run};
+    common::run::OfTrace<Shown> m_shown{m_run};
 
     // For the worker's thread.
     trace::TracePtr m_analysed;
-    std::shared_ptr<analysis::Analysis> m_analysis;
-    run::Worker<Order> m_worker; ///< last, because its thread uses the members above
+    std::shared_ptr<analysis::requests::Analysis> m_analysis;
+    common::run::Worker<Order> m_worker; ///< last, because its thread uses the members above
 };
 
-} // namespace lightcone::strip
+} // namespace lightcone::panels::strip

@@ -9,9 +9,10 @@
 
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
-Canvas::Canvas(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, QWidget* parent)
+Canvas::Canvas(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+               common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_cursor(cursor)
@@ -27,23 +28,23 @@ Canvas::Canvas(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& r
         tr("A lane for each node and an arrow for each message. Arrow keys step by event, with "
            "Ctrl by the selected node's events; plus and minus zoom."));
     connectParts();
-    connect(&theme, &theme::Theme::changed, this, &Canvas::applyTheme);
-    connect(&run, &run::RunView::opened, this, &Canvas::beginRun);
-    connect(&run, &run::RunView::branchChanged, this, &Canvas::beginBranch);
-    connect(&run, &run::RunView::grew, this, [this] {
+    connect(&theme, &common::theme::Theme::changed, this, &Canvas::applyTheme);
+    connect(&run, &common::run::RunView::opened, this, &Canvas::beginRun);
+    connect(&run, &common::run::RunView::branchChanged, this, &Canvas::beginBranch);
+    connect(&run, &common::run::RunView::grew, this, [this] {
         m_follower.follow(interaction());
         requestPicture();
     });
-    connect(&cursor, &theme::Cursor::changed, this, &Canvas::handleCursorChange);
-    connect(&run, &run::RunView::linearizabilityChanged, this, &Canvas::requestPicture);
-    connect(&run, &run::RunView::stagingChanged, this,
+    connect(&cursor, &common::theme::Cursor::changed, this, &Canvas::handleCursorChange);
+    connect(&run, &common::run::RunView::linearizabilityChanged, this, &Canvas::requestPicture);
+    connect(&run, &common::run::RunView::stagingChanged, this,
             [this] { requestPictureNow(Transition::Glide); });
-    connect(&run, &run::RunView::storyChanged, this, [this] {
+    connect(&run, &common::run::RunView::storyChanged, this, [this] {
         if (showsOverview()) {
             requestPicture();
         }
     });
-    connect(&cursor, &theme::Cursor::shown, this, &Canvas::show);
+    connect(&cursor, &common::theme::Cursor::shown, this, &Canvas::show);
     applyTheme();
 }
 
@@ -64,9 +65,9 @@ void Canvas::connectParts()
 
 void Canvas::applyTheme()
 {
-    m_painter = std::make_shared<theme::Painter>(m_theme);
-    m_ownPainter = std::make_unique<theme::Painter>(m_theme);
-    m_measure = std::make_shared<theme::FontMeasure>(m_theme);
+    m_painter = std::make_shared<common::theme::Painter>(m_theme);
+    m_ownPainter = std::make_unique<common::theme::Painter>(m_theme);
+    m_measure = std::make_shared<common::theme::FontMeasure>(m_theme);
     requestPicture();
     update();
 }
@@ -196,16 +197,16 @@ bool Canvas::settled() const
     return m_pictures.isUpToDate() && m_renderer.idle() && glide.offset() == 0 && !glide.rests();
 }
 
-void Canvas::ask(std::optional<query::Query> question)
+void Canvas::ask(std::optional<analysis::query::Query> question)
 {
     m_content.setFilter(std::move(question));
     requestPicture();
 }
 
-void Canvas::chooseClocks(picture::Clocks clocks)
+void Canvas::chooseClocks(render::Clocks clocks)
 {
     m_content.setClocks(clocks);
-    if (clocks != picture::Clocks::None && !showsSteps()) {
+    if (clocks != render::Clocks::None && !showsSteps()) {
         m_navigator.showMessages();
         m_navigator.chooseSteps(true);
     }
@@ -221,7 +222,8 @@ void Canvas::setAboveStrip(bool above)
     }
 }
 
-void Canvas::showPreview(trace::TracePtr trace, std::shared_ptr<const episodes::Story> story)
+void Canvas::showPreview(trace::TracePtr trace,
+                         std::shared_ptr<const explain::episodes::Story> story)
 {
     m_content.setPreview(std::move(trace), std::move(story));
     if (showsOverview()) {
@@ -231,7 +233,7 @@ void Canvas::showPreview(trace::TracePtr trace, std::shared_ptr<const episodes::
 
 void Canvas::setLesson(bool lesson)
 {
-    m_content.setHighlights(lesson ? m_content.highlights() : picture::Lit{});
+    m_content.setHighlights(lesson ? m_content.highlights() : render::Lit{});
     m_mode.setLesson(lesson);
     if (m_mode.opensOnOverview()) { // the run that replaces a lesson opens before the lesson ends
         m_navigator.showOverview();
@@ -243,14 +245,14 @@ void Canvas::setLesson(bool lesson)
     m_navigator.refresh();
 }
 
-void Canvas::setLit(const picture::Lit& lit)
+void Canvas::setLit(const render::Lit& lit)
 {
     if (m_content.setHighlights(lit)) {
         requestPictureNow(Transition::Glide);
     }
 }
 
-void Canvas::hideTypes(picture::MessageTypes types)
+void Canvas::hideTypes(render::MessageTypes types)
 {
     m_folding.hideTypes(std::move(types));
     m_navigator.refresh();
@@ -324,11 +326,11 @@ void Canvas::paintEvent(QPaintEvent*)
         && (showsSteps() || prepared()->scale == scale()) && prepared()->drawing.width >= width()
         && prepared()->drawing.height >= height();
     if (!isCovered) {
-        painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
+        painter.fillRect(rect(), m_theme.colour(render::Ink::Ground));
     }
     if (!prepared() || !m_run.trace()) {
-        painter.setPen(m_theme.colour(picture::Ink::Faint));
-        painter.setFont(m_theme.font(picture::Typeface::Ui, theme::Type::body));
+        painter.setPen(m_theme.colour(render::Ink::Faint));
+        painter.setFont(m_theme.font(render::Typeface::Ui, common::theme::Type::body));
         painter.drawText(rect(), Qt::AlignCenter,
                          m_run.isOpen() ? tr("Nothing has happened yet")
                                         : tr("Open a run from the library"));
@@ -340,11 +342,11 @@ void Canvas::paintEvent(QPaintEvent*)
         painter.save();
         painter.setClipRect(QRectF(scale().gutter - 8, 0, width(), height()));
         painter.translate(m_stepViewport.glide().offset(), 0);
-        m_ownPainter->paint(
-            painter, picture::timelineCursor(*m_run.trace(), m_run.events(), scale(), shown));
+        m_ownPainter->paint(painter,
+                            render::timelineCursor(*m_run.trace(), m_run.events(), scale(), shown));
         painter.restore();
     }
-    theme::paintFocusFrame(painter, *this, m_theme);
+    common::theme::paintFocusFrame(painter, *this, m_theme);
 }
 
 void Canvas::paintPicture(QPainter& painter) const
@@ -371,4 +373,4 @@ void Canvas::paintPicture(QPainter& painter) const
     }
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

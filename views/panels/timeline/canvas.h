@@ -22,7 +22,7 @@
 
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// The space-time diagram as a widget. It requests pictures from TimelineRenderer, paints them, and
 /// connects the run and the cursor to the classes that hold the state of the view. Most public
@@ -32,11 +32,11 @@ class Canvas final : public QWidget
     Q_OBJECT
 
 public:
-    Canvas(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-           QWidget* parent = nullptr);
+    Canvas(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+           common::run::RunView& run, QWidget* parent = nullptr);
 
     /// Sets the filter; nothing: no filter.
-    void ask(std::optional<query::Query> question);
+    void ask(std::optional<analysis::query::Query> question);
 
     /// Chooses the axis. Steps give way to time while a long stretch is shown, and come back for a
     /// short one; time stays.
@@ -44,8 +44,8 @@ public:
     [[nodiscard]] bool showsSteps() const { return m_mode.showsSteps(); }
 
     /// Stamps the events with a clock. That needs their room, so it chooses the axis "Steps".
-    void chooseClocks(picture::Clocks clocks);
-    [[nodiscard]] picture::Clocks clocks() const { return m_content.clocks(); }
+    void chooseClocks(render::Clocks clocks);
+    [[nodiscard]] render::Clocks clocks() const { return m_content.clocks(); }
 
     /// Shows the whole run without arrows, and keeps all of it in view while it grows.
     void showOverview() { m_navigator.showOverview(); }
@@ -59,7 +59,7 @@ public:
     [[nodiscard]] bool isAboveStrip() const { return m_content.isAboveStrip(); }
 
     /// The overview draws this run in place of the current branch; nullptr ends that.
-    void showPreview(trace::TracePtr trace, std::shared_ptr<const episodes::Story> story);
+    void showPreview(trace::TracePtr trace, std::shared_ptr<const explain::episodes::Story> story);
 
     /// The button that is down will neither click nor pan.
     void cancelPress() { m_input.cancelDrag(); }
@@ -72,7 +72,7 @@ public:
 
     /// In a lesson the picture ends where the lesson is, and has no narration.
     void setLesson(bool lesson);
-    void setLit(const picture::Lit& lit);
+    void setLit(const render::Lit& lit);
 
     void zoom(double x, double factor) { m_navigator.zoom(x, factor); }
     void pan(double pixels) { m_navigator.pan(pixels); }
@@ -89,12 +89,12 @@ public:
     void goToStart() { m_selector.goToStart(); }
     void goToEnd() { m_selector.goToEnd(); }
 
-    [[nodiscard]] const picture::MessageTypes& hidden() const { return m_folding.hiddenTypes(); }
-    void hideTypes(picture::MessageTypes types);
+    [[nodiscard]] const render::MessageTypes& hidden() const { return m_folding.hiddenTypes(); }
+    void hideTypes(render::MessageTypes types);
 
     /// Gives these members one lane; they leave the groups that they were in.
     void foldNodes(std::vector<NodeId> members);
-    void foldTime(std::vector<picture::Fold> folds) { m_navigator.foldTime(std::move(folds)); }
+    void foldTime(std::vector<render::Fold> folds) { m_navigator.foldTime(std::move(folds)); }
 
     /// Whether anything is hidden or folded.
     [[nodiscard]] bool isReduced() const;
@@ -107,20 +107,20 @@ public:
     void pick() { m_input.startPicking(); }
 
     /// What an exported picture takes over from this one.
-    [[nodiscard]] picture::SvgOptions pictureOptions() const { return m_content.svgOptions(); }
-    [[nodiscard]] picture::Subject subjectAt(QPointF at) const { return m_hitTester.subjectAt(at); }
+    [[nodiscard]] render::SvgOptions pictureOptions() const { return m_content.svgOptions(); }
+    [[nodiscard]] render::Subject subjectAt(QPointF at) const { return m_hitTester.subjectAt(at); }
 
     /// The event under a point; of a message, the nearer end. None if there is none.
     [[nodiscard]] EventId eventAt(QPointF at) const { return m_hitTester.eventAt(at); }
 
-    [[nodiscard]] const picture::Scale& scale() const { return m_viewport.scale(); }
+    [[nodiscard]] const render::Scale& scale() const { return m_viewport.scale(); }
 
     /// The newest picture; nullptr before the first. A picture of another trace stays until the
     /// next one is ready, but without the parts that name events.
     [[nodiscard]] const RenderedTimelinePtr& prepared() const { return m_pictures.shown(); }
 
     /// The tooltip for an element; empty for nothing.
-    [[nodiscard]] QString describe(const picture::Subject& subject) const
+    [[nodiscard]] QString describe(const render::Subject& subject) const
     {
         return m_describer.tooltip(subject);
     }
@@ -169,13 +169,13 @@ private:
     void receivePicture(const RenderedTimelinePtr& rendered);
     void paintPicture(QPainter& painter) const;
 
-    const theme::Theme& m_theme;
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
     TimelineRenderer m_renderer;
-    std::shared_ptr<theme::Painter> m_painter; ///< used by the renderer's thread
-    std::unique_ptr<theme::Painter> m_ownPainter; ///< used by the window's thread
-    std::shared_ptr<const picture::TextMeasure> m_measure;
+    std::shared_ptr<common::theme::Painter> m_painter; ///< used by the renderer's thread
+    std::unique_ptr<common::theme::Painter> m_ownPainter; ///< used by the window's thread
+    std::shared_ptr<const render::TextMeasure> m_measure;
 
     // Each part refers only to parts that are declared before it.
     Viewport m_viewport;
@@ -193,4 +193,4 @@ private:
     InputHandler m_input;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -5,9 +5,9 @@
 #include <optional>
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
-CursorFollower::CursorFollower(const theme::Cursor& cursor, const run::RunView& run,
+CursorFollower::CursorFollower(const common::theme::Cursor& cursor, const common::run::RunView& run,
                                Viewport& viewport, StepViewport& stepViewport,
                                const ModeSelector& mode, Navigator& navigator)
     : m_cursor(cursor)
@@ -34,7 +34,7 @@ void CursorFollower::follow(Interaction interaction)
     m_lastInstant = m_cursor.instant();
     const bool inspects = moved && !m_cursor.followsEnd() && !scrubs;
     if (const auto anomaly =
-            inspects ? picture::anomalyView(*m_run.trace(), m_cursor.event()) : std::nullopt) {
+            inspects ? render::anomalyView(*m_run.trace(), m_cursor.event()) : std::nullopt) {
         m_navigator.showOnTimeAxis(anomaly->first, anomaly->second);
     } else if (m_mode.showsSteps()) {
         followSteps(moved || back, interaction);
@@ -99,4 +99,4 @@ NodeId CursorFollower::takeSelectedNode(Drag drag)
     return {};
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -3,7 +3,7 @@
 #include "views/panels/timeline/drag.h"
 #include "views/panels/timeline/navigator.h"
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// Scrolls the viewports so that the cursor stays in view, unless that would disturb the user.
 class CursorFollower
@@ -16,8 +16,9 @@ public:
         bool isSelecting = false; ///< the diagram itself moves the cursor
     };
 
-    CursorFollower(const theme::Cursor& cursor, const run::RunView& run, Viewport& viewport,
-                   StepViewport& stepViewport, const ModeSelector& mode, Navigator& navigator);
+    CursorFollower(const common::theme::Cursor& cursor, const common::run::RunView& run,
+                   Viewport& viewport, StepViewport& stepViewport, const ModeSelector& mode,
+                   Navigator& navigator);
 
     /// Follows the cursor if it has moved since the previous call.
     void follow(Interaction interaction);
@@ -35,8 +36,8 @@ public:
 private:
     void followTime(bool jumped);
 
-    const theme::Cursor& m_cursor;
-    const run::RunView& m_run;
+    const common::theme::Cursor& m_cursor;
+    const common::run::RunView& m_run;
     Viewport& m_viewport;
     StepViewport& m_stepViewport;
     const ModeSelector& m_mode;
@@ -46,4 +47,4 @@ private:
     NodeId m_lastNode{};
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
-DiagramContent::DiagramContent(const theme::Cursor& cursor, const run::RunView& run,
+DiagramContent::DiagramContent(const common::theme::Cursor& cursor, const common::run::RunView& run,
                                const Viewport& viewport, const StepViewport& stepViewport,
                                const ModeSelector& mode, const Folding& folding,
                                const PictureStore& pictures)
@@ -23,34 +23,35 @@ DiagramContent::DiagramContent(const theme::Cursor& cursor, const run::RunView& 
 {
 }
 
-void DiagramContent::setFilter(std::optional<query::Query> filter)
+void DiagramContent::setFilter(std::optional<analysis::query::Query> filter)
 {
     m_filter = std::move(filter);
     ++m_filterVersion;
 }
 
-bool DiagramContent::setHighlights(const picture::Lit& highlights)
+bool DiagramContent::setHighlights(const render::Lit& highlights)
 {
     return std::exchange(*m_highlights, highlights) != highlights;
 }
 
-void DiagramContent::setPreview(trace::TracePtr trace, std::shared_ptr<const episodes::Story> story)
+void DiagramContent::setPreview(trace::TracePtr trace,
+                                std::shared_ptr<const explain::episodes::Story> story)
 {
     m_previewTrace = std::move(trace);
     m_previewStory = std::move(story);
 }
 
-picture::Words DiagramContent::words() const
+render::Words DiagramContent::words() const
 {
-    picture::Words translated{};
-    run::Wording::translate(translated,
-                            m_run.trace() ? m_run.trace()->about().card.id : std::string());
+    render::Words translated{};
+    common::run::Wording::translate(translated,
+                                    m_run.trace() ? m_run.trace()->about().card.id : std::string());
     return translated.staged(m_run.staging());
 }
 
-picture::TimelineOptions DiagramContent::timelineOptions() const
+render::TimelineOptions DiagramContent::timelineOptions() const
 {
-    picture::TimelineOptions options;
+    render::TimelineOptions options;
     options.selected = EventId(std::min(m_cursor.event().value, m_run.events()));
     options.selectedNode = m_cursor.node();
     options.clients = m_folding.clients();
@@ -71,7 +72,7 @@ picture::TimelineOptions DiagramContent::timelineOptions() const
     return options;
 }
 
-picture::TimelineOptions DiagramContent::shownOptions() const
+render::TimelineOptions DiagramContent::shownOptions() const
 {
     auto options = timelineOptions();
     if (const auto& shown = m_pictures.shown(); shown && !shown->isOverview) {
@@ -81,9 +82,9 @@ picture::TimelineOptions DiagramContent::shownOptions() const
     return options;
 }
 
-picture::OverviewOptions DiagramContent::overviewOptions() const
+render::OverviewOptions DiagramContent::overviewOptions() const
 {
-    picture::OverviewOptions overview{
+    render::OverviewOptions overview{
         .now = m_run.now(), .selected = m_cursor.node(), .words = words()};
     if (const auto& story = m_previewTrace ? m_previewStory : m_run.story()) {
         showInOverview(*story, m_run.trace()->about(), overview);
@@ -91,7 +92,7 @@ picture::OverviewOptions DiagramContent::overviewOptions() const
     return overview;
 }
 
-picture::SvgOptions DiagramContent::svgOptions() const
+render::SvgOptions DiagramContent::svgOptions() const
 {
     auto options = timelineOptions();
     options.lit = {};
@@ -128,4 +129,4 @@ RenderRequest DiagramContent::renderRequest() const
     return request;
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -10,29 +10,29 @@
 #include "views/common/run/local_time.h"
 #include "views/common/run/wording.h"
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
-using picture::Subject;
-using run::Wording;
+using common::run::Wording;
+using render::Subject;
 
 namespace {
 
 QString evidenceInTip(const trace::Trace& trace, EventId id, EventId end = {})
 {
     QString text;
-    for (const auto& line : run::Evidence::linesOf(trace, id, end)) {
+    for (const auto& line : common::run::Evidence::linesOf(trace, id, end)) {
         text += QStringLiteral("<br><i>%1</i>").arg(line.toHtmlEscaped());
     }
     return text;
 }
 
-QString eventInTip(const trace::Trace& trace, EventId id, const picture::Words& words)
+QString eventInTip(const trace::Trace& trace, EventId id, const render::Words& words)
 {
     return Wording::sentenceIn(words.staging ? &words : nullptr, trace, id);
 }
 
 /// The name on the node's lane, unless that is only shortened.
-std::string nodeInTip(const run::RunView& run, NodeId node)
+std::string nodeInTip(const common::run::RunView& run, NodeId node)
 {
     const auto& staging = run.staging();
     return staging && staging->nodeNames.contains(node) ? staging->nodeNames.at(node)
@@ -41,7 +41,7 @@ std::string nodeInTip(const run::RunView& run, NodeId node)
 
 } // namespace
 
-DiagramDescriber::DiagramDescriber(const run::RunView& run, const ModeSelector& mode,
+DiagramDescriber::DiagramDescriber(const common::run::RunView& run, const ModeSelector& mode,
                                    const PictureStore& pictures, const DiagramContent& content)
     : m_run(run)
     , m_mode(mode)
@@ -54,7 +54,7 @@ QString DiagramDescriber::describePosition(EventId event) const
 {
     const auto& trace = *m_run.trace();
     return tr("event %1 at %2")
-        .arg(Wording::count(event.value), run::timeIn(trace, trace[event].at));
+        .arg(Wording::count(event.value), common::run::timeIn(trace, trace[event].at));
 }
 
 QString DiagramDescriber::describeEvent(EventId event) const
@@ -68,18 +68,18 @@ QString DiagramDescriber::describeEvent(EventId event) const
 QString DiagramDescriber::describeReason(EventId event) const
 {
     const auto& trace = *m_run.trace();
-    auto reason = picture::reasonOf(trace, event);
+    auto reason = render::reasonOf(trace, event);
     // A run without reasons has them for its messages alone.
     for (auto effect = EventId(event.value + 1); !reason && trace::isStep(trace[event])
          && effect.value <= m_run.events() && trace[effect].cause == event;
          effect = EventId(effect.value + 1)) {
-        reason = picture::reasonOf(trace, effect);
+        reason = render::reasonOf(trace, effect);
     }
-    if (!reason || !picture::stagingOf(m_content.words()).shows("reasons")) {
+    if (!reason || !render::stagingOf(m_content.words()).shows("reasons")) {
         return {};
     }
     const auto text =
-        nodeInTip(m_run, trace[event].node) + " · " + picture::textOf(*reason, m_content.words());
+        nodeInTip(m_run, trace[event].node) + " · " + render::textOf(*reason, m_content.words());
     return QStringLiteral("<br><b>%1</b>").arg(QString::fromStdString(text).toHtmlEscaped());
 }
 
@@ -88,8 +88,8 @@ QString DiagramDescriber::spokenText(EventId event) const
     const auto& trace = *m_run.trace();
     auto text = QStringLiteral("%1, %2").arg(eventInTip(trace, event, m_content.words()),
                                              describePosition(event));
-    if (const auto reason = picture::reasonOf(trace, event)) {
-        text += QString::fromStdString(", " + picture::textOf(*reason, m_content.words()));
+    if (const auto reason = render::reasonOf(trace, event)) {
+        text += QString::fromStdString(", " + render::textOf(*reason, m_content.words()));
     }
     return text;
 }
@@ -159,7 +159,7 @@ QString DiagramDescriber::describeOperation(EventId request) const
 
 QString DiagramDescriber::nameOf(NodeId node) const
 {
-    if (node == picture::clientsLane) {
+    if (node == render::clientsLane) {
         return tr("clients");
     }
     return QString::fromStdString(nodeInTip(m_run, node)).toHtmlEscaped();
@@ -179,15 +179,15 @@ QString DiagramDescriber::describeBundle(const Subject& subject) const
     if (subject.event && subject.last) {
         text += QStringLiteral("<br>")
             + tr("%1 to %2; double-click to zoom in")
-                  .arg(run::timeIn(trace, trace[subject.event].at),
-                       run::timeIn(trace, trace[subject.last].at));
+                  .arg(common::run::timeIn(trace, trace[subject.event].at),
+                       common::run::timeIn(trace, trace[subject.last].at));
     }
     return text;
 }
 
 QString DiagramDescriber::describeLane(NodeId lane) const
 {
-    if (lane == picture::clientsLane) {
+    if (lane == render::clientsLane) {
         return tr("Click to switch between one lane per client and one shared lane (G)");
     }
     const auto shown = m_content.shownOptions();
@@ -258,4 +258,4 @@ QString DiagramDescriber::tooltip(const Subject& subject) const
     }
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -5,38 +5,38 @@
 #include <QCoreApplication>
 #include <QString>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// Describes the elements of the diagram in words, for tooltips and screen readers.
 class DiagramDescriber
 {
-    Q_DECLARE_TR_FUNCTIONS(lightcone::timeline::DiagramDescriber)
+    Q_DECLARE_TR_FUNCTIONS(lightcone::panels::timeline::DiagramDescriber)
 
 public:
-    DiagramDescriber(const run::RunView& run, const ModeSelector& mode,
+    DiagramDescriber(const common::run::RunView& run, const ModeSelector& mode,
                      const PictureStore& pictures, const DiagramContent& content);
 
     /// Returns the tooltip for an element as rich text; empty if the element has none.
-    [[nodiscard]] QString tooltip(const picture::Subject& subject) const;
+    [[nodiscard]] QString tooltip(const render::Subject& subject) const;
 
     /// Returns plain text for a screen reader. The current branch must have the event.
     [[nodiscard]] QString spokenText(EventId event) const;
 
 private:
-    [[nodiscard]] QString describeOverview(const picture::Subject& subject) const;
+    [[nodiscard]] QString describeOverview(const render::Subject& subject) const;
     [[nodiscard]] QString describeEvent(EventId event) const;
     [[nodiscard]] QString describePosition(EventId event) const;
     [[nodiscard]] QString describeReason(EventId event) const;
     [[nodiscard]] QString describeMessage(EventId send, EventId end) const;
     [[nodiscard]] QString describeOperation(EventId request) const;
-    [[nodiscard]] QString describeBundle(const picture::Subject& subject) const;
+    [[nodiscard]] QString describeBundle(const render::Subject& subject) const;
     [[nodiscard]] QString describeLane(NodeId lane) const;
     [[nodiscard]] QString nameOf(NodeId node) const;
 
-    const run::RunView& m_run;
+    const common::run::RunView& m_run;
     const ModeSelector& m_mode;
     const PictureStore& m_pictures;
     const DiagramContent& m_content;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

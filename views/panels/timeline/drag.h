@@ -1,6 +1,6 @@
 #pragma once
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// What the left mouse button is doing in the diagram.
 enum class Drag {
@@ -10,4 +10,4 @@ enum class Drag {
     Scrub, ///< moves the cursor along the ruler
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
-EventId lastEventAtOrBefore(const run::RunView& run, Instant instant)
+EventId lastEventAtOrBefore(const common::run::RunView& run, Instant instant)
 {
     std::uint64_t low = 1;
     auto high = run.events() + 1;
@@ -19,12 +19,12 @@ EventId lastEventAtOrBefore(const run::RunView& run, Instant instant)
     return EventId(low - 1);
 }
 
-EventId firstEventAtOrAfter(const run::RunView& run, Instant instant)
+EventId firstEventAtOrAfter(const common::run::RunView& run, Instant instant)
 {
     return EventId(lastEventAtOrBefore(run, instant - Duration(1)).value + 1);
 }
 
-EventId lastEventAtX(const run::RunView& run, const picture::Scale& scale, double x)
+EventId lastEventAtX(const common::run::RunView& run, const render::Scale& scale, double x)
 {
     const auto last = lastEventAtOrBefore(run, scale.at(x));
     if (!scale.steps) {
@@ -32,16 +32,16 @@ EventId lastEventAtX(const run::RunView& run, const picture::Scale& scale, doubl
     }
     // On the step axis, the events of one instant have different positions.
     const auto& knots = scale.steps->knots;
-    const auto next = std::ranges::upper_bound(knots, x, {}, &picture::StepAxis::Knot::x);
+    const auto next = std::ranges::upper_bound(knots, x, {}, &render::StepAxis::Knot::x);
     const auto end = next != knots.end() ? next->event : knots.back().event;
     return std::min(last, EventId(end.value - 1));
 }
 
-std::uint64_t countEvents(const run::RunView& run, Instant first, Instant last)
+std::uint64_t countEvents(const common::run::RunView& run, Instant first, Instant last)
 {
     return run.isOpen() && first <= last
         ? lastEventAtOrBefore(run, last).value - lastEventAtOrBefore(run, first - Duration(1)).value
         : 0;
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -6,18 +6,20 @@
 #include <cstdint>
 
 /// Finds events of the current branch by their time or their position in the diagram.
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// Returns none if all events are later.
-[[nodiscard]] EventId lastEventAtOrBefore(const run::RunView& run, Instant instant);
+[[nodiscard]] EventId lastEventAtOrBefore(const common::run::RunView& run, Instant instant);
 
 /// Returns the number after the last event if all events are earlier.
-[[nodiscard]] EventId firstEventAtOrAfter(const run::RunView& run, Instant instant);
+[[nodiscard]] EventId firstEventAtOrAfter(const common::run::RunView& run, Instant instant);
 
 /// Returns the last event at or left of x.
-[[nodiscard]] EventId lastEventAtX(const run::RunView& run, const picture::Scale& scale, double x);
+[[nodiscard]] EventId lastEventAtX(const common::run::RunView& run, const render::Scale& scale,
+                                   double x);
 
 /// Returns the number of events in [first, last].
-[[nodiscard]] std::uint64_t countEvents(const run::RunView& run, Instant first, Instant last);
+[[nodiscard]] std::uint64_t countEvents(const common::run::RunView& run, Instant first,
+                                        Instant last);
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -8,11 +8,11 @@
 
 #include <algorithm>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
-using picture::Subject;
+using render::Subject;
 
-EventSelector::EventSelector(theme::Cursor& cursor, const run::RunView& run,
+EventSelector::EventSelector(common::theme::Cursor& cursor, const common::run::RunView& run,
                              const Viewport& viewport, const ModeSelector& mode,
                              const HitTester& hitTester)
     : m_cursor(cursor)
@@ -65,7 +65,7 @@ void EventSelector::select(const Subject& subject, QPointF at)
         moveCursor(eventOfOperation(subject.event), NodeSelection::FromEvent);
         return;
     case Subject::Kind::Lane:
-        if (subject.node != picture::clientsLane) {
+        if (subject.node != render::clientsLane) {
             m_cursor.setNode(subject.node);
         }
         moveCursorToX(at.x());
@@ -107,7 +107,7 @@ EventId EventSelector::stepWithReason(EventId send, EventId end) const
         return {};
     }
     if (trace[send].kind == trace::Kind::Send
-        && picture::voiceOf(trace, send) == node::Voice::Refusal) {
+        && render::voiceOf(trace, send) == node::Voice::Refusal) {
         return trace[send].cause;
     }
     const auto reason = end ? trace.reasons().of(end) : std::nullopt;
@@ -159,7 +159,7 @@ void EventSelector::stepLanes(int by, std::vector<NodeId> lanes)
     if (lanes.empty()) {
         return;
     }
-    std::erase(lanes, picture::clientsLane);
+    std::erase(lanes, render::clientsLane);
     const auto count = static_cast<int>(lanes.size());
     const auto selected = std::ranges::find(lanes, m_cursor.node());
     const int index = selected == lanes.end() ? (by > 0 ? 0 : count - 1)
@@ -183,4 +183,4 @@ void EventSelector::goToEnd()
     m_cursor.setFollowsEnd(true);
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

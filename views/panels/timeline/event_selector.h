@@ -6,21 +6,21 @@
 
 #include <vector>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// Moves the cursor, which all views share, and selects requests on behalf of the diagram.
 class EventSelector
 {
 public:
-    EventSelector(theme::Cursor& cursor, const run::RunView& run, const Viewport& viewport,
-                  const ModeSelector& mode, const HitTester& hitTester);
+    EventSelector(common::theme::Cursor& cursor, const common::run::RunView& run,
+                  const Viewport& viewport, const ModeSelector& mode, const HitTester& hitTester);
 
     /// True while this class moves the cursor to an event. Receivers of the cursor's signal use it
     /// to tell the user's selection from playback and from other views.
     [[nodiscard]] bool isSelecting() const { return m_isSelecting; }
 
     /// Selects what was clicked at the point.
-    void select(const picture::Subject& subject, QPointF at);
+    void select(const render::Subject& subject, QPointF at);
 
     /// Moves the cursor to the last event at or left of x, within the plot.
     void scrub(double x);
@@ -39,16 +39,16 @@ private:
 
     void moveCursor(EventId id, NodeSelection nodeSelection);
     void moveCursorToX(double x);
-    void selectRequest(const picture::Subject& subject, double x);
+    void selectRequest(const render::Subject& subject, double x);
     [[nodiscard]] EventId stepWithReason(EventId send, EventId end) const;
     [[nodiscard]] EventId eventOfOperation(EventId request) const;
 
-    theme::Cursor& m_cursor;
-    const run::RunView& m_run;
+    common::theme::Cursor& m_cursor;
+    const common::run::RunView& m_run;
     const Viewport& m_viewport;
     const ModeSelector& m_mode;
     const HitTester& m_hitTester;
     bool m_isSelecting = false;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

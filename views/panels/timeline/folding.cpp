@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 Folding::Groups Folding::shownGroups(const RenderedTimeline* rendered) const
 {
@@ -39,8 +39,8 @@ bool Folding::ungroup(NodeId lane, const RenderedTimeline* rendered)
 
 void Folding::toggleClients()
 {
-    m_clients = m_clients == picture::Clients::Together ? picture::Clients::Apart
-                                                        : picture::Clients::Together;
+    m_clients =
+        m_clients == render::Clients::Together ? render::Clients::Apart : render::Clients::Together;
 }
 
 void Folding::unfoldAll()
@@ -56,4 +56,4 @@ void Folding::reset()
     m_groupsAutomatically = true;
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

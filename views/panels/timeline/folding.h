@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 struct RenderedTimeline;
 
@@ -16,8 +16,8 @@ class Folding
 public:
     using Groups = std::vector<std::vector<NodeId>>;
 
-    [[nodiscard]] const picture::MessageTypes& hiddenTypes() const { return m_hiddenTypes; }
-    void hideTypes(picture::MessageTypes types) { m_hiddenTypes = std::move(types); }
+    [[nodiscard]] const render::MessageTypes& hiddenTypes() const { return m_hiddenTypes; }
+    void hideTypes(render::MessageTypes types) { m_hiddenTypes = std::move(types); }
 
     /// The groups that the user has made.
     [[nodiscard]] const Groups& groups() const { return m_groups; }
@@ -35,7 +35,7 @@ public:
     /// Dissolves the shown group whose first member is `lane`. Returns false if there is none.
     bool ungroup(NodeId lane, const RenderedTimeline* rendered);
 
-    [[nodiscard]] picture::Clients clients() const { return m_clients; }
+    [[nodiscard]] render::Clients clients() const { return m_clients; }
 
     /// Switches between one lane per client and a shared lane.
     void toggleClients();
@@ -47,10 +47,10 @@ public:
     void reset();
 
 private:
-    picture::MessageTypes m_hiddenTypes;
+    render::MessageTypes m_hiddenTypes;
     Groups m_groups;
     bool m_groupsAutomatically = true; ///< until the user unfolds an automatic group
-    picture::Clients m_clients = picture::Clients::Together;
+    render::Clients m_clients = render::Clients::Together;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -7,12 +7,12 @@
 #include <optional>
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 namespace {
 
 /// How far an event that both pictures show has moved; nothing if there is none.
-std::optional<double> shiftBetween(const picture::Scale& from, const picture::Scale& to)
+std::optional<double> shiftBetween(const render::Scale& from, const render::Scale& to)
 {
     const auto& knots = from.steps->knots;
     // The newest events may still be rearranged, so one in the middle is asked first.
@@ -28,14 +28,14 @@ std::optional<double> shiftBetween(const picture::Scale& from, const picture::Sc
 
 /// How far an earlier picture reaches beyond the left or right edge of the newest; 0 if it does not
 /// touch that edge. Layouts differ, so the two are joined at the event that is nearest to the edge.
-double reachBeyond(const picture::Scale& newest, bool left, const RenderedTimelinePtr& earlier)
+double reachBeyond(const render::Scale& newest, bool left, const RenderedTimelinePtr& earlier)
 {
     if (!earlier) {
         return 0;
     }
     const auto& knots = newest.steps->knots;
     const auto first =
-        std::ranges::lower_bound(knots, newest.gutter, {}, &picture::StepAxis::Knot::x);
+        std::ranges::lower_bound(knots, newest.gutter, {}, &render::StepAxis::Knot::x);
     const auto& seam = left && first != knots.end() ? *first : newest.steps->knotAt(newest.width);
     const double away = earlier->scale.x(seam.event, seam.at) - seam.x;
     const double reach = left ? away : -away;
@@ -85,7 +85,7 @@ void Glide::go(const RenderedTimelinePtr& from, const RenderedTimeline& to)
 }
 
 /// Chooses the picture for the open edge. The newest lags no further than that one can fill.
-void Glide::fillEdge(const RenderedTimelinePtr& from, const picture::Scale& newest)
+void Glide::fillEdge(const RenderedTimelinePtr& from, const render::Scale& newest)
 {
     const bool left = m_offset > 0;
     const auto reachOf = [&](const auto& earlier) { return reachBeyond(newest, left, earlier); };
@@ -139,4 +139,4 @@ void Glide::paint(QPainter& painter, const RenderedTimeline& newest) const
     painter.restore();
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -8,7 +8,7 @@
 
 class QPainter;
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// Slides from one picture of steps to the next. Steps that rush by faster than an eye can follow
 /// are shown as still pictures instead, with a rest between them.
@@ -37,7 +37,7 @@ signals:
     void rested();
 
 private:
-    void fillEdge(const RenderedTimelinePtr& from, const picture::Scale& newest);
+    void fillEdge(const RenderedTimelinePtr& from, const render::Scale& newest);
     void tick();
 
     double m_offset = 0;
@@ -52,4 +52,4 @@ private:
     QTimer m_rest;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

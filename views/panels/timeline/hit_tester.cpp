@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
-using picture::Subject;
+using render::Subject;
 
-HitTester::HitTester(const run::RunView& run, const Viewport& viewport, const Glide& glide,
+HitTester::HitTester(const common::run::RunView& run, const Viewport& viewport, const Glide& glide,
                      const ModeSelector& mode, const PictureStore& pictures)
     : m_run(run)
     , m_viewport(viewport)
@@ -43,4 +43,4 @@ EventId HitTester::eventAt(QPointF at) const
     return atHead ? subject.last : subject.event;
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -5,27 +5,27 @@
 
 #include <QPointF>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// Finds what the diagram shows at a point of the widget.
 class HitTester
 {
 public:
-    HitTester(const run::RunView& run, const Viewport& viewport, const Glide& glide,
+    HitTester(const common::run::RunView& run, const Viewport& viewport, const Glide& glide,
               const ModeSelector& mode, const PictureStore& pictures);
 
     /// Returns an empty subject while the picture does not match the viewport.
-    [[nodiscard]] picture::Subject subjectAt(QPointF at) const;
+    [[nodiscard]] render::Subject subjectAt(QPointF at) const;
 
     /// Returns the event under the point, or none. Of a message, returns the nearer end.
     [[nodiscard]] EventId eventAt(QPointF at) const;
 
 private:
-    const run::RunView& m_run;
+    const common::run::RunView& m_run;
     const Viewport& m_viewport;
     const Glide& m_glide;
     const ModeSelector& m_mode;
     const PictureStore& m_pictures;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

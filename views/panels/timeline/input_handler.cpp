@@ -10,14 +10,15 @@
 #include <cmath>
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
-using picture::Subject;
+using render::Subject;
 
-InputHandler::InputHandler(QWidget& widget, theme::Cursor& cursor, const run::RunView& run,
-                           Viewport& viewport, const ModeSelector& mode, Folding& folding,
-                           const PictureStore& pictures, const HitTester& hitTester,
-                           Navigator& navigator, EventSelector& selector)
+InputHandler::InputHandler(QWidget& widget, common::theme::Cursor& cursor,
+                           const common::run::RunView& run, Viewport& viewport,
+                           const ModeSelector& mode, Folding& folding, const PictureStore& pictures,
+                           const HitTester& hitTester, Navigator& navigator,
+                           EventSelector& selector)
     : m_widget(widget)
     , m_cursor(cursor)
     , m_run(run)
@@ -112,7 +113,7 @@ void InputHandler::click(QPointF at)
     if (unfold(subject, at)) {
         return;
     }
-    if (subject.kind == Subject::Kind::Lane && subject.node == picture::clientsLane
+    if (subject.kind == Subject::Kind::Lane && subject.node == render::clientsLane
         && at.x() < m_viewport.scale().gutter) {
         toggleClients();
     } else {
@@ -289,4 +290,4 @@ bool InputHandler::pickingKey(int key)
     return false;
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

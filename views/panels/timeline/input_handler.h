@@ -15,7 +15,7 @@ class QNativeGestureEvent;
 class QWheelEvent;
 class QWidget;
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// Turns mouse, wheel, key and gesture events into commands, and sets the shape of the pointer. It
 /// owns the state of a drag, and of picking an event.
@@ -24,7 +24,7 @@ class InputHandler final : public QObject
     Q_OBJECT
 
 public:
-    InputHandler(QWidget& widget, theme::Cursor& cursor, const run::RunView& run,
+    InputHandler(QWidget& widget, common::theme::Cursor& cursor, const common::run::RunView& run,
                  Viewport& viewport, const ModeSelector& mode, Folding& folding,
                  const PictureStore& pictures, const HitTester& hitTester, Navigator& navigator,
                  EventSelector& selector);
@@ -57,16 +57,16 @@ signals:
 private:
     void hover(QPointF at);
     void click(QPointF at);
-    bool unfold(const picture::Subject& subject, QPointF at);
-    void zoomInOn(const picture::Subject& subject, double x);
+    bool unfold(const render::Subject& subject, QPointF at);
+    void zoomInOn(const render::Subject& subject, double x);
     void toggleClients();
     bool selectionKey(const QKeyEvent& event);
     bool viewKey(int key);
     bool pickingKey(int key);
 
     QWidget& m_widget;
-    theme::Cursor& m_cursor;
-    const run::RunView& m_run;
+    common::theme::Cursor& m_cursor;
+    const common::run::RunView& m_run;
     Viewport& m_viewport;
     const ModeSelector& m_mode;
     Folding& m_folding;
@@ -80,4 +80,4 @@ private:
     bool m_isPicking = false;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -5,10 +5,10 @@
 
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
-ModeSelector::ModeSelector(const theme::Cursor& cursor, const run::RunView& run, Viewport& viewport,
-                           StepViewport& stepViewport)
+ModeSelector::ModeSelector(const common::theme::Cursor& cursor, const common::run::RunView& run,
+                           Viewport& viewport, StepViewport& stepViewport)
     : m_cursor(cursor)
     , m_run(run)
     , m_viewport(viewport)
@@ -114,4 +114,4 @@ bool ModeSelector::needsOverview(Instant first, Instant last) const
         && countEvents(m_run, first, last) > maxEventsWithArrows && hasOverview();
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -7,7 +7,7 @@
 
 #include <cstdint>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// The mode of the diagram, and the rules that choose it. Few events are shown as steps, more as
 /// messages on the time axis, and very many as an overview without arrows. A change of the mode
@@ -21,8 +21,8 @@ public:
     /// Zooming out to more events than this switches to the overview.
     static constexpr std::uint64_t maxEventsWithArrows = 3'000;
 
-    ModeSelector(const theme::Cursor& cursor, const run::RunView& run, Viewport& viewport,
-                 StepViewport& stepViewport);
+    ModeSelector(const common::theme::Cursor& cursor, const common::run::RunView& run,
+                 Viewport& viewport, StepViewport& stepViewport);
 
     [[nodiscard]] bool showsSteps() const { return m_showsSteps; }
     void setSteps(bool steps);
@@ -55,8 +55,8 @@ public:
     [[nodiscard]] bool needsOverview(Instant first, Instant last) const;
 
 private:
-    const theme::Cursor& m_cursor;
-    const run::RunView& m_run;
+    const common::theme::Cursor& m_cursor;
+    const common::run::RunView& m_run;
     Viewport& m_viewport;
     StepViewport& m_stepViewport;
     bool m_showsSteps = true;
@@ -65,4 +65,4 @@ private:
     bool m_isLesson = false;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

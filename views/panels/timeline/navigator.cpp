@@ -9,10 +9,11 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
-Navigator::Navigator(const QWidget& widget, const theme::Cursor& cursor, const run::RunView& run,
-                     Viewport& viewport, StepViewport& stepViewport, ModeSelector& mode)
+Navigator::Navigator(const QWidget& widget, const common::theme::Cursor& cursor,
+                     const common::run::RunView& run, Viewport& viewport,
+                     StepViewport& stepViewport, ModeSelector& mode)
     : m_widget(widget)
     , m_cursor(cursor)
     , m_run(run)
@@ -23,7 +24,7 @@ Navigator::Navigator(const QWidget& widget, const theme::Cursor& cursor, const r
 }
 
 /// Ends a command. Steps ignore `target`, because their anchor decides what they show.
-void Navigator::moveTo(picture::Scale target)
+void Navigator::moveTo(render::Scale target)
 {
     m_viewport.setKeepsWholeRun(false);
     if (m_mode.showsSteps()) {
@@ -255,14 +256,14 @@ void Navigator::chooseSteps(bool steps)
     refresh();
 }
 
-void Navigator::foldTime(std::vector<picture::Fold> folds)
+void Navigator::foldTime(std::vector<render::Fold> folds)
 {
     m_mode.setSteps(false);
     m_mode.setOverview(false);
     moveTo(m_viewport.scaleWithFolds(std::move(folds), m_run.now()));
 }
 
-bool Navigator::unfoldTime(const picture::Subject& fold)
+bool Navigator::unfoldTime(const render::Subject& fold)
 {
     if (!m_mode.showsSteps()) {
         auto folds = scale().folds;
@@ -355,10 +356,10 @@ void Navigator::adoptSteps(const RenderedTimelinePtr& previous, const RenderedTi
     }
 }
 
-picture::Scale Navigator::wholeRunScale() const
+render::Scale Navigator::wholeRunScale() const
 {
     const auto end = std::max(m_run.now(), Instant(std::chrono::milliseconds(1)));
-    return m_mode.showsOverview() ? run::wholeRunScale(m_run, scale())
+    return m_mode.showsOverview() ? common::run::wholeRunScale(m_run, scale())
                                   : scale().fitted(Instant{}, end);
 }
 
@@ -373,4 +374,4 @@ double Navigator::messageResolution() const
     return trace::capabilitiesOf(m_run.trace()->about()).seesRequests ? live : polled;
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

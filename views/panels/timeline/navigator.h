@@ -12,7 +12,7 @@
 
 class QWidget;
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// The commands that move the view: zooming, panning, showing an interval and folding time. Each
 /// command chooses the mode, moves that mode's viewport, and requests a picture with a signal.
@@ -23,8 +23,9 @@ class Navigator final : public QObject
 
 public:
     /// Only the size of `widget` is read.
-    Navigator(const QWidget& widget, const theme::Cursor& cursor, const run::RunView& run,
-              Viewport& viewport, StepViewport& stepViewport, ModeSelector& mode);
+    Navigator(const QWidget& widget, const common::theme::Cursor& cursor,
+              const common::run::RunView& run, Viewport& viewport, StepViewport& stepViewport,
+              ModeSelector& mode);
 
     void zoom(double x, double factor);
     void pan(double pixels);
@@ -44,10 +45,10 @@ public:
     void showStepsAround(EventId event);
     void chooseSteps(bool steps);
 
-    void foldTime(std::vector<picture::Fold> folds);
+    void foldTime(std::vector<render::Fold> folds);
 
     /// Opens a fold of either axis. Returns false if the fold hides nothing.
-    bool unfoldTime(const picture::Subject& fold);
+    bool unfoldTime(const render::Subject& fold);
 
     /// Ends a command that keeps the scale: stops keeping the whole run in view, and requests a
     /// picture.
@@ -87,18 +88,18 @@ signals:
     void shownChanged();
 
 private:
-    [[nodiscard]] const picture::Scale& scale() const { return m_viewport.scale(); }
-    void moveTo(picture::Scale target);
+    [[nodiscard]] const render::Scale& scale() const { return m_viewport.scale(); }
+    void moveTo(render::Scale target);
     void moveToInterval(Instant first, Instant last);
     void zoomSteps(double x, double factor);
     void zoomTime(double x, double factor);
     void zoomOverview(double x, double factor);
-    [[nodiscard]] picture::Scale wholeRunScale() const;
+    [[nodiscard]] render::Scale wholeRunScale() const;
     [[nodiscard]] double messageResolution() const;
 
     const QWidget& m_widget;
-    const theme::Cursor& m_cursor;
-    const run::RunView& m_run;
+    const common::theme::Cursor& m_cursor;
+    const common::run::RunView& m_run;
     Viewport& m_viewport;
     StepViewport& m_stepViewport;
     ModeSelector& m_mode;
@@ -106,4 +107,4 @@ private:
     bool m_showsLiveRun = false; ///< the scale of a live run is too coarse for the next run
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

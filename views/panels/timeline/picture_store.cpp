@@ -2,7 +2,7 @@
 
 #include <memory>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 namespace {
 
@@ -24,7 +24,7 @@ RenderedTimelinePtr pixelsOf(const RenderedTimeline& picture)
 
 } // namespace
 
-PictureStore::PictureStore(const run::RunView& run)
+PictureStore::PictureStore(const common::run::RunView& run)
     : m_current(run)
 {
 }
@@ -49,4 +49,4 @@ void PictureStore::invalidate()
     *m_current = nullptr;
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

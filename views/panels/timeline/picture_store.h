@@ -5,14 +5,14 @@
 
 #include <cstdint>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// Keeps the newest rendered picture, and numbers the requests in order to recognise outdated
 /// pictures.
 class PictureStore
 {
 public:
-    explicit PictureStore(const run::RunView& run);
+    explicit PictureStore(const common::run::RunView& run);
 
     /// The newest picture if it shows the current branch; otherwise nullptr.
     [[nodiscard]] const RenderedTimelinePtr& current() const { return *m_current; }
@@ -39,10 +39,10 @@ public:
     void clearPixels() { m_pixels.reset(); }
 
 private:
-    run::OfTrace<RenderedTimelinePtr> m_current;
+    common::run::OfTrace<RenderedTimelinePtr> m_current;
     RenderedTimelinePtr m_pixels; ///< of the newest picture
     std::uint64_t m_version = 1;
     std::uint64_t m_serial = 0;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -3,15 +3,15 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
-StepViewport::StepViewport(const run::RunView& run, const Viewport& viewport)
+StepViewport::StepViewport(const common::run::RunView& run, const Viewport& viewport)
     : m_run(run)
     , m_viewport(viewport)
 {
 }
 
-picture::StepAxisView StepViewport::view() const
+render::StepAxisView StepViewport::view() const
 {
     auto result = *m_view;
     result.room = m_zoom;
@@ -89,4 +89,4 @@ void StepViewport::unfold(EventId first, EventId last)
     m_view->unfolded.emplace_back(first, last);
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -5,7 +5,7 @@
 #include "views/panels/timeline/glide.h"
 #include "views/panels/timeline/viewport.h"
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// The visible part of the step axis. Positions on that axis are known only after rendering, so
 /// this class keeps an anchor: an event and the x at which the next picture shall draw it. Without
@@ -13,10 +13,10 @@ namespace lightcone::timeline {
 class StepViewport
 {
 public:
-    StepViewport(const run::RunView& run, const Viewport& viewport);
+    StepViewport(const common::run::RunView& run, const Viewport& viewport);
 
     /// Returns what the next picture shall show.
-    [[nodiscard]] picture::StepAxisView view() const;
+    [[nodiscard]] render::StepAxisView view() const;
 
     /// The animation from one picture of steps to the next.
     [[nodiscard]] Glide& glide() { return m_glide; }
@@ -52,11 +52,11 @@ public:
 private:
     void anchorAtKnot(double x);
 
-    const run::RunView& m_run;
+    const common::run::RunView& m_run;
     const Viewport& m_viewport;
-    run::OfTrace<picture::StepAxisView> m_view{m_run};
+    common::run::OfTrace<render::StepAxisView> m_view{m_run};
     double m_zoom = 1; ///< multiplies the length of the arrows
     Glide m_glide;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -12,11 +12,12 @@
 #include <QScrollBar>
 #include <QToolTip>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
-using picture::Subject;
+using render::Subject;
 
-StrandView::StrandView(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+StrandView::StrandView(const common::theme::Theme& theme, common::run::RunView& run,
+                       QWidget* parent)
     : QAbstractScrollArea(parent)
     , m_theme(theme)
     , m_run(run)
@@ -24,15 +25,15 @@ StrandView::StrandView(const theme::Theme& theme, run::RunView& run, QWidget* pa
 {
     setFrameShape(QFrame::NoFrame);
     viewport()->setMouseTracking(true);
-    horizontalScrollBar()->setSingleStep(theme::Space::section);
-    verticalScrollBar()->setSingleStep(theme::Space::section);
-    connect(&theme, &theme::Theme::changed, this, &StrandView::layOut);
-    connect(&run, &run::RunView::selectionChanged, this, &StrandView::read);
-    connect(&run, &run::RunView::requestPicked, this, [this] {
+    horizontalScrollBar()->setSingleStep(common::theme::Space::section);
+    verticalScrollBar()->setSingleStep(common::theme::Space::section);
+    connect(&theme, &common::theme::Theme::changed, this, &StrandView::layOut);
+    connect(&run, &common::run::RunView::selectionChanged, this, &StrandView::read);
+    connect(&run, &common::run::RunView::requestPicked, this, [this] {
         horizontalScrollBar()->setValue(0);
         verticalScrollBar()->setValue(0);
     });
-    connect(&run.cursor(), &theme::Cursor::changed, this, &StrandView::followCursor);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &StrandView::followCursor);
     read();
     run.selection().retell(); // a window that replaces another one speaks another language
 }
@@ -40,7 +41,7 @@ StrandView::StrandView(const theme::Theme& theme, run::RunView& run, QWidget* pa
 void StrandView::read()
 {
     const auto& selection = m_run.selection();
-    *m_strand = selection.isAlone() ? selection.figure()->strand : picture::Strand{};
+    *m_strand = selection.isAlone() ? selection.figure()->strand : render::Strand{};
     setAccessibleName(selection.episode() ? tr("Messages of the episode")
                                           : tr("Messages of the request"));
     layOut();
@@ -52,9 +53,9 @@ void StrandView::layOut()
     const int bar = verticalScrollBar()->sizeHint().width();
     const QSizeF room = size() - QSize(bar, bar);
     *m_drawing = m_strand->lanes.empty()
-        ? picture::Drawing{}
-        : picture::drawStrand(*m_strand, {room.width(), room.height(), m_run.cursor().event()},
-                              m_measure);
+        ? render::Drawing{}
+        : render::drawStrand(*m_strand, {room.width(), room.height(), m_run.cursor().event()},
+                             m_measure);
     horizontalScrollBar()->setRange(0, std::max(0, qRound(m_drawing->width - room.width())));
     horizontalScrollBar()->setPageStep(width());
     verticalScrollBar()->setRange(0, std::max(0, qRound(m_drawing->height - room.height())));
@@ -69,7 +70,7 @@ void StrandView::followCursor()
     }
     layOut();
     for (const auto& item : m_drawing->items) {
-        const auto* line = std::get_if<picture::LineItem>(&item.shape);
+        const auto* line = std::get_if<render::LineItem>(&item.shape);
         if (line != nullptr && item.subject.kind == Subject::Kind::Cursor
             && (line->from.x < offset().x() || line->from.x > offset().x() + viewport()->width())) {
             horizontalScrollBar()->setValue(qRound(line->from.x) - width() / 2);
@@ -93,19 +94,18 @@ void StrandView::paintEvent(QPaintEvent*)
     auto shown = *m_drawing;
     // The names of the lanes stay in view.
     for (const auto& item : m_drawing->items) {
-        const auto* name = std::get_if<picture::TextItem>(&item.shape);
+        const auto* name = std::get_if<render::TextItem>(&item.shape);
         if (name != nullptr && item.subject.kind == Subject::Kind::Lane && offset().x() > 0) {
             auto moved = *name;
             moved.at.x += offset().x();
-            shown.add(
-                picture::RectItem{boxOf(m_measure, moved).grown(4), 0, {picture::Ink::Ground}});
+            shown.add(render::RectItem{boxOf(m_measure, moved).grown(4), 0, {render::Ink::Ground}});
             shown.add(moved);
         }
     }
     QPainter painter(viewport());
-    painter.fillRect(viewport()->rect(), m_theme.colour(picture::Ink::Ground));
+    painter.fillRect(viewport()->rect(), m_theme.colour(render::Ink::Ground));
     painter.translate(-offset());
-    theme::Painter(m_theme).paint(painter, shown);
+    common::theme::Painter(m_theme).paint(painter, shown);
 }
 
 void StrandView::resizeEvent(QResizeEvent*)
@@ -158,10 +158,11 @@ bool StrandView::viewportEvent(QEvent* event)
     const auto* help = static_cast<QHelpEvent*>(event);
     const auto id = subjectAt(help->pos()).event;
     QToolTip::showText(help->globalPos(),
-                       m_run.has(id) ? plainTip(run::Wording::sentence(*m_run.trace(), id, true))
-                                     : QString(),
+                       m_run.has(id)
+                           ? plainTip(common::run::Wording::sentence(*m_run.trace(), id, true))
+                           : QString(),
                        this);
     return true;
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

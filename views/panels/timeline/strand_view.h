@@ -6,7 +6,7 @@
 
 #include <QAbstractScrollArea>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// The figure of the selection. It takes the canvas's place while that is shown alone.
 class StrandView final : public QAbstractScrollArea
@@ -14,9 +14,9 @@ class StrandView final : public QAbstractScrollArea
     Q_OBJECT
 
 public:
-    StrandView(const theme::Theme& theme, run::RunView& run, QWidget* parent);
+    StrandView(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
-    [[nodiscard]] const picture::Drawing& drawing() const { return *m_drawing; }
+    [[nodiscard]] const render::Drawing& drawing() const { return *m_drawing; }
 
 protected:
     bool viewportEvent(QEvent* event) override;
@@ -31,13 +31,13 @@ private:
     void layOut();
     void followCursor();
     [[nodiscard]] QPoint offset() const;
-    [[nodiscard]] picture::Subject subjectAt(QPoint at) const;
+    [[nodiscard]] render::Subject subjectAt(QPoint at) const;
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
-    theme::FontMeasure m_measure;
-    run::OfTrace<picture::Strand> m_strand{m_run};
-    run::OfTrace<picture::Drawing> m_drawing{m_run};
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
+    common::theme::FontMeasure m_measure;
+    common::run::OfTrace<render::Strand> m_strand{m_run};
+    common::run::OfTrace<render::Drawing> m_drawing{m_run};
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

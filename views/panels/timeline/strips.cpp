@@ -15,7 +15,7 @@
 #include <cmath>
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 namespace {
 
@@ -89,8 +89,8 @@ void Minimap::wheelEvent(QWheelEvent* event)
     event->accept();
 }
 
-Branches::Branches(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-                   QWidget* parent)
+Branches::Branches(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+                   common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_cursor(cursor)
@@ -98,13 +98,13 @@ Branches::Branches(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
 {
     setMouseTracking(true);
     setAccessibleName(tr("Branches"));
-    connect(&theme, &theme::Theme::changed, this, [this] {
+    connect(&theme, &common::theme::Theme::changed, this, [this] {
         m_painter.reset();
         refresh();
     });
-    connect(&run, &run::RunView::changed, this, &Branches::refresh);
-    connect(&run, &run::RunView::opened, this, &Branches::refresh);
-    connect(&cursor, &theme::Cursor::changed, this, qOverload<>(&QWidget::update));
+    connect(&run, &common::run::RunView::changed, this, &Branches::refresh);
+    connect(&run, &common::run::RunView::opened, this, &Branches::refresh);
+    connect(&cursor, &common::theme::Cursor::changed, this, qOverload<>(&QWidget::update));
     refresh();
 }
 
@@ -118,24 +118,24 @@ void Branches::setWanted(bool wanted)
 void Branches::refresh()
 {
     if (!m_painter) {
-        m_painter = std::make_unique<theme::Painter>(m_theme);
-        m_measure = std::make_unique<theme::FontMeasure>(m_theme);
+        m_painter = std::make_unique<common::theme::Painter>(m_theme);
+        m_measure = std::make_unique<common::theme::FontMeasure>(m_theme);
     }
     const auto count = m_run.isOpen() ? m_run.snapshot().branches.size() : 0;
     setVisible(m_isWanted && count > 1);
-    setFixedHeight(static_cast<int>(picture::branchesHeight(std::min(count, mostRows))));
+    setFixedHeight(static_cast<int>(render::branchesHeight(std::min(count, mostRows))));
     update();
 }
 
-picture::Drawing Branches::drawing() const
+render::Drawing Branches::drawing() const
 {
-    std::vector<picture::BranchLine> lines;
+    std::vector<render::BranchLine> lines;
     if (!m_run.isOpen()) {
         return {};
     }
     const auto& snapshot = m_run.snapshot();
     for (const auto& branch : snapshot.branches) {
-        picture::BranchLine line;
+        render::BranchLine line;
         line.id = branch.id.value;
         line.parent = branch.parent.value;
         line.name = branch.name;
@@ -150,21 +150,21 @@ picture::Drawing Branches::drawing() const
     while (lines.size() > mostRows) {
         lines.erase(lines.begin() + (lines[1].current ? 2 : 1));
     }
-    return picture::branches(lines, width(), 78, m_cursor.instant(), tr("Branches").toStdString(),
-                             *m_measure);
+    return render::branches(lines, width(), 78, m_cursor.instant(), tr("Branches").toStdString(),
+                            *m_measure);
 }
 
 void Branches::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
+    painter.fillRect(rect(), m_theme.colour(render::Ink::Ground));
     m_painter->paint(painter, drawing());
 }
 
 session::BranchId Branches::at(QPointF point) const
 {
     const auto subject = drawing().hit({point.x(), point.y()}, 3);
-    return subject.kind == picture::Subject::Kind::Branch
+    return subject.kind == render::Subject::Kind::Branch
         ? session::BranchId(static_cast<std::uint32_t>(subject.count))
         : session::BranchId{};
 }
@@ -229,4 +229,4 @@ bool Branches::event(QEvent* event)
     return QWidget::event(event);
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -11,7 +11,7 @@
 
 #include <memory>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// The whole run on one line. Dragging scrolls the canvas.
 class Minimap final : public QWidget
@@ -42,10 +42,10 @@ class Branches final : public QWidget
     Q_OBJECT
 
 public:
-    Branches(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-             QWidget* parent = nullptr);
+    Branches(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+             common::run::RunView& run, QWidget* parent = nullptr);
 
-    [[nodiscard]] picture::Drawing drawing() const;
+    [[nodiscard]] render::Drawing drawing() const;
     void setWanted(bool wanted);
 
 protected:
@@ -58,12 +58,12 @@ private:
     void refresh();
     [[nodiscard]] session::BranchId at(QPointF point) const;
 
-    const theme::Theme& m_theme;
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
-    std::unique_ptr<theme::Painter> m_painter;
-    std::unique_ptr<theme::FontMeasure> m_measure;
+    const common::theme::Theme& m_theme;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
+    std::unique_ptr<common::theme::Painter> m_painter;
+    std::unique_ptr<common::theme::FontMeasure> m_measure;
     bool m_isWanted = true;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -22,7 +22,7 @@
 
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 namespace {
 
@@ -69,8 +69,8 @@ private:
 
 } // namespace
 
-Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-                   QWidget* parent)
+Timeline::Timeline(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+                   common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_cursor(cursor)
@@ -86,7 +86,7 @@ Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
 {
     auto* tools = makeTools();
     auto* column = new QVBoxLayout(this);
-    column->setSpacing(theme::Space::small);
+    column->setSpacing(common::theme::Space::small);
     column->addWidget(m_head);
     auto* whole = new QWidget(this);
     auto* lanes = new QHBoxLayout(whole);
@@ -97,7 +97,7 @@ Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
     column->addWidget(whole, 1);
     auto* strips = new QVBoxLayout(m_strips);
     strips->setContentsMargins(0, 0, 0, 0);
-    strips->setSpacing(theme::Space::small);
+    strips->setSpacing(common::theme::Space::small);
     m_watches->setSpacing(0);
     strips->addLayout(m_watches);
     auto* minimap = new Minimap(*m_canvas, m_strips);
@@ -115,24 +115,24 @@ Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
     setAutoFillBackground(true);
     const auto dress = [this, &theme] {
         auto colours = palette();
-        colours.setColor(QPalette::Window, theme.colour(picture::Ink::Ground));
+        colours.setColor(QPalette::Window, theme.colour(render::Ink::Ground));
         setPalette(colours);
-        m_filter->setFont(theme.font(picture::Typeface::Data, theme::Type::small));
+        m_filter->setFont(theme.font(render::Typeface::Data, common::theme::Type::small));
     };
     dress();
-    connect(&theme, &theme::Theme::changed, this, dress);
+    connect(&theme, &common::theme::Theme::changed, this, dress);
     connect(m_canvas, &Canvas::shownChanged, this, &Timeline::showCounts);
     const auto suggest = [this] {
         const auto& trace = m_run.trace();
         m_filter->setPlaceholderText(
-            (trace ? run::Examples(trace->about()) : run::Examples()).event);
+            (trace ? common::run::Examples(trace->about()) : common::run::Examples()).event);
     };
     suggest();
-    connect(&run, &run::RunView::opened, this, &Timeline::watchAgain);
-    connect(&run, &run::RunView::opened, this, suggest);
-    connect(&run, &run::RunView::opened, this, &Timeline::apply);
-    connect(&run, &run::RunView::branchChanged, this, &Timeline::apply);
-    connect(&run, &run::RunView::stagingChanged, this, &Timeline::showParts);
+    connect(&run, &common::run::RunView::opened, this, &Timeline::watchAgain);
+    connect(&run, &common::run::RunView::opened, this, suggest);
+    connect(&run, &common::run::RunView::opened, this, &Timeline::apply);
+    connect(&run, &common::run::RunView::branchChanged, this, &Timeline::apply);
+    connect(&run, &common::run::RunView::stagingChanged, this, &Timeline::showParts);
     addRequestView(*whole, *tools);
     followSelectedRange();
 }
@@ -140,8 +140,8 @@ Timeline::Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
 /// The canvas shows the selected range, and again after a request or an episode within it.
 void Timeline::followSelectedRange()
 {
-    connect(&m_run, &run::RunView::selectionChanged, this,
-            [this, shown = std::optional<run::TimeRange>(), hadFigure = false]() mutable {
+    connect(&m_run, &common::run::RunView::selectionChanged, this,
+            [this, shown = std::optional<common::run::TimeRange>(), hadFigure = false]() mutable {
                 const auto& selection = m_run.selection();
                 const auto before = std::exchange(shown, selection.range());
                 const bool hasFigure = selection.request() || selection.episode();
@@ -195,8 +195,9 @@ void Timeline::addRequestView(QWidget& whole, QWidget& tools)
         showParts();
     };
     refresh();
-    connect(&m_run, &run::RunView::selectionChanged, this, refresh);
-    connect(&m_cursor, &theme::Cursor::shown, this, [this] { m_run.selection().showAlone(false); });
+    connect(&m_run, &common::run::RunView::selectionChanged, this, refresh);
+    connect(&m_cursor, &common::theme::Cursor::shown, this,
+            [this] { m_run.selection().showAlone(false); });
     connect(only, &QToolButton::clicked, this,
             [this](bool alone) { m_run.selection().showAlone(alone); });
 }
@@ -247,8 +248,9 @@ void Timeline::showParts()
     m_filter->setVisible(m_openFilter->isChecked());
     m_cone->setVisible(showsCone());
     m_strips->setVisible(!m_lesson && !m_run.selection().isAlone());
-    const int side = m_lesson ? 4 : theme::Space::wide;
-    layout()->setContentsMargins(side, theme::Space::small, side, theme::Space::small);
+    const int side = m_lesson ? 4 : common::theme::Space::wide;
+    layout()->setContentsMargins(side, common::theme::Space::small, side,
+                                 common::theme::Space::small);
     showCounts();
 }
 
@@ -309,7 +311,7 @@ QLayout* Timeline::makeOverviewButtons()
 
 QLayout* Timeline::makeClocksButton()
 {
-    using picture::Clocks;
+    using render::Clocks;
     auto* button = new QToolButton(m_head);
     button->setObjectName("clocks");
     button->setText(tr("Clocks"));
@@ -338,7 +340,7 @@ QLayout* Timeline::makeClocksButton()
     };
     refresh();
     connect(m_canvas, &Canvas::shownChanged, button, refresh);
-    connect(&m_run, &run::RunView::stagingChanged, button, refresh);
+    connect(&m_run, &common::run::RunView::stagingChanged, button, refresh);
     auto* row = new QHBoxLayout;
     row->addWidget(button);
     return row;
@@ -349,7 +351,7 @@ QWidget* Timeline::makeScrollBar()
 {
     auto* bar = new QScrollBar(Qt::Vertical, this);
     bar->hide();
-    bar->setSingleStep(theme::Space::section);
+    bar->setSingleStep(common::theme::Space::section);
     connect(bar, &QScrollBar::valueChanged, m_canvas, &Canvas::scrollLanes);
     connect(m_canvas, &Canvas::shownChanged, bar, [this, bar] {
         const QSignalBlocker quiet(bar);
@@ -367,10 +369,10 @@ QWidget* Timeline::makeTools()
     auto* tools = new QWidget(m_head);
     auto* row = new QHBoxLayout(tools);
     row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(theme::Space::small);
+    row->setSpacing(common::theme::Space::small);
     m_title->setProperty("kind", "title");
     m_title->setText(tr("Messages"));
-    m_title->setIndent(theme::Space::medium);
+    m_title->setIndent(common::theme::Space::medium);
     m_counts->setProperty("kind", "muted");
     m_counts->setTextFormat(Qt::PlainText);
     m_counts->setMinimumWidth(1);
@@ -378,13 +380,13 @@ QWidget* Timeline::makeTools()
     m_filter->setAccessibleName(tr("Filter of the timeline"));
     m_filter->setToolTip(tr("Highlights matching events and dims the rest"));
     m_filter->setClearButtonEnabled(true);
-    new run::WordCompleter(*m_filter, m_run, query::Scope::Events);
+    new common::run::WordCompleter(*m_filter, m_run, analysis::query::Scope::Events);
     m_filter->setMinimumWidth(190);
     m_cone->setText(tr("Causal cone"));
     m_cone->setCheckable(true);
     m_cone->setToolTip(tr("Highlights the causes and consequences of the selected event (C)"));
     row->addWidget(m_title);
-    row->addSpacing(theme::Space::small);
+    row->addSpacing(common::theme::Space::small);
     row->addWidget(m_counts, 1);
     auto* everything = new QToolButton(m_head);
     everything->setText(tr("Show all"));
@@ -396,7 +398,7 @@ QWidget* Timeline::makeTools()
     row->addWidget(everything);
     row->addWidget(new SpareTools(makeClocksButton()));
     row->addWidget(new SpareTools(makeAxisButtons()));
-    row->addSpacing(theme::Space::medium);
+    row->addSpacing(common::theme::Space::medium);
     row->addLayout(makeOverviewButtons());
     m_openFilter->setObjectName("filter");
     m_openFilter->setText(tr("Filter…"));
@@ -407,8 +409,8 @@ QWidget* Timeline::makeTools()
     connect(m_openFilter, &QToolButton::toggled, this, &Timeline::showParts);
     connect(m_openFilter, &QToolButton::clicked, this,
             [this](bool open) { open ? focusFilter() : filterBy({}); });
-    connect(m_cone, &QToolButton::toggled, &m_cursor, &theme::Cursor::setCone);
-    connect(&m_cursor, &theme::Cursor::changed, this,
+    connect(m_cone, &QToolButton::toggled, &m_cursor, &common::theme::Cursor::setCone);
+    connect(&m_cursor, &common::theme::Cursor::changed, this,
             [this] { m_cone->setChecked(m_cursor.cone()); });
     connect(m_filter, &QLineEdit::returnPressed, this, [this] {
         apply();
@@ -436,8 +438,9 @@ void Timeline::filterBy(const QString& question)
 Result<void> Timeline::watch(const std::string& condition)
 {
     constexpr qsizetype most = 8;
-    auto query = query::Query::parse(
-        condition, query::Context::of(m_run.trace()->about(), query::Scope::Both));
+    auto query = analysis::query::Query::parse(
+        condition,
+        analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Both));
     if (!query) {
         return query.error();
     }
@@ -486,8 +489,9 @@ void Timeline::apply()
     if (text.isEmpty() || !m_run.isOpen() || !m_run.trace()) {
         m_canvas->ask({});
     } else {
-        auto question = query::Query::parse(
-            text.toStdString(), query::Context::of(m_run.trace()->about(), query::Scope::Events));
+        auto question = analysis::query::Query::parse(
+            text.toStdString(),
+            analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Events));
         if (question) {
             m_canvas->ask(std::move(*question));
         } else {
@@ -523,14 +527,16 @@ void Timeline::showCounts()
         m_counts->clear();
         return;
     }
-    auto text =
-        tr("%1 events · %2 kinds").arg(run::Wording::count(shown->events)).arg(shown->kinds);
+    auto text = tr("%1 events · %2 kinds")
+                    .arg(common::run::Wording::count(shown->events))
+                    .arg(shown->kinds);
     if (m_counts->isVisible() && fontMetrics().horizontalAdvance(text) > m_counts->width()) {
         text.clear(); // better than a cut word
     }
     if (shown->found) {
         text = tr("%1 of %2 events")
-                   .arg(run::Wording::count(shown->matches), run::Wording::count(shown->events));
+                   .arg(common::run::Wording::count(shown->matches),
+                        common::run::Wording::count(shown->events));
         if (shown->judged < shown->events) {
             text += QStringLiteral(" · ")
                 + tr("searching, %1 %")
@@ -541,9 +547,9 @@ void Timeline::showCounts()
             m_counts->setToolTip(plainTip(text));
         }
     }
-    picture::Words words;
-    run::Wording::translate(words);
-    if (const auto key = picture::keyOfGuesses(shown->drawing, m_run.trace()->about(), words);
+    render::Words words;
+    common::run::Wording::translate(words);
+    if (const auto key = render::keyOfGuesses(shown->drawing, m_run.trace()->about(), words);
         !key.empty()) {
         text = shown->found ? text + QStringLiteral(" · ") + q(key) : q(key);
         m_counts->setToolTip(plainTip(text));
@@ -555,4 +561,4 @@ void Timeline::showCounts()
     m_counts->setText(text);
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -12,7 +12,7 @@
 #include <QVBoxLayout>
 #include <QWidget>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// The timeline with its filter, the switch for the causal cone, the minimap and the branches.
 class Timeline final : public QWidget
@@ -20,8 +20,8 @@ class Timeline final : public QWidget
     Q_OBJECT
 
 public:
-    Timeline(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-             QWidget* parent = nullptr);
+    Timeline(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+             common::run::RunView& run, QWidget* parent = nullptr);
 
     /// Title, counts, filter and switch in one row. A row of tabs can take it.
     [[nodiscard]] QWidget* head() const { return m_head; }
@@ -38,7 +38,7 @@ public:
     void showMessages(Instant from, Instant to);
 
     /// What the lesson's text is about.
-    void setLit(const picture::Lit& lit) { m_canvas->setLit(lit); }
+    void setLit(const render::Lit& lit) { m_canvas->setLit(lit); }
 
     /// Highlights the events that match the query; an empty one removes the filter.
     void filterBy(const QString& question);
@@ -69,9 +69,9 @@ private:
     void showCounts();
     void watchAgain();
 
-    const theme::Theme& m_theme;
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
     Canvas* m_canvas; ///< created first, so that Tab goes from it to the head
     QWidget* m_head;
     QLabel* m_counts;
@@ -86,4 +86,4 @@ private:
     QString m_wrong;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

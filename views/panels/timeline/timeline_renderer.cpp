@@ -4,7 +4,7 @@
 #include <bitset>
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 namespace {
 
@@ -19,8 +19,8 @@ public:
         // compared too.
         if (!m_index || m_version != order.version || &m_index->trace() != order.trace.get()
             || m_index->hidden() != order.hidden) {
-            m_index = std::make_unique<picture::TimelineIndex>(order.trace, order.hidden);
-            m_overview = std::make_unique<picture::OverviewIndex>(order.trace);
+            m_index = std::make_unique<render::TimelineIndex>(order.trace, order.hidden);
+            m_overview = std::make_unique<render::OverviewIndex>(order.trace);
             m_version = order.version;
             m_questionVersion = 0;
             m_kinds.reset();
@@ -42,7 +42,7 @@ public:
         if (options.lightCone && !order.overview) {
             // The causal future grows with the trace.
             if (m_cone.apex() != options.selected || m_coneSize != size) {
-                m_cone = picture::Cone::of(*m_index, options.selected);
+                m_cone = render::Cone::of(*m_index, options.selected);
                 m_coneSize = size;
             }
             options.cone = options.pastOnly ? m_cone.past() : m_cone;
@@ -71,28 +71,28 @@ private:
     {
         auto& options = order.options;
         auto& scale = order.scale;
-        options.readableLanes = picture::readableLanes(scale.height);
+        options.readableLanes = render::readableLanes(scale.height);
         if (order.foldsEqual && !order.overview && m_index->size() > 0) {
             // Lanes stay apart for a while, so that they do not jump with each event.
             constexpr std::uint64_t recent = 3'000;
             constexpr std::size_t neverFolded = 9;
             const EventId since(std::max(options.selected.value, recent + 1) - recent);
-            made.equal = picture::equalMembers(*m_overview, (*order.trace)[since].at,
-                                               options.cursor, {options.selectedNode},
-                                               std::max(options.readableLanes, neverFolded));
+            made.equal = render::equalMembers(*m_overview, (*order.trace)[since].at, options.cursor,
+                                              {options.selectedNode},
+                                              std::max(options.readableLanes, neverFolded));
             options.groups = made.equal;
         }
         options.lanes =
-            order.overview ? m_overview->members() : picture::allLanes(*m_index, options);
+            order.overview ? m_overview->members() : render::allLanes(*m_index, options);
         made.lanes = options.lanes;
         made.types = m_index->types();
         if (order.overview) {
             scale.gutter =
-                picture::overviewGutter(order.trace->about(), options.words, *order.measure);
+                render::overviewGutter(order.trace->about(), options.words, *order.measure);
             return;
         }
-        scale.gutter = picture::gutterFor(*m_index, options, *order.measure);
-        made.mostScroll = picture::placeLanes(options.lanes.size(), scale.height).mostScroll;
+        scale.gutter = render::gutterFor(*m_index, options, *order.measure);
+        made.mostScroll = render::placeLanes(options.lanes.size(), scale.height).mostScroll;
         options.scroll = std::clamp(options.scroll, 0.0, made.mostScroll);
     }
 
@@ -104,18 +104,18 @@ private:
             made.isOverview = true;
             made.scale = order.scale;
             made.drawing = order.onlyLanes
-                ? picture::overviewLanes(*m_overview, order.scale, *order.overview, *order.measure,
-                                         &made.tips)
-                : picture::overview(*m_overview, order.scale, *order.overview, *order.measure,
-                                    &made.tips);
+                ? render::overviewLanes(*m_overview, order.scale, *order.overview, *order.measure,
+                                        &made.tips)
+                : render::overview(*m_overview, order.scale, *order.overview, *order.measure,
+                                   &made.tips);
         } else if (options.steps) {
             auto steps =
-                picture::timelineSteps(*m_index, order.scale, order.view, options, *order.measure);
+                render::timelineSteps(*m_index, order.scale, order.view, options, *order.measure);
             made.scale = std::move(steps.scale);
             made.drawing = std::move(steps.drawing);
         } else {
             made.scale = order.scale;
-            made.drawing = picture::timeline(*m_index, order.scale, options, *order.measure);
+            made.drawing = render::timeline(*m_index, order.scale, options, *order.measure);
         }
         const bool continues = m_previous && m_painter == order.painter;
         made.image = continues ? m_previous->image : QImage();
@@ -125,8 +125,8 @@ private:
         made.minimapScale = {made.scale.width, order.minimapHeight, end};
         if (!options.lesson && !order.overview) {
             const auto minimap =
-                picture::minimap(*m_index, made.minimapScale, made.scale.first, made.scale.last(),
-                                 options.cursor, options.matches);
+                render::minimap(*m_index, made.minimapScale, made.scale.first, made.scale.last(),
+                                options.cursor, options.matches);
             made.minimap = order.painter->image(minimap, order.pixelRatio);
         }
     }
@@ -169,18 +169,18 @@ private:
         }
     }
 
-    std::unique_ptr<picture::TimelineIndex> m_index;
-    std::unique_ptr<picture::OverviewIndex> m_overview;
+    std::unique_ptr<render::TimelineIndex> m_index;
+    std::unique_ptr<render::OverviewIndex> m_overview;
     std::uint64_t m_version = 0;
-    picture::Cone m_cone;
+    render::Cone m_cone;
     std::uint64_t m_coneSize = 0;
     std::uint64_t m_questionVersion = 0;
-    std::optional<query::EventFilter> m_filter;
+    std::optional<analysis::query::EventFilter> m_filter;
     std::shared_ptr<std::vector<std::uint32_t>> m_matches;
     std::bitset<64> m_kinds;
     std::uint64_t m_kindsUpTo = 0;
     RenderedTimelinePtr m_previous;
-    std::shared_ptr<theme::Painter> m_painter; ///< of that picture
+    std::shared_ptr<common::theme::Painter> m_painter; ///< of that picture
 };
 
 } // namespace
@@ -196,4 +196,4 @@ TimelineRenderer::TimelineRenderer(QObject* parent)
 {
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

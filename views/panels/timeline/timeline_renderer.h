@@ -18,7 +18,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// What a picture should show.
 struct RenderRequest
@@ -26,37 +26,37 @@ struct RenderRequest
     trace::TracePtr trace{};
     std::uint64_t version = 0; ///< changes with the trace
     EventId last = trace::newestEvent; ///< the last event that may be shown
-    picture::Scale scale{};
-    picture::TimelineOptions options{};
-    picture::StepAxisView view{}; ///< if the options ask for steps
+    render::Scale scale{};
+    render::TimelineOptions options{};
+    render::StepAxisView view{}; ///< if the options ask for steps
     bool glides = false; ///< from the previous picture
-    std::optional<picture::OverviewOptions> overview{}; ///< instead of the messages
+    std::optional<render::OverviewOptions> overview{}; ///< instead of the messages
     bool foldsEqual = false; ///< members share lanes if there are too many
     bool onlyLanes = false; ///< of the overview
-    picture::MessageTypes hidden{};
-    std::optional<query::Query> question{};
+    render::MessageTypes hidden{};
+    std::optional<analysis::query::Query> question{};
     std::uint64_t questionVersion = 0;
     double minimapHeight = 30;
     double pixelRatio = 1;
-    std::shared_ptr<theme::Painter> painter{};
-    std::shared_ptr<const picture::TextMeasure> measure{};
+    std::shared_ptr<common::theme::Painter> painter{};
+    std::shared_ptr<const render::TextMeasure> measure{};
     std::uint64_t serial = 0;
 };
 
 /// A finished picture with the data for hit-testing.
 struct RenderedTimeline
 {
-    picture::Scale scale{};
-    picture::Drawing drawing{};
+    render::Scale scale{};
+    render::Drawing drawing{};
     QImage image{};
     bool glides = false;
-    picture::MinimapScale minimapScale{};
+    render::MinimapScale minimapScale{};
     QImage minimap{};
     std::vector<NodeId> lanes{};
     std::vector<std::vector<NodeId>> equal{}; ///< the groups that were folded for lack of room
     bool isOverview = false;
     std::vector<std::string> tips{}; ///< of an overview, by Subject::count
-    picture::MessageTypes types{};
+    render::MessageTypes types{};
     double mostScroll = 0;
     std::uint64_t events = 0;
     std::uint64_t judged = 0; ///< how many events the filter has checked
@@ -86,10 +86,10 @@ public:
     [[nodiscard]] bool idle() const { return m_worker.idle(); }
 
 signals:
-    void prepared(const lightcone::timeline::RenderedTimelinePtr& picture);
+    void prepared(const lightcone::panels::timeline::RenderedTimelinePtr& picture);
 
 private:
-    run::Worker<RenderRequest> m_worker;
+    common::run::Worker<RenderRequest> m_worker;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <utility>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 double Viewport::xAt(double share) const
 {
@@ -21,12 +21,12 @@ bool Viewport::isInPlot(double x) const
     return x >= m_scale.gutter && x <= m_scale.width;
 }
 
-void Viewport::setScale(picture::Scale scale)
+void Viewport::setScale(render::Scale scale)
 {
     m_scale = std::move(scale);
 }
 
-void Viewport::setScaleWithinRun(picture::Scale scale, Instant now)
+void Viewport::setScaleWithinRun(render::Scale scale, Instant now)
 {
     const auto end = std::max(now, Instant(Duration(1)));
     const auto margin = Duration(std::llround(scale.plotWidth() * scale.nanosecondsPerPixel * 0.9));
@@ -72,20 +72,20 @@ bool Viewport::setGutter(double gutter)
     return std::exchange(m_scale.gutter, gutter) != gutter;
 }
 
-picture::Scale Viewport::scaleWithFolds(std::vector<picture::Fold> folds, Instant now) const
+render::Scale Viewport::scaleWithFolds(std::vector<render::Fold> folds, Instant now) const
 {
     const auto first = std::max(m_scale.first, Instant{});
     const auto last = std::min(m_scale.last(), now);
     auto scale = m_scale;
     scale.folds = std::move(folds);
-    const bool hidesAll = std::ranges::any_of(scale.folds, [&](const picture::Fold& fold) {
+    const bool hidesAll = std::ranges::any_of(scale.folds, [&](const render::Fold& fold) {
         return fold.from <= first && last <= fold.to;
     });
     return hidesAll || last <= first ? scale.panned(-scale.plotWidth() / 2)
                                      : scale.fitted(first, last);
 }
 
-void Viewport::adoptStepAxis(const picture::Scale& rendered)
+void Viewport::adoptStepAxis(const render::Scale& rendered)
 {
     m_scale.steps = rendered.steps;
     if (rendered.steps) {
@@ -122,11 +122,11 @@ void Viewport::limitLaneScroll(double maxScroll)
 void Viewport::revealLane(NodeId lane, const std::vector<NodeId>& lanes, double height)
 {
     const auto index = static_cast<std::size_t>(std::ranges::find(lanes, lane) - lanes.begin());
-    const auto layout = picture::placeLanes(lanes.size(), height);
+    const auto layout = render::placeLanes(lanes.size(), height);
     const auto y = layout.y(index, m_laneScroll);
     if (index < lanes.size() && (y < rulerHeight || y > height - layout.spacing / 2)) {
         m_laneScroll = std::clamp(m_laneScroll + y - height / 2, 0.0, layout.mostScroll);
     }
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// The visible part of the diagram: the time range with its folds, and the vertical scroll position
 /// of the lanes. A share is a horizontal position in the plot, from 0 at the gutter to 1 at the
@@ -16,16 +16,16 @@ public:
     static constexpr double defaultResolution = 100'000;
     static constexpr double rulerHeight = 34;
 
-    [[nodiscard]] const picture::Scale& scale() const { return m_scale; }
+    [[nodiscard]] const render::Scale& scale() const { return m_scale; }
     [[nodiscard]] double xAt(double share) const;
     [[nodiscard]] double shareAt(double x) const;
     [[nodiscard]] bool isInPlot(double x) const;
 
-    void setScale(picture::Scale scale);
+    void setScale(render::Scale scale);
     void resetResolution() { m_scale.nanosecondsPerPixel = defaultResolution; }
 
     /// Sets the scale, but keeps a part of the run in view. The run ends at `now`.
-    void setScaleWithinRun(picture::Scale scale, Instant now);
+    void setScaleWithinRun(render::Scale scale, Instant now);
 
     /// Shows the beginning of the run at the given resolution.
     void rewind(double resolution);
@@ -48,12 +48,11 @@ public:
 
     /// Returns a scale with the given folds that shows the same time, so that the unfolded time
     /// gets more room. The run ends at `now`.
-    [[nodiscard]] picture::Scale scaleWithFolds(std::vector<picture::Fold> folds,
-                                                Instant now) const;
+    [[nodiscard]] render::Scale scaleWithFolds(std::vector<render::Fold> folds, Instant now) const;
     void clearFolds() { m_scale.folds.clear(); }
 
     /// Takes the step axis from the scale of a rendered picture, which may have none.
-    void adoptStepAxis(const picture::Scale& rendered);
+    void adoptStepAxis(const render::Scale& rendered);
     void clearStepAxis() { m_scale.steps.reset(); }
 
     /// Replaces a step axis by a time axis that shows the same interval.
@@ -72,9 +71,9 @@ public:
     void revealLane(NodeId lane, const std::vector<NodeId>& lanes, double height);
 
 private:
-    picture::Scale m_scale{.nanosecondsPerPixel = defaultResolution};
+    render::Scale m_scale{.nanosecondsPerPixel = defaultResolution};
     bool m_keepsWholeRun = false;
     double m_laneScroll = 0;
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

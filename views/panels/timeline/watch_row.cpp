@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 namespace {
 
@@ -18,8 +18,8 @@ constexpr int removeWidth = 20;
 
 } // namespace
 
-WatchRow::WatchRow(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-                   const Canvas& canvas, query::Query query)
+WatchRow::WatchRow(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+                   common::run::RunView& run, const Canvas& canvas, analysis::query::Query query)
     : m_theme(theme)
     , m_cursor(cursor)
     , m_run(run)
@@ -36,12 +36,12 @@ WatchRow::WatchRow(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
     m_later.setSingleShot(true);
     m_later.setInterval(100);
     connect(&m_later, &QTimer::timeout, this, &WatchRow::order);
-    connect(&run, &run::RunView::grew, this, [this] {
+    connect(&run, &common::run::RunView::grew, this, [this] {
         if (!m_later.isActive()) {
             m_later.start();
         }
     });
-    connect(&run, &run::RunView::branchChanged, this, &WatchRow::restart);
+    connect(&run, &common::run::RunView::branchChanged, this, &WatchRow::restart);
     connect(&canvas, &Canvas::shownChanged, this, qOverload<>(&QWidget::update));
     order();
 }
@@ -117,26 +117,25 @@ void WatchRow::paintBars(QPainter& painter) const
 {
     const auto& scale = m_canvas.scale();
     painter.fillRect(QRectF(scale.gutter, watchTextHeight + 3, scale.plotWidth(), 1),
-                     m_theme.colour(picture::Ink::Line));
+                     m_theme.colour(render::Ink::Line));
     double painted = scale.gutter;
     for (auto period = m_found->periods.begin(); painted < scale.width; ++period) {
-        period =
-            std::partition_point(period, m_found->periods.end(), [&](const query::Period& each) {
-                return xOf(each.end) < painted;
-            });
+        period = std::partition_point(
+            period, m_found->periods.end(),
+            [&](const analysis::query::Period& each) { return xOf(each.end) < painted; });
         if (period == m_found->periods.end() || xOf(period->begin) > scale.width) {
             break;
         }
         const double from = std::max(xOf(period->begin), scale.gutter);
         painted = std::max(std::min(xOf(period->end), scale.width), from + 2);
         painter.fillRect(QRectF(from, watchTextHeight, painted - from, 7),
-                         m_theme.colour(picture::Ink::Good));
+                         m_theme.colour(render::Ink::Good));
     }
 }
 
 void WatchRow::paintEvent(QPaintEvent*)
 {
-    using picture::Ink;
+    using render::Ink;
     QPainter painter(this);
     const auto& scale = m_canvas.scale();
     paintBars(painter);
@@ -148,7 +147,7 @@ void WatchRow::paintEvent(QPaintEvent*)
         : !m_found->periods.empty()               ? QString()
         : settled() || m_run.snapshot().running   ? tr("never so far")
                                                   : tr("searching…");
-    painter.setFont(m_theme.font(picture::Typeface::Data, theme::Type::small));
+    painter.setFont(m_theme.font(render::Typeface::Data, common::theme::Type::small));
     painter.setPen(m_theme.colour(!m_found->problem.empty() ? Ink::Bad
                                       : hasFocus()          ? Ink::Cursor
                                                             : Ink::Muted));
@@ -156,11 +155,11 @@ void WatchRow::paintEvent(QPaintEvent*)
     painter.drawText(QRectF(scale.gutter, 0, scale.plotWidth(), watchTextHeight), Qt::AlignVCenter,
                      painter.fontMetrics().elidedText(label, Qt::ElideMiddle,
                                                       static_cast<int>(scale.plotWidth())));
-    painter.setFont(m_theme.font(picture::Typeface::UiBold, theme::Type::body));
+    painter.setFont(m_theme.font(render::Typeface::UiBold, common::theme::Type::body));
     painter.drawText(QRect(0, 0, removeWidth, height()), Qt::AlignCenter, QStringLiteral("×"));
 }
 
-void WatchRow::goTo(const query::Period& period)
+void WatchRow::goTo(const analysis::query::Period& period)
 {
     if (period.begin.value <= m_run.events()) {
         m_cursor.setEvent(period.begin, m_run.timeOf(period.begin));
@@ -175,8 +174,10 @@ void WatchRow::mousePressEvent(QMouseEvent* event)
         deleteLater();
         return;
     }
-    const auto period = std::ranges::partition_point(
-        m_found->periods, [&](const query::Period& each) { return xOf(each.end) < x - slack; });
+    const auto period =
+        std::ranges::partition_point(m_found->periods, [&](const analysis::query::Period& each) {
+            return xOf(each.end) < x - slack;
+        });
     if (period != m_found->periods.end()) {
         goTo(*period);
     }
@@ -184,10 +185,10 @@ void WatchRow::mousePressEvent(QMouseEvent* event)
 
 void WatchRow::keyPressEvent(QKeyEvent* event)
 {
-    const auto here =
-        std::ranges::lower_bound(m_found->periods, m_cursor.event(), {}, &query::Period::begin);
-    const auto next =
-        std::ranges::upper_bound(m_found->periods, m_cursor.event(), {}, &query::Period::begin);
+    const auto here = std::ranges::lower_bound(m_found->periods, m_cursor.event(), {},
+                                               &analysis::query::Period::begin);
+    const auto next = std::ranges::upper_bound(m_found->periods, m_cursor.event(), {},
+                                               &analysis::query::Period::begin);
     if (event->key() == Qt::Key_Delete) {
         deleteLater();
     } else if (event->key() == Qt::Key_Right && next != m_found->periods.end()) {
@@ -199,4 +200,4 @@ void WatchRow::keyPressEvent(QKeyEvent* event)
     }
 }
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -11,7 +11,7 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 
 /// A condition below the timeline, on the same axis. Bars show when it holds.
 class WatchRow final : public QWidget
@@ -19,11 +19,14 @@ class WatchRow final : public QWidget
     Q_OBJECT
 
 public:
-    WatchRow(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-             const Canvas& canvas, query::Query query);
+    WatchRow(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+             common::run::RunView& run, const Canvas& canvas, analysis::query::Query query);
 
     [[nodiscard]] const std::string& text() const { return m_query.text(); }
-    [[nodiscard]] const std::vector<query::Period>& periods() const { return m_found->periods; }
+    [[nodiscard]] const std::vector<analysis::query::Period>& periods() const
+    {
+        return m_found->periods;
+    }
 
     /// Whether all events have been judged.
     [[nodiscard]] bool settled() const;
@@ -42,13 +45,13 @@ private:
         EventId after;
         EventId last;
         std::uint64_t version = 0;
-        std::vector<query::Period> periods{}; ///< begins with the last known one
+        std::vector<analysis::query::Period> periods{}; ///< begins with the last known one
         std::string problem{};
     };
 
     struct Found
     {
-        std::vector<query::Period> periods{};
+        std::vector<analysis::query::Period> periods{};
         std::string problem{};
         EventId judged{};
     };
@@ -58,19 +61,19 @@ private:
     bool judge(Part& part);
     void receive(const Part& part);
     void paintBars(QPainter& painter) const;
-    void goTo(const query::Period& period);
+    void goTo(const analysis::query::Period& period);
     [[nodiscard]] double xOf(EventId event) const;
 
-    const theme::Theme& m_theme;
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
     const Canvas& m_canvas;
-    const query::Query m_query;
-    run::OfTrace<Found> m_found{m_run};
+    const analysis::query::Query m_query;
+    common::run::OfTrace<Found> m_found{m_run};
     std::uint64_t m_version = 0;
     bool m_ordered = false;
     QTimer m_later;
-    run::Worker<Part> m_worker; ///< last, because its thread uses the members above
+    common::run::Worker<Part> m_worker; ///< last, because its thread uses the members above
 };
 
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -7,14 +7,14 @@
 #include <algorithm>
 #include <vector>
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 namespace {
 
-QString textInReadingOrder(const picture::Drawing& drawing)
+QString textInReadingOrder(const render::Drawing& drawing)
 {
-    std::vector<const picture::TextItem*> texts;
+    std::vector<const render::TextItem*> texts;
     for (const auto& item : drawing.items) {
-        if (const auto* text = std::get_if<picture::TextItem>(&item.shape)) {
+        if (const auto* text = std::get_if<render::TextItem>(&item.shape)) {
             texts.push_back(text);
         }
     }
@@ -64,4 +64,4 @@ void installBoardAccessibility()
     });
 }
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

@@ -1,8 +1,8 @@
 #pragma once
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 
 /// Lets screen readers read each BoardView: its description is its text, row by row.
 void installBoardAccessibility();
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

@@ -15,9 +15,9 @@
 
 #include <utility>
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 
-using picture::Subject;
+using render::Subject;
 
 namespace {
 
@@ -28,14 +28,14 @@ constexpr int calmMilliseconds = 70;
 
 } // namespace
 
-BoardView::BoardView(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-                     QWidget* parent)
+BoardView::BoardView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+                     common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_cursor(cursor)
     , m_run(run)
     , m_searches([this](Search& search) {
-        const auto event = picture::writerOf(search.cell, *search.states, search.cursor);
+        const auto event = render::writerOf(search.cell, *search.states, search.cursor);
         QMetaObject::invokeMethod(this,
                                   [this, trace = search.trace, node = search.cell.node, event] {
                                       goTo(trace, node, event);
@@ -54,26 +54,26 @@ BoardView::BoardView(const theme::Theme& theme, theme::Cursor& cursor, run::RunV
         }
         update();
     });
-    connect(&theme, &theme::Theme::changed, this, &BoardView::dress);
-    connect(&run, &run::RunView::opened, this, [this] {
+    connect(&theme, &common::theme::Theme::changed, this, &BoardView::dress);
+    connect(&run, &common::run::RunView::opened, this, [this] {
         m_which = 0;
         m_algorithm = {};
     });
-    connect(&run, &run::RunView::branchChanged, this, qOverload<>(&QWidget::update));
-    connect(&run, &run::RunView::selectionChanged, this, [this] { layOut(false); });
+    connect(&run, &common::run::RunView::branchChanged, this, qOverload<>(&QWidget::update));
+    connect(&run, &common::run::RunView::selectionChanged, this, [this] { layOut(false); });
     dress();
 }
 
 void BoardView::dress()
 {
-    m_painter = std::make_unique<theme::Painter>(m_theme);
-    m_measure = std::make_unique<theme::FontMeasure>(m_theme);
+    m_painter = std::make_unique<common::theme::Painter>(m_theme);
+    m_measure = std::make_unique<common::theme::FontMeasure>(m_theme);
     m_image = {};
     update();
     layOut(false);
 }
 
-void BoardView::refresh(picture::TopologyOptions options)
+void BoardView::refresh(render::TopologyOptions options)
 {
     options.width = width();
     options.height = height();
@@ -106,18 +106,18 @@ void BoardView::layOut(bool animated)
     m_algorithm.isInWindow = isSignalConnected(QMetaMethod::fromSignal(&BoardView::codeWanted));
     m_algorithm.last = EventId(showsPreview() ? shownTrace()->size() : m_run.events());
     m_algorithm.controls.clear();
-    auto board = *m_state ? picture::board(m_run.trace()->about(), **m_state, shownTrace().get(),
-                                           m_options, *m_measure, m_which, &m_algorithm)
-                          : picture::Board{};
+    auto board = *m_state ? render::board(m_run.trace()->about(), **m_state, shownTrace().get(),
+                                          m_options, *m_measure, m_which, &m_algorithm)
+                          : render::Board{};
     if (m_algorithm.showsFocus) {
-        const picture::Rect all{0, 0, m_options.width, m_options.height};
+        const render::Rect all{0, 0, m_options.width, m_options.height};
         board.drawing.add(
-            picture::RectItem{all.grown(-1), 10, {}, false, {picture::Ink::Calm, 1.5}, true});
+            render::RectItem{all.grown(-1), 10, {}, false, {render::Ink::Calm, 1.5}, true});
     }
     const bool wasMoving = isMoving();
     if (!animated || m_theme.reducedMotion() || m_board->drawing.items.empty()) {
         m_frames.stop();
-    } else if (picture::changes(m_board->drawing, board.drawing)) {
+    } else if (render::changes(m_board->drawing, board.drawing)) {
         // Rare frames must not make a busy run look calm.
         const int calm = std::max(calmMilliseconds, 3 * m_run.frameInterval());
         if (!m_moving.isValid() || m_moving.elapsed() >= calm) {
@@ -129,14 +129,14 @@ void BoardView::layOut(bool animated)
         m_moving.start();
     }
     update(wasMoving || isMoving() ? rect()
-                                   : theme::damageBetween(m_board->drawing, board.drawing));
+                                   : common::theme::damageBetween(m_board->drawing, board.drawing));
     *m_board = std::move(board);
 }
 
-picture::Drawing BoardView::shown() const
+render::Drawing BoardView::shown() const
 {
-    return picture::blend(m_before, m_board->drawing,
-                          static_cast<double>(m_moving.elapsed()) / animationMilliseconds);
+    return render::blend(m_before, m_board->drawing,
+                         static_cast<double>(m_moving.elapsed()) / animationMilliseconds);
 }
 
 void BoardView::paintEvent(QPaintEvent* /*event*/)
@@ -144,7 +144,7 @@ void BoardView::paintEvent(QPaintEvent* /*event*/)
     QPainter painter(this);
     if (isMoving() || m_board->drawing.items.empty()
         || painter.paintEngine()->type() != QPaintEngine::Raster) {
-        painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
+        painter.fillRect(rect(), m_theme.colour(render::Ink::Ground));
         m_painter->paint(painter, isMoving() ? shown() : m_board->drawing);
         return;
     }
@@ -202,7 +202,7 @@ void BoardView::keyPressEvent(QKeyEvent* event)
 bool BoardView::takeKey(int key)
 {
     if (key == Qt::Key_B) {
-        const auto count = picture::tabsOf(m_run.trace()->about(), m_options.words).size();
+        const auto count = render::tabsOf(m_run.trace()->about(), m_options.words).size();
         choose({Subject::Kind::Tab, {}, {}, {}, m_which + 1 < count ? m_which + 1 : 0});
         return true;
     }
@@ -219,16 +219,16 @@ bool BoardView::takeKey(int key)
     return true;
 }
 
-void BoardView::use(const picture::RuleControl& control)
+void BoardView::use(const render::RuleControl& control)
 {
-    using Kind = picture::RuleControl::Kind;
+    using Kind = render::RuleControl::Kind;
     const auto trace = m_run.trace();
     if (!*m_state || showsPreview()) {
         return; // the control is of another trace
     }
     m_algorithm.use(control);
     layOut(false);
-    const auto* rule = picture::algorithmOf(trace->about()).at(control.key.row).rule;
+    const auto* rule = render::algorithmOf(trace->about()).at(control.key.row).rule;
     if (m_run.has(control.event)) {
         m_run.selection().clear();
         m_cursor.setEvent(control.event, m_run.timeOf(control.event));
@@ -247,16 +247,16 @@ bool BoardView::showAlgorithm(const QString& rule)
         return false;
     }
     const auto& about = m_run.trace()->about();
-    const auto tabs = picture::tabsOf(about, m_options.words);
+    const auto tabs = render::tabsOf(about, m_options.words);
     if (tabs.empty() || tabs.back().kind != "algorithm") {
         return false;
     }
     choose({Subject::Kind::Tab, {}, {}, {}, tabs.size() - 1});
-    const auto rows = picture::algorithmOf(about);
+    const auto rows = render::algorithmOf(about);
     for (std::size_t row = 0; row < rows.size(); ++row) {
         if (rows[row].rule != nullptr && rows[row].rule->name == rule.toStdString()) {
             m_algorithm.opened.reset();
-            use({{row, picture::RuleControl::Kind::Rule}});
+            use({{row, render::RuleControl::Kind::Rule}});
         }
     }
     return true;
@@ -311,4 +311,4 @@ bool BoardView::event(QEvent* event)
     return true;
 }
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

@@ -14,7 +14,7 @@
 
 #include <memory>
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 
 /// The board beside the nodes. It animates cells that change, and a click on a cell goes to the
 /// event that wrote it.
@@ -23,15 +23,16 @@ class BoardView final : public QWidget
     Q_OBJECT
 
 public:
-    BoardView(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run, QWidget* parent);
+    BoardView(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+              common::run::RunView& run, QWidget* parent);
 
     /// Shows the run's state with these options, in its own size. It draws nothing if nothing that
     /// the board shows has changed.
-    void refresh(picture::TopologyOptions options);
+    void refresh(render::TopologyOptions options);
 
-    [[nodiscard]] const picture::Board& board() const { return *m_board; }
+    [[nodiscard]] const render::Board& board() const { return *m_board; }
     [[nodiscard]] bool isMoving() const { return m_frames.isActive(); }
-    [[nodiscard]] const picture::AlgorithmView& algorithm() const { return m_algorithm; }
+    [[nodiscard]] const render::AlgorithmView& algorithm() const { return m_algorithm; }
 
     /// A state of another run, which the nodes and the board show while a fault is dragged. Nothing
     /// in it can be clicked, because its events are not those of the open run.
@@ -75,7 +76,7 @@ private:
     /// A search for the event that wrote a cell.
     struct Search
     {
-        picture::Cell cell;
+        render::Cell cell;
         trace::TracePtr trace;
         std::shared_ptr<const trace::StateSource> states;
         EventId cursor;
@@ -83,31 +84,31 @@ private:
 
     void dress();
     void layOut(bool animated);
-    void choose(const picture::Subject& subject);
-    void use(const picture::RuleControl& control);
+    void choose(const render::Subject& subject);
+    void use(const render::RuleControl& control);
     bool takeKey(int key);
     void goTo(const trace::TracePtr& trace, NodeId node, EventId event);
-    [[nodiscard]] picture::Subject subjectAt(QPointF at) const;
-    [[nodiscard]] picture::Drawing shown() const;
+    [[nodiscard]] render::Subject subjectAt(QPointF at) const;
+    [[nodiscard]] render::Drawing shown() const;
 
-    const theme::Theme& m_theme;
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
-    std::unique_ptr<theme::Painter> m_painter;
-    std::unique_ptr<theme::FontMeasure> m_measure;
-    picture::TopologyOptions m_options;
-    run::OfTrace<session::StatePtr> m_state{m_run}; ///< the one that m_board shows
+    const common::theme::Theme& m_theme;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
+    std::unique_ptr<common::theme::Painter> m_painter;
+    std::unique_ptr<common::theme::FontMeasure> m_measure;
+    render::TopologyOptions m_options;
+    common::run::OfTrace<session::StatePtr> m_state{m_run}; ///< the one that m_board shows
     std::size_t m_which = 0; ///< among the run's boards
-    picture::AlgorithmView m_algorithm;
+    render::AlgorithmView m_algorithm;
     int m_wheel = 0; ///< what is left of its turns, in eighths of a degree
-    run::OfTrace<picture::Board> m_board{m_run};
-    picture::Drawing m_before; ///< what the animation leaves
+    common::run::OfTrace<render::Board> m_board{m_run};
+    render::Drawing m_before; ///< what the animation leaves
     QImage m_image;
-    picture::Drawing m_inImage;
+    render::Drawing m_inImage;
     QElapsedTimer m_moving;
     QTimer m_frames;
-    run::OfTrace<Preview> m_preview{m_run};
-    run::Worker<Search> m_searches; ///< last, because its thread calls this object
+    common::run::OfTrace<Preview> m_preview{m_run};
+    common::run::Worker<Search> m_searches; ///< last, because its thread calls this object
 };
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

@@ -7,28 +7,28 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 
-using theme::Space;
+using common::theme::Space;
 
-Legend::Legend(const theme::Theme& theme, QWidget* parent)
+Legend::Legend(const common::theme::Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
 {
     setAccessibleName(tr("Legend"));
-    connect(&theme, &theme::Theme::changed, this, &Legend::dress);
+    connect(&theme, &common::theme::Theme::changed, this, &Legend::dress);
     dress();
 }
 
 void Legend::dress()
 {
-    m_painter = std::make_unique<theme::Painter>(m_theme);
-    m_measure = std::make_unique<theme::FontMeasure>(m_theme);
+    m_painter = std::make_unique<common::theme::Painter>(m_theme);
+    m_measure = std::make_unique<common::theme::FontMeasure>(m_theme);
     arrange();
 }
 
 void Legend::explain(const trace::About& about, double scale,
-                     std::shared_ptr<const picture::Staging> staging)
+                     std::shared_ptr<const render::Staging> staging)
 {
     m_staging = std::move(staging);
     m_about = std::make_unique<trace::About>(about);
@@ -42,9 +42,9 @@ void Legend::arrange()
         return;
     }
     auto translated = words();
-    run::Wording::translate(translated.terms, m_about->card.id);
+    common::run::Wording::translate(translated.terms, m_about->card.id);
     translated.terms = translated.terms.staged(m_staging);
-    m_entries = picture::legend(*m_about, translated, *m_measure);
+    m_entries = render::legend(*m_about, translated, *m_measure);
     QStringList texts;
     for (const auto& entry : m_entries) {
         texts << QString::fromStdString(entry.text);
@@ -55,10 +55,10 @@ void Legend::arrange()
     update();
 }
 
-picture::Drawing Legend::drawn(int width) const
+render::Drawing Legend::drawn(int width) const
 {
     const double inner = std::max(100, width - 2 * Space::wide);
-    return picture::drawLegend(m_entries, inner, m_scale, *m_measure);
+    return render::drawLegend(m_entries, inner, m_scale, *m_measure);
 }
 
 int Legend::heightForWidth(int width) const
@@ -80,19 +80,19 @@ void Legend::resizeEvent(QResizeEvent*)
 void Legend::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(picture::Ink::Panel));
+    painter.fillRect(rect(), m_theme.colour(render::Ink::Panel));
     if (isWindow()) {
-        painter.setPen(m_theme.colour(picture::Ink::Line));
+        painter.setPen(m_theme.colour(render::Ink::Line));
         painter.drawRect(rect().adjusted(0, 0, -1, -1));
     }
     painter.translate(Space::wide, Space::wide);
     m_painter->paint(painter, m_drawing);
 }
 
-picture::LegendWords Legend::words()
+render::LegendWords Legend::words()
 {
     // {} stays, because the legend fills in the protocol's terms.
-    picture::LegendWords words;
+    render::LegendWords words;
     words.authority = tr("A thick border: {}").toStdString();
     words.epoch = tr("The node's {}").toStdString();
     words.timer = tr("The time until its timer fires").toStdString();
@@ -123,4 +123,4 @@ picture::LegendWords Legend::words()
     return words;
 }
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

@@ -8,7 +8,7 @@
 
 #include <memory>
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 
 /// Explains the marks that the topology of a protocol shows. Stands on its own in a presentation,
 /// or pops up beside the topology.
@@ -17,17 +17,17 @@ class Legend final : public QWidget
     Q_OBJECT
 
 public:
-    explicit Legend(const theme::Theme& theme, QWidget* parent = nullptr);
+    explicit Legend(const common::theme::Theme& theme, QWidget* parent = nullptr);
 
     /// Explains the marks of that run's protocol. `scale` enlarges samples and type. What a
     /// lesson's staging hides is left out.
     void explain(const trace::About& about, double scale = 1,
-                 std::shared_ptr<const picture::Staging> staging = {});
+                 std::shared_ptr<const render::Staging> staging = {});
 
-    [[nodiscard]] const picture::Drawing& drawing() const { return m_drawing; }
+    [[nodiscard]] const render::Drawing& drawing() const { return m_drawing; }
 
     /// The sentences in the window's language.
-    static picture::LegendWords words();
+    static render::LegendWords words();
 
     [[nodiscard]] bool hasHeightForWidth() const override { return true; }
     [[nodiscard]] int heightForWidth(int width) const override;
@@ -40,16 +40,16 @@ protected:
 private:
     void dress();
     void arrange();
-    [[nodiscard]] picture::Drawing drawn(int width) const;
+    [[nodiscard]] render::Drawing drawn(int width) const;
 
-    const theme::Theme& m_theme;
-    std::unique_ptr<theme::Painter> m_painter;
-    std::unique_ptr<theme::FontMeasure> m_measure;
+    const common::theme::Theme& m_theme;
+    std::unique_ptr<common::theme::Painter> m_painter;
+    std::unique_ptr<common::theme::FontMeasure> m_measure;
     std::unique_ptr<trace::About> m_about;
-    std::shared_ptr<const picture::Staging> m_staging;
-    std::vector<picture::LegendEntry> m_entries;
-    picture::Drawing m_drawing;
+    std::shared_ptr<const render::Staging> m_staging;
+    std::vector<render::LegendEntry> m_entries;
+    render::Drawing m_drawing;
     double m_scale = 1;
 };
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

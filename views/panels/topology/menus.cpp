@@ -17,17 +17,19 @@
 #include <QMenu>
 #include <QToolButton>
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 
-using picture::Subject;
-using run::Wording;
+using common::run::Wording;
+using render::Subject;
 
-using NodeGroup = course::MenuGroup::Kind;
+using NodeGroup = lessons::MenuGroup::Kind;
 
-void Topology::offer(QMenu& menu, acts::Menu group, const acts::MenuTarget& target)
+void Topology::offer(QMenu& menu, faults::actions::Menu group,
+                     const faults::actions::MenuTarget& target)
 {
-    for (const auto& each : offeredIn(group, target, acts::Surface::Window,
-                                      run::Glossary::of(m_run.trace()->about().card.id).get())) {
+    for (const auto& each :
+         offeredIn(group, target, faults::actions::Surface::Window,
+                   common::run::Glossary::of(m_run.trace()->about().card.id).get())) {
         offer(menu, q(each.label), each.line);
     }
 }
@@ -43,7 +45,7 @@ void Topology::offer(QMenu& menu, const QString& text, const std::string& line)
         action->setToolTip(plainTip(q(line)));
     }
     connect(action, &QAction::triggered, this,
-            run::onThisTrace(m_run, [this, line] { act(line); }));
+            common::run::onThisTrace(m_run, [this, line] { act(line); }));
 }
 
 void Topology::makeNodeBar()
@@ -67,7 +69,7 @@ void Topology::placeNodeBar()
     // An open question hides the fields that decide it, and the offers would tell them.
     if (known != nullptr && m_covered.empty()) {
         for (const auto& group :
-             course::nodeMenuOf(m_run.trace()->about(), *m_run.state(), node, options().words)) {
+             lessons::nodeMenuOf(m_run.trace()->about(), *m_run.state(), node, options().words)) {
             for (const auto& [line, label] : group.acts) {
                 if ((group.kind == NodeGroup::Bar || group.kind == NodeGroup::Protocol)
                     && !m_run.whyNot(line, m_cursor.event())) {
@@ -134,7 +136,7 @@ QMenu* Topology::nodeMenu(NodeId node)
     const auto& about = m_run.trace()->about();
     const trace::ClusterState none{};
     for (const auto& group :
-         course::nodeMenuOf(about, state ? *state : none, node, options().words)) {
+         lessons::nodeMenuOf(about, state ? *state : none, node, options().words)) {
         const bool hasDialog = group.kind == NodeGroup::Clock || group.kind == NodeGroup::Disk;
         if (group.acts.empty() || group.kind == NodeGroup::Bar
             || ((hasDialog || group.kind == NodeGroup::Cpu) && !m_run.can().simulate)
@@ -179,7 +181,7 @@ QMenu* Topology::linkMenu(NodeId from, NodeId to)
     };
     const bool there = isCut(from, to);
     const bool back = isCut(to, from);
-    if (const auto cut = run::SystemWords::cut(m_run.trace()->about()); !cut.isEmpty()) {
+    if (const auto cut = common::run::SystemWords::cut(m_run.trace()->about()); !cut.isEmpty()) {
         menu->addAction(cut)->setEnabled(false);
     }
     if (there || back) {
@@ -193,7 +195,7 @@ QMenu* Topology::linkMenu(NodeId from, NodeId to)
     offer(*menu, (back ? tr("Heal %1") : tr("Cut %1")).arg(arrow(shownName(to), shownName(from))),
           (back ? "heal " : "cut ") + b + " -> " + a);
     menu->addSeparator();
-    offer(*menu, acts::Menu::Link, {a + " " + b});
+    offer(*menu, faults::actions::Menu::Link, {a + " " + b});
     connect(menu->addAction(tr("Set…")), &QAction::triggered, this,
             [this, from, to] { emit linkWanted(from, to); });
     return menu;
@@ -204,7 +206,7 @@ QMenu* Topology::messageMenu(const Subject& flight)
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
     const auto number = "#" + std::to_string(flight.event.value);
-    offer(*menu, acts::Menu::Message, {number});
+    offer(*menu, faults::actions::Menu::Message, {number});
     auto* other = menu->addAction(tr("Delay…"));
     connect(other, &QAction::triggered, this, [this, number, trace = m_run.trace()] {
         bool agreed = false;
@@ -216,7 +218,7 @@ QMenu* Topology::messageMenu(const Subject& flight)
     });
     menu->addSeparator();
     auto* sent = menu->addAction(tr("Go to where it was sent"));
-    connect(sent, &QAction::triggered, this, run::onThisTrace(m_run, [this, flight] {
+    connect(sent, &QAction::triggered, this, common::run::onThisTrace(m_run, [this, flight] {
                 if (m_run.has(flight.event)) {
                     m_cursor.setEvent(flight.event, (*m_run.trace())[flight.event].at);
                 }
@@ -285,7 +287,7 @@ QString Topology::spoken(NodeId node) const
 {
     QStringList parts;
     for (const auto& item : m_drawing->items) {
-        const auto* text = std::get_if<picture::TextItem>(&item.shape);
+        const auto* text = std::get_if<render::TextItem>(&item.shape);
         if (text != nullptr && item.subject.kind == Subject::Kind::Node
             && item.subject.node == node) {
             parts << QString::fromStdString(text->text);
@@ -314,7 +316,7 @@ QString Topology::describe(const Subject& subject) const
         return {};
     }
     const auto& trace = *m_run.trace();
-    const auto cut = run::SystemWords::cut(trace.about());
+    const auto cut = common::run::SystemWords::cut(trace.about());
     const auto cutLine = cut.isEmpty() ? cut : QStringLiteral("<br>") + cut;
     // Timers, types and fields would say what a lesson has left out.
     const bool isMessage =
@@ -323,7 +325,7 @@ QString Topology::describe(const Subject& subject) const
         return plainTip(spoken(subject.node));
     }
     if (m_run.staging() && isMessage && m_run.has(subject.event)) {
-        const auto label = picture::labelOf(trace, subject.event, m_shownOptions.words);
+        const auto label = render::labelOf(trace, subject.event, m_shownOptions.words);
         return plainTip(QStringLiteral("%1 → %2\n%3")
                             .arg(shownName(subject.node), shownName(subject.peer), q(label.text))
                             .trimmed());
@@ -338,7 +340,7 @@ QString Topology::describe(const Subject& subject) const
         if (!isClient(subject.node)) {
             text += QStringLiteral(" · ") + Wording::life(trace, *node, m_run.state()->event);
         }
-        if (const auto age = run::SystemWords::ageOf(*node)) {
+        if (const auto age = common::run::SystemWords::ageOf(*node)) {
             text += QStringLiteral("<br>")
                 + (*age == Duration{} ? tr("polled just now")
                                       : tr("polled %1 ago").arg(Wording::time(*age)));
@@ -404,4 +406,4 @@ QString Topology::describe(const Subject& subject) const
     }
 }
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

@@ -10,9 +10,9 @@
 #include <span>
 #include <utility>
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 
-using theme::Space;
+using common::theme::Space;
 
 NodeBar::NodeBar(QWidget* parent)
     : QFrame(parent)
@@ -83,8 +83,8 @@ int NodeBar::arrange(int maxWidth)
     return x;
 }
 
-void NodeBar::showBelow(NodeId node, const QString& name, const picture::Drawing& drawing,
-                        const picture::TopologyLayout& layout, const std::vector<Entry>& entries)
+void NodeBar::showBelow(NodeId node, const QString& name, const render::Drawing& drawing,
+                        const render::TopologyLayout& layout, const std::vector<Entry>& entries)
 {
     if (std::exchange(m_entries, entries) != entries) {
         m_name->setText(fontMetrics().elidedText(name, Qt::ElideMiddle, 110));
@@ -92,8 +92,8 @@ void NodeBar::showBelow(NodeId node, const QString& name, const picture::Drawing
     }
     const double wide = arrange(static_cast<int>(drawing.width) - 2 * Space::small);
     const double high = rowHeight();
-    const picture::Rect room{0, 0, drawing.width, drawing.height};
-    picture::Rect bar{(room.width - wide) / 2, room.height + overhang() - high, wide, high};
+    const render::Rect room{0, 0, drawing.width, drawing.height};
+    render::Rect bar{(room.width - wide) / 2, room.height + overhang() - high, wide, high};
     // Zoomed or dragged cards can reach into the margin. If no row is free, the menu remains.
     const auto isCovered = [&bar](const auto& each) { return bar.overlaps(each.second); };
     while (bar.y >= 0 && std::ranges::any_of(layout.nodes, isCovered)) {
@@ -103,4 +103,4 @@ void NodeBar::showBelow(NodeId node, const QString& name, const picture::Drawing
     setVisible(bar.y >= 0 && room.overlaps(*layout.find(node)));
 }
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

@@ -9,7 +9,7 @@
 
 class QLabel;
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 
 /// What can be done to the selected node: one row of buttons below the picture of the nodes.
 class NodeBar final : public QFrame
@@ -31,8 +31,8 @@ public:
     [[nodiscard]] int overhang() const;
 
     /// The node must have a card. Entries that do not fit are left to the menu.
-    void showBelow(NodeId, const QString& name, const picture::Drawing&,
-                   const picture::TopologyLayout&, const std::vector<Entry>& entries);
+    void showBelow(NodeId, const QString& name, const render::Drawing&,
+                   const render::TopologyLayout&, const std::vector<Entry>& entries);
 
 signals:
     void chosen(const QString& line);
@@ -50,4 +50,4 @@ private:
     std::vector<QWidget*> m_buttons;
 };
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

@@ -7,13 +7,13 @@
 
 #include <algorithm>
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 
 void Topology::partitionAlong(QPointF from, QPointF to)
 {
-    if (const auto sides = picture::splitAlong(*m_layout, {from.x(), from.y()}, {to.x(), to.y()})) {
+    if (const auto sides = render::splitAlong(*m_layout, {from.x(), from.y()}, {to.x(), to.y()})) {
         m_partitionButton->setChecked(false);
-        act(picture::partitionLine(m_run.trace()->about(), *sides));
+        act(render::partitionLine(m_run.trace()->about(), *sides));
     }
 }
 
@@ -23,7 +23,7 @@ void Topology::placePartitionButton()
     const auto above = m_legendButton->geometry();
     const auto isFree = [&](int y) {
         const QRectF place(QPoint(above.x(), y), above.size());
-        const picture::Rect button{place.x(), place.y(), place.width(), place.height()};
+        const render::Rect button{place.x(), place.y(), place.width(), place.height()};
         const auto covers = [&](const auto& card) { return card.second.overlaps(button); };
         return std::ranges::none_of(m_layout->nodes, covers)
             && std::ranges::none_of(m_layout->clients, covers) && !m_layout->crowd.overlaps(button);
@@ -45,13 +45,13 @@ void Topology::showPartitionHint(bool shown)
 
 void Topology::paintPartitionHint(QPainter& painter) const
 {
-    using namespace picture;
+    using namespace render;
     const auto middle = m_area.centre();
     const auto words = fit(*m_measure,
                            {{middle.x, middle.y + 4.5},
                             tr("Drag a line between the nodes").toStdString(),
                             Ink::Panel,
-                            theme::Type::body,
+                            common::theme::Type::body,
                             Typeface::UiBold,
                             Align::Centre},
                            m_area.width - 40);
@@ -65,4 +65,4 @@ void Topology::paintPartitionHint(QPainter& painter) const
     m_painter->paint(painter, hint);
 }
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

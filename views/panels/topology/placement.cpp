@@ -1,6 +1,6 @@
 #include "views/panels/topology/topology.h"
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 
 QString Topology::placement() const
 {
@@ -27,7 +27,7 @@ void Topology::setPlacement(const QString& text)
         bool x = false;
         bool y = false;
         const NodeId id(halves[0].toUInt(&node));
-        const picture::Point share{shares[0].toDouble(&x), shares[1].toDouble(&y)};
+        const render::Point share{shares[0].toDouble(&x), shares[1].toDouble(&y)};
         if (node && x && y && share.x >= 0 && share.x <= 1 && share.y >= 0 && share.y <= 1) {
             m_positions[id] = share;
         }
@@ -44,4 +44,4 @@ void Topology::resetPlacement()
     }
 }
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

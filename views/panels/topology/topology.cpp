@@ -31,23 +31,23 @@
 #include <cmath>
 #include <set>
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 
-using picture::Subject;
-using run::Wording;
+using common::run::Wording;
+using render::Subject;
 
 namespace {
 
 constexpr double zoomStep = 1.25; ///< for a key, and for a notch of the wheel
 
-QPointF toQt(picture::Point point)
+QPointF toQt(render::Point point)
 {
     return {point.x, point.y};
 }
 
 /// While a request is shown alone, the messages of other requests are left out.
 session::StatePtr withSelectedFlights(const session::StatePtr& state,
-                                      const run::Selection& selection)
+                                      const common::run::Selection& selection)
 {
     if (!selection.isAlone() || !selection.request()) {
         return state;
@@ -61,8 +61,8 @@ session::StatePtr withSelectedFlights(const session::StatePtr& state,
 
 } // namespace
 
-Topology::Topology(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-                   QWidget* parent)
+Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+                   common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_cursor(cursor)
@@ -96,41 +96,41 @@ Topology::Topology(const theme::Theme& theme, theme::Cursor& cursor, run::RunVie
     m_partitionButton->setCheckable(true);
     connect(m_partitionButton, &QToolButton::toggled, this, &Topology::showPartitionHint);
     connect(m_legendButton, &QToolButton::clicked, this, [this] { showLegend(true); });
-    connect(&theme, &theme::Theme::changed, this, &Topology::dress);
-    connect(&run, &run::RunView::opened, this, [this] {
+    connect(&theme, &common::theme::Theme::changed, this, &Topology::dress);
+    connect(&run, &common::run::RunView::opened, this, [this] {
         m_zoom = {};
         m_partitionButton->setChecked(false);
         refresh();
     });
-    connect(&run, &run::RunView::stateChanged, this, &Topology::refresh);
-    connect(&run, &run::RunView::selectionChanged, this, [this] {
+    connect(&run, &common::run::RunView::stateChanged, this, &Topology::refresh);
+    connect(&run, &common::run::RunView::selectionChanged, this, [this] {
         m_shownState->reset();
         refresh();
     });
-    connect(&run, &run::RunView::stagingChanged, this, &Topology::refresh);
-    for (const auto signal : {&run::RunView::changed, &run::RunView::storyChanged}) {
+    connect(&run, &common::run::RunView::stagingChanged, this, &Topology::refresh);
+    for (const auto signal :
+         {&common::run::RunView::changed, &common::run::RunView::storyChanged}) {
         connect(&run, signal, this, [this] {
-            if (run::unheardNodes(m_run) != m_shownOptions.unheard) {
+            if (common::run::unheardNodes(m_run) != m_shownOptions.unheard) {
                 refresh();
             }
         });
     }
-    connect(&cursor, &theme::Cursor::changed, this, &Topology::refresh);
-    connect(&cursor, &theme::Cursor::changed, this, &Topology::announceSelection);
+    connect(&cursor, &common::theme::Cursor::changed, this, &Topology::refresh);
+    connect(&cursor, &common::theme::Cursor::changed, this, &Topology::announceSelection);
     makeNodeBar();
     dress();
 }
 
 void Topology::dress()
 {
-    m_painter = std::make_unique<theme::Painter>(m_theme);
-    m_measure = std::make_unique<theme::FontMeasure>(m_theme);
+    m_painter = std::make_unique<common::theme::Painter>(m_theme);
+    m_measure = std::make_unique<common::theme::FontMeasure>(m_theme);
     auto scissors = m_painter->image({18, 18, {}}, devicePixelRatioF());
     scissors.fill(Qt::transparent);
     QPainter painter(&scissors);
     m_painter->paint(
-        painter,
-        {18, 18, {{picture::MarkItem{picture::Mark::Cut, {9, 9}, 16, picture::Ink::Muted}}}});
+        painter, {18, 18, {{render::MarkItem{render::Mark::Cut, {9, 9}, 16, render::Ink::Muted}}}});
     painter.end();
     m_partitionButton->setIcon(QPixmap::fromImage(scissors));
     m_shownState->reset();
@@ -138,9 +138,9 @@ void Topology::dress()
     refresh();
 }
 
-picture::TopologyOptions Topology::options() const
+render::TopologyOptions Topology::options() const
 {
-    picture::TopologyOptions options;
+    render::TopologyOptions options;
     options.width = m_area.width;
     options.height = m_area.height;
     options.selected = m_cursor.node();
@@ -151,7 +151,7 @@ picture::TopologyOptions Topology::options() const
     options.lit = *m_lit;
     options.replay = *m_replay;
     options.covered = m_covered;
-    options.unheard = run::unheardNodes(m_run);
+    options.unheard = common::run::unheardNodes(m_run);
     options.scale = m_scale;
     options.zoom = m_zoom;
     Wording::translate(options.words,
@@ -181,13 +181,13 @@ picture::TopologyOptions Topology::options() const
     return options;
 }
 
-bool Topology::isShown(const picture::TopologyOptions& wanted) const
+bool Topology::isShown(const render::TopologyOptions& wanted) const
 {
     const auto& shown = m_shownOptions;
     const auto same = [](const auto& a, const auto& b) {
         return a.first == b.first && a.second.x == b.second.x && a.second.y == b.second.y;
     };
-    const auto moves = [](const picture::Item& item) { return item.key != 0; };
+    const auto moves = [](const render::Item& item) { return item.key != 0; };
     return *m_shownState == m_board->shownState() && wanted.width == shown.width
         && wanted.height == shown.height && wanted.selected == shown.selected
         && wanted.hovered == shown.hovered && wanted.lit == shown.lit
@@ -218,12 +218,12 @@ void Topology::refresh()
     }
     const auto& about = m_run.trace()->about();
     const int high = height() - m_nodeBar->overhang();
-    auto places = picture::placePictures(about, width(), high, m_run.staging().get());
-    const picture::Rect all{0, 0, static_cast<double>(width()), static_cast<double>(high)};
+    auto places = render::placePictures(about, width(), high, m_run.staging().get());
+    const render::Rect all{0, 0, static_cast<double>(width()), static_cast<double>(high)};
     if (m_parts == Parts::Nodes && places.nodes.width > 0) {
         places = {all, {}};
     } else if (m_parts == Parts::Board && places.board.width > 0) {
-        places.board = all.grown(-theme::Space::small); // it covers the nodes
+        places.board = all.grown(-common::theme::Space::small); // it covers the nodes
     }
     m_area = places.nodes;
     const auto wanted = options();
@@ -239,27 +239,28 @@ void Topology::refresh()
     }
     *m_shownState = state;
     m_shownOptions = wanted;
-    *m_layout = picture::placeNodes(about, *state, wanted);
+    *m_layout = render::placeNodes(about, *state, wanted);
     const auto drawn =
         m_board->showsPreview() ? state : withSelectedFlights(state, m_run.selection());
     const auto before = std::exchange(
         *m_drawing,
-        picture::topology(about, *drawn, m_board->shownTrace().get(), wanted, *m_measure));
+        render::topology(about, *drawn, m_board->shownTrace().get(), wanted, *m_measure));
     m_legendButton->show();
     placeNodeBar();
     placePartitionButton();
     // The placeholder and the hint for partitions are not in the drawing.
     const bool isPlain = !before.items.empty() && !m_partitionButton->isChecked();
-    update((isPlain ? theme::damageBetween(before, *m_drawing) : rect()) - m_board->geometry());
+    update((isPlain ? common::theme::damageBetween(before, *m_drawing) : rect())
+           - m_board->geometry());
 }
 
 void Topology::paintEvent(QPaintEvent* event)
 {
     QPainter painter(this);
-    painter.fillRect(rect(), m_theme.colour(picture::Ink::Ground));
+    painter.fillRect(rect(), m_theme.colour(render::Ink::Ground));
     if (m_drawing->items.empty()) {
-        painter.setPen(m_theme.colour(picture::Ink::Faint));
-        painter.setFont(m_theme.font(picture::Typeface::Ui, theme::Type::body));
+        painter.setPen(m_theme.colour(render::Ink::Faint));
+        painter.setFont(m_theme.font(render::Typeface::Ui, common::theme::Type::body));
         painter.drawText(rect(), Qt::AlignCenter,
                          !m_run.isOpen()           ? tr("Open a run from the library")
                              : m_run.events() == 0 ? tr("Nothing has happened yet")
@@ -269,12 +270,12 @@ void Topology::paintEvent(QPaintEvent* event)
     m_painter->paint(painter, *m_drawing, event->region());
     if (m_drag == Drag::Line) {
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(QPen(m_theme.colour(picture::Ink::Bad), 4, Qt::DashLine, Qt::RoundCap));
+        painter.setPen(QPen(m_theme.colour(render::Ink::Bad), 4, Qt::DashLine, Qt::RoundCap));
         painter.drawLine(m_pressed, m_lineEnd);
     } else if (m_partitionButton->isChecked()) {
         paintPartitionHint(painter);
     }
-    theme::paintFocusFrame(painter, *this, m_theme);
+    common::theme::paintFocusFrame(painter, *this, m_theme);
 }
 
 void Topology::resizeEvent(QResizeEvent*)
@@ -309,7 +310,7 @@ bool Topology::isCut(NodeId from, NodeId to) const
 
 bool Topology::offersFaults() const
 {
-    return run::Evidence::whyFixed(m_run.trace()).isEmpty();
+    return common::run::Evidence::whyFixed(m_run.trace()).isEmpty();
 }
 
 void Topology::act(const std::string& line)
@@ -601,7 +602,7 @@ void Topology::showPreview(trace::TracePtr trace, session::StatePtr state)
     refresh();
 }
 
-void Topology::setLit(const picture::Lit& lit)
+void Topology::setLit(const render::Lit& lit)
 {
     if (!(lit == *m_lit)) {
         *m_lit = lit;
@@ -609,7 +610,7 @@ void Topology::setLit(const picture::Lit& lit)
     }
 }
 
-void Topology::setReplay(const std::optional<picture::Replay>& replay)
+void Topology::setReplay(const std::optional<render::Replay>& replay)
 {
     if (std::exchange(*m_replay, replay) != replay) {
         refresh();
@@ -641,7 +642,7 @@ void Topology::showParts(Parts parts)
     }
 }
 
-void Topology::setZoom(const picture::Zoom& zoom)
+void Topology::setZoom(const render::Zoom& zoom)
 {
     if (!(zoom == m_zoom) && (m_parts != Parts::Board || m_board->isHidden())) {
         m_zoom = zoom;
@@ -685,4 +686,4 @@ bool Topology::isLegendShown() const
     return m_legend->isVisible();
 }
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

@@ -18,7 +18,7 @@
 class QMenu;
 class QToolButton;
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 
 class BoardView;
 class Legend;
@@ -31,12 +31,12 @@ class Topology final : public QWidget
     Q_OBJECT
 
 public:
-    Topology(const theme::Theme& theme, theme::Cursor& cursor, run::RunView& run,
-             QWidget* parent = nullptr);
+    Topology(const common::theme::Theme& theme, common::theme::Cursor& cursor,
+             common::run::RunView& run, QWidget* parent = nullptr);
 
     /// The current drawing.
-    [[nodiscard]] const picture::Drawing& drawing() const { return *m_drawing; }
-    [[nodiscard]] const picture::TopologyLayout& layout() const { return *m_layout; }
+    [[nodiscard]] const render::Drawing& drawing() const { return *m_drawing; }
+    [[nodiscard]] const render::TopologyLayout& layout() const { return *m_layout; }
 
     [[nodiscard]] const BoardView& board() const { return *m_board; }
 
@@ -49,8 +49,8 @@ public:
     void showPreview(trace::TracePtr, session::StatePtr);
 
     /// What lights up while a text is read. An empty value ends it.
-    void setLit(const picture::Lit& lit);
-    void setReplay(const std::optional<picture::Replay>& replay);
+    void setLit(const render::Lit& lit);
+    void setReplay(const std::optional<render::Replay>& replay);
     /// The state fields that cards hide while a question is open. An empty list shows all again.
     void setCovered(const std::vector<std::string>& fields);
     /// The size of cards and their type, from 0.5 to 4. Zero, the default: as large as the room
@@ -58,8 +58,8 @@ public:
     void setScale(double scale);
 
     /// The part of the picture that is shown. Wheel and pinch change it, too.
-    [[nodiscard]] const picture::Zoom& zoom() const { return m_zoom; }
-    void setZoom(const picture::Zoom& zoom);
+    [[nodiscard]] const render::Zoom& zoom() const { return m_zoom; }
+    void setZoom(const render::Zoom& zoom);
 
     /// Gives all the room to the nodes or to the board.
     enum class Parts : std::uint8_t { Both, Nodes, Board };
@@ -72,10 +72,10 @@ public:
     /// The context menus. The caller owns them.
     QMenu* nodeMenu(NodeId node);
     QMenu* linkMenu(NodeId from, NodeId to);
-    QMenu* messageMenu(const picture::Subject& flight);
+    QMenu* messageMenu(const render::Subject& flight);
 
     /// The tooltip for an element, or for the ground between them.
-    [[nodiscard]] QString describe(const picture::Subject& subject) const;
+    [[nodiscard]] QString describe(const render::Subject& subject) const;
 
     /// What a screen reader says of a node: the words on its card.
     [[nodiscard]] QString spoken(NodeId node) const;
@@ -110,7 +110,7 @@ private:
 
     void refresh();
     /// Whether the picture with these options would be the one that is shown.
-    [[nodiscard]] bool isShown(const picture::TopologyOptions& wanted) const;
+    [[nodiscard]] bool isShown(const render::TopologyOptions& wanted) const;
     void showPartitionHint(bool shown);
     void paintPartitionHint(QPainter& painter) const;
     void announceSelection();
@@ -124,43 +124,43 @@ private:
     [[nodiscard]] QPointF whole(QPointF seen) const;
     void toggleLink(NodeId from, NodeId to, bool oneWay);
     void partitionAlong(QPointF from, QPointF to);
-    void offer(QMenu& menu, acts::Menu group, const acts::MenuTarget& target);
+    void offer(QMenu& menu, faults::actions::Menu group, const faults::actions::MenuTarget& target);
     void offer(QMenu& menu, const QString& text, const std::string& line);
     QMenu* regionMenu(const trace::Region& region, QWidget* parent);
-    void openRegionMenu(const picture::Subject& region, QPoint at);
+    void openRegionMenu(const render::Subject& region, QPoint at);
     [[nodiscard]] QString tipOf(const trace::Region& region) const;
     void openMenu(QMenu* menu, QPoint at);
     [[nodiscard]] std::string name(NodeId node) const;
     [[nodiscard]] QString shownName(NodeId node) const;
     [[nodiscard]] bool isCut(NodeId from, NodeId to) const;
-    [[nodiscard]] picture::Subject subjectAt(QPointF at) const;
-    [[nodiscard]] picture::TopologyOptions options() const;
+    [[nodiscard]] render::Subject subjectAt(QPointF at) const;
+    [[nodiscard]] render::TopologyOptions options() const;
 
-    const theme::Theme& m_theme;
-    theme::Cursor& m_cursor;
-    run::RunView& m_run;
-    std::unique_ptr<theme::Painter> m_painter;
-    std::unique_ptr<theme::FontMeasure> m_measure;
-    run::OfTrace<picture::Drawing> m_drawing{m_run};
-    run::OfTrace<picture::TopologyLayout> m_layout{m_run};
-    std::map<NodeId, picture::Point> m_positions;
-    run::OfTrace<picture::Lit> m_lit{m_run};
-    run::OfTrace<std::optional<picture::Replay>> m_replay{m_run};
+    const common::theme::Theme& m_theme;
+    common::theme::Cursor& m_cursor;
+    common::run::RunView& m_run;
+    std::unique_ptr<common::theme::Painter> m_painter;
+    std::unique_ptr<common::theme::FontMeasure> m_measure;
+    common::run::OfTrace<render::Drawing> m_drawing{m_run};
+    common::run::OfTrace<render::TopologyLayout> m_layout{m_run};
+    std::map<NodeId, render::Point> m_positions;
+    common::run::OfTrace<render::Lit> m_lit{m_run};
+    common::run::OfTrace<std::optional<render::Replay>> m_replay{m_run};
     std::vector<std::string> m_covered;
     double m_scale = 0;
     Parts m_parts = Parts::Both;
-    picture::Zoom m_zoom;
-    picture::Rect m_area; ///< of the nodes; the board has the rest
+    render::Zoom m_zoom;
+    render::Rect m_area; ///< of the nodes; the board has the rest
     BoardView* m_board;
     Legend* m_legend;
     NodeBar* m_nodeBar = nullptr;
     QToolButton* m_legendButton;
     QToolButton* m_partitionButton; ///< checked: the picture shows how to make a partition
     /// Of m_drawing; nullptr: it must be made again.
-    run::OfTrace<session::StatePtr> m_shownState{m_run};
-    picture::TopologyOptions m_shownOptions;
+    common::run::OfTrace<session::StatePtr> m_shownState{m_run};
+    render::TopologyOptions m_shownOptions;
     NodeId m_announced{};
-    run::OfTrace<picture::Subject> m_hovered{m_run};
+    common::run::OfTrace<render::Subject> m_hovered{m_run};
     Drag m_drag = Drag::None;
     NodeId m_dragged{};
     QPointF m_pressed;
@@ -169,4 +169,4 @@ private:
     Qt::KeyboardModifiers m_modifiers;
 };
 
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

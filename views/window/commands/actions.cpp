@@ -11,12 +11,12 @@
 
 namespace lightcone::window {
 
-Actions::Actions(const theme::Theme& theme, QWidget& window)
+Actions::Actions(const common::theme::Theme& theme, QWidget& window)
     : QObject(&window)
     , m_theme(theme)
     , m_window(window)
 {
-    connect(&theme, &theme::Theme::changed, this, &Actions::paintIcons);
+    connect(&theme, &common::theme::Theme::changed, this, &Actions::paintIcons);
 }
 
 void Actions::begin(const QString& title)
@@ -29,7 +29,7 @@ void Actions::begin(const QString& title)
 }
 
 QAction* Actions::add(const QString& id, const QString& text, const QList<QKeySequence>& keys,
-                      std::function<void()> command, const QString& icon, picture::Ink ink)
+                      std::function<void()> command, const QString& icon, render::Ink ink)
 {
     auto* action = new QAction(text, this);
     action->setObjectName(id);

@@ -26,14 +26,14 @@ public:
         std::vector<QAction*> actions;
     };
 
-    Actions(const theme::Theme& theme, QWidget& window);
+    Actions(const common::theme::Theme& theme, QWidget& window);
 
     /// Starts a group for the following actions; the keyboard help shows it.
     void begin(const QString& title);
 
     QAction* add(const QString& id, const QString& text, const QList<QKeySequence>& keys,
                  std::function<void()> command, const QString& icon = {},
-                 picture::Ink ink = picture::Ink::Text);
+                 render::Ink ink = render::Ink::Text);
 
     /// These commands run only when the module is there. Until then they say so.
     void need(const char* module, std::initializer_list<const char*> ids);
@@ -60,10 +60,10 @@ private:
     {
         QAction* action;
         QString name;
-        picture::Ink ink;
+        render::Ink ink;
     };
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     QWidget& m_window;
     QHash<QString, QAction*> m_byId;
     QHash<QString, const char*> m_modules; ///< by the id of the action that needs it

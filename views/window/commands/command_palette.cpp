@@ -15,10 +15,10 @@
 
 namespace lightcone::window {
 
-using picture::Ink;
-using picture::Typeface;
-using theme::Space;
-using theme::Type;
+using common::theme::Space;
+using common::theme::Type;
+using render::Ink;
+using render::Typeface;
 
 namespace {
 
@@ -29,7 +29,7 @@ constexpr int forRun = 5;
 class CommandDelegate final : public QStyledItemDelegate
 {
 public:
-    CommandDelegate(const theme::Theme& theme, QObject* parent)
+    CommandDelegate(const common::theme::Theme& theme, QObject* parent)
         : QStyledItemDelegate(parent)
         , m_theme(theme)
     {
@@ -70,7 +70,7 @@ public:
     }
 
 private:
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
 };
 
 /// The best first.
@@ -80,9 +80,9 @@ enum class Match : std::uint8_t { WholeName, Topic, PartOfName, Lesson, Letters,
 std::optional<std::pair<Match, int>> matchOf(const QString& typed, const Command& command)
 {
     if (const int rank = command.rank ? command.rank(typed) : 0; rank > 0) {
-        return std::pair(rank >= course::exactRank       ? Match::Topic
-                             : rank >= course::clearRank ? Match::Lesson
-                                                         : Match::Mention,
+        return std::pair(rank >= lessons::exactRank       ? Match::Topic
+                             : rank >= lessons::clearRank ? Match::Lesson
+                                                          : Match::Mention,
                          -rank);
     }
     auto score = fuzzyScore(typed, command.text);
@@ -190,7 +190,7 @@ QVariant CommandModel::data(const QModelIndex& index, int role) const
     }
 }
 
-CommandPalette::CommandPalette(const theme::Theme& theme, std::vector<Command> commands,
+CommandPalette::CommandPalette(const common::theme::Theme& theme, std::vector<Command> commands,
                                QWidget* parent)
     : QWidget(parent)
     , m_previousFocus(parent->focusWidget())

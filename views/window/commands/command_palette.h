@@ -22,7 +22,7 @@ struct Command
     QString keys; ///< its shortcut, or empty
     std::function<void()> run;
 
-    /// Of a lesson: run::rankOf() for what was typed.
+    /// Of a lesson: common::run::rankOf() for what was typed.
     std::function<int(const QString&)> rank{};
 };
 
@@ -57,7 +57,8 @@ class CommandPalette final : public QWidget
     Q_OBJECT
 
 public:
-    CommandPalette(const theme::Theme& theme, std::vector<Command> commands, QWidget* parent);
+    CommandPalette(const common::theme::Theme& theme, std::vector<Command> commands,
+                   QWidget* parent);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

@@ -18,7 +18,7 @@
 
 namespace lightcone::window {
 
-using run::Wording;
+using common::run::Wording;
 
 void MainWindow::refreshActions()
 {
@@ -29,7 +29,7 @@ void MainWindow::refreshActions()
     const bool open = run.isOpen() && run.trace();
     const bool acts = run.takesActs();
     const bool real = run.showsRealNodes();
-    const auto whyFixed = run::Evidence::whyFixed(run.trace());
+    const auto whyFixed = common::run::Evidence::whyFixed(run.trace());
     if (std::exchange(m_fixed, !whyFixed.isEmpty()) && !m_fixed) {
         explainFixedRun({});
     }
@@ -90,7 +90,7 @@ void MainWindow::explainFixedRun(const QString& why)
 
 void MainWindow::connectTopology()
 {
-    using topology::Topology;
+    using panels::topology::Topology;
     connect(m_topology, &Topology::clockWanted, this, [this](NodeId node) {
         m_shared.cursor.setNode(node);
         m_faults->askClock();
@@ -107,7 +107,7 @@ void MainWindow::connectTopology()
             m_shared.settings.setPlacement(protocol(), m_topology->placement());
         }
     });
-    connect(&m_shared.run, &run::RunView::opened, this, [this, protocol] {
+    connect(&m_shared.run, &common::run::RunView::opened, this, [this, protocol] {
         if (m_shared.run.isOpen()) {
             m_topology->setPlacement(m_shared.settings.placement(protocol()));
         }
@@ -116,18 +116,19 @@ void MainWindow::connectTopology()
 
 void MainWindow::askUntil(const QString& question)
 {
-    auto* dialog = new UntilDialog(m_shared.theme, m_shared.cursor, m_shared.run,
-                                   m_shared.settings.questions(), question, this);
-    connect(dialog, &UntilDialog::reached, this, [this](const QString& asked, EventId event) {
-        m_shared.settings.asked(asked);
-        m_shared.transport.goTo(event);
-    });
-    connect(dialog, &UntilDialog::watched, this, [this](const QString& asked) {
+    auto* dialog = new dialogs::general::UntilDialog(m_shared.theme, m_shared.cursor, m_shared.run,
+                                                     m_shared.settings.questions(), question, this);
+    connect(dialog, &dialogs::general::UntilDialog::reached, this,
+            [this](const QString& asked, EventId event) {
+                m_shared.settings.asked(asked);
+                m_shared.transport.goTo(event);
+            });
+    connect(dialog, &dialogs::general::UntilDialog::watched, this, [this](const QString& asked) {
         m_shared.settings.asked(asked);
         (void)m_timeline->watch(asked.toStdString());
         reveal(PanelId::Timeline);
     });
-    connect(dialog, &UntilDialog::started, this, [this](const QString& asked) {
+    connect(dialog, &dialogs::general::UntilDialog::started, this, [this](const QString& asked) {
         m_shared.settings.asked(asked);
         m_shared.transport.toEnd();
     });
@@ -141,21 +142,23 @@ void MainWindow::askFind()
         return;
     }
     m_shared.transport.pause();
-    auto* dialog = new FindDialog(m_shared.theme, m_shared.run, m_shared.cursor.instant(), this);
-    connect(dialog, &FindDialog::wanted, this, [this, dialog](const QString& scenario) {
-        const auto open = [&](const Progress&) {
-            return m_shared.services.openText(scenario.toStdString());
-        };
-        dialog->hide();
-        if (m_shared.run.addBranch(scenario.toStdString(), tr("found run"))
-            || m_files->replaceRun(
-                {{}, tr("Starting the run…"), tr("The run cannot start"), open})) {
-            dialog->deleteLater();
-            emit m_files->opened();
-        } else {
-            dialog->show();
-        }
-    });
+    auto* dialog = new dialogs::general::FindDialog(m_shared.theme, m_shared.run,
+                                                    m_shared.cursor.instant(), this);
+    connect(dialog, &dialogs::general::FindDialog::wanted, this,
+            [this, dialog](const QString& scenario) {
+                const auto open = [&](const Progress&) {
+                    return m_shared.services.openText(scenario.toStdString());
+                };
+                dialog->hide();
+                if (m_shared.run.addBranch(scenario.toStdString(), tr("found run"))
+                    || m_files->replaceRun(
+                        {{}, tr("Starting the run…"), tr("The run cannot start"), open})) {
+                    dialog->deleteLater();
+                    emit m_files->opened();
+                } else {
+                    dialog->show();
+                }
+            });
     dialog->show();
 }
 
@@ -170,10 +173,11 @@ void MainWindow::shrinkRun()
     const auto trace = m_shared.run.trace();
     const EventId last(m_shared.run.events());
     const auto open = [&](const Progress& progress) {
-        auto parsed = text ? scenario::parseScenario(*text) : text.error();
+        auto parsed = text ? scenario::parser::parseScenario(*text) : text.error();
         const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
-        const auto lesson = plan ? modules::loaded<find::Module>().shrink(*plan, progress)
-                                 : modules::loaded<find::Module>().reenact(trace, last, progress);
+        const auto lesson = plan
+            ? modules::loaded<search::find::Module>().shrink(*plan, progress)
+            : modules::loaded<search::find::Module>().reenact(trace, last, progress);
         return lesson ? m_shared.services.openText(lesson->scenario) : lesson.error();
     };
     if (m_files->replaceRun({{}, tr("Shrinking the run…"), tr("The run cannot be shrunk"), open})) {
@@ -290,8 +294,8 @@ std::vector<Command> MainWindow::commands()
                  shelf.title,
                  {},
                  [this, path = item.path] { open(path); },
-                 [item = run::Findable::of(item, item.path), path = shelf.title](
-                     const QString& typed) { return run::rankOf(typed, item, path); }});
+                 [item = common::run::Findable::of(item, item.path), path = shelf.title](
+                     const QString& typed) { return common::run::rankOf(typed, item, path); }});
         }
     }
     return commands;

@@ -18,15 +18,15 @@
 
 namespace lightcone::window {
 
-using run::Wording;
+using common::run::Wording;
 using session::RunSoFar;
 
 namespace {
 
 /// "seed=7 nodes=5"
-Result<std::vector<scenario::Setting>> settingsOf(const QString& words)
+Result<std::vector<scenario::parser::Setting>> settingsOf(const QString& words)
 {
-    std::vector<scenario::Setting> settings;
+    std::vector<scenario::parser::Setting> settings;
     for (const auto& word : words.split(QLatin1Char(' '), Qt::SkipEmptyParts)) {
         const auto equals = word.indexOf(QLatin1Char('='));
         if (equals <= 0) {
@@ -41,7 +41,7 @@ Result<std::vector<scenario::Setting>> settingsOf(const QString& words)
 
 /// Runs a scenario to its end, or opens a recording. Called on another thread.
 Result<session::Recording> recordingOf(const std::string& path,
-                                       const std::vector<scenario::Setting>& settings,
+                                       const std::vector<scenario::parser::Setting>& settings,
                                        const Progress& progress)
 {
     Progress work;
@@ -57,15 +57,15 @@ Result<session::Recording> recordingOf(const std::string& path,
 Result<std::array<RunSoFar, 2>> runsWithMistake(const std::string& text, const std::string& mistake,
                                                 const Progress& progress)
 {
-    auto parsed = scenario::parseScenario(text);
+    auto parsed = scenario::parser::parseScenario(text);
     if (!parsed) {
         return parsed.error();
     }
     std::erase_if(parsed->cluster.settings, [](const auto& each) { return each.key == "mistake"; });
     std::array<RunSoFar, 2> runs;
-    std::vector<scenario::Setting> settings;
+    std::vector<scenario::parser::Setting> settings;
     for (auto& made : runs) {
-        const auto plan = scenario::prepare(*parsed, settings);
+        const auto plan = scenario::parser::prepare(*parsed, settings);
         auto recording = plan ? session::recordScenario(*plan, progress) : plan.error();
         if (!recording) {
             return recording.error();
@@ -119,7 +119,7 @@ void CompareCommands::findMistakes(const QString& path)
 {
     m_mistakes.clear();
     for (const auto& shelf : m_shared.services.shelves(QLocale().name())) {
-        const auto item = std::ranges::find(shelf.items, path, &library::Item::path);
+        const auto item = std::ranges::find(shelf.items, path, &panels::library::Item::path);
         if (item != shelf.items.end()) {
             m_mistakes = item->mistakes;
         }
@@ -143,14 +143,14 @@ QString CompareCommands::chooseMistake(const QStringList& mistakes)
     return chosen != nullptr ? chosen->data().toString() : QString();
 }
 
-ComparePage* CompareCommands::breakIt(const QString& mistake)
+pages::compare::ComparePage* CompareCommands::breakIt(const QString& mistake)
 {
     const auto title = m_files.titleOf(m_files.path());
     return showMistake(mistake, title,
                        runsFor({{}, m_files.path(), title, QStringLiteral("mistake=") + mistake}));
 }
 
-ComparePage* CompareCommands::breakRule(const node::RuleCard& rule)
+pages::compare::ComparePage* CompareCommands::breakRule(const node::RuleCard& rule)
 {
     QStringList mistakes;
     std::ranges::transform(rule.mistakes, std::back_inserter(mistakes), q);
@@ -178,24 +178,24 @@ ComparePage* CompareCommands::breakRule(const node::RuleCard& rule)
         });
 }
 
-ComparePage* CompareCommands::showMistake(const QString& mistake, const QString& title,
-                                          const RunMaker& make)
+pages::compare::ComparePage*
+CompareCommands::showMistake(const QString& mistake, const QString& title, const RunMaker& make)
 {
-    Compared compared{.names = {tr("Correct"), tr("With the mistake")},
-                      .heading = title,
-                      .lesson =
-                          tr("The upper run is correct. The lower run makes this mistake: %1")
-                              .arg(sentenceOfMistake(m_shared.run.trace()->about(), mistake))};
+    pages::compare::Compared compared{
+        .names = {tr("Correct"), tr("With the mistake")},
+        .heading = title,
+        .lesson = tr("The upper run is correct. The lower run makes this mistake: %1")
+                      .arg(sentenceOfMistake(m_shared.run.trace()->about(), mistake))};
     return compare(title, make, compared) ? open(std::move(compared)) : nullptr;
 }
 
-ComparePage* CompareCommands::compareWithTwin()
+pages::compare::ComparePage* CompareCommands::compareWithTwin()
 {
     const auto lesson = session::realLessonAt(m_files.path().toStdString());
     if (!lesson || lesson->twin.empty()) {
         return nullptr;
     }
-    Compared compared{
+    pages::compare::Compared compared{
         .names = {tr("Real"), tr("Simulated")},
         .heading = m_files.titleOf(m_files.path()),
         .lesson = tr("Above the real system, below the same story in the simulator. Nodes and "
@@ -214,14 +214,14 @@ QString CompareCommands::whyNoWhatIf(EventId act) const
                                            : tr("Only a simulation can be run again without it.");
 }
 
-ComparePage* CompareCommands::whatIfNot(EventId act)
+pages::compare::ComparePage* CompareCommands::whatIfNot(EventId act)
 {
     if (const auto why = whyNoWhatIf(act); !why.isEmpty()) {
         QMessageBox::warning(&m_window, tr("What if not?"), why);
         return nullptr;
     }
     const auto branch = m_shared.run.snapshot().branch();
-    Compared compared{.names = {tr("As it was"), tr("What if")}};
+    pages::compare::Compared compared{.names = {tr("As it was"), tr("What if")}};
     const auto make = [&](const Progress& progress) -> Result<std::array<RunSoFar, 2>> {
         const auto asItWas = RunSoFar::of(branch);
         auto made = session::runWithout(asItWas, act, progress);
@@ -235,36 +235,40 @@ ComparePage* CompareCommands::whatIfNot(EventId act)
         return nullptr;
     }
     const auto whatIf = compared.whatIf;
-    compared.heading = CompareWords::question(whatIf->omitted);
+    compared.heading = pages::compare::CompareWords::question(whatIf->omitted);
     auto* page = open(std::move(compared));
-    connect(page, &ComparePage::keepWanted, this, [this, page, whatIf, parent = branch.trace] {
-        const auto name = tr("without %1").arg(q(toText(whatIf->omitted)));
-        if (!session::keepWhatIf(m_shared.run.session(), parent, *whatIf, name.toStdString())) {
-            QMessageBox::warning(&m_window, tr("What if not?"),
-                                 tr("The branch from which it forks has been undone or removed."));
-            return;
-        }
-        m_shared.cursor.setFollowsEnd(true);
-        m_shared.run.soon();
-        page->close();
-    });
+    connect(
+        page, &pages::compare::ComparePage::keepWanted, this,
+        [this, page, whatIf, parent = branch.trace] {
+            const auto name = tr("without %1").arg(q(toText(whatIf->omitted)));
+            if (!session::keepWhatIf(m_shared.run.session(), parent, *whatIf, name.toStdString())) {
+                QMessageBox::warning(
+                    &m_window, tr("What if not?"),
+                    tr("The branch from which it forks has been undone or removed."));
+                return;
+            }
+            m_shared.cursor.setFollowsEnd(true);
+            m_shared.run.soon();
+            page->close();
+        });
     return page;
 }
 
 void CompareCommands::askCompare()
 {
-    CompareChoice dialog(m_shared.theme, m_shared.run, m_files.path(),
-                         m_shared.services.shelves(QLocale().name()), &m_window);
+    pages::compare::CompareChoice dialog(m_shared.theme, m_shared.run, m_files.path(),
+                                         m_shared.services.shelves(QLocale().name()), &m_window);
     if (dialog.exec() == QDialog::Accepted) {
         compareWith(dialog.choice());
     }
 }
 
-ComparePage* CompareCommands::compareWith(const CompareChoice::Choice& choice)
+pages::compare::ComparePage*
+CompareCommands::compareWith(const pages::compare::CompareChoice::Choice& choice)
 {
     const auto& path = m_files.path();
     const auto& branch = m_shared.run.snapshot().branch();
-    Compared compared{
+    pages::compare::Compared compared{
         .names = {choice.branch || path.isEmpty() ? q(branch.name) : m_files.titleOf(path),
                   choice.title}};
     if (!compare(choice.title, runsFor(choice), compared)) {
@@ -290,7 +294,8 @@ ComparePage* CompareCommands::compareWith(const CompareChoice::Choice& choice)
     return open(std::move(compared));
 }
 
-CompareCommands::RunMaker CompareCommands::runsFor(const CompareChoice::Choice& choice) const
+CompareCommands::RunMaker
+CompareCommands::runsFor(const pages::compare::CompareChoice::Choice& choice) const
 {
     const auto& path = m_files.path();
     const auto& snapshot = m_shared.run.snapshot();
@@ -331,10 +336,11 @@ CompareCommands::RunMaker CompareCommands::runsFor(const CompareChoice::Choice& 
 }
 
 /// False if the user has cancelled, or has been told of an error.
-bool CompareCommands::compare(const QString& doing, const RunMaker& make, Compared& into)
+bool CompareCommands::compare(const QString& doing, const RunMaker& make,
+                              pages::compare::Compared& into)
 {
     Result<void> done;
-    ProgressTask work(&m_window, tr("Running %1…").arg(doing));
+    dialogs::general::ProgressTask work(&m_window, tr("Running %1…").arg(doing));
     work.run([&](const Progress& progress) {
         auto runs = make(progress);
         done =
@@ -346,9 +352,9 @@ bool CompareCommands::compare(const QString& doing, const RunMaker& make, Compar
     return done && !work.cancelled();
 }
 
-ComparePage* CompareCommands::open(Compared compared)
+pages::compare::ComparePage* CompareCommands::open(pages::compare::Compared compared)
 {
-    auto* page = new ComparePage(m_shared.theme, std::move(compared), &m_window);
+    auto* page = new pages::compare::ComparePage(m_shared.theme, std::move(compared), &m_window);
     emit comparisonOpened(page);
     return page;
 }

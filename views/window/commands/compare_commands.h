@@ -13,10 +13,15 @@
 #include <array>
 #include <functional>
 
-namespace lightcone::window {
-
+namespace lightcone::pages::compare {
 class ComparePage;
+} // namespace lightcone::pages::compare
+
+namespace lightcone::pages::compare {
 struct Compared;
+} // namespace lightcone::pages::compare
+
+namespace lightcone::window {
 
 /// The commands that compare the open run with another one. Each returns the page that it has
 /// opened, or nullptr: the user cancelled, or a run failed.
@@ -28,24 +33,24 @@ public:
     CompareCommands(const WindowContext& shared, Actions& actions, const FileCommands& files,
                     QWidget& window);
 
-    ComparePage* compareWith(const CompareChoice::Choice& choice);
+    pages::compare::ComparePage* compareWith(const pages::compare::CompareChoice::Choice& choice);
 
     /// Compares the current branch with a simulation of it that lacks this Act event.
-    ComparePage* whatIfNot(EventId act);
+    pages::compare::ComparePage* whatIfNot(EventId act);
 
     /// Why whatIfNot() is not possible, in one sentence; empty if it is. Cheap.
     [[nodiscard]] QString whyNoWhatIf(EventId act) const;
 
     /// Compares the open lesson with a run of it that has one of its known mistakes. Shows where
     /// the runs diverge.
-    ComparePage* breakIt(const QString& mistake);
+    pages::compare::ComparePage* breakIt(const QString& mistake);
 
     /// The same for a mistake that breaks this rule, in a lesson that shows it. Without such a
     /// lesson, the open run is repeated with the mistake.
-    ComparePage* breakRule(const node::RuleCard& rule);
+    pages::compare::ComparePage* breakRule(const node::RuleCard& rule);
 
     /// Compares the open lesson on a real system with the same story in the simulator.
-    ComparePage* compareWithTwin();
+    pages::compare::ComparePage* compareWithTwin();
 
     /// The mistakes that the open lesson knows.
     [[nodiscard]] const QStringList& mistakes() const { return m_mistakes; }
@@ -63,11 +68,12 @@ private:
     void askCompare();
     /// Empty if the user chooses none.
     QString chooseMistake(const QStringList& mistakes);
-    ComparePage* showMistake(const QString& mistake, const QString& title, const RunMaker& make);
+    pages::compare::ComparePage* showMistake(const QString& mistake, const QString& title,
+                                             const RunMaker& make);
     void findMistakes(const QString& path);
-    [[nodiscard]] RunMaker runsFor(const CompareChoice::Choice& choice) const;
-    bool compare(const QString& doing, const RunMaker& make, Compared& into);
-    ComparePage* open(Compared compared);
+    [[nodiscard]] RunMaker runsFor(const pages::compare::CompareChoice::Choice& choice) const;
+    bool compare(const QString& doing, const RunMaker& make, pages::compare::Compared& into);
+    pages::compare::ComparePage* open(pages::compare::Compared compared);
 
     WindowContext m_shared;
     Actions& m_actions;

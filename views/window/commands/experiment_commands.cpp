@@ -15,8 +15,8 @@
 
 namespace lightcone::window {
 
-using experiments::ExperimentPage;
-using experiments::RemedyPage;
+using pages::experiment::ExperimentPage;
+using pages::experiment::RemedyPage;
 
 namespace {
 
@@ -29,27 +29,28 @@ language::Phrases phrasesOfExperiments(const Services& services)
                               QLocale().name().toStdString(), errors);
 }
 
-experiments::Context experimentContext(const WindowContext& shared, const std::string& protocol)
+pages::experiment::Context experimentContext(const WindowContext& shared,
+                                             const std::string& protocol)
 {
-    experiments::Context context{
+    pages::experiment::Context context{
         shared.theme,
-        modules::loaded<experiment::Module>(),
+        modules::loaded<search::experiment::Module>(),
         {phrasesOfExperiments(shared.services), {}, QLocale().bcp47Name().toStdString()}};
-    run::Wording::translate(context.say.protocol, protocol);
+    common::run::Wording::translate(context.say.protocol, protocol);
     return context;
 }
 
-Result<scenario::Scenario> scenarioInFile(const QString& path)
+Result<scenario::parser::Scenario> scenarioInFile(const QString& path)
 {
     const auto text = session::scenarioTextOf(path.toStdString());
-    return text ? scenario::parseScenario(*text) : text.error();
+    return text ? scenario::parser::parseScenario(*text) : text.error();
 }
 
 /// The scenario, marked to open at its end.
 std::string openingAtEnd(const std::string& text, const Progress& progress)
 {
-    auto parsed = scenario::parseScenario(text);
-    const auto plan = parsed ? scenario::prepare(std::move(*parsed)) : parsed.error();
+    auto parsed = scenario::parser::parseScenario(text);
+    const auto plan = parsed ? scenario::parser::prepare(std::move(*parsed)) : parsed.error();
     const auto made = plan ? session::recordScenario(*plan, progress) : plan.error();
     return made ? session::openingAt(text, *made->trace, made->run->last()) : text;
 }
@@ -93,13 +94,13 @@ bool ExperimentCommands::isExperiment(const QString& path)
     return parsed && !parsed->experiment.empty();
 }
 
-start::Path ExperimentCommands::shipped(const Services& services)
+pages::start::Path ExperimentCommands::shipped(const Services& services)
 {
-    start::Path path{.title = tr("Experiments"),
-                     .summary = tr("Which setting is best, and how sure is that?"),
-                     .lessons = {},
-                     .cluster = {false, {1, 2, 3, 4}},
-                     .ofExperiments = true};
+    pages::start::Path path{.title = tr("Experiments"),
+                            .summary = tr("Which setting is best, and how sure is that?"),
+                            .lessons = {},
+                            .cluster = {false, {1, 2, 3, 4}},
+                            .ofExperiments = true};
     const auto folder = services.resources + QStringLiteral("/experiments/");
     const auto said = phrasesOfExperiments(services);
     for (const auto& name :
@@ -150,10 +151,10 @@ Result<void> ExperimentCommands::open(const QString& path)
     const auto file = path.toStdString();
     return begin(session::scenarioTextOf(file),
                  [&](const auto& engine, const auto& text,
-                     const auto& progress) -> Result<experiment::Design> {
+                     const auto& progress) -> Result<search::experiment::Design> {
                      const auto design = engine.readDesign(text, file, progress);
                      const auto prepared = design ? engine.prepare(*design) : design.error();
-                     return prepared ? Result<experiment::Design>(prepared->design)
+                     return prepared ? Result<search::experiment::Design>(prepared->design)
                                      : prepared.error();
                  });
 }
@@ -168,13 +169,14 @@ void ExperimentCommands::repeat(const session::WhatIf& whatIf)
 
 Result<void> ExperimentCommands::begin(const Result<std::string>& text, const Designer& designer)
 {
-    if (const auto why = ModuleWatch::whyNot(experiment::Module::name); !why.isEmpty() || !text) {
+    if (const auto why = ModuleWatch::whyNot(search::experiment::Module::name);
+        !why.isEmpty() || !text) {
         return text ? fail(why.toStdString()) : text.error();
     }
-    Result<experiment::Design> design;
-    ProgressTask work(&m_window, tr("Preparing the experiment…"));
+    Result<search::experiment::Design> design;
+    dialogs::general::ProgressTask work(&m_window, tr("Preparing the experiment…"));
     work.run([&](const Progress& progress) {
-        design = designer(modules::loaded<experiment::Module>(), *text, progress);
+        design = designer(modules::loaded<search::experiment::Module>(), *text, progress);
     });
     if (work.cancelled() || !design) {
         return work.cancelled() ? Result<void>() : design.error();
@@ -195,7 +197,7 @@ void ExperimentCommands::resume()
     }
 }
 
-void ExperimentCommands::show(const experiment::Design& design)
+void ExperimentCommands::show(const search::experiment::Design& design)
 {
     auto* page =
         new ExperimentPage(experimentContext(m_shared, design.cluster.protocol), design, m_study);
@@ -208,16 +210,16 @@ void ExperimentCommands::show(const experiment::Design& design)
     showPage(page);
 }
 
-void ExperimentCommands::findRemedies(const incidents::Incident& incident)
+void ExperimentCommands::findRemedies(const explain::incidents::Incident& incident)
 {
-    if (const auto why = ModuleWatch::whyNot(experiment::Module::name); !why.isEmpty()) {
+    if (const auto why = ModuleWatch::whyNot(search::experiment::Module::name); !why.isEmpty()) {
         return complain(fail(why.toStdString()));
     }
     const auto& branch = m_shared.run.snapshot().branch();
     if (!m_remedies || m_remedies->branch.trace != branch.trace
         || m_remedies->incident != incident) {
-        m_remedies =
-            std::make_shared<experiments::RemedyStudy>(experiments::RemedyStudy{branch, incident});
+        m_remedies = std::make_shared<pages::experiment::RemedyStudy>(
+            pages::experiment::RemedyStudy{branch, incident});
     }
     m_study.reset();
     m_isOfOpenRun = !m_shared.run.isRecorded();
@@ -281,7 +283,7 @@ void ExperimentCommands::enter(const QString& scenario, const QString& name, boo
 
 void ExperimentCommands::askFile(bool ofResult)
 {
-    const auto path = exporting::askWhere(
+    const auto path = dialogs::exports::askWhere(
         &m_window, ofResult ? tr("Export the result") : tr("Save the experiment"),
         QFileInfo(suggestedFile(m_files.path())).dir().filePath("experiment"),
         ofResult ? tr("Report (*.html);;Chart (*.svg);;Chart (*.png);;Chart "

@@ -5,15 +5,15 @@
 
 #include <QPointer>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 struct Design;
 struct Module;
 struct Study;
-} // namespace lightcone::experiment
-namespace lightcone::experiments {
+} // namespace lightcone::search::experiment
+namespace lightcone::pages::experiment {
 struct RemedyStudy;
 }
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 struct Incident;
 }
 namespace lightcone::session {
@@ -35,7 +35,7 @@ public:
     static bool isExperiment(const QString& path);
 
     /// The shipped experiments, for the start page.
-    static start::Path shipped(const Services& services);
+    static pages::start::Path shipped(const Services& services);
 
     Result<void> open(const QString& path);
 
@@ -43,7 +43,7 @@ public:
     void repeat(const session::WhatIf& whatIf);
 
     /// Searches the settings that would have helped in an incident of the current branch.
-    void findRemedies(const incidents::Incident& incident);
+    void findRemedies(const explain::incidents::Incident& incident);
 
     void takeOver(const ExperimentCommands& old);
     void refresh();
@@ -57,11 +57,11 @@ signals:
     void told(const QString& sentence);
 
 private:
-    using Designer = std::function<Result<experiment::Design>(
-        const experiment::Module&, const std::string& text, const Progress&)>;
+    using Designer = std::function<Result<search::experiment::Design>(
+        const search::experiment::Module&, const std::string& text, const Progress&)>;
 
     Result<void> begin(const Result<std::string>& text, const Designer& designer);
-    void show(const experiment::Design& design);
+    void show(const search::experiment::Design& design);
     void showRemedies();
     void showPage(QWidget* page);
     void resume();
@@ -74,8 +74,8 @@ private:
     FileCommands& m_files;
     QWidget& m_window;
     QPointer<QWidget> m_page;
-    std::shared_ptr<const experiment::Study> m_study; ///< the newest; it outlives its page
-    std::shared_ptr<experiments::RemedyStudy> m_remedies; ///< in the place of m_study
+    std::shared_ptr<const search::experiment::Study> m_study; ///< the newest; it outlives its page
+    std::shared_ptr<pages::experiment::RemedyStudy> m_remedies; ///< in the place of m_study
     bool m_isOfOpenRun = false;
 };
 

@@ -19,7 +19,7 @@
 
 namespace lightcone::window {
 
-using acts::Verb;
+using faults::actions::Verb;
 using trace::Life;
 
 FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWidget& window)
@@ -46,7 +46,7 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
         "slowLink", tr("Slow link"), {Qt::CTRL | Qt::SHIFT | Qt::Key_L}, [this] { askLink(); },
         QStringLiteral("slow"));
     actions.add("rules", tr("&Message rules…"), {Qt::CTRL | Qt::Key_M}, [this] {
-        RuleDialog dialog(m_shared.run, &m_window);
+        dialogs::general::RuleDialog dialog(m_shared.run, &m_window);
         if (dialog.exec() == QDialog::Accepted) {
             act(dialog.line());
         }
@@ -64,7 +64,7 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
     actions.add("line", tr("Run a &line of the scenario language…"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_Return}, [this] { askLine(); });
     actions.add("undo", tr("&Undo"), {QKeySequence::Undo}, [this] { undo(); });
-    connect(&shared.run, &run::RunView::branchChanged, this, &FaultCommands::tellUndone);
+    connect(&shared.run, &common::run::RunView::branchChanged, this, &FaultCommands::tellUndone);
     actions.add("redo", tr("&Redo"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z, Qt::CTRL | Qt::Key_Y},
                 [this] {
                     m_shared.run.session().redo();
@@ -85,8 +85,8 @@ bool FaultCommands::hasTraffic()
 void FaultCommands::switchTraffic()
 {
     auto& run = m_shared.run;
-    auto lines = scenario::trafficSwitchLines(hasTraffic());
-    if (auto own = hasTraffic() ? std::nullopt : scenario::openingLoadOf(*run.trace())) {
+    auto lines = scenario::parser::trafficSwitchLines(hasTraffic());
+    if (auto own = hasTraffic() ? std::nullopt : scenario::parser::openingLoadOf(*run.trace())) {
         lines.insert(lines.begin(), std::move(*own));
     }
     const auto line =
@@ -128,8 +128,8 @@ void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
     auto& run = m_shared.run;
     std::vector<std::string> lines;
     QString refusal;
-    auto wanted = course::repairLines(run.trace()->about(), state, !run.showsRealNodes());
-    for (const auto node : picture::slowedNodesAt(*run.trace(), state.event)) {
+    auto wanted = lessons::repairLines(run.trace()->about(), state, !run.showsRealNodes());
+    for (const auto node : render::slowedNodesAt(*run.trace(), state.event)) {
         wanted.push_back("cpu " + run.trace()->about().nameOf(node) + " ok");
     }
     for (auto& line : wanted) {
@@ -176,11 +176,11 @@ void FaultCommands::tellUndone()
     const auto lost = notes.upTo(EventId(before->events)).size() - notes.upTo(kept).size();
     const auto count = before->events - kept.value;
     const auto events =
-        count == 1 ? tr("1 event") : tr("%1 events").arg(run::Wording::count(count));
+        count == 1 ? tr("1 event") : tr("%1 events").arg(common::run::Wording::count(count));
     emit undone(
         lost > 0 ? tr("Your last action is undone, with %1 and %2 of your notes. Redo brings "
                       "them back, until you act again.")
-                       .arg(events, run::Wording::count(lost))
+                       .arg(events, common::run::Wording::count(lost))
             : count == 1
             ? tr("Your last action is undone. Redo brings it back.")
             : tr("Your last action is undone, with %1. Redo brings them back.").arg(events));
@@ -189,7 +189,7 @@ void FaultCommands::tellUndone()
 QString FaultCommands::translated(const std::string& reason) const
 {
     const auto& trace = m_shared.run.trace();
-    return trace ? run::Wording::said(trace->about(), reason) : q(reason);
+    return trace ? common::run::Wording::said(trace->about(), reason) : q(reason);
 }
 
 /// If a user may not heal links, the other faults are not allowed either.
@@ -248,7 +248,7 @@ void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
         return;
     }
     const auto offer = [&](const char* id, Verb verb) {
-        const auto line = q(acts::lineOf(verb, name.toStdString()));
+        const auto line = q(faults::actions::lineOf(verb, name.toStdString()));
         const auto refused = m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event());
         auto* action = m_actions[QString::fromLatin1(id)];
         action->setEnabled(!refused);
@@ -300,7 +300,7 @@ void FaultCommands::act(const QString& line)
 void FaultCommands::onSelected(Verb verb)
 {
     if (!selectedName().isEmpty()) {
-        act(q(acts::lineOf(verb, selectedName().toStdString())));
+        act(q(faults::actions::lineOf(verb, selectedName().toStdString())));
         return;
     }
     auto* menu = new QMenu(&m_window);
@@ -312,7 +312,7 @@ void FaultCommands::onSelected(Verb verb)
 void FaultCommands::askPartition()
 {
     const auto trace = m_shared.run.trace(); // the window may show another one meanwhile
-    PartitionDialog dialog(trace->about(), m_shared.cursor.node(), &m_window);
+    dialogs::general::PartitionDialog dialog(trace->about(), m_shared.cursor.node(), &m_window);
     if (dialog.exec() == QDialog::Accepted) {
         act(q(dialog.line()));
     }
@@ -326,7 +326,7 @@ void FaultCommands::askLink()
 void FaultCommands::askLinkBetween(NodeId from, NodeId to)
 {
     const auto trace = m_shared.run.trace();
-    LinkDialog dialog(trace->about(), from, to, &m_window);
+    dialogs::general::LinkDialog dialog(trace->about(), from, to, &m_window);
     if (trace::capabilitiesOf(trace->about()).proxiesLinks) {
         dialog.offerOnly([this](const auto& line) { return !m_shared.run.session().whyNot(line); });
     }
@@ -386,7 +386,7 @@ void FaultCommands::askRequestOf(NodeId node)
     const auto whole =
         QStringLiteral("%1 %2 %3").arg(typed, QLatin1String(sends ? "from" : "to"), name);
     // If the words name that side themselves, as those of a hint may, they decide.
-    act(scenario::parseLine(whole.toStdString()) ? whole : typed);
+    act(scenario::parser::parseLine(whole.toStdString()) ? whole : typed);
 }
 
 void FaultCommands::askLine()
@@ -410,7 +410,7 @@ void FaultCommands::fillNodes(QMenu& menu, Verb verb)
     for (const auto& member : m_shared.run.trace()->about().members) {
         const auto name = q(member.name);
         const auto now = verbIn(lifeOf(member.id), verb);
-        const auto line = q(acts::lineOf(now, name.toStdString()));
+        const auto line = q(faults::actions::lineOf(now, name.toStdString()));
         const auto refused = m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event());
         auto* action = menu.addAction(sentenceOf(now, name), this, [this, line] { act(line); });
         action->setEnabled(!refused);
@@ -424,7 +424,7 @@ QStringList FaultCommands::linesFor(NodeId node) const
     const auto life = lifeOf(node);
     const auto name = q(m_shared.run.trace()->about().nameOf(node));
     for (const auto each : {Verb::Crash, Verb::Pause, Verb::Isolate}) {
-        const auto line = q(acts::lineOf(verbIn(life, each), name.toStdString()));
+        const auto line = q(faults::actions::lineOf(verbIn(life, each), name.toStdString()));
         if (!m_shared.run.whyNot(line.toStdString(), m_shared.cursor.event())) {
             lines << line;
         }

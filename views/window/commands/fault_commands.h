@@ -34,7 +34,7 @@ public:
 
     /// Fills a menu with one entry for each node. For Crash and Pause, a node that is down or
     /// paused gets the opposite.
-    void fillNodes(QMenu& menu, acts::Verb verb);
+    void fillNodes(QMenu& menu, faults::actions::Verb verb);
 
     /// The faults of one node that are possible at the cursor: "crash n1", "pause n1".
     [[nodiscard]] QStringList linesFor(NodeId node) const;
@@ -59,23 +59,23 @@ private:
     void repairAt(const trace::ClusterState& state, EventId at);
     void tellUndone();
     void refreshCrashAndPause(bool acts, const QString& why);
-    void onSelected(acts::Verb verb);
+    void onSelected(faults::actions::Verb verb);
     void askPartition();
     void askLink();
     void askLine();
     [[nodiscard]] trace::Life lifeOf(NodeId node) const;
 
     /// "Restart n3 from its disk"; for another verb only the name.
-    static QString sentenceOf(acts::Verb verb, const QString& name);
+    static QString sentenceOf(faults::actions::Verb verb, const QString& name);
     [[nodiscard]] QString selectedName() const;
 
     WindowContext m_shared;
     Actions& m_actions;
     QWidget& m_window;
-    run::OfTrace<scenario::LoadWatch> m_traffic{m_shared.run};
+    common::run::OfTrace<scenario::parser::LoadWatch> m_traffic{m_shared.run};
     std::optional<session::Branch> m_undone; ///< the branch before an undo that is under way
-    acts::Verb m_crashes = acts::Verb::Crash; ///< what "crash" does now
-    acts::Verb m_pauses = acts::Verb::Pause; ///< what "pauseNode" does now
+    faults::actions::Verb m_crashes = faults::actions::Verb::Crash; ///< what "crash" does now
+    faults::actions::Verb m_pauses = faults::actions::Verb::Pause; ///< what "pauseNode" does now
 };
 
 } // namespace lightcone::window

@@ -19,7 +19,7 @@ FigureCommands::FigureCommands(const WindowContext& shared, Actions& actions, QW
     auto* picture = actions.add("copyFigure", tr("Copy as a picture"), {Qt::CTRL | Qt::Key_C},
                                 [this] { copy({}); });
     auto* mermaid = actions.add("copyMermaid", tr("Copy as Mermaid"), {},
-                                [this] { copy(exporting::Offers::mermaid()); });
+                                [this] { copy(dialogs::exports::Offers::mermaid()); });
     const auto refresh = [this, picture, mermaid] {
         const auto& selection = m_shared.run.selection();
         for (auto* action : {picture, mermaid}) {
@@ -27,8 +27,8 @@ FigureCommands::FigureCommands(const WindowContext& shared, Actions& actions, QW
                                || selection.incident() != nullptr);
         }
     };
-    connect(&shared.run, &run::RunView::selectionChanged, this, refresh);
-    connect(&shared.run, &run::RunView::branchChanged, this, refresh);
+    connect(&shared.run, &common::run::RunView::selectionChanged, this, refresh);
+    connect(&shared.run, &common::run::RunView::branchChanged, this, refresh);
     refresh();
     QCoreApplication::instance()->installEventFilter(this);
 }
@@ -48,30 +48,30 @@ bool FigureCommands::eventFilter(QObject* watched, QEvent* event)
     const auto* focus = static_cast<QWidget*>(watched)->focusWidget();
     event->setAccepted(
         focus != nullptr && !m_requests.isAncestorOf(focus)
-        && qobject_cast<const timeline::StrandView*>(focus) == nullptr
+        && qobject_cast<const panels::timeline::StrandView*>(focus) == nullptr
         && (focus->property("hasSelectedText").toBool()
             || (focus->inherits("QAbstractScrollArea") && !focus->inherits("QScrollArea"))));
     return event->isAccepted();
 }
 
-void FigureCommands::copy(const exporting::Format& format)
+void FigureCommands::copy(const dialogs::exports::Format& format)
 {
-    const auto offer = exporting::Offers(m_shared.theme, m_shared.run).selection();
+    const auto offer = dialogs::exports::Offers(m_shared.theme, m_shared.run).selection();
     if (!offer) {
         return;
     }
     delete m_newest;
     m_newest = new QObject(this);
-    new exporting::Errand(exporting::painted(offer->prepare({format}), m_shared.theme),
-                          m_shared.run, *m_newest,
-                          [this](const Result<exporting::Product>& product) {
-                              if (product) {
-                                  exporting::copyToClipboard(*product);
-                                  emit told(tr("The figure is on the clipboard."));
-                              } else {
-                                  emit m_shared.run.failed(q(product.error().text()));
-                              }
-                          });
+    new dialogs::exports::Errand(
+        dialogs::exports::painted(offer->prepare({format}), m_shared.theme), m_shared.run,
+        *m_newest, [this](const Result<dialogs::exports::Product>& product) {
+            if (product) {
+                dialogs::exports::copyToClipboard(*product);
+                emit told(tr("The figure is on the clipboard."));
+            } else {
+                emit m_shared.run.failed(q(product.error().text()));
+            }
+        });
 }
 
 } // namespace lightcone::window

@@ -25,7 +25,7 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void copy(const exporting::Format& format);
+    void copy(const dialogs::exports::Format& format);
 
     WindowContext m_shared;
     const QWidget& m_requests;

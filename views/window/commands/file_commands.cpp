@@ -75,7 +75,7 @@ QString suggestedFile(const QString& path)
     if (path.isEmpty()) {
         return QDir::home().filePath(QStringLiteral("run"));
     }
-    const QFileInfo file(run::pathsIn(path).front());
+    const QFileInfo file(common::run::pathsIn(path).front());
     const bool isInLibrary = file.dir().exists(QStringLiteral("../courses.txt"));
     const bool isOwn = !isInLibrary && QFileInfo(file.absolutePath()).isWritable();
     return (isOwn ? file.absoluteDir() : QDir::home()).filePath(file.completeBaseName());
@@ -100,7 +100,8 @@ FileCommands::FileCommands(const WindowContext& shared, Actions& actions, QWidge
 
 QString FileCommands::folder() const
 {
-    return m_path.isEmpty() ? QDir::homePath() : QFileInfo(run::pathsIn(m_path).front()).path();
+    return m_path.isEmpty() ? QDir::homePath()
+                            : QFileInfo(common::run::pathsIn(m_path).front()).path();
 }
 
 QString FileCommands::filesIn(const QMimeData& data)
@@ -113,12 +114,12 @@ QString FileCommands::filesIn(const QMimeData& data)
     }
     // Of several scenarios or recordings, only one can be open.
     const bool areLogs = std::ranges::any_of(paths, LogCommands::isForeign);
-    return areLogs ? run::fileSetOf(paths) : paths.value(0);
+    return areLogs ? common::run::fileSetOf(paths) : paths.value(0);
 }
 
 void FileCommands::askOpen()
 {
-    open(run::fileSetOf(QFileDialog::getOpenFileNames(
+    open(common::run::fileSetOf(QFileDialog::getOpenFileNames(
         &m_window, tr("Open"), folder(),
         tr("All files (*);;Scenarios (*.scenario);;Recorded runs (*.lightcone *.flight)"))));
 }
@@ -129,7 +130,7 @@ void FileCommands::open(const QString& wanted)
         return;
     }
     const QString path = wanted; // the caller's text can change while the run is replaced
-    if (run::pathsIn(path).size() == 1 && QFileInfo(path).suffix() == u"toml") {
+    if (common::run::pathsIn(path).size() == 1 && QFileInfo(path).suffix() == u"toml") {
         emit clusterWanted(path);
         return;
     }
@@ -144,20 +145,22 @@ void FileCommands::open(const QString& wanted)
     const auto name = QFileInfo(path).fileName();
     // What starts is the plan that was shown: the file is not read again.
     const auto scenario = session::programScenarioIn(path.toStdString());
-    std::optional<Result<session::ProgramPlan>> plan;
+    std::optional<Result<real::programs::ProgramPlan>> plan;
     if (scenario) {
-        const auto module = modules::load<programs::Module>();
+        const auto module = modules::load<real::programs::Module>();
         plan = module ? (*module)->planPrograms(*scenario) : module.error();
     }
-    if (plan && *plan && ConsentDialog(name, **plan, &m_window).exec() != QDialog::Accepted) {
+    if (plan && *plan
+        && dialogs::general::ConsentDialog(name, **plan, &m_window).exec() != QDialog::Accepted) {
         return;
     }
     const auto system = session::systemScenarioIn(path.toStdString());
-    const auto startSystem = system ? askToStartSystem(*system, &m_window) : SystemOpener();
+    const auto startSystem = system ? dialogs::general::askToStartSystem(*system, &m_window)
+                                    : dialogs::general::SystemOpener();
     if (system && !startSystem) {
         return;
     }
-    std::optional<programs::Repeated> repeated;
+    std::optional<real::programs::Repeated> repeated;
     SessionFile saved;
     const auto read = [&](const Progress& progress) -> Result<std::unique_ptr<session::Session>> {
         saved = savedSessionAt(path); // first, because an editor may save while the run opens
@@ -168,7 +171,7 @@ void FileCommands::open(const QString& wanted)
             return plan->error();
         }
         if (plan) {
-            const auto& module = modules::loaded<programs::Module>();
+            const auto& module = modules::loaded<real::programs::Module>();
             if ((*plan)->repeats > 1) { // one run of a race says little
                 repeated = module.repeatRun((*plan)->settings, progress);
             }
@@ -217,7 +220,7 @@ bool FileCommands::replaceRun(const Source& source)
     }
     setOpening(true);
     Result<std::unique_ptr<session::Session>> result(fail("not opened"));
-    ProgressTask work(&m_window, source.progress);
+    dialogs::general::ProgressTask work(&m_window, source.progress);
     work.run([&](const Progress& progress) { result = source.open(progress); });
     setOpening(false);
     if (work.cancelled()) {
@@ -291,7 +294,7 @@ void FileCommands::fillRecent(QMenu& menu)
     menu.clear();
     const auto recent = m_shared.settings.recent();
     for (const auto& path : recent) {
-        auto* action = menu.addAction(plainEntry(run::nameOfFileSet(path)), this,
+        auto* action = menu.addAction(plainEntry(common::run::nameOfFileSet(path)), this,
                                       [this, path] { open(path); });
         action->setToolTip(plainTip(path));
     }
@@ -363,7 +366,7 @@ QString FileCommands::chooseSessionPath(bool askName)
         }
         suggested = file.dir().filePath(file.completeBaseName() + "-copy.scenario");
     }
-    return exporting::askWhere(&m_window, title, suggested, tr("Scenarios (*.scenario)"));
+    return dialogs::exports::askWhere(&m_window, title, suggested, tr("Scenarios (*.scenario)"));
 }
 
 bool FileCommands::saveSession(bool askName)
@@ -412,8 +415,8 @@ bool FileCommands::saveBranch(const session::Branch& branch)
     const bool isCurrent = branch.id == run.snapshot().current;
     const auto name = suggestedFile(m_path)
         + (isCurrent ? QString() : QStringLiteral("-%1").arg(branch.id.value));
-    const auto path = exporting::askWhere(&m_window, title, name + ".lightcone",
-                                          tr("Recorded runs (*.lightcone)"));
+    const auto path = dialogs::exports::askWhere(&m_window, title, name + ".lightcone",
+                                                 tr("Recorded runs (*.lightcone)"));
     if (path.isEmpty()) {
         return false;
     }
@@ -431,7 +434,8 @@ Result<bool> FileCommands::record(const session::Branch& branch, const QString& 
     const auto notes = UnsavedWork::notesOf(branch);
     Result<void> done;
     const QScopedValueRollback saving(m_saving, true);
-    ProgressTask work(&m_window, tr("Saving %1…").arg(QFileInfo(path).fileName()));
+    dialogs::general::ProgressTask work(&m_window,
+                                        tr("Saving %1…").arg(QFileInfo(path).fileName()));
     work.run([&](const Progress& progress) {
         if (isCurrent) {
             done = run.session().save(path.toStdString(), progress);

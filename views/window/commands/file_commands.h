@@ -43,7 +43,7 @@ class FileCommands final : public QObject
 public:
     FileCommands(const WindowContext& shared, Actions& actions, QWidget& window);
 
-    /// wanted: a path, or several as run::fileSetOf() joins them.
+    /// wanted: a path, or several as common::run::fileSetOf() joins them.
     void open(const QString& wanted);
 
     /// The local files that are dropped or pasted, for open(); empty if there are none.

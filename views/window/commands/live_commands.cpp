@@ -36,7 +36,7 @@ LiveCommands::LiveCommands(const WindowContext& shared, Actions& actions, FileCo
     actions.add("health", tr("Cluster health…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Y},
                 [this] { showHealth(*m_shared.settings.lastCluster, {}); });
     actions.add("flightRecorder", tr("Flight recorder…"), {}, [this] { showRecorder(); });
-    actions.need(cluster::Module::name, {"connect", "startCluster"});
+    actions.need(real::cluster::Module::name, {"connect", "startCluster"});
     connect(actions["reload"], &QAction::triggered, this, &LiveCommands::startSystemAgain);
     connect(&files, &FileCommands::clusterWanted, this, &LiveCommands::openCluster);
     actions.begin(tr("Timeline"));
@@ -57,15 +57,15 @@ void LiveCommands::refresh()
 
 void LiveCommands::askConnect()
 {
-    auto* dialog =
-        new connecting::ConnectDialog(m_shared.theme, m_shared.settings.connection(), &m_window);
-    connect(dialog, &connecting::ConnectDialog::wanted, this,
-            [this, dialog](const session::ConnectPlan& plan) {
+    auto* dialog = new dialogs::connect::ConnectDialog(m_shared.theme,
+                                                       m_shared.settings.connection(), &m_window);
+    connect(dialog, &dialogs::connect::ConnectDialog::wanted, this,
+            [this, dialog](const real::cluster::ConnectPlan& plan) {
                 m_shared.settings.connected(dialog->remembered());
                 connectTo(plan, plan.cluster.empty() ? q(plan.addresses.front()) : q(plan.cluster));
             });
-    connect(dialog, &connecting::ConnectDialog::watchWanted, this,
-            [this, dialog](const systems::WatchPlan& plan) {
+    connect(dialog, &dialogs::connect::ConnectDialog::watchWanted, this,
+            [this, dialog](const real::systems::WatchPlan& plan) {
                 const auto remembered = dialog->remembered();
                 m_shared.settings.connected(remembered);
                 const auto& addresses = remembered.watches.at(remembered.system).addresses;
@@ -80,7 +80,7 @@ void LiveCommands::askConnect()
 
 void LiveCommands::openCluster(const QString& file)
 {
-    const auto module = modules::load<cluster::Module>();
+    const auto module = modules::load<real::cluster::Module>();
     auto plan = module ? (*module)->readConnectPlan(file.toStdString()) : module.error();
     if (!plan) {
         QMessageBox box(QMessageBox::Warning, tr("Cannot connect to %1").arg(file), {},
@@ -95,17 +95,17 @@ void LiveCommands::openCluster(const QString& file)
     connectTo(*plan, q(plan->cluster.empty() ? plan->addresses.front() : plan->cluster));
 }
 
-bool LiveCommands::watch(systems::WatchPlan plan, const QString& title)
+bool LiveCommands::watch(real::systems::WatchPlan plan, const QString& title)
 {
     plan.watch.folder = m_shared.services.flights.toStdString();
     const auto open = [&plan](const Progress& progress) {
-        return modules::loaded<systems::Module>().watchSystem(plan, progress);
+        return modules::loaded<real::systems::Module>().watchSystem(plan, progress);
     };
     const auto problem = tr("Cannot connect to %1").arg(title);
     const auto explain = [&](const Error& error) {
         auto reasons = q(error.text()).split(QStringLiteral("; "));
         for (auto& each : reasons) {
-            each = run::Glossary::text(plan.system, each.toStdString());
+            each = common::run::Glossary::text(plan.system, each.toStdString());
         }
         QMessageBox box(QMessageBox::Warning, problem, {}, QMessageBox::Ok, &m_window);
         box.setTextFormat(Qt::PlainText);
@@ -121,7 +121,7 @@ bool LiveCommands::watch(systems::WatchPlan plan, const QString& title)
     return true;
 }
 
-void LiveCommands::connectTo(session::ConnectPlan plan, const QString& title)
+void LiveCommands::connectTo(real::cluster::ConnectPlan plan, const QString& title)
 {
     plan.software = "lightcone " + m_shared.services.version.toStdString();
     plan.watch.folder = m_shared.services.flights.toStdString();
@@ -162,7 +162,7 @@ bool LiveCommands::unlock(const std::string& key, std::string& passphrase)
     auto question = tr("The key %1 is encrypted. Its passphrase:").arg(q(key));
     bool accepted = true;
     while (accepted
-           && modules::loaded<cluster::Module>().needsPassphrase(
+           && modules::loaded<real::cluster::Module>().needsPassphrase(
                {.key = key, .passphrase = passphrase})) {
         passphrase = QInputDialog::getText(&m_window, tr("Passphrase"), question,
                                            QLineEdit::Password, {}, &accepted)
@@ -172,16 +172,16 @@ bool LiveCommands::unlock(const std::string& key, std::string& passphrase)
     return accepted;
 }
 
-void LiveCommands::showHealth(const session::ConnectPlan& plan, const QString& notice)
+void LiveCommands::showHealth(const real::cluster::ConnectPlan& plan, const QString& notice)
 {
-    (new connecting::HealthDialog(m_shared.theme, plan, notice, &m_window))->show();
+    (new dialogs::connect::HealthDialog(m_shared.theme, plan, notice, &m_window))->show();
 }
 
 void LiveCommands::showRecorder()
 {
-    auto* dialog = new connecting::RecorderDialog(
+    auto* dialog = new dialogs::connect::RecorderDialog(
         m_shared.run, m_shared.services.flights.toStdString(), &m_window);
-    connect(dialog, &connecting::RecorderDialog::wanted, &m_files, &FileCommands::open,
+    connect(dialog, &dialogs::connect::RecorderDialog::wanted, &m_files, &FileCommands::open,
             Qt::QueuedConnection);
     dialog->show();
 }
@@ -198,7 +198,7 @@ void LiveCommands::offerInterrupted()
     QMessageBox box(
         QMessageBox::Question, tr("Flight recorder"),
         tr("Lightcone ended unexpectedly at %1, while it watched %2. Open what it had seen?")
-            .arg(connecting::writtenAt(*entry), q(entry->cluster)),
+            .arg(dialogs::connect::writtenAt(*entry), q(entry->cluster)),
         QMessageBox::Yes | QMessageBox::No, &m_window);
     box.setTextFormat(Qt::PlainText);
     box.setInformativeText(tr("You can also open it later under File, Flight recorder."));
@@ -212,24 +212,24 @@ void LiveCommands::offerInterrupted()
 
 void LiveCommands::askStartCluster()
 {
-    const auto module = modules::load<systems::Module>();
-    auto* dialog = new connecting::StartDialog(
+    const auto module = modules::load<real::systems::Module>();
+    auto* dialog = new dialogs::connect::StartDialog(
         m_shared.theme, m_shared.services.offers, m_shared.settings.cluster(), &m_window,
-        module ? (*module)->offeredSystems() : std::vector<session::SystemOffer>());
-    connect(dialog, &connecting::StartDialog::systemWanted, this,
-            [this](const session::SystemPlan& plan, const QString& line) {
+        module ? (*module)->offeredSystems() : std::vector<real::systems::SystemOffer>());
+    connect(dialog, &dialogs::connect::StartDialog::systemWanted, this,
+            [this](const real::systems::SystemPlan& plan, const QString& line) {
                 m_shared.settings.started({.system = line});
                 startSystem(plan);
             });
-    connect(dialog, &connecting::StartDialog::wanted, this, &LiveCommands::startCluster);
+    connect(dialog, &dialogs::connect::StartDialog::wanted, this, &LiveCommands::startCluster);
     dialog->show();
 }
 
-void LiveCommands::startSystem(const session::SystemPlan& plan)
+void LiveCommands::startSystem(const real::systems::SystemPlan& plan)
 {
     const auto title = q(plan.title);
     const auto open = [&plan](const Progress&) {
-        return modules::loaded<systems::Module>().startSystem(plan);
+        return modules::loaded<real::systems::Module>().startSystem(plan);
     };
     if (m_files.replaceRun({{}, tr("Starting %1…").arg(title), tr("The run cannot start"), open})) {
         m_shared.settings.lastSystem = plan;
@@ -248,7 +248,7 @@ void LiveCommands::startSystemAgain()
     }
 }
 
-void LiveCommands::startCluster(const connecting::StartPlan& plan)
+void LiveCommands::startCluster(const dialogs::connect::StartPlan& plan)
 {
     const auto name = QStringLiteral("lightcone-node");
     auto program = QStandardPaths::findExecutable(name, {QCoreApplication::applicationDirPath()});
@@ -273,10 +273,10 @@ void LiveCommands::startCluster(const connecting::StartPlan& plan)
             }
         });
     };
-    Result<session::ConnectPlan> started(fail("not started"));
-    ProgressTask work(&m_window, tr("Making certificates and configurations…"));
+    Result<real::cluster::ConnectPlan> started(fail("not started"));
+    dialogs::general::ProgressTask work(&m_window, tr("Making certificates and configurations…"));
     work.run([&](const Progress&) {
-        started = modules::loaded<cluster::Module>().startLocalCluster(
+        started = modules::loaded<real::cluster::Module>().startLocalCluster(
             {program.toStdString(), plan.directory.toStdString(), plan.protocol.toStdString(),
              plan.nodes, onEnded});
     });

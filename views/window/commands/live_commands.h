@@ -34,14 +34,14 @@ signals:
 private:
     void askConnect();
     void openCluster(const QString& file);
-    void connectTo(session::ConnectPlan plan, const QString& title);
-    bool watch(systems::WatchPlan plan, const QString& title);
+    void connectTo(real::cluster::ConnectPlan plan, const QString& title);
+    bool watch(real::systems::WatchPlan plan, const QString& title);
     [[nodiscard]] bool unlock(const std::string& key, std::string& passphrase);
-    void showHealth(const session::ConnectPlan& plan, const QString& notice);
+    void showHealth(const real::cluster::ConnectPlan& plan, const QString& notice);
     void askStartCluster();
     void showRecorder();
-    void startCluster(const connecting::StartPlan& plan);
-    void startSystem(const session::SystemPlan& plan);
+    void startCluster(const dialogs::connect::StartPlan& plan);
+    void startSystem(const real::systems::SystemPlan& plan);
     void startSystemAgain();
     void continueAsSimulation();
 

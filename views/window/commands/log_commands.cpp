@@ -29,18 +29,18 @@
 
 namespace lightcone::window {
 
-using run::Wording;
+using common::run::Wording;
 
 namespace {
 
-const importing::Module& importModule()
+const real::logs::Module& importModule()
 {
-    return modules::loaded<importing::Module>();
+    return modules::loaded<real::logs::Module>();
 }
 
-judge::Standing verdictOfRun(const trace::Trace& trace)
+analysis::checkers::Standing verdictOfRun(const trace::Trace& trace)
 {
-    return judge::worstOf(judge::checksOf(trace));
+    return analysis::checkers::worstOf(analysis::checkers::checksOf(trace));
 }
 
 /// Returns whether the user wants to say how the log is read.
@@ -58,24 +58,24 @@ bool complainOfLogs(QWidget& window, const QString& title, const QString& senten
     return mapping != nullptr && box.clickedButton() == mapping;
 }
 
-QString fileSetOfPlan(const importing::FollowPlan& plan)
+QString fileSetOfPlan(const real::logs::FollowPlan& plan)
 {
     QStringList paths;
     for (const auto& path : plan.paths) {
         paths << q(path);
     }
-    return run::fileSetOf(plan.mapping.empty() ? paths : paths << q(plan.mapping));
+    return common::run::fileSetOf(plan.mapping.empty() ? paths : paths << q(plan.mapping));
 }
 
 bool isListOfLogs(const QString& set)
 {
-    return run::pathsIn(set).size() == 1 && set.endsWith(QStringLiteral(".follow"));
+    return common::run::pathsIn(set).size() == 1 && set.endsWith(QStringLiteral(".follow"));
 }
 
 } // namespace
 
 LogCommands::LogCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
-                         logs::Digester& digester, QWidget& window)
+                         panels::logs::Digester& digester, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_actions(actions)
@@ -88,10 +88,10 @@ LogCommands::LogCommands(const WindowContext& shared, Actions& actions, FileComm
     actions.add("openFolder", tr("Open a folder of logs…"), {}, [this] { askFolder(); });
     actions.add("mapping", tr("How this log is read…"), {}, [this] { changeMapping(); });
     actions.add("chooseRun", tr("Another run of this log…"), {}, [this] { changeRun(); });
-    actions.need(importing::Module::name, {"openLogs", "openFolder"});
+    actions.need(real::logs::Module::name, {"openLogs", "openFolder"});
     connect(&files, &FileCommands::logsWanted, this, &LogCommands::open);
     connect(&files, &FileCommands::logPasted, this, &LogCommands::openText);
-    connect(&shared.run, &run::RunView::opened, this, [this] {
+    connect(&shared.run, &common::run::RunView::opened, this, [this] {
         if (m_open && m_open->runs[m_open->shown].trace != m_shared.run.trace()) {
             m_open.reset();
         }
@@ -112,7 +112,7 @@ bool LogCommands::isScenario(const QString& text)
 bool LogCommands::isForeign(const QString& set)
 {
     const QFileInfo file(set);
-    if (run::pathsIn(set).size() > 1 || file.isDir() || isListOfLogs(set)) {
+    if (common::run::pathsIn(set).size() > 1 || file.isDir() || isListOfLogs(set)) {
         return true;
     }
     // A pipe can be read only once, and a missing file gets the usual message.
@@ -150,9 +150,9 @@ void LogCommands::refresh()
 
 void LogCommands::askLogs()
 {
-    LogsDialog dialog(m_open ? QString() : m_list, m_files.folder(), &m_window);
+    dialogs::general::LogsDialog dialog(m_open ? QString() : m_list, m_files.folder(), &m_window);
     for (const auto& path :
-         m_open && !m_open->set.isEmpty() ? run::pathsIn(m_open->set) : QStringList()) {
+         m_open && !m_open->set.isEmpty() ? common::run::pathsIn(m_open->set) : QStringList()) {
         dialog.add({QFileInfo(path).absoluteFilePath()});
     }
     const auto choice = dialog.exec();
@@ -161,7 +161,7 @@ void LogCommands::askLogs()
     }
     m_list = dialog.list();
     if (const auto set = fileSetOfPlan(dialog.plan());
-        choice == LogsDialog::ReadOnce || isListOfLogs(set)) {
+        choice == dialogs::general::LogsDialog::ReadOnce || isListOfLogs(set)) {
         m_files.open(set);
     } else {
         follow(dialog.plan(), {});
@@ -171,19 +171,19 @@ void LogCommands::askLogs()
 /// What starts is the plan that was shown: the file is not read again.
 void LogCommands::openList(const QString& file)
 {
-    const auto name = run::nameOfFileSet(file);
-    const auto module = modules::load<importing::Module>();
+    const auto name = common::run::nameOfFileSet(file);
+    const auto module = modules::load<real::logs::Module>();
     const auto plan = module ? (*module)->readFollowPlan(file.toStdString()) : module.error();
     if (!plan) {
         complainOfLogs(m_window, tr("Cannot open %1").arg(name), q(plan.error().text()));
-    } else if (LogsDialog::allows(name, *plan, &m_window)) {
+    } else if (dialogs::general::LogsDialog::allows(name, *plan, &m_window)) {
         follow(*plan, file);
     }
 }
 
-void LogCommands::follow(const importing::FollowPlan& plan, const QString& file)
+void LogCommands::follow(const real::logs::FollowPlan& plan, const QString& file)
 {
-    importing::FollowOptions options;
+    real::logs::FollowOptions options;
     options.watch.folder = m_shared.services.flights.toStdString();
     const auto set = fileSetOfPlan(plan);
     if (const auto known = m_shared.settings.mappingOf(set);
@@ -192,8 +192,8 @@ void LogCommands::follow(const importing::FollowPlan& plan, const QString& file)
             options.import.mapping = std::move(*mapping);
         }
     }
-    const auto name = !file.isEmpty() ? run::nameOfFileSet(file)
-        : plan.commands.empty()       ? run::nameOfFileSet(QDir::cleanPath(set))
+    const auto name = !file.isEmpty() ? common::run::nameOfFileSet(file)
+        : plan.commands.empty()       ? common::run::nameOfFileSet(QDir::cleanPath(set))
                                       : tr("Logs");
     const auto start = [&](const Progress&) { return importModule().followLogs(plan, options); };
     if (m_files.replaceRun(
@@ -213,13 +213,13 @@ void LogCommands::askFolder()
 
 QString LogCommands::nameOf(const Logs& logs) const
 {
-    return logs.set.isEmpty() ? tr("the pasted text") : run::nameOfFileSet(logs.set);
+    return logs.set.isEmpty() ? tr("the pasted text") : common::run::nameOfFileSet(logs.set);
 }
 
 Result<void> LogCommands::readFiles(Logs& logs, const Progress& progress)
 {
     std::vector<std::string> paths;
-    for (const auto& path : run::pathsIn(logs.set)) {
+    for (const auto& path : common::run::pathsIn(logs.set)) {
         if (!path.endsWith(QStringLiteral(".mapping"))) {
             paths.push_back(path.toStdString());
             continue;
@@ -238,7 +238,7 @@ Result<void> LogCommands::readFiles(Logs& logs, const Progress& progress)
     if (!inputs) {
         return inputs.error();
     }
-    logs.inputs = std::make_shared<const std::vector<importing::Input>>(std::move(*inputs));
+    logs.inputs = std::make_shared<const std::vector<real::logs::Input>>(std::move(*inputs));
     return recognise(logs);
 }
 
@@ -247,8 +247,8 @@ Result<void> LogCommands::recognise(Logs& logs)
 {
     logs.byMapping = !logs.mapping.isEmpty();
     const auto found =
-        logs.byMapping ? importing::Recognition{} : importModule().recognise(*logs.inputs);
-    logs.unknown = found.is == importing::Recognition::Is::Unknown;
+        logs.byMapping ? real::logs::Recognition{} : importModule().recognise(*logs.inputs);
+    logs.unknown = found.is == real::logs::Recognition::Is::Unknown;
     if (logs.unknown || found.format == "text") {
         logs.mapping = q(importModule().mappingText(importModule().proposeMapping(*logs.inputs)));
     }
@@ -257,7 +257,7 @@ Result<void> LogCommands::recognise(Logs& logs)
 
 Result<void> LogCommands::importRuns(Logs& logs, const Progress& progress)
 {
-    importing::Options options;
+    real::logs::Options options;
     if (logs.byMapping) {
         auto mapping = importModule().parseMapping(logs.mapping.toStdString(), {});
         if (!mapping) {
@@ -287,18 +287,18 @@ void LogCommands::openText(const QString& text)
 {
     const auto name = tr("pasted text").toStdString();
     begin({}, [&](Logs& logs, const Progress&) -> Result<void> {
-        auto input = importModule().inputOf(name, text.toStdString(), importing::limits::bytes);
+        auto input = importModule().inputOf(name, text.toStdString(), real::logs::limits::bytes);
         if (!input) {
             return input.error();
         }
-        logs.inputs = std::make_shared<const std::vector<importing::Input>>(1, std::move(*input));
+        logs.inputs = std::make_shared<const std::vector<real::logs::Input>>(1, std::move(*input));
         return recognise(logs);
     });
 }
 
 Result<void> LogCommands::openUnasked(const QString& set)
 {
-    if (const auto why = ModuleWatch::whyNot(importing::Module::name); !why.isEmpty()) {
+    if (const auto why = ModuleWatch::whyNot(real::logs::Module::name); !why.isEmpty()) {
         return fail(why.toStdString());
     }
     Logs logs{.set = set};
@@ -316,7 +316,7 @@ void LogCommands::begin(Logs logs, const std::function<Result<void>(Logs&, const
         return;
     }
     const QScopedValueRollback busy(m_busy, true);
-    if (const auto why = ModuleWatch::whyNot(importing::Module::name); !why.isEmpty()) {
+    if (const auto why = ModuleWatch::whyNot(real::logs::Module::name); !why.isEmpty()) {
         complainOfLogs(m_window, tr("Cannot open %1").arg(nameOf(logs)), why);
         return;
     }
@@ -338,7 +338,7 @@ void LogCommands::finish(Logs logs, const std::string& wantedRun)
             return;
         }
     }
-    const auto same = std::ranges::find_if(logs.runs, [&](const importing::Run& each) {
+    const auto same = std::ranges::find_if(logs.runs, [&](const real::logs::Run& each) {
         return !wantedRun.empty() && each.report.name == wantedRun;
     });
     if (same != logs.runs.end()) {
@@ -354,17 +354,17 @@ LogCommands::Outcome LogCommands::work(const Logs& logs,
 {
     const auto name = nameOf(logs);
     Result<void> done;
-    ProgressTask progress(&m_window, tr("Reading %1…").arg(name));
+    dialogs::general::ProgressTask progress(&m_window, tr("Reading %1…").arg(name));
     progress.run([&](const Progress& each) { done = task(each); });
     if (done || progress.cancelled()) {
         return progress.cancelled() ? Outcome::GivenUp : Outcome::Done;
     }
     const bool isText =
-        logs.inputs && std::ranges::any_of(*logs.inputs, [](const importing::Input& each) {
+        logs.inputs && std::ranges::any_of(*logs.inputs, [](const real::logs::Input& each) {
             return !each.binary && !each.text.empty();
         });
     return complainOfLogs(m_window, tr("Cannot open %1").arg(name),
-                          run::Glossary::text({}, done.error().text()), isText)
+                          common::run::Glossary::text({}, done.error().text()), isText)
         ? Outcome::WantsMapping
         : Outcome::GivenUp;
 }
@@ -375,8 +375,9 @@ bool LogCommands::askMapping(Logs& logs)
     const auto mapping = logs.mapping.isEmpty()
         ? q(module.mappingText(module.proposeMapping(*logs.inputs)))
         : logs.mapping;
-    MappingDialog dialog(m_shared.theme, module, logs.inputs, mapping,
-                         suggestedFile(logs.set) + QStringLiteral(".mapping"), &m_window);
+    dialogs::general::MappingDialog dialog(m_shared.theme, module, logs.inputs, mapping,
+                                           suggestedFile(logs.set) + QStringLiteral(".mapping"),
+                                           &m_window);
     if (dialog.exec() != QDialog::Accepted) {
         return false;
     }
@@ -399,7 +400,7 @@ bool LogCommands::askRun(Logs& logs)
     list->header()->setStretchLastSection(false);
     list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     list->header()->setSectionResizeMode(0, QHeaderView::Stretch);
-    auto worst = judge::Standing::Holds;
+    auto worst = analysis::checkers::Standing::Holds;
     for (const auto& each : logs.runs) {
         const auto verdict = verdictOfRun(*each.trace);
         const auto number = list->topLevelItemCount() + 1;
@@ -407,10 +408,11 @@ bool LogCommands::askRun(Logs& logs)
             list,
             {each.report.name.empty() ? tr("Run %1").arg(number) : q(each.report.name),
              Wording::count(each.report.lines), Wording::count(each.trace->about().members.size()),
-             verdict == judge::Standing::Holds ? tr("nothing found")
-                                               : logs::Findings::nameOf(verdict)});
-        if (verdict == judge::Standing::Broken) {
-            row->setForeground(3, m_shared.theme.colour(picture::Ink::Bad));
+             verdict == analysis::checkers::Standing::Holds
+                 ? tr("nothing found")
+                 : panels::logs::Findings::nameOf(verdict)});
+        if (verdict == analysis::checkers::Standing::Broken) {
+            row->setForeground(3, m_shared.theme.colour(render::Ink::Bad));
         }
         if (number == 1 || verdict > worst) {
             list->setCurrentItem(row);

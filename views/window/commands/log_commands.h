@@ -24,7 +24,7 @@ class LogCommands final : public QObject
 
 public:
     LogCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
-                logs::Digester& digester, QWidget& window);
+                panels::logs::Digester& digester, QWidget& window);
 
     /// Whether a path, or a set of them, is neither a scenario nor a recorded run.
     static bool isForeign(const QString& set);
@@ -52,11 +52,11 @@ private:
     struct Logs
     {
         QString set{}; ///< empty for pasted text
-        logs::InputsPtr inputs{};
+        panels::logs::InputsPtr inputs{};
         QString mapping{}; ///< its text; empty if the format needs none
         bool unknown = false; ///< the mapping is only a proposal
         bool byMapping = false; ///< otherwise the format is recognised by the content
-        std::vector<importing::Run> runs{};
+        std::vector<real::logs::Run> runs{};
         std::size_t shown = 0;
     };
 
@@ -72,7 +72,7 @@ private:
     void show(Logs logs);
     void askLogs();
     void openList(const QString& file);
-    void follow(const importing::FollowPlan& plan, const QString& file);
+    void follow(const real::logs::FollowPlan& plan, const QString& file);
     void askFolder();
     void changeMapping();
     void changeRun();
@@ -81,7 +81,7 @@ private:
     WindowContext m_shared;
     Actions& m_actions;
     FileCommands& m_files;
-    logs::Digester& m_digester;
+    panels::logs::Digester& m_digester;
     QWidget& m_window;
     std::optional<Logs> m_open;
     QString m_list; ///< what was last typed into the LogsDialog

@@ -13,7 +13,7 @@
 
 namespace lightcone::window {
 
-using picture::Ink;
+using render::Ink;
 
 void MainWindow::addRunActions()
 {
@@ -44,7 +44,7 @@ void MainWindow::addRunActions()
     m_actions.add("slower", tr("Slower"), {Qt::CTRL | Qt::Key_BracketLeft},
                   [&transport] { transport.setPace(transport.pace() - 1); });
     m_actions.add("fastest", tr("As fast as possible"), {Qt::CTRL | Qt::Key_Backslash},
-                  [&transport] { transport.setPace(Transport::paceCount - 1); });
+                  [&transport] { transport.setPace(common::run::Transport::paceCount - 1); });
     auto* byHand = m_actions.add("byHand", tr("By &hand: pick the next event"),
                                  {Qt::CTRL | Qt::Key_H}, [this] {
                                      const bool on = m_actions["byHand"]->isChecked();
@@ -59,7 +59,7 @@ void MainWindow::addRunActions()
                   [this] { askRunFor(); });
     m_actions.add("find", tr("Find a run &where…"), {Qt::CTRL | Qt::Key_F6}, [this] { askFind(); });
     m_actions.add("shrink", tr("Shrink this failing run"), {}, [this] { shrinkRun(); });
-    m_actions.need(find::Module::name, {"find", "shrink"});
+    m_actions.need(search::find::Module::name, {"find", "shrink"});
     m_actions.add("request", tr("Write a re&quest"), {Qt::CTRL | Qt::Key_L}, [this] {
         if (!m_controls->isVisible()) {
             reveal(PanelId::Happened);
@@ -155,7 +155,7 @@ void MainWindow::addLookActions()
                   [this] { emit textSizeChosen(-1); });
     m_actions.add("systemText", tr("Text size: as the system"), {Qt::CTRL | Qt::Key_0},
                   [this] { emit textSizeChosen(0); });
-    const auto look = [this](const QString& id, const QString& text, theme::Mode mode) {
+    const auto look = [this](const QString& id, const QString& text, common::theme::Mode mode) {
         auto* action = m_actions.add(id, text, {}, [this, mode] {
             m_shared.theme.setMode(mode);
             m_shared.settings.setMode(mode);
@@ -165,9 +165,9 @@ void MainWindow::addLookActions()
         return action;
     };
     auto* looks = new QActionGroup(this);
-    looks->addAction(look("lookSystem", tr("Theme: as the system"), theme::Mode::System));
-    looks->addAction(look("lookDark", tr("Theme: dark"), theme::Mode::Dark));
-    looks->addAction(look("lookLight", tr("Theme: light"), theme::Mode::Light));
+    looks->addAction(look("lookSystem", tr("Theme: as the system"), common::theme::Mode::System));
+    looks->addAction(look("lookDark", tr("Theme: dark"), common::theme::Mode::Dark));
+    looks->addAction(look("lookLight", tr("Theme: light"), common::theme::Mode::Light));
     const auto speak = [this](const QString& id, const QString& text, const QString& code) {
         auto* action = m_actions.add(id, text, {}, [this, code] { emit languageChosen(code); });
         action->setCheckable(true);
@@ -186,7 +186,7 @@ void MainWindow::addHelpActions()
     new ScenarioCommands(m_shared, m_actions, *m_files, *m_stage, *writer);
     m_actions.begin(tr("Help"));
     m_actions.add("contents", tr("&Manual"), {}, [this] {
-        showManual(m_shared.services.manual, QStringLiteral("start.md"), *this);
+        dialogs::general::showManual(m_shared.services.manual, QStringLiteral("start.md"), *this);
     });
     m_actions.add("keys", tr("&Keyboard"), {QKeySequence::HelpContents}, [this] { showKeys(); });
     m_actions.add("questions", tr("The &query language"), {Qt::SHIFT | Qt::Key_F1},

@@ -11,11 +11,12 @@
 
 namespace lightcone::window {
 
-const programs::Challenge* challengeNamed(const QString& id)
+const real::programs::Challenge* challengeNamed(const QString& id)
 {
-    const auto module = modules::load<programs::Module>();
-    const auto all = module ? (*module)->challenges() : std::span<const programs::Challenge>();
-    const auto found = std::ranges::find(all, id.toStdString(), &programs::Challenge::id);
+    const auto module = modules::load<real::programs::Module>();
+    const auto all =
+        module ? (*module)->challenges() : std::span<const real::programs::Challenge>();
+    const auto found = std::ranges::find(all, id.toStdString(), &real::programs::Challenge::id);
     return found != all.end() ? &*found : nullptr;
 }
 
@@ -31,7 +32,7 @@ ProgramCommands::ProgramCommands(const WindowContext& shared, Actions& actions, 
     actions.begin(tr("File"));
     actions.add("ownNodes", tr("Run &my own nodes…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_P},
                 [this] { ask(nullptr); });
-    actions.need(programs::Module::name, {"ownNodes"});
+    actions.need(real::programs::Module::name, {"ownNodes"});
     actions.add("firstNode", tr("Your &first node"), {}, [this] { showFirstNode(); });
     actions.begin(tr("Run"));
     actions.add("judge", tr("Heal and &judge now"), {Qt::CTRL | Qt::SHIFT | Qt::Key_J}, [this] {
@@ -46,8 +47,8 @@ ProgramCommands::ProgramCommands(const WindowContext& shared, Actions& actions, 
         m_shared.settings.repeated.reset();
     });
     connect(&files, &FileCommands::opened, this, &ProgramCommands::started);
-    connect(&shared.run, &run::RunView::changed, this, &ProgramCommands::refresh);
-    connect(&shared.run, &run::RunView::opened, this, [this] {
+    connect(&shared.run, &common::run::RunView::changed, this, &ProgramCommands::refresh);
+    connect(&shared.run, &common::run::RunView::opened, this, [this] {
         if (showsPrograms()) {
             m_over = false;
             m_notice.hide();
@@ -79,17 +80,17 @@ void ProgramCommands::askChallenge(const QString& id)
     }
 }
 
-void ProgramCommands::ask(const programs::Challenge* challenge)
+void ProgramCommands::ask(const real::programs::Challenge* challenge)
 {
     const auto& settings = m_shared.settings;
-    auto* dialog = new ProgramDialog(challenge != nullptr ? settings.programFor(q(challenge->id))
-                                                          : settings.program(),
-                                     m_shared.services.samples, &m_window, challenge);
-    connect(dialog, &ProgramDialog::helpWanted, this, [this, challenge] {
-        showManual(m_shared.services.manual,
-                   challenge != nullptr ? QStringLiteral("guides/challenges.md")
-                                        : QStringLiteral("guides/first-node.md"),
-                   m_window);
+    auto* dialog = new dialogs::general::ProgramDialog(
+        challenge != nullptr ? settings.programFor(q(challenge->id)) : settings.program(),
+        m_shared.services.samples, &m_window, challenge);
+    connect(dialog, &dialogs::general::ProgramDialog::helpWanted, this, [this, challenge] {
+        dialogs::general::showManual(m_shared.services.manual,
+                                     challenge != nullptr ? QStringLiteral("guides/challenges.md")
+                                                          : QStringLiteral("guides/first-node.md"),
+                                     m_window);
     });
     connect(dialog, &QDialog::finished, this, [this, dialog, challenge](int result) {
         const auto& plan = dialog->plan();
@@ -125,22 +126,23 @@ void ProgramCommands::startAgain()
     }
 }
 
-bool ProgramCommands::startShrunk(const programs::Shrunk& shrunk)
+bool ProgramCommands::startShrunk(const real::programs::Shrunk& shrunk)
 {
-    const auto read = scenario::parseScenario(shrunk.scenario);
-    const auto plan = read ? modules::loaded<programs::Module>().planPrograms(*read) : read.error();
+    const auto read = scenario::parser::parseScenario(shrunk.scenario);
+    const auto plan =
+        read ? modules::loaded<real::programs::Module>().planPrograms(*read) : read.error();
     if (!plan) {
         m_notice.warn(q(plan.error().message));
     }
     return plan && start(*plan, m_shared.settings.programWatch.has_value(), shrunk);
 }
 
-bool ProgramCommands::start(const session::ProgramPlan& plan, bool watches,
-                            std::optional<programs::Shrunk> shrunk, bool repeats)
+bool ProgramCommands::start(const real::programs::ProgramPlan& plan, bool watches,
+                            std::optional<real::programs::Shrunk> shrunk, bool repeats)
 {
-    const auto& module = modules::loaded<programs::Module>();
+    const auto& module = modules::loaded<real::programs::Module>();
     const auto stamp = module.stampOf(plan);
-    std::optional<programs::Repeated> repeated;
+    std::optional<real::programs::Repeated> repeated;
     const auto open = [&](const Progress& progress) {
         if (repeats) { // one run of a race says little
             repeated = module.repeatRun(plan.settings, progress);
@@ -164,7 +166,8 @@ bool ProgramCommands::start(const session::ProgramPlan& plan, bool watches,
 
 void ProgramCommands::showFirstNode()
 {
-    showManual(m_shared.services.manual, QStringLiteral("guides/first-node.md"), m_window);
+    dialogs::general::showManual(m_shared.services.manual, QStringLiteral("guides/first-node.md"),
+                                 m_window);
 }
 
 } // namespace lightcone::window

@@ -11,7 +11,7 @@
 namespace lightcone::window {
 
 /// nullptr if there is none of that name, or the module is not there yet.
-const programs::Challenge* challengeNamed(const QString& id);
+const real::programs::Challenge* challengeNamed(const QString& id);
 
 /// The commands for a person's own programs as nodes.
 class ProgramCommands final : public QObject
@@ -26,7 +26,7 @@ public:
     void askChallenge(const QString& id);
 
     /// Opens the small run of programs that the person has started before, as it has failed.
-    bool startShrunk(const programs::Shrunk& shrunk);
+    bool startShrunk(const real::programs::Shrunk& shrunk);
 
     void startAgain();
 
@@ -43,9 +43,9 @@ signals:
     void judged();
 
 private:
-    void ask(const programs::Challenge* challenge);
-    bool start(const session::ProgramPlan& plan, bool watches,
-               std::optional<programs::Shrunk> shrunk = {}, bool repeats = false);
+    void ask(const real::programs::Challenge* challenge);
+    bool start(const real::programs::ProgramPlan& plan, bool watches,
+               std::optional<real::programs::Shrunk> shrunk = {}, bool repeats = false);
     void showFirstNode();
     void refresh();
     [[nodiscard]] bool showsPrograms() const;

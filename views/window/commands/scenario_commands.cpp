@@ -9,7 +9,7 @@
 
 namespace lightcone::window {
 
-using editor::Document;
+using panels::editor::Document;
 
 ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions,
                                    FileCommands& files, Stage& stage, const LessonWriter& lessons)
@@ -17,7 +17,7 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions
     , m_shared(shared)
     , m_files(files)
     , m_stage(stage)
-    , m_pane(new editor::ScenarioPane(shared.theme, shared.run, &stage))
+    , m_pane(new panels::editor::ScenarioPane(shared.theme, shared.run, &stage))
 {
     stage.add(PanelId::Scenario, tr("Scenario"), m_pane);
     stage.setOffered(PanelId::Scenario, false);
@@ -34,8 +34,8 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions
     connect(&stage, &Stage::arranged, this,
             [this, action] { action->setChecked(m_stage.isShown(PanelId::Scenario)); });
 
-    auto* faults = stage.findChild<strip::FaultEditor*>();
-    connect(faults, &strip::FaultEditor::began, this, [this, faults] {
+    auto* faults = stage.findChild<panels::strip::FaultEditor*>();
+    connect(faults, &panels::strip::FaultEditor::began, this, [this, faults] {
         if (m_pane->document().isAhead()) {
             faults->cancel();
             m_stage.reveal(PanelId::Scenario);
@@ -43,11 +43,11 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions
                 tr("The typed text has not run, and would be lost: correct it first."));
         }
     });
-    connect(faults, &strip::FaultEditor::previewChanged, this, [this, faults] {
+    connect(faults, &panels::strip::FaultEditor::previewChanged, this, [this, faults] {
         const auto preview = faults->preview();
         m_pane->showPreview(preview ? QString::fromStdString(preview->edited.text) : QString(),
                             preview ? static_cast<int>(preview->edited.line) : 0);
-        if (faults->state() == strip::FaultEditor::State::Committed) {
+        if (faults->state() == panels::strip::FaultEditor::State::Committed) {
             m_files.keep();
         }
     });
@@ -63,7 +63,7 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions
     };
     connect(&files, &FileCommands::pathChanged, this, watch);
     connect(&files, &FileCommands::saved, this, watch);
-    connect(&document.file(), &run::FileWatch::changed, this, &ScenarioCommands::reload);
+    connect(&document.file(), &common::run::FileWatch::changed, this, &ScenarioCommands::reload);
     connect(&document, &Document::applied, this, [this, &document] {
         if (std::exchange(m_reloaded, {}) == document.text() && !m_hadWork) {
             m_files.markSaved();

@@ -25,7 +25,7 @@ private:
     WindowContext m_shared;
     FileCommands& m_files;
     Stage& m_stage;
-    editor::ScenarioPane* m_pane;
+    panels::editor::ScenarioPane* m_pane;
     QString m_reloaded; ///< the file's text, until it runs
     bool m_hadWork = false; ///< unsaved, before that reload
 };

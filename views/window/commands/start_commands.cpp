@@ -22,16 +22,18 @@ namespace {
 constexpr QLatin1String challengeMark("challenge:");
 
 /// Without lessons while the module is not there.
-start::Path pathOfChallenges(const Settings& settings)
+pages::start::Path pathOfChallenges(const Settings& settings)
 {
     const auto summary = QCoreApplication::translate("lightcone::window::StartCommands",
                                                      "Challenges for your own nodes");
-    start::Path path{QStringLiteral("Gossip Glomers"), summary, {}, {}, true};
-    const auto module = modules::load<programs::Module>();
+    pages::start::Path path{QStringLiteral("Gossip Glomers"), summary, {}, {}, true};
+    const auto module = modules::load<real::programs::Module>();
     if (!module) {
         return path;
     }
-    const auto said = [](const std::string& text) { return run::Glossary::text("program", text); };
+    const auto said = [](const std::string& text) {
+        return common::run::Glossary::text("program", text);
+    };
     for (const auto& each : (*module)->challenges()) {
         const auto id = q(each.id);
         path.lessons.push_back({id + QStringLiteral(" · ") + said(each.title),
@@ -60,9 +62,9 @@ StartCommands::StartCommands(const WindowContext& shared, Actions& actions, File
     actions.begin(tr("File"));
     actions.add("startPage", tr("Start pa&ge"), {Qt::ALT | Qt::Key_Home}, [this] { show(); });
     actions.add("newRun", tr("&New run…"), {QKeySequence::New}, [this] { askNewRun(); });
-    m_page = new start::StartPage(
+    m_page = new pages::start::StartPage(
         shared.theme,
-        std::vector<start::Way>{
+        std::vector<pages::start::Way>{
             {actions["newRun"], tr("New run"), tr("Choose a protocol, nodes and settings")},
             {actions["ownNodes"], tr("Run my own nodes"),
              tr("A program of yours, in any language")},
@@ -74,11 +76,11 @@ StartCommands::StartCommands(const WindowContext& shared, Actions& actions, File
         &window);
     m_page->hide();
     window.installEventFilter(this);
-    connect(m_page, &start::StartPage::fileWanted, this, &StartCommands::open,
+    connect(m_page, &pages::start::StartPage::fileWanted, this, &StartCommands::open,
             Qt::QueuedConnection);
-    connect(m_page, &start::StartPage::pathFollowed, this,
+    connect(m_page, &pages::start::StartPage::pathFollowed, this,
             [this](const QString& id) { m_shared.settings.followedPath = id; });
-    connect(m_page, &start::StartPage::leaveWanted, this, &StartCommands::leave);
+    connect(m_page, &pages::start::StartPage::leaveWanted, this, &StartCommands::leave);
     connect(&files, &FileCommands::replacing, this, &StartCommands::hide);
     connect(&files, &FileCommands::recentChanged, this, [this] {
         if (m_shown) {
@@ -170,23 +172,25 @@ bool StartCommands::run(const QString& scenario)
 
 void StartCommands::askNewRun()
 {
-    auto* dialog = new start::NewRunDialog(m_shared.services.protocols, &m_window);
+    auto* dialog = new pages::start::NewRunDialog(m_shared.services.protocols, &m_window);
     dialog->recall(m_shared.settings.newRun());
     if (m_shared.run.isOpen() && m_shared.run.trace()) {
         dialog->choose(q(m_shared.run.trace()->about().card.id));
     }
-    connect(dialog, &start::NewRunDialog::wanted, this, [this, dialog](const QString& scenario) {
-        if (run(scenario)) {
-            // What a fault costs shows over seconds, in which single messages cannot be followed.
-            if (dialog->hasTraffic()) {
-                m_shared.transport.proposePace(Transport::realPace);
-                m_shared.transport.play();
-                m_window.findChild<timeline::Timeline*>()->showOverview();
-            }
-            m_shared.settings.setNewRun(dialog->remembered());
-            dialog->accept();
-        }
-    });
+    connect(dialog, &pages::start::NewRunDialog::wanted, this,
+            [this, dialog](const QString& scenario) {
+                if (run(scenario)) {
+                    // What a fault costs shows over seconds, in which single messages cannot be
+                    // followed.
+                    if (dialog->hasTraffic()) {
+                        m_shared.transport.proposePace(common::run::Transport::realPace);
+                        m_shared.transport.play();
+                        m_window.findChild<panels::timeline::Timeline*>()->showOverview();
+                    }
+                    m_shared.settings.setNewRun(dialog->remembered());
+                    dialog->accept();
+                }
+            });
     dialog->show();
 }
 

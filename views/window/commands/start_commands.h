@@ -28,7 +28,7 @@ public:
     void leave();
     void open(const QString& file);
     [[nodiscard]] bool isShown() const { return m_shown; }
-    [[nodiscard]] start::StartPage& page() { return *m_page; }
+    [[nodiscard]] pages::start::StartPage& page() { return *m_page; }
 
     /// Reads the lessons, what the person has finished, and the recent files.
     void refresh();
@@ -50,7 +50,7 @@ private:
     Actions& m_actions;
     FileCommands& m_files;
     QMainWindow& m_window;
-    start::StartPage* m_page = nullptr;
+    pages::start::StartPage* m_page = nullptr;
     LessonPaths m_paths;
     bool m_shown = false;
 };

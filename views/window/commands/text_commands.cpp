@@ -23,7 +23,7 @@ TextCommands::TextCommands(const WindowContext& shared, Actions& actions, FileCo
     const auto refresh = [this, copies] {
         copies->setEnabled(m_shared.run.trace() && m_shared.run.can().simulate);
     };
-    connect(&shared.run, &run::RunView::branchChanged, this, refresh);
+    connect(&shared.run, &common::run::RunView::branchChanged, this, refresh);
     refresh();
 }
 
@@ -40,7 +40,7 @@ void TextCommands::copy()
     }
     QGuiApplication::clipboard()->setText(q(session::openingAt(*scenario, *run.trace(), here)));
     emit m_files.told(tr("Copied. Edit ▸ Open the copied text shows it at event %1.")
-                          .arg(run::Wording::count(here.value)));
+                          .arg(common::run::Wording::count(here.value)));
 }
 
 void TextCommands::paste()

@@ -53,7 +53,7 @@ std::optional<QStringList> askSome(QWidget& parent, const QString& question,
     return chosen;
 }
 
-QStringList typeNames(const picture::MessageTypes& types)
+QStringList typeNames(const render::MessageTypes& types)
 {
     QStringList names;
     for (const auto& type : types) {
@@ -65,7 +65,7 @@ QStringList typeNames(const picture::MessageTypes& types)
 } // namespace
 
 TimelineCommands::TimelineCommands(const WindowContext& shared, Actions& actions,
-                                   timeline::Canvas& canvas)
+                                   panels::timeline::Canvas& canvas)
     : QObject(&canvas)
     , m_shared(shared)
     , m_actions(actions)
@@ -74,13 +74,13 @@ TimelineCommands::TimelineCommands(const WindowContext& shared, Actions& actions
     actions.add("zoomToFit", tr("Zoom to fit"), {}, [this] { m_canvas.fit(); });
     actions.add("stepsAxis", tr("Switch between steps and time"), {},
                 [this] { m_canvas.chooseSteps(!m_canvas.showsSteps()); });
-    const auto turn = [this](picture::Clocks clocks) {
-        m_canvas.chooseClocks(m_canvas.clocks() == clocks ? picture::Clocks::None : clocks);
+    const auto turn = [this](render::Clocks clocks) {
+        m_canvas.chooseClocks(m_canvas.clocks() == clocks ? render::Clocks::None : clocks);
     };
     actions.add("lamportClocks", tr("Show or hide Lamport clocks"), {},
-                [turn] { turn(picture::Clocks::Lamport); });
+                [turn] { turn(render::Clocks::Lamport); });
     actions.add("vectorClocks", tr("Show or hide vector clocks"), {},
-                [turn] { turn(picture::Clocks::Vector); });
+                [turn] { turn(render::Clocks::Vector); });
     actions.add("hideTypes", tr("Hide types of messages…"), {}, [this] { askTypes(); });
     actions.add("foldNodes", tr("Fold nodes into one lane…"), {}, [this] { askNodes(); });
     actions.add("foldQuiet", tr("Fold all quiet stretches"), {}, [this] { foldQuiet({}); });
@@ -97,11 +97,11 @@ TimelineCommands::TimelineCommands(const WindowContext& shared, Actions& actions
             menu.exec(m_canvas.mapToGlobal(at));
         }
     });
-    connect(&canvas, &timeline::Canvas::picked, this,
+    connect(&canvas, &panels::timeline::Canvas::picked, this,
             [this](EventId to) { askText(*m_arrowFrom, to == *m_arrowFrom ? EventId{} : to); });
-    connect(&canvas, &timeline::Canvas::annotationOpened, this, &TimelineCommands::askText);
-    connect(&canvas, &timeline::Canvas::shownChanged, this, &TimelineCommands::refresh);
-    connect(&shared.cursor, &theme::Cursor::changed, this, &TimelineCommands::refresh);
+    connect(&canvas, &panels::timeline::Canvas::annotationOpened, this, &TimelineCommands::askText);
+    connect(&canvas, &panels::timeline::Canvas::shownChanged, this, &TimelineCommands::refresh);
+    connect(&shared.cursor, &common::theme::Cursor::changed, this, &TimelineCommands::refresh);
     refresh();
 }
 
@@ -120,7 +120,7 @@ void TimelineCommands::refresh()
 
 void TimelineCommands::fill(QMenu& menu, QPoint at)
 {
-    using Kind = picture::Subject::Kind;
+    using Kind = render::Subject::Kind;
     const auto subject = m_canvas.subjectAt(at);
     const auto event = m_canvas.eventAt(at);
     const auto trace = m_shared.run.trace();
@@ -133,17 +133,20 @@ void TimelineCommands::fill(QMenu& menu, QPoint at)
     }
     if (subject.kind == Kind::Annotation) {
         menu.addAction(tr("Change the text…"), this,
-                       run::onThisTrace(m_shared.run,
-                                        [this, subject] { askText(subject.event, subject.last); }));
+                       common::run::onThisTrace(m_shared.run, [this, subject] {
+                           askText(subject.event, subject.last);
+                       }));
         menu.addAction(tr("Remove"), this, [this, trace, subject] {
             trace->annotations().remove(subject.event, subject.last);
             m_canvas.redraw();
         });
     } else if (event) {
-        menu.addAction(m_actions["note"]->text(), this,
-                       run::onThisTrace(m_shared.run, [this, event] { askText(event, {}); }));
-        menu.addAction(m_actions["arrow"]->text(), this,
-                       run::onThisTrace(m_shared.run, [this, event] { beginArrow(event); }));
+        menu.addAction(
+            m_actions["note"]->text(), this,
+            common::run::onThisTrace(m_shared.run, [this, event] { askText(event, {}); }));
+        menu.addAction(
+            m_actions["arrow"]->text(), this,
+            common::run::onThisTrace(m_shared.run, [this, event] { beginArrow(event); }));
     }
     menu.addSeparator();
     if (subject.kind == Kind::Message && event && (*trace)[subject.event].payload) {
@@ -169,7 +172,7 @@ void TimelineCommands::askTypes()
         askSome(m_canvas, tr("Hide these types of messages:"),
                 typeNames(m_canvas.prepared()->types), typeNames(m_canvas.hidden()));
     if (chosen) {
-        picture::MessageTypes hidden;
+        render::MessageTypes hidden;
         for (const auto& name : *chosen) {
             hidden.insert(name.toStdString());
         }
@@ -202,8 +205,8 @@ void TimelineCommands::askNodes()
 /// Without an instant it folds all of them.
 void TimelineCommands::foldQuiet(std::optional<Instant> around)
 {
-    auto folds = picture::quietStretches(*m_shared.run.trace(), EventId(m_shared.run.events()));
-    const auto isWanted = [&](const picture::Fold& fold) {
+    auto folds = render::quietStretches(*m_shared.run.trace(), EventId(m_shared.run.events()));
+    const auto isWanted = [&](const render::Fold& fold) {
         return !around || (fold.from <= *around && *around <= fold.to);
     };
     if (std::ranges::none_of(folds, isWanted)) {
@@ -211,9 +214,9 @@ void TimelineCommands::foldQuiet(std::optional<Instant> around)
                      "change of role."));
         return;
     }
-    std::erase_if(folds, [&](const picture::Fold& fold) {
+    std::erase_if(folds, [&](const render::Fold& fold) {
         return !isWanted(fold)
-            && std::ranges::count(m_canvas.scale().folds, fold.from, &picture::Fold::from) == 0;
+            && std::ranges::count(m_canvas.scale().folds, fold.from, &render::Fold::from) == 0;
     });
     m_canvas.foldTime(std::move(folds));
 }

@@ -16,7 +16,8 @@ class TimelineCommands final : public QObject
     Q_OBJECT
 
 public:
-    TimelineCommands(const WindowContext& shared, Actions& actions, timeline::Canvas& canvas);
+    TimelineCommands(const WindowContext& shared, Actions& actions,
+                     panels::timeline::Canvas& canvas);
 
     /// The commands for what is at this point of the timeline.
     void fill(QMenu& menu, QPoint at);
@@ -34,8 +35,8 @@ private:
 
     WindowContext m_shared;
     Actions& m_actions;
-    timeline::Canvas& m_canvas;
-    run::OfTrace<EventId> m_arrowFrom{m_shared.run};
+    panels::timeline::Canvas& m_canvas;
+    common::run::OfTrace<EventId> m_arrowFrom{m_shared.run};
 };
 
 } // namespace lightcone::window

@@ -23,11 +23,11 @@ QString firstSentence(const QString& text)
 
 } // namespace
 
-std::vector<start::Path> LessonPaths::read(const WindowContext& shared)
+std::vector<pages::start::Path> LessonPaths::read(const WindowContext& shared)
 {
-    std::vector<start::Path> paths;
+    std::vector<pages::start::Path> paths;
     for (const auto& shelf : shared.services.shelves(QLocale().name())) {
-        start::Path path{
+        pages::start::Path path{
             shelf.title, shelf.subtitle.isEmpty() ? shelf.summary : shelf.subtitle, {}, {}};
         if (!shelf.items.empty()) {
             // The first lesson shows the problem, often on a single server.
@@ -45,12 +45,12 @@ std::vector<start::Path> LessonPaths::read(const WindowContext& shared)
 }
 
 /// The cluster that a lesson starts, as a picture of its protocol.
-start::Cluster LessonPaths::clusterOf(const QString& lesson)
+pages::start::Cluster LessonPaths::clusterOf(const QString& lesson)
 {
     if (const auto known = m_clusters.find(lesson); known != m_clusters.end()) {
         return known->second;
     }
-    start::Cluster cluster;
+    pages::start::Cluster cluster;
     if (const auto plan = session::planOf(lesson.toStdString())) {
         const auto& about = (*plan)->about;
         std::map<std::uint32_t, int> tiers;

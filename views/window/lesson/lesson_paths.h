@@ -12,12 +12,12 @@ namespace lightcone::window {
 class LessonPaths
 {
 public:
-    [[nodiscard]] std::vector<start::Path> read(const WindowContext& shared);
+    [[nodiscard]] std::vector<pages::start::Path> read(const WindowContext& shared);
 
 private:
-    [[nodiscard]] start::Cluster clusterOf(const QString& lesson);
+    [[nodiscard]] pages::start::Cluster clusterOf(const QString& lesson);
 
-    std::map<QString, start::Cluster> m_clusters; ///< keyed by lesson
+    std::map<QString, pages::start::Cluster> m_clusters; ///< keyed by lesson
 };
 
 } // namespace lightcone::window

@@ -9,12 +9,12 @@
 
 namespace lightcone::window {
 
-lessons::LessonCard lessonCard(const std::vector<library::ProtocolGroup>& shelves,
-                               const QString& path, const std::string& scenario,
-                               const Translation& translation, QString& followed)
+pages::lesson::LessonCard lessonCard(const std::vector<panels::library::ProtocolGroup>& shelves,
+                                     const QString& path, const std::string& scenario,
+                                     const Translation& translation, QString& followed)
 {
-    lessons::LessonCard card;
-    if (const auto parsed = scenario::parseScenario(scenario)) {
+    pages::lesson::LessonCard card;
+    if (const auto parsed = scenario::parser::parseScenario(scenario)) {
         const auto add = [&](const std::vector<std::string>& texts, QStringList& to) {
             for (const auto& text : texts) {
                 to << translation.of(QString::fromStdString(text));
@@ -30,15 +30,15 @@ lessons::LessonCard lessonCard(const std::vector<library::ProtocolGroup>& shelve
     card.hasTwin = real && !real->twin.empty();
     const auto here = QFileInfo(path).absoluteFilePath();
     const auto isIt = [](const QString& wanted) {
-        return [wanted](const library::Item& item) {
+        return [wanted](const panels::library::Item& item) {
             return QFileInfo(item.path).absoluteFilePath() == wanted;
         };
     };
-    auto shelf = std::ranges::find_if(shelves, [&](const library::ProtocolGroup& group) {
+    auto shelf = std::ranges::find_if(shelves, [&](const panels::library::ProtocolGroup& group) {
         return group.id == followed && std::ranges::any_of(group.items, isIt(here));
     });
     if (shelf == shelves.end()) {
-        shelf = std::ranges::find_if(shelves, [&](const library::ProtocolGroup& group) {
+        shelf = std::ranges::find_if(shelves, [&](const panels::library::ProtocolGroup& group) {
             const auto item = std::ranges::find_if(group.items, isIt(here));
             return item != group.items.end() && !item->borrowed;
         });
@@ -49,7 +49,9 @@ lessons::LessonCard lessonCard(const std::vector<library::ProtocolGroup>& shelve
     followed = shelf->id;
     const auto item = std::ranges::find_if(shelf->items, isIt(here));
     card.protocol = shelf->title;
-    const auto isAlike = [&](const library::Item& other) { return other.core == item->core; };
+    const auto isAlike = [&](const panels::library::Item& other) {
+        return other.core == item->core;
+    };
     card.number = static_cast<int>(std::count_if(shelf->items.begin(), item, isAlike)) + 1;
     card.count = static_cast<int>(std::ranges::count_if(shelf->items, isAlike));
     card.deeper = !item->core && shelf->items.front().core;

@@ -15,8 +15,8 @@
 
 namespace lightcone::window {
 
-using lessons::Player;
-using theme::Space;
+using common::theme::Space;
+using pages::lesson::Player;
 
 namespace {
 
@@ -25,25 +25,25 @@ constexpr double legendScale = 1.2;
 constexpr int narrowestStage = 940; ///< the legend must leave that much to a lesson
 constexpr int largeColumn = 400; ///< from this width, texts are larger
 
-picture::Lit litBy(const lesson::Focus& focus)
+render::Lit litBy(const scenario::pacing::Focus& focus)
 {
     return {focus.nodes, focus.links, focus.messages};
 }
 
 } // namespace
 
-LessonStage::LessonStage(const WindowContext& shared, topology::Topology& topology, Notice& notice,
-                         Stage& stage)
+LessonStage::LessonStage(const WindowContext& shared, panels::topology::Topology& topology,
+                         Notice& notice, Stage& stage)
     : QWidget(&stage)
     , m_shared(shared)
     , m_topology(topology)
     , m_player(shared.theme, shared.cursor, shared.run)
     , m_notice(notice)
     , m_stage(stage)
-    , m_strip(new lessons::Strip(shared.theme, shared.cursor, shared.run, m_player, this))
-    , m_panel(new lessons::Panel(shared.theme, shared.run, m_player, this))
+    , m_strip(new pages::lesson::Strip(shared.theme, shared.cursor, shared.run, m_player, this))
+    , m_panel(new pages::lesson::Panel(shared.theme, shared.run, m_player, this))
 
-    , m_legend(new topology::Legend(shared.theme, this))
+    , m_legend(new panels::topology::Legend(shared.theme, this))
     , m_skipped(new QLabel(this))
 {
     m_player.setAutomatic(shared.settings.goesOnByItself());
@@ -71,30 +71,31 @@ LessonStage::LessonStage(const WindowContext& shared, topology::Topology& topolo
 void LessonStage::connectLesson()
 {
     auto& transport = m_shared.transport;
-    connect(m_strip, &lessons::Strip::answered, this, [this] { m_topology.setFocus(); });
-    connect(m_strip, &lessons::Strip::returnWanted, this, [this] { tell(); });
-    connect(m_panel, &lessons::Panel::eventWanted, this, &LessonStage::eventWanted);
-    connect(m_panel, &lessons::Panel::nextWanted, this,
+    connect(m_strip, &pages::lesson::Strip::answered, this, [this] { m_topology.setFocus(); });
+    connect(m_strip, &pages::lesson::Strip::returnWanted, this, [this] { tell(); });
+    connect(m_panel, &pages::lesson::Panel::eventWanted, this, &LessonStage::eventWanted);
+    connect(m_panel, &pages::lesson::Panel::nextWanted, this,
             [this] { emit lessonWanted(m_lesson.nextPath); });
-    connect(m_panel, &lessons::Panel::againWanted, this, [this] { emit lessonWanted(m_path); });
-    connect(m_panel, &lessons::Panel::twinWanted, this, &LessonStage::twinWanted);
+    connect(m_panel, &pages::lesson::Panel::againWanted, this,
+            [this] { emit lessonWanted(m_path); });
+    connect(m_panel, &pages::lesson::Panel::twinWanted, this, &LessonStage::twinWanted);
     const auto pause = [this] {
         m_player.playOn(false);
         m_shared.transport.pause();
     };
-    connect(m_panel, &lessons::Panel::pauseWanted, this, pause);
-    connect(&m_player, &Player::playWanted, &transport, &Transport::play);
-    connect(&m_player, &Player::pauseWanted, &transport, &Transport::pause);
-    connect(&transport, &Transport::changed, this,
+    connect(m_panel, &pages::lesson::Panel::pauseWanted, this, pause);
+    connect(&m_player, &Player::playWanted, &transport, &common::run::Transport::play);
+    connect(&m_player, &Player::pauseWanted, &transport, &common::run::Transport::pause);
+    connect(&transport, &common::run::Transport::changed, this,
             [this] { m_panel->setPlaying(m_shared.transport.isPlaying()); });
     // Free playback leaves the story.
-    connect(&transport, &Transport::started, this, [this] {
+    connect(&transport, &common::run::Transport::started, this, [this] {
         if (m_player.isTelling()) {
             m_player.explore();
         }
     });
-    connect(&m_shared.run, &run::RunView::opened, this, &LessonStage::showLegend);
-    connect(&m_shared.run, &run::RunView::stagingChanged, this, &LessonStage::showLegend);
+    connect(&m_shared.run, &common::run::RunView::opened, this, &LessonStage::showLegend);
+    connect(&m_shared.run, &common::run::RunView::stagingChanged, this, &LessonStage::showLegend);
     connect(&m_player, &Player::changed, this, &LessonStage::refresh);
     connect(&m_player, &Player::ticked, this, &LessonStage::placeSkipped);
     for (const auto signal : {&Player::changed, &Player::ticked}) {
@@ -149,8 +150,9 @@ void LessonStage::setPath(const QString& path)
     m_path = path;
     Translation translation(path, QLocale().name());
     translation.leaveOthersTo([&run = m_shared.run](const QString& text) {
-        return run.trace() ? run::Wording::narration(run.trace()->about(), text.toStdString())
-                           : text;
+        return run.trace()
+            ? common::run::Wording::narration(run.trace()->about(), text.toStdString())
+            : text;
     });
     m_shared.run.staged().setTranslate([translation](const std::string& text) {
         return translation.of(QString::fromStdString(text)).toStdString();
@@ -161,7 +163,7 @@ void LessonStage::setPath(const QString& path)
     m_lesson = m_player.hasTexts()
         ? lessonCard(m_shared.services.shelves(QLocale().name()), path, m_player.scenario(),
                      translation, m_shared.settings.followedPath)
-        : lessons::LessonCard{};
+        : pages::lesson::LessonCard{};
     m_player.setRepeats(m_lesson.number > 0);
     m_panel->setLesson(m_lesson);
 }
@@ -247,10 +249,10 @@ void LessonStage::sizeColumn()
 
     m_panel->setFixedWidth(width);
     m_panel->setVisible(m_narrating);
-    lessons::setStyled(*m_panel, "type",
-                       QString::fromLatin1(m_large                    ? "huge"
-                                               : width >= largeColumn ? "large"
-                                                                      : ""));
+    pages::lesson::setStyled(*m_panel, "type",
+                             QString::fromLatin1(m_large                    ? "huge"
+                                                     : width >= largeColumn ? "large"
+                                                                            : ""));
     for (auto* key : m_pageKeys) {
         key->setEnabled(m_narrating || m_large);
     }
@@ -260,7 +262,7 @@ void LessonStage::light()
 {
     m_shared.run.staged().setTelling(
         m_player.isNarrating(), m_player.phase() == Player::Phase::Over || !m_player.isTelling());
-    const auto lit = m_player.isTelling() ? litBy(m_player.focus()) : picture::Lit{};
+    const auto lit = m_player.isTelling() ? litBy(m_player.focus()) : render::Lit{};
     m_topology.setLit(lit);
     emit litChanged(lit);
     const auto covered = m_player.covered();
@@ -275,7 +277,8 @@ void LessonStage::placeSkipped()
     if (!skipped) {
         return;
     }
-    m_skipped->setText(tr("%1 later").arg(run::Wording::time(lessons::rounded(*skipped))));
+    m_skipped->setText(
+        tr("%1 later").arg(common::run::Wording::time(pages::lesson::rounded(*skipped))));
     m_skipped->adjustSize();
     const auto picture = m_topology.geometry();
     m_skipped->move(picture.center().x() - m_skipped->width() / 2, picture.top() + Space::small);

@@ -21,11 +21,11 @@ class LessonStage final : public QWidget
     Q_OBJECT
 
 public:
-    LessonStage(const WindowContext& shared, topology::Topology& topology, Notice& notice,
+    LessonStage(const WindowContext& shared, panels::topology::Topology& topology, Notice& notice,
                 Stage& stage);
 
-    [[nodiscard]] lessons::Player& player() { return m_player; }
-    [[nodiscard]] const lessons::Player& player() const { return m_player; }
+    [[nodiscard]] pages::lesson::Player& player() { return m_player; }
+    [[nodiscard]] const pages::lesson::Player& player() const { return m_player; }
 
     /// Shows a button for this command in the lesson's column while it is possible.
     void offer(QAction& action) { m_panel->offer(action); }
@@ -54,7 +54,7 @@ public:
 signals:
     /// Whether the nodes' states would reveal the answer to an open question.
     void coveredChanged(bool covered);
-    void litChanged(const lightcone::picture::Lit& lit);
+    void litChanged(const lightcone::render::Lit& lit);
     void narratingChanged(bool telling);
     void eventWanted(lightcone::EventId event);
     void lessonWanted(const QString& path);
@@ -72,16 +72,16 @@ private:
     void placeSkipped();
 
     WindowContext m_shared;
-    topology::Topology& m_topology;
-    lessons::Player m_player;
+    panels::topology::Topology& m_topology;
+    pages::lesson::Player m_player;
     Notice& m_notice;
     Stage& m_stage;
-    lessons::LessonCard m_lesson;
-    lessons::Strip* m_strip;
-    lessons::Panel* m_panel;
+    pages::lesson::LessonCard m_lesson;
+    pages::lesson::Strip* m_strip;
+    pages::lesson::Panel* m_panel;
 
     std::vector<QShortcut*> m_pageKeys;
-    topology::Legend* m_legend; ///< beside the picture in a presentation
+    panels::topology::Legend* m_legend; ///< beside the picture in a presentation
     QLabel* m_skipped; ///< "160 ms later", over the picture
     QString m_path;
     bool m_narrating = false;

@@ -37,7 +37,7 @@ say "The old leader is back, and clients are served."
 } // namespace
 
 LessonWriter::LessonWriter(const WindowContext& shared, Actions& actions, FileCommands& files,
-                           Notice& notice, lessons::Player& player, QWidget& window)
+                           Notice& notice, pages::lesson::Player& player, QWidget& window)
     : QObject(&window)
     , m_shared(shared)
     , m_files(files)
@@ -47,10 +47,11 @@ LessonWriter::LessonWriter(const WindowContext& shared, Actions& actions, FileCo
 {
     actions.begin(tr("Help"));
     actions.add("manual", tr("How to &write a lesson"), {}, [this] {
-        showManual(m_shared.services.manual, QStringLiteral("reference/scenarios.md"), m_window);
+        dialogs::general::showManual(m_shared.services.manual,
+                                     QStringLiteral("reference/scenarios.md"), m_window);
     });
     actions.add("newLesson", tr("New &lesson…"), {}, [this] { askNew(); });
-    connect(&m_file, &run::FileWatch::changed, this, &LessonWriter::read);
+    connect(&m_file, &common::run::FileWatch::changed, this, &LessonWriter::read);
     connect(&files, &FileCommands::pathChanged, this, [this](const QString& path) {
         const bool isLesson = path.endsWith(QStringLiteral(".scenario")) && m_player.hasTexts()
             && m_shared.run.can().grow && m_shared.run.can().repeat
@@ -107,7 +108,7 @@ void LessonWriter::read()
         return;
     }
     m_notice.hide();
-    const auto step = m_files.path() == path() ? m_player.bookmark() : course::Bookmark{};
+    const auto step = m_files.path() == path() ? m_player.bookmark() : lessons::Bookmark{};
     const auto before = m_shared.run.trace();
     m_files.open(path());
     if (m_shared.run.trace() != before && m_player.isTelling()) {

@@ -19,7 +19,7 @@ class LessonWriter final : public QObject
 
 public:
     LessonWriter(const WindowContext& shared, Actions& actions, FileCommands& files, Notice& notice,
-                 lessons::Player& player, QWidget& window);
+                 pages::lesson::Player& player, QWidget& window);
 
     /// Writes a template if there is no such file, and runs the file now and after each change.
     bool follow(const QString& path);
@@ -32,9 +32,9 @@ private:
     WindowContext m_shared;
     FileCommands& m_files;
     Notice& m_notice;
-    lessons::Player& m_player;
+    pages::lesson::Player& m_player;
     QWidget& m_window;
-    run::FileWatch m_file;
+    common::run::FileWatch m_file;
 };
 
 } // namespace lightcone::window

@@ -53,7 +53,7 @@ private:
 
 } // namespace
 
-StageFooter::StageFooter(const theme::Theme& theme, run::RunView& run, Stage& stage)
+StageFooter::StageFooter(const common::theme::Theme& theme, common::run::RunView& run, Stage& stage)
     : QWidget(&stage)
     , m_theme(theme)
     , m_run(run)
@@ -72,30 +72,30 @@ StageFooter::StageFooter(const theme::Theme& theme, run::RunView& run, Stage& st
     };
     connect(m_everything, &QToolButton::clicked, this,
             [&staged = run.staged()] { staged.showEverything(!staged.showsEverything()); });
-    connect(&theme, &theme::Theme::changed, this, &StageFooter::dress);
-    connect(&run, &run::RunView::stagingChanged, this, &StageFooter::arrange);
-    connect(&run, &run::RunView::stateChanged, this, &StageFooter::readGauges);
-    connect(&run.cursor(), &theme::Cursor::changed, this, &StageFooter::readGauges);
+    connect(&theme, &common::theme::Theme::changed, this, &StageFooter::dress);
+    connect(&run, &common::run::RunView::stagingChanged, this, &StageFooter::arrange);
+    connect(&run, &common::run::RunView::stateChanged, this, &StageFooter::readGauges);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &StageFooter::readGauges);
     dress();
     arrange();
 }
 
 void StageFooter::dress()
 {
-    m_painter = std::make_unique<theme::Painter>(m_theme);
-    m_measure = std::make_unique<theme::FontMeasure>(m_theme);
+    m_painter = std::make_unique<common::theme::Painter>(m_theme);
+    m_measure = std::make_unique<common::theme::FontMeasure>(m_theme);
     update();
 }
 
 void StageFooter::arrange()
 {
-    const picture::Words words{.staging = m_run.staging()};
-    const auto& staging = picture::stagingOf(words);
+    const render::Words words{.staging = m_run.staging()};
+    const auto& staging = render::stagingOf(words);
     m_everything->setText(m_run.staged().showsEverything() ? tr("Show less")
                                                            : tr("Show everything"));
     m_everything->adjustSize();
     setFixedHeight(
-        std::max(m_everything->height(), static_cast<int>(picture::gaugeBandHeight(staging))));
+        std::max(m_everything->height(), static_cast<int>(render::gaugeBandHeight(staging))));
     resizeEvent(nullptr);
     setVisible(m_run.staged().hasStage());
     m_stage.showPictures(staging.nodesPicture || staging.boardPicture, staging.timelinePicture);
@@ -130,7 +130,7 @@ void StageFooter::fadeOut()
 
 void StageFooter::resizeEvent(QResizeEvent* /*event*/)
 {
-    m_everything->move(width() - m_everything->width() - theme::Space::small,
+    m_everything->move(width() - m_everything->width() - common::theme::Space::small,
                        height() - m_everything->height());
 }
 
@@ -142,7 +142,7 @@ void StageFooter::paintEvent(QPaintEvent* /*event*/)
         QPainter painter(this);
         painter.translate(left, 0);
         m_painter->paint(
-            painter, picture::gaugeBand(m_gauges, *staging, m_everything->x() - left, *m_measure));
+            painter, render::gaugeBand(m_gauges, *staging, m_everything->x() - left, *m_measure));
     }
 }
 

@@ -22,7 +22,7 @@ class StageFooter final : public QWidget
     Q_DECLARE_TR_FUNCTIONS(lightcone::window::StageFooter)
 
 public:
-    StageFooter(const theme::Theme& theme, run::RunView& run, Stage& stage);
+    StageFooter(const common::theme::Theme& theme, common::run::RunView& run, Stage& stage);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -34,13 +34,13 @@ private:
     void readGauges();
     void fadeOut();
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     Stage& m_stage;
     QToolButton* m_everything;
-    std::unique_ptr<theme::Painter> m_painter;
-    std::unique_ptr<theme::FontMeasure> m_measure;
-    std::vector<picture::Gauge> m_gauges;
+    std::unique_ptr<common::theme::Painter> m_painter;
+    std::unique_ptr<common::theme::FontMeasure> m_measure;
+    std::vector<render::Gauge> m_gauges;
 };
 
 } // namespace lightcone::window

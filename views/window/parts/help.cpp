@@ -11,9 +11,9 @@
 
 namespace lightcone::window {
 
-using picture::Typeface;
-using theme::Space;
-using theme::Type;
+using common::theme::Space;
+using common::theme::Type;
+using render::Typeface;
 
 namespace {
 
@@ -39,7 +39,7 @@ QVBoxLayout* scrolled(QDialog* dialog)
     return column;
 }
 
-QLabel* heading(const theme::Theme& theme, const QString& text, QBoxLayout* into)
+QLabel* heading(const common::theme::Theme& theme, const QString& text, QBoxLayout* into)
 {
     auto* label = new QLabel(text);
     label->setFont(theme.font(Typeface::UiBold, Type::body));
@@ -47,7 +47,8 @@ QLabel* heading(const theme::Theme& theme, const QString& text, QBoxLayout* into
     return label;
 }
 
-void addPair(const theme::Theme& theme, QGridLayout* grid, const QString& mono, const QString& text)
+void addPair(const common::theme::Theme& theme, QGridLayout* grid, const QString& mono,
+             const QString& text)
 {
     const int row = grid->rowCount();
     auto* left = new QLabel(mono);
@@ -135,7 +136,7 @@ std::vector<KeySheet::Place> KeySheet::placesWithKeys()
         {tr("In the manual"), {row("Alt+←", tr("Go back"))}}};
 }
 
-KeySheet::KeySheet(const theme::Theme& theme, const Actions& interventions, QWidget* parent)
+KeySheet::KeySheet(const common::theme::Theme& theme, const Actions& interventions, QWidget* parent)
     : QDialog(parent)
 {
     setWindowTitle(tr("Keyboard"));
@@ -168,7 +169,8 @@ KeySheet::KeySheet(const theme::Theme& theme, const Actions& interventions, QWid
     column->addStretch(1);
 }
 
-QuestionSheet::QuestionSheet(const theme::Theme& theme, const run::RunView& run, QWidget* parent)
+QuestionSheet::QuestionSheet(const common::theme::Theme& theme, const common::run::RunView& run,
+                             QWidget* parent)
     : QDialog(parent)
 {
     setWindowTitle(tr("The query language"));
@@ -179,7 +181,8 @@ QuestionSheet::QuestionSheet(const theme::Theme& theme, const run::RunView& run,
     intro->setWordWrap(true);
     column->addWidget(intro);
     auto* grid = gridIn(column);
-    const auto examples = run.trace() ? run::Examples(run.trace()->about()) : run::Examples();
+    const auto examples =
+        run.trace() ? common::run::Examples(run.trace()->about()) : common::run::Examples();
     addPair(theme, grid, examples.event, tr("A message was lost"));
     addPair(theme, grid, examples.either, tr("Whatever concerns a node"));
     addPair(theme, grid, QStringLiteral("note ~ \"time\""), tr("A note that contains the word"));
@@ -190,8 +193,9 @@ QuestionSheet::QuestionSheet(const theme::Theme& theme, const run::RunView& run,
     if (run.trace()) {
         heading(theme, tr("Names in this run"), column);
         QStringList words;
-        const auto context = query::Context::of(run.trace()->about(), query::Scope::Both);
-        for (const auto& word : query::vocabulary(context)) {
+        const auto context =
+            analysis::query::Context::of(run.trace()->about(), analysis::query::Scope::Both);
+        for (const auto& word : analysis::query::vocabulary(context)) {
             words << QString::fromStdString(word);
         }
         auto* list = new QLabel(words.join(QStringLiteral("  ")));

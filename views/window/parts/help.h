@@ -17,7 +17,7 @@ class KeySheet final : public QDialog
     Q_OBJECT
 
 public:
-    KeySheet(const theme::Theme& theme, const Actions& interventions, QWidget* parent);
+    KeySheet(const common::theme::Theme& theme, const Actions& interventions, QWidget* parent);
 
 private:
     /// The keys that only work where the focus is, each with what it does.
@@ -35,7 +35,8 @@ class QuestionSheet final : public QDialog
     Q_OBJECT
 
 public:
-    QuestionSheet(const theme::Theme& theme, const run::RunView& run, QWidget* parent);
+    QuestionSheet(const common::theme::Theme& theme, const common::run::RunView& run,
+                  QWidget* parent);
 };
 
 } // namespace lightcone::window

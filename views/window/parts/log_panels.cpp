@@ -10,7 +10,7 @@ namespace lightcone::window {
 namespace {
 
 /// No rule is in doubt, and no remark needs to be read first.
-bool hasOnlyElections(const logs::Digest& digest)
+bool hasOnlyElections(const panels::logs::Digest& digest)
 {
     return !digest.summaries.empty() && digest.report.remarks.empty()
         && std::ranges::all_of(digest.files,
@@ -19,26 +19,29 @@ bool hasOnlyElections(const logs::Digest& digest)
 
 } // namespace
 
-LogPanels::LogPanels(const WindowContext& shared, Stage& stage, timeline::Timeline& timeline)
+LogPanels::LogPanels(const WindowContext& shared, Stage& stage,
+                     panels::timeline::Timeline& timeline)
     : QObject(stage.window())
     , m_shared(shared)
     , m_stage(stage)
     , m_timeline(timeline)
     , m_digester(shared.run)
-    , m_findings(new logs::Findings(shared.theme, shared.run, m_digester, &stage))
-    , m_lines(new logs::LogLines(shared.theme, shared.run, m_digester, &stage))
+    , m_findings(new panels::logs::Findings(shared.theme, shared.run, m_digester, &stage))
+    , m_lines(new panels::logs::LogLines(shared.theme, shared.run, m_digester, &stage))
 {
     stage.add(PanelId::Findings, tr("Findings"), m_findings);
     stage.add(PanelId::Lines, tr("Lines"), m_lines);
-    connect(m_findings, &logs::Findings::eventWanted, this, &LogPanels::look);
-    connect(m_findings, &logs::Findings::filterWanted, &timeline, &timeline::Timeline::filterBy);
-    connect(&timeline, &timeline::Timeline::filtered, m_findings, &logs::Findings::setFilter);
-    connect(m_findings, &logs::Findings::unreadWanted, this, [this] {
+    connect(m_findings, &panels::logs::Findings::eventWanted, this, &LogPanels::look);
+    connect(m_findings, &panels::logs::Findings::filterWanted, &timeline,
+            &panels::timeline::Timeline::filterBy);
+    connect(&timeline, &panels::timeline::Timeline::filtered, m_findings,
+            &panels::logs::Findings::setFilter);
+    connect(m_findings, &panels::logs::Findings::unreadWanted, this, [this] {
         m_stage.reveal(PanelId::Lines);
         m_lines->showUnread();
     });
-    connect(&shared.run, &run::RunView::opened, this, &LogPanels::place);
-    connect(&m_digester, &logs::Digester::changed, this, [this] {
+    connect(&shared.run, &common::run::RunView::opened, this, &LogPanels::place);
+    connect(&m_digester, &panels::logs::Digester::changed, this, [this] {
         if (m_digester.digest() && std::exchange(m_looksFirst, false)) {
             look(m_findings->firstSight());
             if (hasOnlyElections(*m_digester.digest())) {
@@ -50,14 +53,14 @@ LogPanels::LogPanels(const WindowContext& shared, Stage& stage, timeline::Timeli
 
 void LogPanels::connectTo(const LogCommands& commands, FileCommands& files, const Actions& actions)
 {
-    connect(m_findings, &logs::Findings::mappingWanted, actions["mapping"], &QAction::trigger,
-            Qt::QueuedConnection);
-    connect(m_findings, &logs::Findings::runWanted, actions["chooseRun"], &QAction::trigger,
+    connect(m_findings, &panels::logs::Findings::mappingWanted, actions["mapping"],
+            &QAction::trigger, Qt::QueuedConnection);
+    connect(m_findings, &panels::logs::Findings::runWanted, actions["chooseRun"], &QAction::trigger,
             Qt::QueuedConnection);
     const auto offer = [this, &commands] {
         m_findings->offer(commands.hasMapping(), commands.runs());
     };
-    connect(&m_digester, &logs::Digester::changed, this, offer);
+    connect(&m_digester, &panels::logs::Digester::changed, this, offer);
     connect(&files, &FileCommands::opened, this, offer);
     connect(&files, &FileCommands::replacing, this, [this] {
         m_looksFirst = true;

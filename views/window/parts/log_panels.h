@@ -15,14 +15,14 @@ class LogPanels final : public QObject
     Q_OBJECT
 
 public:
-    LogPanels(const WindowContext& shared, Stage& stage, timeline::Timeline& timeline);
+    LogPanels(const WindowContext& shared, Stage& stage, panels::timeline::Timeline& timeline);
 
     void connectTo(const LogCommands& commands, FileCommands& files, const Actions& actions);
 
     /// Puts the panels in their places, or hides them.
     void place();
 
-    [[nodiscard]] logs::Digester& digester() { return m_digester; }
+    [[nodiscard]] panels::logs::Digester& digester() { return m_digester; }
     [[nodiscard]] bool areShown() const;
 
 private:
@@ -30,10 +30,10 @@ private:
 
     WindowContext m_shared;
     Stage& m_stage;
-    timeline::Timeline& m_timeline;
-    logs::Digester m_digester;
-    logs::Findings* m_findings;
-    logs::LogLines* m_lines;
+    panels::timeline::Timeline& m_timeline;
+    panels::logs::Digester m_digester;
+    panels::logs::Findings* m_findings;
+    panels::logs::LogLines* m_lines;
 
     bool m_shown = false;
 

@@ -5,15 +5,15 @@
 
 namespace lightcone::window {
 
-using picture::Ink;
-using theme::Space;
+using common::theme::Space;
+using render::Ink;
 
 namespace {
 
 constexpr int awayAfter = 12000;
 
-QToolButton* quietButton(const theme::Theme& theme, const QString& icon, const QString& hint,
-                         QWidget* parent)
+QToolButton* quietButton(const common::theme::Theme& theme, const QString& icon,
+                         const QString& hint, QWidget* parent)
 {
     auto* button = new QToolButton(parent);
     button->setProperty("quiet", true);
@@ -22,14 +22,14 @@ QToolButton* quietButton(const theme::Theme& theme, const QString& icon, const Q
     button->setToolTip(hint);
     button->setAccessibleName(hint);
     const auto paint = [&theme, button, icon] { button->setIcon(theme.icon(icon, Ink::Muted)); };
-    QObject::connect(&theme, &theme::Theme::changed, button, paint);
+    QObject::connect(&theme, &common::theme::Theme::changed, button, paint);
     paint();
     return button;
 }
 
 } // namespace
 
-Notice::Notice(const theme::Theme& theme, QWidget* parent)
+Notice::Notice(const common::theme::Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_text(new QLabel(this))
 {

@@ -17,7 +17,7 @@ class Notice final : public QFrame
     Q_OBJECT
 
 public:
-    explicit Notice(const theme::Theme& theme, QWidget* parent = nullptr);
+    explicit Notice(const common::theme::Theme& theme, QWidget* parent = nullptr);
     void warn(const QString& sentence);
     void tell(const QString& sentence);
 

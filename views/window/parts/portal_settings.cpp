@@ -41,21 +41,22 @@ void PortalSettings::connectToBus()
 
 void PortalSettings::set(const QString& group, const QString& key, const QDBusVariant& value)
 {
-    m_wasDark = m_wasDark || shade() == theme::Shade::Dark;
+    m_wasDark = m_wasDark || shade() == common::theme::Shade::Dark;
     m_groups[group][key] = value.variant();
     emit changed();
 }
 
-std::optional<theme::Shade> PortalSettings::shade() const
+std::optional<common::theme::Shade> PortalSettings::shade() const
 {
     constexpr unsigned prefersDark = 1;
     constexpr unsigned prefersLight = 2;
     const auto scheme = m_groups.value(appearanceGroup).value("color-scheme").toUInt();
     if (scheme == prefersDark) {
-        return theme::Shade::Dark;
+        return common::theme::Shade::Dark;
     }
     // GNOME leaves its dark mode for "no preference".
-    return scheme == prefersLight || m_wasDark ? std::optional(theme::Shade::Light) : std::nullopt;
+    return scheme == prefersLight || m_wasDark ? std::optional(common::theme::Shade::Light)
+                                               : std::nullopt;
 }
 
 double PortalSettings::textScale() const

@@ -21,33 +21,35 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
     , m_commands(commands)
     , m_window(window)
     , m_stage(stage)
-    , m_follow(new FollowPanel(shared.theme, shared.cursor, shared.run, &window))
+    , m_follow(new pages::programs::FollowPanel(shared.theme, shared.cursor, shared.run, &window))
 
-    , m_strip(new ResultStrip(shared.theme, &window))
+    , m_strip(new pages::programs::ResultStrip(shared.theme, &window))
 {
     stage.add(PanelId::Follow, tr("Follow a value"), m_follow);
     stage.addHeader(*m_strip);
     m_strip->hide();
     actions.begin(tr("Run"));
     actions.add("follow", tr("Follow a &value"), {}, [this] { followSelected(); });
-    actions.need(programs::Module::name, {"follow"});
-    connect(m_follow, &FollowPanel::told, this, &ProgramPanels::showStory);
-    connect(m_follow, &FollowPanel::litChanged, this, [this](const picture::Lit& lit) {
-        *m_lit = lit;
-        if (m_storyInFront) {
-            emit litChanged(lit);
-        }
-    });
+    actions.need(real::programs::Module::name, {"follow"});
+    connect(m_follow, &pages::programs::FollowPanel::told, this, &ProgramPanels::showStory);
+    connect(m_follow, &pages::programs::FollowPanel::litChanged, this,
+            [this](const render::Lit& lit) {
+                *m_lit = lit;
+                if (m_storyInFront) {
+                    emit litChanged(lit);
+                }
+            });
     connect(&stage, &Stage::arranged, this, [this] {
         const bool visible = m_stage.isInFront(PanelId::Follow);
         if (std::exchange(m_storyInFront, visible) != visible) {
-            emit litChanged(visible ? *m_lit : picture::Lit{});
+            emit litChanged(visible ? *m_lit : render::Lit{});
         }
     });
-    connect(m_strip, &ResultStrip::eventWanted, &shared.transport, &Transport::goTo);
+    connect(m_strip, &pages::programs::ResultStrip::eventWanted, &shared.transport,
+            &common::run::Transport::goTo);
     connect(&commands, &ProgramCommands::judged, this, &ProgramPanels::judged);
-    connect(&shared.run, &run::RunView::opened, this, &ProgramPanels::adopt);
-    connect(&shared.run, &run::RunView::changed, this, &ProgramPanels::refresh);
+    connect(&shared.run, &common::run::RunView::opened, this, &ProgramPanels::adopt);
+    connect(&shared.run, &common::run::RunView::changed, this, &ProgramPanels::refresh);
     connect(&commands, &ProgramCommands::started, this, &ProgramPanels::refresh);
     connect(&m_back, &QAction::triggered, this,
             [this] { m_commands.askChallenge(q(m_shrunkFrom->id)); });
@@ -58,13 +60,14 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
 
 bool ProgramPanels::canFollow() const
 {
-    return m_shared.run.trace() && programs::canFollow(m_shared.run.trace()->about().card.id);
+    return m_shared.run.trace() && real::programs::canFollow(m_shared.run.trace()->about().card.id);
 }
 
 bool ProgramPanels::isBroken() const
 {
-    return std::ranges::any_of(m_shared.run.snapshot().checks,
-                               [](const judge::Check& check) { return check.verdict.isBroken(); });
+    return std::ranges::any_of(
+        m_shared.run.snapshot().checks,
+        [](const analysis::checkers::Check& check) { return check.verdict.isBroken(); });
 }
 
 bool ProgramPanels::hasFailed() const
@@ -73,15 +76,15 @@ bool ProgramPanels::hasFailed() const
 }
 
 /// Returns the result of a run of programs that is over, or of its recording.
-programs::RunResult ProgramPanels::result() const
+real::programs::RunResult ProgramPanels::result() const
 {
     const auto& run = m_shared.run;
     const bool over = m_scenario
         ? run.snapshot().finished
         : run.trace() && trace::capabilitiesOf(run.trace()->about()).hasWorkload;
-    const auto module = over ? modules::load<programs::Module>() : fail({});
+    const auto module = over ? modules::load<real::programs::Module>() : fail({});
     return module ? (*module)->resultIn(*run.trace(), EventId(run.events()))
-                  : programs::RunResult{};
+                  : real::programs::RunResult{};
 }
 
 /// Learns what the run that was opened is.
@@ -94,7 +97,7 @@ void ProgramPanels::adopt()
     m_stage.setOffered(PanelId::Follow, false);
     if (const auto text =
             run.isOpen() && run.can().judgeAtEnd ? run.session().asScenario() : fail({})) {
-        if (auto read = scenario::parseScenario(*text)) {
+        if (auto read = scenario::parser::parseScenario(*text)) {
             m_scenario = std::move(*read);
             for (const auto& setting : m_scenario->cluster.settings) {
                 if (setting.key == "challenge") {
@@ -111,28 +114,30 @@ void ProgramPanels::adopt()
     refresh();
 }
 
-QString ProgramPanels::newsOfChallenge(const ResultStrip::Content& content,
+QString ProgramPanels::newsOfChallenge(const pages::programs::ResultStrip::Content& content,
                                        bool otherSettings) const
 {
     if (m_challenge != nullptr && !m_shared.run.snapshot().finished) {
         std::string time;
         for (const auto* settings : {&m_challenge->settings, &m_scenario->cluster.settings}) {
-            const auto given = std::ranges::find(*settings, "time", &scenario::Setting::key);
+            const auto given =
+                std::ranges::find(*settings, "time", &scenario::parser::Setting::key);
             time = given != settings->end() ? given->value : time;
         }
         return tr("Clients ask for %1. The verdict follows when the nodes have settled.")
             .arg(q(time));
     }
     // The chip of a further target has no room for its evidence.
-    using Is = programs::TargetOutcome::Is;
+    using Is = real::programs::TargetOutcome::Is;
     const auto missed =
-        std::ranges::find(content.targets, Is::Missed, &programs::TargetOutcome::is);
+        std::ranges::find(content.targets, Is::Missed, &real::programs::TargetOutcome::is);
     if (missed != content.targets.end() && missed->isFurther) {
-        return tr("Not solved yet: %1.").arg(run::Glossary::text("program", missed->measured));
+        return tr("Not solved yet: %1.")
+            .arg(common::run::Glossary::text("program", missed->measured));
     }
-    return !programs::allMet(content.targets) ? tr("Not solved yet.")
-        : otherSettings                       ? tr("All targets are met, but with other settings.")
-                                              : tr("All targets are met.");
+    return !real::programs::allMet(content.targets) ? tr("Not solved yet.")
+        : otherSettings ? tr("All targets are met, but with other settings.")
+                        : tr("All targets are met.");
 }
 
 /// A race can pass once, so only a count says that the small run passes.
@@ -152,26 +157,27 @@ QString ProgramPanels::titleOfSmallRun() const
                  : tr("The small run broke no check this time");
 }
 
-ResultStrip::Content ProgramPanels::content() const
+pages::programs::ResultStrip::Content ProgramPanels::content() const
 {
     const auto& run = m_shared.run;
     const auto& shrunk = m_shared.settings.shrunk;
     const bool over = m_scenario && run.snapshot().finished;
     const auto ended = result();
-    ResultStrip::Content content;
+    pages::programs::ResultStrip::Content content;
     content.figures = ended.figures;
     if (const auto* challenge = m_challenge != nullptr ? m_challenge : ended.challenge;
         challenge != nullptr && run.trace()) {
         content.title =
             tr("Challenge %1: %2")
-                .arg(q(challenge->id), run::Glossary::text("program", challenge->title));
-        content.targets = modules::loaded<programs::Module>().targetsIn(*challenge, *run.trace(),
-                                                                        EventId(run.events()));
+                .arg(q(challenge->id), common::run::Glossary::text("program", challenge->title));
+        content.targets = modules::loaded<real::programs::Module>().targetsIn(
+            *challenge, *run.trace(), EventId(run.events()));
         content.news = newsOfChallenge(content, ended.otherSettings);
     } else if (m_scenario && shrunk) {
         content.figures.clear();
         content.title = titleOfSmallRun();
-        content.news = SeedDialog::summaryOf(*shrunk, m_shared.settings.repeated.has_value());
+        content.news =
+            pages::programs::SeedDialog::summaryOf(*shrunk, m_shared.settings.repeated.has_value());
         content.offers.emplace_back(tr("Save…"), m_actions["saveScenarioAs"]);
     } else if (over && m_shared.settings.repeated) {
         content.title = titleOfSmallRun();
@@ -215,7 +221,7 @@ void ProgramPanels::judged()
     }
     // A run that the person has changed, or that a file has other settings for, solves nothing.
     if (m_challenge != nullptr && m_commands.showsOwnChoice() && !run.session().canUndo()
-        && programs::allMet(modules::loaded<programs::Module>().targetsIn(
+        && real::programs::allMet(modules::loaded<real::programs::Module>().targetsIn(
             *m_challenge, *run.trace(), EventId(run.events())))) {
         m_shared.settings.solved(q(m_challenge->id));
     }
@@ -224,7 +230,7 @@ void ProgramPanels::judged()
 /// Follows the value of the selected request or message, if it has one.
 void ProgramPanels::followSelected()
 {
-    const auto module = modules::load<programs::Module>();
+    const auto module = modules::load<real::programs::Module>();
     const auto selected = m_shared.cursor.followsEnd() ? EventId{} : m_shared.cursor.event();
     if (module) {
         showStory();
@@ -234,7 +240,7 @@ void ProgramPanels::followSelected()
 
 void ProgramPanels::followFinding(EventId violation)
 {
-    const auto module = m_storyInFront ? modules::load<programs::Module>() : fail({});
+    const auto module = m_storyInFront ? modules::load<real::programs::Module>() : fail({});
     if (const auto value =
             module ? (*module)->valueAt(*m_shared.run.trace(), violation) : std::nullopt) {
         m_follow->follow(value);
@@ -249,29 +255,30 @@ void ProgramPanels::showStory()
 void ProgramPanels::watchProgram()
 {
     auto& settings = m_shared.settings;
-    const auto* dialog = m_window.findChild<SeedDialog*>();
+    const auto* dialog = m_window.findChild<pages::programs::SeedDialog*>();
     // The change is noticed later if the person is busy with something else now.
     if (!settings.programWatch || !settings.lastPrograms || dialog != nullptr
         || QApplication::activeModalWidget() != nullptr || !m_commands.mayStartUnasked()) {
         return;
     }
     if (settings.programWatch->changed(
-            modules::loaded<programs::Module>().stampOf(*settings.lastPrograms))) {
+            modules::loaded<real::programs::Module>().stampOf(*settings.lastPrograms))) {
         m_commands.startAgain();
     }
 }
 
 void ProgramPanels::search(trace::TracePtr failed)
 {
-    if (!m_scenario || m_window.findChild<SeedDialog*>() != nullptr) {
+    if (!m_scenario || m_window.findChild<pages::programs::SeedDialog*>() != nullptr) {
         return;
     }
     m_shared.transport.pause();
     m_shrunkFrom = m_shared.settings.shrunk ? m_shrunkFrom : m_challenge;
     // What the person has done by hand belongs to the runs that are tried.
     const auto text = failed ? fail({}) : m_shared.run.session().asScenario();
-    const auto acted = text ? scenario::parseScenario(*text) : text.error();
-    auto* dialog = new SeedDialog(acted ? *acted : *m_scenario, std::move(failed), &m_window);
+    const auto acted = text ? scenario::parser::parseScenario(*text) : text.error();
+    auto* dialog =
+        new pages::programs::SeedDialog(acted ? *acted : *m_scenario, std::move(failed), &m_window);
     connect(dialog, &QDialog::finished, this, [this, dialog](int result) {
         if (const auto& found = dialog->found();
             found && result == QDialog::Accepted && !m_commands.startShrunk(*found)) {

@@ -32,10 +32,10 @@ public:
     void followFinding(EventId violation);
 
     /// The messages of the story, while it is in front.
-    [[nodiscard]] picture::Lit lit() const { return m_storyInFront ? *m_lit : picture::Lit{}; }
+    [[nodiscard]] render::Lit lit() const { return m_storyInFront ? *m_lit : render::Lit{}; }
 
 signals:
-    void litChanged(const picture::Lit& lit);
+    void litChanged(const render::Lit& lit);
 
 private:
     void adopt();
@@ -47,24 +47,25 @@ private:
     void search(trace::TracePtr failed);
     [[nodiscard]] bool canFollow() const;
     [[nodiscard]] bool isBroken() const;
-    [[nodiscard]] programs::RunResult result() const;
-    [[nodiscard]] QString newsOfChallenge(const ResultStrip::Content& content,
+    [[nodiscard]] real::programs::RunResult result() const;
+    [[nodiscard]] QString newsOfChallenge(const pages::programs::ResultStrip::Content& content,
                                           bool otherSettings) const;
     [[nodiscard]] QString titleOfSmallRun() const;
-    [[nodiscard]] ResultStrip::Content content() const;
+    [[nodiscard]] pages::programs::ResultStrip::Content content() const;
 
     WindowContext m_shared;
     Actions& m_actions;
     ProgramCommands& m_commands;
     QWidget& m_window;
     Stage& m_stage;
-    FollowPanel* m_follow;
-    ResultStrip* m_strip;
-    std::optional<scenario::Scenario> m_scenario; ///< of the open run, if it is one of programs
-    const programs::Challenge* m_challenge = nullptr;
+    pages::programs::FollowPanel* m_follow;
+    pages::programs::ResultStrip* m_strip;
+    std::optional<scenario::parser::Scenario>
+        m_scenario; ///< of the open run, if it is one of programs
+    const real::programs::Challenge* m_challenge = nullptr;
     QAction m_back; ///< from a small run to its challenge
-    const programs::Challenge* m_shrunkFrom = nullptr;
-    run::OfTrace<picture::Lit> m_lit{m_shared.run}; ///< of the story
+    const real::programs::Challenge* m_shrunkFrom = nullptr;
+    common::run::OfTrace<render::Lit> m_lit{m_shared.run}; ///< of the story
     bool m_storyInFront = false;
     QTimer m_watchTimer;
 };

@@ -8,7 +8,8 @@
 
 namespace lightcone::window {
 
-RequestAnswer::RequestAnswer(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+RequestAnswer::RequestAnswer(const common::theme::Theme& theme, common::run::RunView& run,
+                             QWidget* parent)
     : QLabel(parent)
     , m_theme(theme)
     , m_run(run)
@@ -21,11 +22,11 @@ RequestAnswer::RequestAnswer(const theme::Theme& theme, run::RunView& run, QWidg
         m_asked.clear();
         hide();
     };
-    connect(&run, &run::RunView::opened, this, forget);
-    connect(&run, &run::RunView::failed, this, forget);
-    connect(&run, &run::RunView::branchChanged, this, &RequestAnswer::startOver);
-    connect(&run, &run::RunView::changed, this, &RequestAnswer::read);
-    connect(&theme, &theme::Theme::changed, this, &RequestAnswer::read);
+    connect(&run, &common::run::RunView::opened, this, forget);
+    connect(&run, &common::run::RunView::failed, this, forget);
+    connect(&run, &common::run::RunView::branchChanged, this, &RequestAnswer::startOver);
+    connect(&run, &common::run::RunView::changed, this, &RequestAnswer::read);
+    connect(&theme, &common::theme::Theme::changed, this, &RequestAnswer::read);
 }
 
 void RequestAnswer::expect(const QString& request, EventId after)
@@ -43,7 +44,7 @@ void RequestAnswer::startOver()
 
 void RequestAnswer::read()
 {
-    using picture::Ink;
+    using render::Ink;
     using trace::Kind;
     if (m_asked.isEmpty() || !m_run.trace()) {
         return;
@@ -52,11 +53,11 @@ void RequestAnswer::read()
         startOver();
     }
     const auto& trace = *m_run.trace();
-    const analysis::Model model(trace, EventId(m_run.events()));
+    const analysis::requests::Model model(trace, EventId(m_run.events()));
     while (!m_seen->reply && m_seen->read.value < m_run.events()) {
         m_seen->read = EventId(m_seen->read.value + 1);
         const auto& event = trace[m_seen->read];
-        if (!m_seen->act && model.actAt(m_seen->read).verb == acts::Verb::Request) {
+        if (!m_seen->act && model.actAt(m_seen->read).verb == faults::actions::Verb::Request) {
             m_seen->act = m_seen->read;
         } else if (m_seen->act && event.kind == Kind::Request && event.cause == m_seen->act) {
             m_seen->request = m_seen->read;
@@ -66,8 +67,9 @@ void RequestAnswer::read()
     }
     if (m_seen->reply) {
         const auto ended = model.endedAfter(EventId(m_seen->reply.value - 1));
-        const bool done = !ended.empty() && ended.front().outcome == analysis::Outcome::Succeeded;
-        say(tr("Answer: %1").arg(run::Wording::words(trace, m_seen->reply)),
+        const bool done =
+            !ended.empty() && ended.front().outcome == analysis::requests::Outcome::Succeeded;
+        say(tr("Answer: %1").arg(common::run::Wording::words(trace, m_seen->reply)),
             done ? Ink::Good : Ink::Bad);
     } else if (m_seen->act) {
         say(m_run.snapshot().running ? tr("Waiting for the answer…") : tr("Play to get the answer"),
@@ -77,7 +79,7 @@ void RequestAnswer::read()
     }
 }
 
-void RequestAnswer::say(const QString& text, picture::Ink ink)
+void RequestAnswer::say(const QString& text, render::Ink ink)
 {
     const auto sheet = QStringLiteral("color: %1;").arg(m_theme.colour(ink).name());
     if (styleSheet() != sheet) {

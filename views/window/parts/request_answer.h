@@ -14,7 +14,7 @@ class RequestAnswer final : public QLabel
     Q_OBJECT
 
 public:
-    RequestAnswer(const theme::Theme& theme, run::RunView& run, QWidget* parent);
+    RequestAnswer(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
     /// A request is about to be sent after this event.
     void expect(const QString& request, EventId after);
@@ -30,13 +30,13 @@ private:
 
     void startOver();
     void read();
-    void say(const QString& text, picture::Ink ink);
+    void say(const QString& text, render::Ink ink);
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     QString m_asked; ///< empty: nothing
     EventId m_after{};
-    run::OfTrace<Seen> m_seen{m_run};
+    common::run::OfTrace<Seen> m_seen{m_run};
 };
 
 } // namespace lightcone::window

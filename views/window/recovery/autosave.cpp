@@ -20,7 +20,7 @@ constexpr std::chrono::seconds autosaveProgressInterval(5);
 
 } // namespace
 
-Autosave::Autosave(QString folder, const run::RunView& run, QObject* parent)
+Autosave::Autosave(QString folder, const common::run::RunView& run, QObject* parent)
     : QObject(parent)
     , m_folder(std::move(folder))
     , m_run(run)
@@ -98,8 +98,9 @@ Autosave::Order Autosave::order() const
         order.notes.push_back(UnsavedWork::notesOf(branch));
     }
     order.savedWork = m_files->unsaved().savedWork();
-    order.content.name = m_files->shownPath().isEmpty() ? q(m_run.trace()->about().card.title)
-                                                        : run::nameOfFileSet(m_files->shownPath());
+    order.content.name = m_files->shownPath().isEmpty()
+        ? q(m_run.trace()->about().card.title)
+        : common::run::nameOfFileSet(m_files->shownPath());
     order.content.path = m_files->path();
     order.content.sessionFile = m_files->sessionFile();
     return order;

@@ -29,7 +29,7 @@ class Autosave final : public QObject
 public:
     /// folder: of all copies; empty: none is written. The run must outlive this object, and only
     /// FileCommands may replace its session.
-    Autosave(QString folder, const run::RunView& run, QObject* parent = nullptr);
+    Autosave(QString folder, const common::run::RunView& run, QObject* parent = nullptr);
     ~Autosave() override;
 
     /// Follows the commands of the present window.
@@ -77,7 +77,7 @@ private:
     Result<void> removeCopy();
 
     const QString m_folder;
-    const run::RunView& m_run;
+    const common::run::RunView& m_run;
     QPointer<FileCommands> m_files;
     QTimer m_timer; ///< runs while the open run is watched
     std::optional<Order> m_ordered;

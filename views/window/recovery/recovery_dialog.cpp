@@ -96,9 +96,9 @@ RecoveryDialog::RecoveryDialog(std::vector<std::shared_ptr<UnsavedCopy>> copies,
     row->addWidget(m_later);
     row->addWidget(m_recover);
     auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(theme::Space::wide, theme::Space::wide, theme::Space::wide,
-                               theme::Space::wide);
-    column->setSpacing(theme::Space::medium);
+    column->setContentsMargins(common::theme::Space::wide, common::theme::Space::wide,
+                               common::theme::Space::wide, common::theme::Space::wide);
+    column->setSpacing(common::theme::Space::medium);
     column->addWidget(m_heading);
     column->addWidget(m_list, 1);
     column->addWidget(m_detail);
@@ -211,10 +211,10 @@ void RecoveryDialog::saveAs()
     const auto& content = chosen()->content;
     const auto name = suggestedFile(content.path) + "-recovered";
     const auto path = content.recorded
-        ? exporting::askWhere(this, tr("Save the recorded run"), name + ".lightcone",
-                              tr("Recorded runs (*.lightcone)"))
-        : exporting::askWhere(this, tr("Save the session"), name + ".scenario",
-                              tr("Scenarios (*.scenario)"));
+        ? dialogs::exports::askWhere(this, tr("Save the recorded run"), name + ".lightcone",
+                                     tr("Recorded runs (*.lightcone)"))
+        : dialogs::exports::askWhere(this, tr("Save the session"), name + ".scenario",
+                                     tr("Scenarios (*.scenario)"));
     if (path.isEmpty()) {
         return;
     }

@@ -14,8 +14,8 @@
 
 namespace lightcone::window {
 
-using picture::Ink;
-using theme::Space;
+using common::theme::Space;
+using render::Ink;
 
 namespace {
 
@@ -64,10 +64,10 @@ Controls::Controls(const WindowContext& shared, const Actions& actions, QWidget*
     m_status = new RunStatus(shared, this);
     rows->addWidget(m_status);
 
-    connect(&shared.transport, &Transport::changed, this, &Controls::refresh);
-    connect(&shared.cursor, &theme::Cursor::changed, this, &Controls::refresh);
-    connect(&shared.run, &run::RunView::opened, this, &Controls::learnRequests);
-    connect(&shared.theme, &theme::Theme::changed, this, [this] {
+    connect(&shared.transport, &common::run::Transport::changed, this, &Controls::refresh);
+    connect(&shared.cursor, &common::theme::Cursor::changed, this, &Controls::refresh);
+    connect(&shared.run, &common::run::RunView::opened, this, &Controls::learnRequests);
+    connect(&shared.theme, &common::theme::Theme::changed, this, [this] {
         m_play->setIcon({});
         refreshPlay();
     });
@@ -102,7 +102,7 @@ QLayout* Controls::makeActs()
 QLayout* Controls::makeRequest()
 {
     m_request = new QLineEdit(this);
-    m_request->setFont(m_shared.theme.font(picture::Typeface::Data, theme::Type::small));
+    m_request->setFont(m_shared.theme.font(render::Typeface::Data, common::theme::Type::small));
     m_request->setAccessibleName(tr("A client's request"));
     auto* completer = new QCompleter(&m_samples, this);
     completer->setCaseSensitivity(Qt::CaseInsensitive);
@@ -152,11 +152,12 @@ void Controls::fillSpeeds(QMenu& menu)
 {
     auto& transport = m_shared.transport;
     menu.clear();
-    for (int place = Transport::paceCount - 1; place >= 0; --place) {
-        auto* action = menu.addAction(Transport::paceText(place), this, [&transport, place] {
-            transport.setByHand(false);
-            transport.setPace(place);
-        });
+    for (int place = common::run::Transport::paceCount - 1; place >= 0; --place) {
+        auto* action =
+            menu.addAction(common::run::Transport::paceText(place), this, [&transport, place] {
+                transport.setByHand(false);
+                transport.setPace(place);
+            });
         action->setCheckable(true);
         action->setChecked(place == transport.pace() && !transport.isByHand());
     }
@@ -221,9 +222,9 @@ void Controls::refresh()
         isReal ? tr(
             "Real nodes run at their own speed; the recorded past can be replayed at any speed")
             : transport.isByHand() ? tr("by hand")
-                                   : Transport::paceText(transport.pace()));
+                                   : common::run::Transport::paceText(transport.pace()));
 
-    m_acting->setVisible(run::Evidence::whyFixed(m_shared.run.trace()).isEmpty());
+    m_acting->setVisible(common::run::Evidence::whyFixed(m_shared.run.trace()).isEmpty());
     const auto whyNot = transport.whyNotRequest();
     for (QWidget* each : {static_cast<QWidget*>(m_request), static_cast<QWidget*>(m_send)}) {
         each->setEnabled(whyNot.isEmpty());

@@ -14,9 +14,9 @@
 
 namespace lightcone::window {
 
-using theme::Space;
+using common::theme::Space;
 
-FilterBar::FilterBar(const theme::Theme& theme, run::RunView& run, QWidget* parent)
+FilterBar::FilterBar(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent)
     : QWidget(parent)
     , m_run(run)
     , m_button(new QToolButton(parent))
@@ -29,7 +29,7 @@ FilterBar::FilterBar(const theme::Theme& theme, run::RunView& run, QWidget* pare
     m_button->setCheckable(true);
     m_field->setAccessibleName(tr("Filter of the events"));
     m_field->setClearButtonEnabled(true);
-    new run::WordCompleter(*m_field, run, query::Scope::Events);
+    new common::run::WordCompleter(*m_field, run, analysis::query::Scope::Events);
     m_cone->setText(tr("Causal cone"));
     m_cone->setToolTip(tr("Highlights the causes and consequences of the selected event (C)"));
     m_cone->setCheckable(true);
@@ -37,7 +37,7 @@ FilterBar::FilterBar(const theme::Theme& theme, run::RunView& run, QWidget* pare
     m_error->setTextFormat(Qt::PlainText);
     m_error->setWordWrap(true);
     m_error->hide();
-    m_field->setFont(theme.font(picture::Typeface::Data, theme::Type::small));
+    m_field->setFont(theme.font(render::Typeface::Data, common::theme::Type::small));
 
     auto* row = new QHBoxLayout;
     row->addWidget(m_field, 1);
@@ -59,17 +59,17 @@ FilterBar::FilterBar(const theme::Theme& theme, run::RunView& run, QWidget* pare
             apply();
         }
     });
-    connect(m_cone, &QToolButton::clicked, &cursor, &theme::Cursor::setCone);
+    connect(m_cone, &QToolButton::clicked, &cursor, &common::theme::Cursor::setCone);
     const auto showCone = [this, &cursor] {
         m_cone->setChecked(cursor.cone());
         m_button->setChecked(m_button->isChecked() || cursor.cone());
     };
-    connect(&cursor, &theme::Cursor::changed, this, showCone);
-    connect(&run, &run::RunView::opened, this, &FilterBar::adopt);
+    connect(&cursor, &common::theme::Cursor::changed, this, showCone);
+    connect(&run, &common::run::RunView::opened, this, &FilterBar::adopt);
     const auto showButton = [this] {
         m_button->setVisible(!m_run.staging() || m_button->isChecked());
     };
-    connect(&run, &run::RunView::stagingChanged, this, showButton);
+    connect(&run, &common::run::RunView::stagingChanged, this, showButton);
     connect(m_button, &QToolButton::toggled, this, showButton);
     showCone();
     adopt();
@@ -78,7 +78,8 @@ FilterBar::FilterBar(const theme::Theme& theme, run::RunView& run, QWidget* pare
 /// A filter that makes no sense in the new run stays in the field, with the reason.
 void FilterBar::adopt()
 {
-    const auto examples = m_run.trace() ? run::Examples(m_run.trace()->about()) : run::Examples();
+    const auto examples =
+        m_run.trace() ? common::run::Examples(m_run.trace()->about()) : common::run::Examples();
     m_field->setPlaceholderText(tr("Filter, such as %1").arg(examples.event));
     const auto text = m_field->text();
     apply();
@@ -119,8 +120,10 @@ void FilterBar::apply()
 {
     const auto text = m_field->text().trimmed();
     if (!text.isEmpty() && m_run.trace()) {
-        const auto context = query::Context::of(m_run.trace()->about(), query::Scope::Events);
-        if (const auto parsed = query::Query::parse(m_field->text().toStdString(), context);
+        const auto context =
+            analysis::query::Context::of(m_run.trace()->about(), analysis::query::Scope::Events);
+        if (const auto parsed =
+                analysis::query::Query::parse(m_field->text().toStdString(), context);
             !parsed) {
             const auto column = std::max<std::size_t>(parsed.error().column, 1);
             m_field->setCursorPosition(static_cast<int>(column) - 1);
@@ -138,7 +141,7 @@ void FilterBar::showError(const QString& sentence)
 {
     m_error->setText(sentence);
     m_error->setHidden(sentence.isEmpty());
-    lessons::setStyled(*m_field, "wrong", !sentence.isEmpty());
+    pages::lesson::setStyled(*m_field, "wrong", !sentence.isEmpty());
 }
 
 void FilterBar::keyPressEvent(QKeyEvent* event)

@@ -18,7 +18,7 @@ class FilterBar final : public QWidget
     Q_OBJECT
 
 public:
-    FilterBar(const theme::Theme& theme, run::RunView& run, QWidget* parent);
+    FilterBar(const common::theme::Theme& theme, common::run::RunView& run, QWidget* parent);
 
     /// Opens and closes the bar. Closing removes the filter and the cone.
     [[nodiscard]] QToolButton& button() const { return *m_button; }
@@ -42,7 +42,7 @@ private:
     void adopt();
     void showError(const QString& sentence);
 
-    run::RunView& m_run;
+    common::run::RunView& m_run;
     QToolButton* m_button;
     QLineEdit* m_field;
     QToolButton* m_cone;

@@ -28,7 +28,7 @@ QString textOfInjected(const session::InjectedFault& fault)
 
 } // namespace
 
-InjectedFaults::InjectedFaults(run::RunView& run, QWidget* parent)
+InjectedFaults::InjectedFaults(common::run::RunView& run, QWidget* parent)
     : QToolButton(parent)
     , m_run(run)
 {
@@ -39,7 +39,7 @@ InjectedFaults::InjectedFaults(run::RunView& run, QWidget* parent)
     setPopupMode(InstantPopup);
     setMenu(new QMenu(this));
     connect(menu(), &QMenu::aboutToShow, this, &InjectedFaults::fillMenu);
-    connect(&run, &run::RunView::changed, this, &InjectedFaults::refresh);
+    connect(&run, &common::run::RunView::changed, this, &InjectedFaults::refresh);
     refresh();
 }
 
@@ -67,8 +67,8 @@ void InjectedFaults::fillMenu()
           snapshot.injected);
 }
 
-bool InjectedFaults::end(run::RunView& run, const std::vector<session::InjectedFault>& faults,
-                         QWidget& window)
+bool InjectedFaults::end(common::run::RunView& run,
+                         const std::vector<session::InjectedFault>& faults, QWidget& window)
 {
     auto* watch = run.isOpen() ? run.session().liveWatch() : nullptr;
     if (watch == nullptr) {
@@ -77,7 +77,7 @@ bool InjectedFaults::end(run::RunView& run, const std::vector<session::InjectedF
     std::vector<std::string> lines;
     std::ranges::transform(faults, std::back_inserter(lines), &session::InjectedFault::line);
     Result<void> done;
-    ProgressTask(&window, tr("Ending the faults…")).run([&](const Progress&) {
+    dialogs::general::ProgressTask(&window, tr("Ending the faults…")).run([&](const Progress&) {
         done = watch->endFaults(lines);
     });
     if (!done) {
@@ -89,7 +89,7 @@ bool InjectedFaults::end(run::RunView& run, const std::vector<session::InjectedF
     return done.has_value();
 }
 
-bool InjectedFaults::mayLeave(run::RunView& run, QWidget& window)
+bool InjectedFaults::mayLeave(common::run::RunView& run, QWidget& window)
 {
     const auto* watch = run.isOpen() ? run.session().liveWatch() : nullptr;
     const auto faults = run.snapshot().injected;

@@ -12,19 +12,20 @@ class InjectedFaults final : public QToolButton
     Q_OBJECT
 
 public:
-    InjectedFaults(run::RunView& run, QWidget* parent);
+    InjectedFaults(common::run::RunView& run, QWidget* parent);
 
     /// Offers to end the faults that would outlive the run. False if the user stays.
-    [[nodiscard]] static bool mayLeave(run::RunView& run, QWidget& window);
+    [[nodiscard]] static bool mayLeave(common::run::RunView& run, QWidget& window);
 
 private:
     void refresh();
     void fillMenu();
 
     /// Says why if it fails.
-    static bool end(run::RunView& run, const std::vector<session::InjectedFault>&, QWidget& window);
+    static bool end(common::run::RunView& run, const std::vector<session::InjectedFault>&,
+                    QWidget& window);
 
-    run::RunView& m_run;
+    common::run::RunView& m_run;
 };
 
 } // namespace lightcone::window

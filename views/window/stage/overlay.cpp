@@ -8,7 +8,7 @@
 
 namespace lightcone::window {
 
-Overlay::Overlay(const theme::Theme& theme, QWidget& anchor, Qt::Edge edge)
+Overlay::Overlay(const common::theme::Theme& theme, QWidget& anchor, Qt::Edge edge)
     : QWidget(anchor.parentWidget())
     , m_theme(theme)
     , m_anchor(anchor)
@@ -26,7 +26,7 @@ bool Overlay::eventFilter(QObject* watched, QEvent* event)
     const auto type = event->type();
     if (watched == this ? type == QEvent::LayoutRequest || type == QEvent::Show
                         : type == QEvent::Resize || type == QEvent::Move) {
-        constexpr int margin = theme::Space::small;
+        constexpr int margin = common::theme::Space::small;
         const int wide = m_anchor.width() - 2 * margin;
         const int high = std::max(m_rows->heightForWidth(wide), m_rows->minimumSize().height());
         const int top = m_edge == Qt::TopEdge ? 0 : m_anchor.height() - high;
@@ -42,7 +42,7 @@ void Overlay::paintEvent(QPaintEvent* /*event*/)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(m_theme.colour(picture::Ink::Ground));
+    painter.setBrush(m_theme.colour(render::Ink::Ground));
     painter.drawRoundedRect(rect(), 6, 6);
 }
 

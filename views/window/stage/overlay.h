@@ -12,7 +12,7 @@ namespace lightcone::window {
 class Overlay final : public QWidget
 {
 public:
-    Overlay(const theme::Theme& theme, QWidget& anchor, Qt::Edge edge);
+    Overlay(const common::theme::Theme& theme, QWidget& anchor, Qt::Edge edge);
 
     [[nodiscard]] QBoxLayout& rows() const { return *m_rows; }
 
@@ -21,7 +21,7 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     QWidget& m_anchor;
     Qt::Edge m_edge;
     QBoxLayout* m_rows;

@@ -9,8 +9,8 @@
 
 namespace lightcone::window {
 
-using picture::Ink;
-using theme::Space;
+using common::theme::Space;
+using render::Ink;
 
 namespace {
 
@@ -27,7 +27,7 @@ void placeIn(QWidget& holder, QBoxLayout& layout, QWidget& widget, bool shown)
 
 } // namespace
 
-QToolButton* makeFillButton(const theme::Theme& theme, QWidget* parent)
+QToolButton* makeFillButton(const common::theme::Theme& theme, QWidget* parent)
 {
     auto* button = new QToolButton(parent);
     button->setProperty("bare", true);
@@ -44,13 +44,13 @@ QToolButton* makeFillButton(const theme::Theme& theme, QWidget* parent)
                                  : Pane::tr("Fill the window"));
         button->setAccessibleName(button->toolTip());
     };
-    QObject::connect(&theme, &theme::Theme::changed, button, dress);
+    QObject::connect(&theme, &common::theme::Theme::changed, button, dress);
     QObject::connect(button, &QToolButton::toggled, button, dress);
     dress();
     return button;
 }
 
-Pane::Pane(const theme::Theme& theme, Look look, QWidget* parent)
+Pane::Pane(const common::theme::Theme& theme, Look look, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_look(look)
@@ -86,7 +86,7 @@ Pane::Pane(const theme::Theme& theme, Look look, QWidget* parent)
 
     connect(m_tabs, &QTabBar::currentChanged, this,
             [this](int index) { emit chosen(m_listed.at(static_cast<std::size_t>(index))); });
-    connect(&theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+    connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }
 
 void Pane::hold(const std::vector<const StagePanel*>& panels, const StagePanel* front)

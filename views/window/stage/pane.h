@@ -43,7 +43,7 @@ struct StagePanel
 };
 
 /// Fills the window with a picture, and returns from there.
-QToolButton* makeFillButton(const theme::Theme& theme, QWidget* parent);
+QToolButton* makeFillButton(const common::theme::Theme& theme, QWidget* parent);
 
 /// A row of tabs above one of several panels. It only shows what the Stage decides.
 class Pane final : public QWidget
@@ -57,7 +57,7 @@ public:
         Picture, ///< the panel draws its own cards, and needs no tab while it is alone
     };
 
-    Pane(const theme::Theme& theme, Look look, QWidget* parent);
+    Pane(const common::theme::Theme& theme, Look look, QWidget* parent);
 
     /// Takes these panels from wherever they are. `front` is one of them, or nullptr.
     void hold(const std::vector<const StagePanel*>& panels, const StagePanel* front);
@@ -81,7 +81,7 @@ protected:
 private:
     void listTabs(const std::vector<const StagePanel*>& panels, const StagePanel* front);
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     Look m_look;
     QWidget* m_head;
     QTabBar* m_tabs;

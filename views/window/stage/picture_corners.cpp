@@ -7,13 +7,13 @@
 
 namespace lightcone::window {
 
-using topology::Topology;
+using panels::topology::Topology;
 
-PictureCorners::PictureCorners(const theme::Theme& theme, Stage& stage, Topology& topology)
+PictureCorners::PictureCorners(const common::theme::Theme& theme, Stage& stage, Topology& topology)
     : QObject(&topology)
     , m_topology(topology)
     , m_nodes(makeFillButton(theme, &topology))
-    , m_board(makeFillButton(theme, topology.findChild<topology::BoardView*>()))
+    , m_board(makeFillButton(theme, topology.findChild<panels::topology::BoardView*>()))
 {
     m_nodes->setObjectName(QStringLiteral("fillWithNodes"));
     m_board->setObjectName(QStringLiteral("fillWithBoard"));
@@ -52,7 +52,7 @@ bool PictureCorners::eventFilter(QObject* /*watched*/, QEvent* event)
 
 void PictureCorners::place()
 {
-    constexpr int margin = theme::Space::small; // between a picture's edge and its card
+    constexpr int margin = common::theme::Space::small; // between a picture's edge and its card
 
     const auto& board = m_topology.board();
     const int right = !board.isHidden() && board.x() > margin ? board.x() : m_topology.width();

@@ -9,7 +9,8 @@ namespace lightcone::window {
 class PictureCorners final : public QObject
 {
 public:
-    PictureCorners(const theme::Theme& theme, Stage& stage, topology::Topology& topology);
+    PictureCorners(const common::theme::Theme& theme, Stage& stage,
+                   panels::topology::Topology& topology);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -17,7 +18,7 @@ protected:
 private:
     void place();
 
-    topology::Topology& m_topology;
+    panels::topology::Topology& m_topology;
     QToolButton* m_nodes;
     QToolButton* m_board;
 };

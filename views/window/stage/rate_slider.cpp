@@ -54,12 +54,12 @@ RateSlider::RateSlider(const WindowContext& shared, QWidget* parent)
                              m_shared.cursor.event());
         }
     });
-    connect(&shared.run, &run::RunView::failed, this, [this] {
+    connect(&shared.run, &common::run::RunView::failed, this, [this] {
         m_shownRate.reset();
         refresh();
     });
-    connect(&shared.run, &run::RunView::opened, this, &RateSlider::refresh);
-    connect(&shared.run, &run::RunView::changed, this, &RateSlider::refresh);
+    connect(&shared.run, &common::run::RunView::opened, this, &RateSlider::refresh);
+    connect(&shared.run, &common::run::RunView::changed, this, &RateSlider::refresh);
     refresh();
 }
 

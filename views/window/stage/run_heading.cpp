@@ -12,10 +12,10 @@
 
 namespace lightcone::window {
 
-using run::Wording;
-using theme::Space;
+using common::run::Wording;
+using common::theme::Space;
 
-RunHeading::RunHeading(run::RunView& run, QList<QAction*> commands, QWidget* parent)
+RunHeading::RunHeading(common::run::RunView& run, QList<QAction*> commands, QWidget* parent)
     : QWidget(parent)
     , m_run(run)
     , m_commands(std::move(commands))
@@ -40,8 +40,8 @@ RunHeading::RunHeading(run::RunView& run, QList<QAction*> commands, QWidget* par
     row->addWidget(m_branch, 0, Qt::AlignTop);
 
     connect(m_branches, &QMenu::aboutToShow, this, &RunHeading::fillBranches);
-    connect(&run, &run::RunView::opened, this, &RunHeading::refresh);
-    connect(&run, &run::RunView::changed, this, &RunHeading::refresh);
+    connect(&run, &common::run::RunView::opened, this, &RunHeading::refresh);
+    connect(&run, &common::run::RunView::changed, this, &RunHeading::refresh);
     refresh();
 }
 

@@ -17,14 +17,14 @@ class RunHeading final : public QWidget
 
 public:
     /// commands: follow the branches in their menu.
-    RunHeading(run::RunView& run, QList<QAction*> commands, QWidget* parent);
+    RunHeading(common::run::RunView& run, QList<QAction*> commands, QWidget* parent);
 
 private:
     void refresh();
     void fillBranches();
     [[nodiscard]] QString title() const;
 
-    run::RunView& m_run;
+    common::run::RunView& m_run;
     QList<QAction*> m_commands;
     QLabel* m_title;
     QToolButton* m_branch;

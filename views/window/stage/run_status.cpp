@@ -18,7 +18,7 @@
 
 namespace lightcone::window {
 
-using run::Wording;
+using common::run::Wording;
 
 namespace {
 
@@ -86,9 +86,9 @@ RunStatus::RunStatus(const WindowContext& shared, QWidget* parent)
     }
     rows->addWidget(new InjectedFaults(shared.run, this), 0, Qt::AlignLeft);
 
-    connect(m_toEnd, &QToolButton::clicked, &shared.transport, &Transport::toEnd);
-    connect(&shared.transport, &Transport::changed, this, &RunStatus::refresh);
-    connect(&shared.cursor, &theme::Cursor::changed, this, &RunStatus::refresh);
+    connect(m_toEnd, &QToolButton::clicked, &shared.transport, &common::run::Transport::toEnd);
+    connect(&shared.transport, &common::run::Transport::changed, this, &RunStatus::refresh);
+    connect(&shared.cursor, &common::theme::Cursor::changed, this, &RunStatus::refresh);
     refresh();
     showModules();
 }
@@ -121,7 +121,7 @@ void RunStatus::refresh()
         return;
     }
     m_position->setText(
-        run::bothTimes(*run.trace(), m_shared.cursor.instant()) + QStringLiteral(" · ")
+        common::run::bothTimes(*run.trace(), m_shared.cursor.instant()) + QStringLiteral(" · ")
         + tr("event %1 of %2")
               .arg(Wording::count(m_shared.cursor.event().value), Wording::count(run.events())));
     m_origin->setText(originText());
@@ -151,7 +151,7 @@ void RunStatus::showActivity()
                             : alarms > 0
                             ? tr("%1 · alarms: %2").arg(Wording::status(snapshot)).arg(alarms)
                             : Wording::status(snapshot));
-    lessons::setStyled(
+    pages::lesson::setStyled(
         *m_activity, "tone",
         QString::fromLatin1(alarms > 0 || (playing && reachesNone) ? "bad"
                                 : playing && !isBehind && !missesOne && snapshot.symptoms.empty()

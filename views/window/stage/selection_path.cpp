@@ -15,8 +15,8 @@
 
 namespace lightcone::window {
 
-SelectionPath::SelectionPath(const theme::Theme& theme, run::RunView& run, QAction& back,
-                             QWidget* parent)
+SelectionPath::SelectionPath(const common::theme::Theme& theme, common::run::RunView& run,
+                             QAction& back, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_run(run)
@@ -38,7 +38,7 @@ SelectionPath::SelectionPath(const theme::Theme& theme, run::RunView& run, QActi
     m_back = button;
 
     auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(theme::Space::wide, 0, theme::Space::medium, 0);
+    row->setContentsMargins(common::theme::Space::wide, 0, common::theme::Space::medium, 0);
     row->setSpacing(0);
     row->addWidget(m_path, 1);
     row->addWidget(button, 0, Qt::AlignTop);
@@ -49,39 +49,39 @@ SelectionPath::SelectionPath(const theme::Theme& theme, run::RunView& run, QActi
         m_path, &QLabel::linkActivated, this,
         [this](const QString& depth) { m_run.selection().truncate(depth.toUInt()); },
         Qt::QueuedConnection);
-    connect(&run, &run::RunView::selectionChanged, this, &SelectionPath::refresh);
-    connect(&run.cursor(), &theme::Cursor::changed, this, &SelectionPath::refresh);
-    connect(&theme, &theme::Theme::changed, this, &SelectionPath::refresh);
+    connect(&run, &common::run::RunView::selectionChanged, this, &SelectionPath::refresh);
+    connect(&run.cursor(), &common::theme::Cursor::changed, this, &SelectionPath::refresh);
+    connect(&theme, &common::theme::Theme::changed, this, &SelectionPath::refresh);
     refresh();
 }
 
-QString SelectionPath::labelOf(run::Selection::Level level) const
+QString SelectionPath::labelOf(common::run::Selection::Level level) const
 {
-    using Level = run::Selection::Level;
+    using Level = common::run::Selection::Level;
     const auto& selection = m_run.selection();
     const auto& about = m_run.trace()->about();
     switch (level) {
     case Level::Range:
         return tr("%1 to %2")
-            .arg(run::timeIn(*m_run.trace(), selection.range()->from),
-                 run::timeIn(*m_run.trace(), selection.range()->to));
+            .arg(common::run::timeIn(*m_run.trace(), selection.range()->from),
+                 common::run::timeIn(*m_run.trace(), selection.range()->to));
     case Level::Incident: {
-        const auto time = q(episodes::instantText(selection.incident()->begins, about));
+        const auto time = q(explain::episodes::instantText(selection.incident()->begins, about));
         return time.isEmpty() ? tr("incident") : tr("incident at %1").arg(time);
     }
     case Level::Episode: {
         constexpr int maxWidth = 220;
-        picture::Words words;
-        run::Wording::translate(words, about.card.id);
+        render::Words words;
+        common::run::Wording::translate(words, about.card.id);
         return fontMetrics().elidedText(q(wordingOf(*selection.episode(), about, words).title),
                                         Qt::ElideRight, maxWidth);
     }
     case Level::Request:
-        return q(analysis::nameOf(selection.request()->request.id, about));
+        return q(analysis::requests::nameOf(selection.request()->request.id, about));
     case Level::Step:
         break;
     }
-    return tr("event %1").arg(run::Wording::count(m_run.cursor().event().value));
+    return tr("event %1").arg(common::run::Wording::count(m_run.cursor().event().value));
 }
 
 void SelectionPath::refresh()
@@ -91,7 +91,7 @@ void SelectionPath::refresh()
     auto label = !m_run.trace() ? QString() : levels.empty() ? tr("The whole run") : tr("Run");
     for (std::size_t depth = 0; depth < levels.size(); ++depth) {
         html += QStringLiteral("<a href=\"%1\" style=\"color:%2; text-decoration:none\">%3</a> › ")
-                    .arg(QString::number(depth), m_theme.colour(picture::Ink::Calm).name(), label);
+                    .arg(QString::number(depth), m_theme.colour(render::Ink::Calm).name(), label);
         label = labelOf(levels[depth]).toHtmlEscaped().replace(u' ', QChar(QChar::Nbsp));
     }
     m_path->setText(html + QStringLiteral("<b>%1</b>").arg(label));

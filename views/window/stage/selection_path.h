@@ -16,14 +16,15 @@ class SelectionPath final : public QWidget
 
 public:
     /// back: leaves the innermost level.
-    SelectionPath(const theme::Theme& theme, run::RunView& run, QAction& back, QWidget* parent);
+    SelectionPath(const common::theme::Theme& theme, common::run::RunView& run, QAction& back,
+                  QWidget* parent);
 
 private:
     void refresh();
-    [[nodiscard]] QString labelOf(run::Selection::Level level) const;
+    [[nodiscard]] QString labelOf(common::run::Selection::Level level) const;
 
-    const theme::Theme& m_theme;
-    run::RunView& m_run;
+    const common::theme::Theme& m_theme;
+    common::run::RunView& m_run;
     QLabel* m_path;
     QWidget* m_back = nullptr;
 };

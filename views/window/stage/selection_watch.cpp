@@ -7,14 +7,14 @@
 
 namespace lightcone::window {
 
-SelectionWatch::SelectionWatch(Stage& stage, run::RunView& run)
+SelectionWatch::SelectionWatch(Stage& stage, common::run::RunView& run)
     : QObject(&stage)
     , m_stage(stage)
     , m_cursor(run.cursor())
 {
     connect(&stage, &Stage::arranged, this,
             [this] { m_covers = m_covers && m_stage.isInFront(PanelId::Details); });
-    connect(&m_cursor, &theme::Cursor::changed, this, [this, known = EventId()]() mutable {
+    connect(&m_cursor, &common::theme::Cursor::changed, this, [this, known = EventId()]() mutable {
         const auto message = m_cursor.message();
         if (std::exchange(known, message) != message && message
             && !m_stage.isInFront(PanelId::Details)) {
@@ -22,7 +22,7 @@ SelectionWatch::SelectionWatch(Stage& stage, run::RunView& run)
             m_covers = true;
         }
     });
-    connect(&run, &run::RunView::acted, this, [this] {
+    connect(&run, &common::run::RunView::acted, this, [this] {
         // Whoever delivers a message from the details wants to see its effect there.
         const auto& details = *m_stage.panel(PanelId::Details).content;
         if (!details.underMouse() && !details.isAncestorOf(details.window()->focusWidget())) {
@@ -37,12 +37,12 @@ bool SelectionWatch::eventFilter(QObject* watched, QEvent* event)
     if (type == QEvent::MouseButtonPress || type == QEvent::MouseButtonRelease
         || type == QEvent::KeyPress) {
         auto node = m_cursor.node();
-        if (const auto* nodes = qobject_cast<topology::Topology*>(watched);
+        if (const auto* nodes = qobject_cast<panels::topology::Topology*>(watched);
             nodes != nullptr && type == QEvent::MouseButtonRelease) {
             const auto at = static_cast<QMouseEvent*>(event)->position();
             const auto hit = nodes->drawing().hit({at.x(), at.y()}, 5);
             // A click on the selected node selects it anew.
-            node = hit.kind == picture::Subject::Kind::Node ? NodeId() : node;
+            node = hit.kind == render::Subject::Kind::Node ? NodeId() : node;
         }
         QTimer::singleShot(0, this, [this, node, at = m_cursor.event()] { compare(node, at); });
     }

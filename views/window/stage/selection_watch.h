@@ -10,7 +10,7 @@ namespace lightcone::window {
 class SelectionWatch final : public QObject
 {
 public:
-    SelectionWatch(Stage& stage, run::RunView& run);
+    SelectionWatch(Stage& stage, common::run::RunView& run);
 
     /// Selections in this widget count. Others, such as those of an episode, do not.
     void watch(QWidget& view) { view.installEventFilter(this); }
@@ -23,7 +23,7 @@ private:
     void uncover();
 
     Stage& m_stage;
-    const theme::Cursor& m_cursor;
+    const common::theme::Cursor& m_cursor;
     bool m_covers = false; ///< the details are in front because of a selection
 };
 

@@ -14,7 +14,7 @@
 
 namespace lightcone::window {
 
-using theme::Space;
+using common::theme::Space;
 
 namespace {
 
@@ -55,13 +55,13 @@ int percentOf(int part, int whole)
 
 } // namespace
 
-Stage::Stage(const theme::Theme& theme, QWidget* parent)
+Stage::Stage(const common::theme::Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
 {
     build();
     connectPanes();
-    connect(&theme, &theme::Theme::changed, this, qOverload<>(&QWidget::update));
+    connect(&theme, &common::theme::Theme::changed, this, qOverload<>(&QWidget::update));
 }
 
 int Stage::columnWidthFor(int window)
@@ -497,7 +497,7 @@ bool Stage::eventFilter(QObject* watched, QEvent* event)
 
 void Stage::paintEvent(QPaintEvent* /*event*/)
 {
-    QPainter(this).fillRect(rect(), m_theme.colour(picture::Ink::Ground));
+    QPainter(this).fillRect(rect(), m_theme.colour(render::Ink::Ground));
 }
 
 void Stage::keyPressEvent(QKeyEvent* event)

@@ -21,7 +21,7 @@ public:
     /// Below this width, the scenario has no room beside the timeline, and becomes a tab.
     static constexpr int narrowBelow = 1120;
 
-    Stage(const theme::Theme& theme, QWidget* parent);
+    Stage(const common::theme::Theme& theme, QWidget* parent);
 
     /// 330 pixels of a window of 1280, and 420 of 1920.
     static int columnWidthFor(int window);
@@ -134,7 +134,7 @@ private:
     [[nodiscard]] const StagePanel* frontOf(Place place) const;
     [[nodiscard]] bool shows(Place place) const;
 
-    const theme::Theme& m_theme;
+    const common::theme::Theme& m_theme;
     std::array<StagePanel, static_cast<std::size_t>(PanelId::Scenario) + 1> m_panels;
     std::array<Pane*, places.size()> m_panes{};
     QWidget* m_column = nullptr;

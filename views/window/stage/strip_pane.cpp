@@ -14,14 +14,14 @@ constexpr double laneDropReach = 24;
 
 } // namespace
 
-StripPane::StripPane(const theme::Theme& theme, run::RunView& run, Stage& stage,
-                     timeline::Canvas& canvas)
+StripPane::StripPane(const common::theme::Theme& theme, common::run::RunView& run, Stage& stage,
+                     panels::timeline::Canvas& canvas)
     : QWidget(&stage)
     , m_run(run)
     , m_canvas(canvas)
-    , m_strip(new strip::FaultStrip(theme, run, this))
+    , m_strip(new panels::strip::FaultStrip(theme, run, this))
 {
-    using theme::Space;
+    using common::theme::Space;
     auto* card = new QFrame(this);
     card->setProperty("kind", "sheet");
     auto* inner = new QVBoxLayout(card);
@@ -38,21 +38,21 @@ StripPane::StripPane(const theme::Theme& theme, run::RunView& run, Stage& stage,
     };
     place();
     connect(&stage, &Stage::arranged, this, place);
-    connect(m_strip, &strip::FaultStrip::rangeSelected, this,
+    connect(m_strip, &panels::strip::FaultStrip::rangeSelected, this,
             [&stage] { stage.bringForward(PanelId::Details); });
-    connect(&editor(), &strip::FaultEditor::previewChanged, this, [this] {
+    connect(&editor(), &panels::strip::FaultEditor::previewChanged, this, [this] {
         const auto preview = editor().preview();
         m_canvas.showPreview(preview ? preview->edited.run.recording.trace : nullptr,
                              {preview, preview ? &preview->cost.story : nullptr});
     });
-    connect(&editor(), &strip::FaultEditor::began, this, [this] {
+    connect(&editor(), &panels::strip::FaultEditor::began, this, [this] {
         if (!m_canvas.showsOverview()) {
             m_canvas.showOverview();
         }
     });
-    connect(&canvas, &timeline::Canvas::shownChanged, this, &StripPane::readLanes);
-    connect(&canvas, &timeline::Canvas::shownChanged, this, [this] {
-        const run::TimeRange viewed{m_canvas.scale().first, m_canvas.scale().last()};
+    connect(&canvas, &panels::timeline::Canvas::shownChanged, this, &StripPane::readLanes);
+    connect(&canvas, &panels::timeline::Canvas::shownChanged, this, [this] {
+        const common::run::TimeRange viewed{m_canvas.scale().first, m_canvas.scale().last()};
         m_strip->markViewed(m_canvas.showsOverview() ? std::nullopt : std::optional(viewed));
     });
     m_strip->setNodeFinder(
@@ -68,8 +68,8 @@ void StripPane::readLanes()
     }
     m_lanes.clear();
     for (const auto& item : shown->drawing.items) {
-        const auto* box = std::get_if<picture::RectItem>(&item.shape);
-        if (box != nullptr && item.subject.kind == picture::Subject::Kind::Lane
+        const auto* box = std::get_if<render::RectItem>(&item.shape);
+        if (box != nullptr && item.subject.kind == render::Subject::Kind::Lane
             && box->rect.x < shown->scale.gutter) {
             m_lanes.emplace_back(item.subject.node, box->rect.centre().y);
         }
@@ -92,15 +92,15 @@ std::optional<StripPane::Target> StripPane::targetAt(QPointF at) const
     const bool showsAll = scale.first <= Instant{} && scale.last() >= m_run.now();
     const auto node = laneAt(at, showsAll ? m_canvas.height() : lanePressReach);
     if (!node || !isVisible() || !m_strip->runStrip() || !editor().canEdit()
-        || at.x() < scale.gutter || at.x() > scale.x(m_run.now()) + strip::gripReach) {
+        || at.x() < scale.gutter || at.x() > scale.x(m_run.now()) + panels::strip::gripReach) {
         return std::nullopt;
     }
     const auto subject = m_canvas.subjectAt(at);
     for (const auto& bar : m_strip->runStrip()->bars) {
-        if (subject.kind == picture::Subject::Kind::Fault && subject.event == bar.subject.event) {
+        if (subject.kind == render::Subject::Kind::Fault && subject.event == bar.subject.event) {
             const double left = scale.x(bar.from);
             const double right = scale.x(bar.to.value_or(m_run.now()));
-            return Target{at, bar, strip::gripAt({left, 0, right - left, 0}, at.x())};
+            return Target{at, bar, panels::strip::gripAt({left, 0, right - left, 0}, at.x())};
         }
     }
     return Target{at, {.node = node}};
@@ -109,19 +109,20 @@ std::optional<StripPane::Target> StripPane::targetAt(QPointF at) const
 void StripPane::drag(const Target& target, const QMouseEvent& event)
 {
     const auto& scale = m_canvas.scale();
-    const auto step = roundStep(scale, strip::mouseStep);
+    const auto step = roundStep(scale, panels::strip::mouseStep);
     const auto first = scale.at(target.position.x());
     const auto last = scale.at(event.position().x());
     if (!target.bar.act) {
-        const auto from = strip::snapped(std::min({first, last, m_run.now() - step}), step);
-        const strip::FaultDraft empty{from, from, target.bar.node,
-                                      strip::newFaultVerb(event.modifiers())};
-        editor().update(empty.moved(strip::Grip::End, std::max({first - from, last - from, step}),
-                                    step, m_run.now()));
+        const auto from = panels::strip::snapped(std::min({first, last, m_run.now() - step}), step);
+        const panels::strip::FaultDraft empty{from, from, target.bar.node,
+                                              panels::strip::newFaultVerb(event.modifiers())};
+        editor().update(empty.moved(panels::strip::Grip::End,
+                                    std::max({first - from, last - from, step}), step,
+                                    m_run.now()));
         return;
     }
     auto draft = editor().original().moved(target.grip, last - first, step, m_run.now());
-    if (target.grip == strip::Grip::Whole) {
+    if (target.grip == panels::strip::Grip::Whole) {
         draft.giveTo(laneAt(event.position(), laneDropReach), target.bar);
     }
     editor().update(draft);
@@ -151,12 +152,13 @@ bool StripPane::eventFilter(QObject* /*watched*/, QEvent* event)
         const auto hovered =
             mouse.buttons() == Qt::NoButton ? targetAt(mouse.position()) : std::nullopt;
         if (hovered) {
-            m_canvas.setCursor(hovered->bar.act ? strip::cursorOf(hovered->grip) : Qt::CrossCursor);
+            m_canvas.setCursor(hovered->bar.act ? panels::strip::cursorOf(hovered->grip)
+                                                : Qt::CrossCursor);
         }
         return hovered.has_value();
     }
     if (!m_isDragging
-        && (mouse.position() - target->position).manhattanLength() >= strip::dragDistance) {
+        && (mouse.position() - target->position).manhattanLength() >= panels::strip::dragDistance) {
         m_canvas.cancelPress();
         m_isDragging = editor().begin(target->bar);
     }

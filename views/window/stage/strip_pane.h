@@ -13,9 +13,10 @@ class StripPane final : public QWidget
     Q_OBJECT
 
 public:
-    StripPane(const theme::Theme& theme, run::RunView& run, Stage& stage, timeline::Canvas& canvas);
+    StripPane(const common::theme::Theme& theme, common::run::RunView& run, Stage& stage,
+              panels::timeline::Canvas& canvas);
 
-    [[nodiscard]] strip::FaultEditor& editor() const { return m_strip->editor(); }
+    [[nodiscard]] panels::strip::FaultEditor& editor() const { return m_strip->editor(); }
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -25,8 +26,8 @@ private:
     struct Target
     {
         QPointF position{};
-        picture::ActBar bar{}; ///< without an act: a new fault of its node
-        strip::Grip grip = strip::Grip::Whole;
+        render::ActBar bar{}; ///< without an act: a new fault of its node
+        panels::strip::Grip grip = panels::strip::Grip::Whole;
     };
 
     void readLanes();
@@ -34,11 +35,11 @@ private:
     [[nodiscard]] std::optional<Target> targetAt(QPointF) const;
     void drag(const Target&, const QMouseEvent&);
 
-    run::RunView& m_run;
-    timeline::Canvas& m_canvas;
-    strip::FaultStrip* m_strip;
+    common::run::RunView& m_run;
+    panels::timeline::Canvas& m_canvas;
+    panels::strip::FaultStrip* m_strip;
     std::vector<std::pair<NodeId, double>> m_lanes; ///< their middles; kept during a preview
-    run::OfTrace<std::optional<Target>> m_pressed{m_run};
+    common::run::OfTrace<std::optional<Target>> m_pressed{m_run};
     bool m_isDragging = false;
 };
 

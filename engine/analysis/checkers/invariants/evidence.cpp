@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <fmt/ranges.h>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -144,4 +144,4 @@ std::vector<Check> Evidence::weigh(std::vector<Check> checks) const
     return checks;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 struct Check;
 
@@ -40,4 +40,4 @@ private:
     std::vector<std::pair<std::string, std::uint64_t>> m_done; ///< by type of request
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -6,7 +6,7 @@
 #include <span>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 Monitor::Monitor(const node::Protocol& protocol, const node::SetupPtr& setup)
     : m_invariants(protocol.invariants(setup))
@@ -136,4 +136,4 @@ void Monitor::recorded(std::size_t place, EventId event)
     entry.recorded = event;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

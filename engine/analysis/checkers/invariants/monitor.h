@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// Shows each step of a run to the protocol's invariants. It is a value: a copy continues with its
 /// own copy of the run, so branches and keyframes contain their checks.
@@ -76,4 +76,4 @@ private:
     std::uint64_t m_steps = 0;
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// The calls and returns of the operations that are not in the order yet, sorted by time: a linked
 /// list. An operation is removed in constant time, and restored in the opposite order (Lowe 2017).
@@ -77,4 +77,4 @@ private:
     std::vector<std::uint32_t> m_previous;
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

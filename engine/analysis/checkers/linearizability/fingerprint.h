@@ -2,7 +2,7 @@
 
 #include <cstdint>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// 128 bits that represent a set or a state. Parts are combined by exclusive or, so adding a part
 /// again removes it. Among a thousand million different configurations, two have the same
@@ -42,4 +42,4 @@ private:
     }
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -10,7 +10,7 @@
 #include <memory>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -367,4 +367,4 @@ std::string sentence(const History& history, const KeyJudgement& key)
         + hiddenDifference(culprit, key.couldHold) + doubt;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

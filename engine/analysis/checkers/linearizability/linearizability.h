@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// The type of the objects. Linearizability is local (Herlihy and Wing 1990, theorem 1), so each
 /// key is judged alone. The same holds for registers that no transaction connects.
@@ -129,4 +129,4 @@ std::set<std::string> keysOf(const History&);
 /// held 2".
 std::string sentence(const History&, const KeyJudgement&);
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

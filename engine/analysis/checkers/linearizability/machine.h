@@ -6,7 +6,7 @@
 #include <limits>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// When an operation of a Machine happened.
 struct Span
@@ -56,4 +56,4 @@ public:
     [[nodiscard]] virtual Fingerprint effectOf(std::uint32_t operation) const = 0;
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

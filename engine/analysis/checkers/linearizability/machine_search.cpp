@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 MachineSearch::MachineSearch(Machine& machine, Meter& meter)
     : m_machine(machine)
@@ -229,4 +229,4 @@ std::vector<std::size_t> MachineSearch::order() const
     return order;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

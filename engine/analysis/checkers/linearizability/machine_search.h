@@ -10,7 +10,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// Looks for an order of a machine's operations: Wing and Gong's search (1993) with Lowe's memory
 /// of configurations (2017). These rules keep the search small and miss no order:
@@ -65,4 +65,4 @@ private:
     bool m_full = false;
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

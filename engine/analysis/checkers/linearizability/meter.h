@@ -5,7 +5,7 @@
 #include <functional>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// Counts the steps of searches and ends them at the limit.
 class Meter
@@ -53,4 +53,4 @@ private:
 
 enum class Found : std::uint8_t { Order, None, GaveUp };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

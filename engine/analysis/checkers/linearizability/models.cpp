@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -106,4 +106,4 @@ Model modelFor(const History& history)
     return model;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

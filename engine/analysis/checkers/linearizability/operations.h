@@ -3,7 +3,7 @@
 #include "engine/analysis/history/history.h"
 
 /// What the searches know of histories.
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 using history::Action;
 using history::Datum;
@@ -12,4 +12,4 @@ using history::History;
 using history::Operation;
 using history::SmallText;
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <map>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 /// The detail of the note. Its tag is that of the key, and its cause the event that it follows.
@@ -190,4 +190,4 @@ void weighOutsideWrites(Judgement& judgement, const History& history, const trac
     }
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -4,7 +4,7 @@
 #include "engine/trace/trace.h"
 
 /// Writes that are no operations of a run's history, such as those of etcdctl.
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// The note that a client outside the run has written at that member, at some time after an event.
 /// key: none if it may have changed any.
@@ -22,4 +22,4 @@ bool hasOutsideWrite(const trace::Trace&, EventId after, EventId last);
 /// - An incomplete history never holds. An impossible answer after its first gap is suspect.
 void weighOutsideWrites(Judgement&, const History&, const trace::Trace&, EventId last);
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

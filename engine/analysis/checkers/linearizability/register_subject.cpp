@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -205,4 +205,4 @@ std::unique_ptr<Subject> registerSubject(const History& history, const Places& p
     return std::make_unique<RegisterSubject>(history, places, meter);
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

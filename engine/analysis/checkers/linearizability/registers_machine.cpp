@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 RegistersMachine::RegistersMachine(std::vector<RegistersStep> steps,
                                    std::vector<std::uint32_t> registerOfFact,
@@ -142,4 +142,4 @@ Fingerprint RegistersMachine::effectOf(std::uint32_t operation) const
     return effect;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

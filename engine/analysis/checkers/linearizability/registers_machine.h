@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// A transaction on several registers. A fact is a register with a value.
 struct RegistersStep
@@ -73,4 +73,4 @@ private:
     std::vector<std::uint32_t> m_learnt;
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

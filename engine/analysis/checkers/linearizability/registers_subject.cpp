@@ -10,7 +10,7 @@
 #include <optional>
 #include <string_view>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -256,4 +256,4 @@ std::unique_ptr<Subject> registersSubject(const History& history, const Places& 
     return std::make_unique<RegistersSubject>(history, places, meter);
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -5,7 +5,7 @@
 #include <tuple>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -407,4 +407,4 @@ int Search::begins() const
     return Move::nothing;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -11,7 +11,7 @@
 #include <map>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// One operation on one object, for the search: the value that it needs for its answer, and the
 /// value that it leaves.
@@ -128,4 +128,4 @@ private:
     Meter& m_meter;
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

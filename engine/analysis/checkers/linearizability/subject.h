@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// An initial value: a key and its value.
 using Start = std::pair<std::string, Datum>;
@@ -70,4 +70,4 @@ std::unique_ptr<Subject> registersSubject(const History&, const Places&, Meter&)
 /// registers. The error names the invalid transaction.
 Result<std::vector<std::pair<std::string, Places>>> groupsOf(const History&, const Places&);
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

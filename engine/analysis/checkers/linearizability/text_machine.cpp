@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 TextMachine::TextMachine(std::vector<TextStep> steps, const std::string& initial)
     : m_steps(std::move(steps))
@@ -168,4 +168,4 @@ Fingerprint TextMachine::effectOf(std::uint32_t operation) const
     return effect;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

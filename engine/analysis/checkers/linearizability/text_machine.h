@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// The effect of an operation on a text.
 struct TextStep
@@ -71,4 +71,4 @@ private:
     std::vector<std::uint32_t> m_performed;
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string_view>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -136,4 +136,4 @@ Result<std::unique_ptr<Subject>> textSubject(const History& history, const Place
     return std::unique_ptr<Subject>(std::make_unique<TextSubject>(history, places, isList, meter));
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// The position of the fingerprint, or the empty slot for it.
 std::size_t VisitedSet::placeOf(const Part& part, const Fingerprint& fingerprint)
@@ -61,4 +61,4 @@ VisitedSet::Answer VisitedSet::add(Fingerprint fingerprint)
     return Answer::New;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// The configurations that a search has seen, within a memory limit.
 class VisitedSet
@@ -44,4 +44,4 @@ private:
     std::array<Part, 16> m_parts;
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::judge::raft {
+namespace lightcone::analysis::checkers::raft {
 
 enum class Role : std::uint8_t { Follower, PreCandidate, Candidate, Leader };
 
@@ -68,4 +68,4 @@ struct Witness
 /// The name of a node in sentences.
 using NameOf = std::function<std::string(NodeId)>;
 
-} // namespace lightcone::judge::raft
+} // namespace lightcone::analysis::checkers::raft

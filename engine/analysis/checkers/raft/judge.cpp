@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::judge::raft {
+namespace lightcone::analysis::checkers::raft {
 namespace {
 
 constexpr std::array<RuleCard, ruleCount> ruleCards{{
@@ -375,4 +375,4 @@ std::array<Verdict, ruleCount> Judge::verdicts() const
     return all;
 }
 
-} // namespace lightcone::judge::raft
+} // namespace lightcone::analysis::checkers::raft

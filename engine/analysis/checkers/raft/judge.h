@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::judge::raft {
+namespace lightcone::analysis::checkers::raft {
 
 enum class Rule : std::uint8_t { OneLeader, OneVote, TermNeverFalls, NoOlderLog, CommitNeverFalls };
 constexpr std::size_t ruleCount = 5;
@@ -114,4 +114,4 @@ private:
     std::vector<Comparison> m_comparisons;
 };
 
-} // namespace lightcone::judge::raft
+} // namespace lightcone::analysis::checkers::raft

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -209,4 +209,4 @@ Findings judge(const Transactions& history, Isolation isolation)
     return std::move(analysis.findings);
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// What the parts of judge() for transactions share.
 struct Analysis
@@ -54,4 +54,4 @@ std::optional<std::string> doubtAboutAtomicReads(const Analysis&);
 void orderLists(Analysis&);
 void orderRegisters(Analysis&);
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -117,4 +117,4 @@ std::string briefly(std::string_view text, std::size_t longest)
                                   : std::string(describe::utf8Prefix(text, longest)) + "…";
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

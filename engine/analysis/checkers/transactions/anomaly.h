@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// How an operation ended, and when: positions among all beginnings and ends of its history.
 struct Interval
@@ -89,4 +89,4 @@ const AnomalyKind& kindOf(std::span<const AnomalyKind>, std::string_view name);
 /// A key or value for a sentence: a long one is cut.
 std::string briefly(std::string_view text, std::size_t longest = 60);
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -10,7 +10,7 @@
 #include <tuple>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -533,4 +533,4 @@ DependencyGraph::Cycles DependencyGraph::cycles(Isolation models) &&
     return cycles;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

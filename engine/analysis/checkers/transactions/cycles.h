@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// Why one transaction comes before another (Adya 1999, section 3.1), from the strongest reason.
 enum class Dependency : std::uint8_t {
@@ -85,4 +85,4 @@ private:
     std::array<std::uint64_t, static_cast<std::size_t>(Dependency::Onward) + 1> m_counts{};
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

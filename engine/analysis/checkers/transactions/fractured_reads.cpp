@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -100,4 +100,4 @@ std::optional<std::string> doubtAboutAtomicReads(const Analysis& analysis)
     return FractureSearch(analysis).run();
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -175,4 +175,4 @@ Isolation forbiddersOf(CycleKind kind, CycleOrder order)
         [&](const IsolationModel& each) { return each.cycle >= kind && each.order >= order; });
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

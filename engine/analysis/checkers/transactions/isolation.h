@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// A set of Elle's consistency models. They form a partial order: none implies a later one.
 enum class Isolation : std::uint16_t {
@@ -68,4 +68,4 @@ Isolation modelOfOrder(Isolation, CycleOrder);
 /// The models that forbid such a cycle.
 Isolation forbiddersOf(CycleKind, CycleOrder);
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -253,4 +253,4 @@ void examineReads(Analysis& analysis)
     examiner.finish();
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

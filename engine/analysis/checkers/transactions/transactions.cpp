@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 void Transactions::begin(const Interval& interval)
 {
@@ -110,4 +110,4 @@ std::string Transactions::describe(std::uint32_t transaction) const
     return fmt::format("{}", fmt::join(parts, ", "));
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 enum class Objects : std::uint8_t {
     Lists, ///< a write appends an element, and a read gives all of them
@@ -99,4 +99,4 @@ private:
 /// 2020), from the simplest. The time is nearly linear.
 Findings judge(const Transactions&, Isolation);
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -5,7 +5,7 @@
 #include <numeric>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -303,4 +303,4 @@ void orderRegisters(Analysis& analysis)
     });
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -12,7 +12,7 @@
 #include <charconv>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace json = boost::json;
 
@@ -190,4 +190,4 @@ std::string quoteLine(std::string_view line)
     return line.size() > most ? shown + "…" : shown;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -9,7 +9,7 @@
 // JSON whose numbers stay what they are. Boost.JSON alone rounds fractions wrongly, and makes
 // fractions of whole numbers with more than 64 bits. Here such a wide number is a string that
 // begins with a byte that no text has, so write values with jsonText(), never with serialize().
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 boost::json::value parseExactly(std::string_view, boost::system::error_code&);
 
@@ -28,4 +28,4 @@ std::string identityOf(const boost::json::value&);
 /// A line as it is quoted in reports: on one line, not too long.
 std::string quoteLine(std::string_view line);
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

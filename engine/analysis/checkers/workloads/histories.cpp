@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace json = boost::json;
 using history::Ending;
@@ -326,4 +326,4 @@ Result<JudgedHistory> judgeRun(const trace::Trace& trace, const HistoryOptions& 
                            options.isolation.value_or(isolationOfRun(about)));
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

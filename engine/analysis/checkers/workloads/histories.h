@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 struct HistoryOptions
 {
@@ -73,4 +73,4 @@ bool hasWorkload(const trace::About&);
 /// Judges the requests and answers of such a run again.
 Result<JudgedHistory> judgeRun(const trace::Trace&, const HistoryOptions& = {});
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

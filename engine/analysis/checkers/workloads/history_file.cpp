@@ -12,7 +12,7 @@
 #include <tuple>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace json = boost::json;
 namespace edn = history::edn;
@@ -346,4 +346,4 @@ Result<HistoryFile> readHistoryFile(std::string_view text, std::string_view work
     return std::move(builder.file);
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

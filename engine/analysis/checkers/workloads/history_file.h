@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// A Jepsen history as the requests and answers of Maelstrom's protocol. Each process is a node.
 /// An "event" has the number of its line, unless lines hold several.
@@ -21,4 +21,4 @@ struct HistoryFile
 
 Result<HistoryFile> readHistoryFile(std::string_view text, std::string_view workload);
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

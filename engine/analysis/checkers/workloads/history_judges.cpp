@@ -12,7 +12,7 @@
 #include <utility>
 
 // The judges that look at a whole history at once: transactions and Kafka.
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace json = boost::json;
 using history::Ending;
@@ -146,7 +146,7 @@ public:
                                                 std::pair(realTimeEnding, CycleOrder::RealTime)}) {
                 if (card.name == kindOf(transactionAnomalies(), ending).rule
                     && isolation() != Isolation::StrictSerializable) {
-                    card.source = judge::nameOf(modelOfOrder(isolation(), order));
+                    card.source = checkers::nameOf(modelOfOrder(isolation(), order));
                 }
             }
         }
@@ -181,7 +181,7 @@ public:
         return verdictOf([&] { return judge(m_history, isolation()); },
                          fmt::format("{} transactions on {} keys were judged as {}",
                                      m_history.size(), m_history.keys().size(),
-                                     judge::nameOf(isolation())));
+                                     checkers::nameOf(isolation())));
     }
 
 private:
@@ -344,4 +344,4 @@ std::unique_ptr<WorkloadJudge> rwRegisterJudge(const WorkloadSettings& terms)
     return std::make_unique<TransactionJudge>(terms, Objects::Registers);
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -20,7 +20,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// How long values took from their acknowledgement until no read lacked them any more, in whole
 /// milliseconds: Maelstrom's :stable-latencies.
@@ -155,4 +155,4 @@ std::unique_ptr<WorkloadJudge> kafkaJudge(const WorkloadSettings& = {});
 std::unique_ptr<WorkloadJudge> listAppendJudge(const WorkloadSettings& = {});
 std::unique_ptr<WorkloadJudge> rwRegisterJudge(const WorkloadSettings& = {});
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -12,7 +12,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace json = boost::json;
 using history::Ending;
@@ -414,23 +414,23 @@ public:
     [[nodiscard]] WorkloadResult verdict() const override
     {
         WorkloadResult verdict{breaches(), {}};
-        if (judge::whyNothingToJudge(m_history)) {
+        if (checkers::whyNothingToJudge(m_history)) {
             return verdict; // another rule reports this case
         }
-        judge::SearchLimits limits;
+        checkers::SearchLimits limits;
         limits.steps = 50'000'000;
         limits.memory = std::size_t{1} << 30;
         const auto judged =
-            judge::checkLinearizability(m_history, judge::Model::CasRegister, limits);
+            checkers::checkLinearizability(m_history, checkers::Model::CasRegister, limits);
         if (!judged) {
             verdict.breaches.push_back(Verdict::broken(judged.error().text()).on(linearizable));
             return verdict;
         }
         for (const auto& key : judged->keys) {
-            if (key.standing == judge::Standing::NotJudged) {
+            if (key.standing == checkers::Standing::NotJudged) {
                 verdict.undecided =
                     fmt::format("key {} could not be judged: its history is too hard", key.key);
-            } else if (key.standing == judge::Standing::Broken) {
+            } else if (key.standing == checkers::Standing::Broken) {
                 const auto event =
                     key.culprit ? m_history.operations()[*key.culprit].reply : EventId{};
                 verdict.breaches.push_back(
@@ -532,4 +532,4 @@ std::optional<std::int64_t> lostValueIn(std::string_view breach)
     return trace::parsedNumber<std::int64_t>(breach.substr(0, breach.find(' ')));
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

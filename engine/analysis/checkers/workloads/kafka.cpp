@@ -7,7 +7,7 @@
 #include <map>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 namespace {
 
@@ -355,4 +355,4 @@ Findings judge(const std::vector<LogOperation>& history)
     return LogExaminer(history).run();
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// A message at its place in a key's log. Messages are texts that are equal if the values are.
 struct LogEntry
@@ -41,4 +41,4 @@ struct LogOperation
 /// must stand in their order. No message is sent to a key twice.
 Findings judge(const std::vector<LogOperation>&);
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

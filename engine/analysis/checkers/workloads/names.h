@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// What the programs of a run are called. Their ids count from 1, whatever their names are.
 struct Names
@@ -35,4 +35,4 @@ struct Names
     }
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::history::edn {
+namespace lightcone::analysis::history::edn {
 
 namespace {
 
@@ -366,4 +366,4 @@ Result<Value> Reader::readSequence(Kind kind, char close, int depth)
     return value;
 }
 
-} // namespace lightcone::history::edn
+} // namespace lightcone::analysis::history::edn

@@ -13,7 +13,7 @@
 
 /// EDN, the extensible data notation of Clojure (github.com/edn-format/edn), in which Jepsen and
 /// similar tools write histories.
-namespace lightcone::history::edn {
+namespace lightcone::analysis::history::edn {
 
 enum class Kind : std::uint8_t {
     Nil,
@@ -128,4 +128,4 @@ private:
     bool m_json = false;
 };
 
-} // namespace lightcone::history::edn
+} // namespace lightcone::analysis::history::edn

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 /// Texts, characters, numbers and names.
-namespace lightcone::history::edn {
+namespace lightcone::analysis::history::edn {
 
 namespace {
 
@@ -259,4 +259,4 @@ Result<Value> Reader::readWord()
     return value;
 }
 
-} // namespace lightcone::history::edn
+} // namespace lightcone::analysis::history::edn

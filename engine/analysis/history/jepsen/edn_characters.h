@@ -3,7 +3,7 @@
 #include <array>
 #include <string_view>
 
-namespace lightcone::history::edn {
+namespace lightcone::analysis::history::edn {
 
 /// Characters with a name in EDN: \newline.
 struct NamedCharacter
@@ -26,4 +26,4 @@ inline bool isDigit(char c)
 /// Whether the text can be a keyword, a symbol, a tag or a namespace.
 bool isName(std::string_view text);
 
-} // namespace lightcone::history::edn
+} // namespace lightcone::analysis::history::edn

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::history::edn {
+namespace lightcone::analysis::history::edn {
 
 namespace {
 
@@ -105,4 +105,4 @@ std::string toText(const Value& value)
                                     : joined(std::move(parts), "[", ']');
 }
 
-} // namespace lightcone::history::edn
+} // namespace lightcone::analysis::history::edn

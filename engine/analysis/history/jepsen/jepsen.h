@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 /// Reads a Jepsen history of registers and the like, in any form of readEntries(). A process has a
 /// number or a name. The nemesis' lines become marks. Keys are `[key value]`, as Jepsen's
@@ -22,4 +22,4 @@ Result<History> readJepsen(std::string_view text);
 /// is written as failed, with `:error` and `:found`, which readJepsen() understands.
 void writeJepsen(std::ostream&, const History&);
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

@@ -6,7 +6,7 @@
 #include <array>
 #include <utility>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 namespace {
 
@@ -134,4 +134,4 @@ void salvageEntries(std::string_view text, bool maps,
     }
 }
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

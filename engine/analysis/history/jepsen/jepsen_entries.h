@@ -9,7 +9,7 @@
 #include <optional>
 #include <string_view>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 /// One map of a Jepsen history, or one line of its log: an invocation, a completion, or what the
 /// nemesis did.
@@ -45,4 +45,4 @@ Result<void> readEntries(describe::TextSource,
 void salvageEntries(std::string_view text, bool maps,
                     const std::function<bool(JepsenEntry&, std::size_t)>& take);
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

@@ -4,7 +4,7 @@
 #include <string>
 #include <utility>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 namespace {
 
@@ -223,4 +223,4 @@ Result<void> JepsenKeys::settle(History& history) const
     return {};
 }
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

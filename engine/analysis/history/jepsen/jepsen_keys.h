@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <vector>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 bool isSequence(const edn::Value&);
 
@@ -69,4 +69,4 @@ private:
     bool m_apart = false;
 };
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

@@ -7,7 +7,7 @@
 #include <array>
 #include <utility>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 namespace {
 
@@ -154,4 +154,4 @@ Result<std::optional<Value>> JepsenLog::next()
     }
 }
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 /// Reads the operations that Jepsen logs in history.txt and jepsen.log, one in each line: process,
 /// type, function, value and sometimes an error. Other lines are ignored.
@@ -38,4 +38,4 @@ private:
     bool m_ended = false;
 };
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

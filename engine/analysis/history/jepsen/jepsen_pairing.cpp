@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 namespace {
 
@@ -197,4 +197,4 @@ const JepsenOperation* JepsenPairing::takeUnchecked(JepsenEntry& entry)
     return &m_completed;
 }
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 /// An operation of a Jepsen history. Operations and processes count from 0, in the order of their
 /// first invocation.
@@ -54,4 +54,4 @@ private:
     std::uint64_t m_position = 0;
 };
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

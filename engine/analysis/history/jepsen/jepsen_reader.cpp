@@ -8,7 +8,7 @@
 #include <map>
 #include <utility>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 namespace {
 
@@ -185,4 +185,4 @@ Result<History> readJepsen(std::string_view text)
     return readJepsen(describe::TextSource::of(text));
 }
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

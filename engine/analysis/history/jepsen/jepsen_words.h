@@ -6,7 +6,7 @@
 #include <array>
 #include <string_view>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 /// The names of an action in histories; the first is the one that Jepsen uses.
 struct ActionName
@@ -32,4 +32,4 @@ inline Action actionOf(std::string_view name)
     return known == actionNames.end() ? Action::Other : known->action;
 }
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

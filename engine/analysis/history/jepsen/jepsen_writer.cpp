@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 
 namespace {
 
@@ -120,4 +120,4 @@ void writeJepsen(std::ostream& out, const History& history)
     }
 }
 
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

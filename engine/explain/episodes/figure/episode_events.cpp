@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 class FigureEvents
@@ -22,7 +22,7 @@ public:
     {
     }
 
-    picture::StrandEvents choose()
+    render::StrandEvents choose()
     {
         if (m_episode.kind == Kind::Fault || m_episode.kind == Kind::Recovery) {
             addChanges();
@@ -35,7 +35,7 @@ public:
                 addResult(each);
             }
         }
-        auto strand = m_witness != nullptr ? m_witness->strand : picture::StrandEvents{};
+        auto strand = m_witness != nullptr ? m_witness->strand : render::StrandEvents{};
         m_events.insert(strand.events.begin(), strand.events.end());
         if (std::ranges::none_of(m_events,
                                  [&](EventId id) { return m_trace[id].kind == Is::Send; })) {
@@ -185,7 +185,7 @@ private:
             return isOperatorsWrite(result) ? step >= m_episode.id() : hop < mostHops;
         };
         for (int hop = 0; goesOn(hop) && step && m_trace[step].kind == Is::Deliver; ++hop) {
-            const auto send = analysis::sendOf(m_trace, step);
+            const auto send = analysis::requests::sendOf(m_trace, step);
             if (!send) {
                 return;
             }
@@ -226,7 +226,7 @@ private:
         const auto& payload = m_trace[m_episode.event].payload;
         const auto rule = payload ? payload->describe() : describe::Value{};
         const auto& about = m_trace.about();
-        const picture::Scope scope(about, &rule);
+        const render::Scope scope(about, &rule);
         const auto fits = [&](const char* field, std::string_view value) {
             return !scope.holds(field) || scope.text(field, {}) == value;
         };
@@ -257,7 +257,7 @@ private:
     }
 
     /// A request's waits cover only its own time.
-    void addGapsAround(const RequestStory& witness, picture::StrandEvents& strand) const
+    void addGapsAround(const RequestStory& witness, render::StrandEvents& strand) const
     {
         const auto begin = witness.request.wanted;
         std::set<Instant> instants{begin, begin + witness.latency};
@@ -290,7 +290,7 @@ private:
                 strand.waits.push_back({*from + Duration(1), *to - Duration(1)});
             }
         }
-        std::ranges::sort(strand.waits, {}, &picture::StrandEvents::Wait::from);
+        std::ranges::sort(strand.waits, {}, &render::StrandEvents::Wait::from);
     }
 
     const trace::Trace& m_trace;
@@ -303,8 +303,8 @@ private:
 
 } // namespace
 
-picture::StrandEvents strandEventsOf(const Episode& episode, const RequestStory* witness,
-                                     const trace::Trace& trace, EventId last)
+render::StrandEvents strandEventsOf(const Episode& episode, const RequestStory* witness,
+                                    const trace::Trace& trace, EventId last)
 {
     if (episode.dropped || !episode.event || episode.event > last) {
         return {};
@@ -312,4 +312,4 @@ picture::StrandEvents strandEventsOf(const Episode& episode, const RequestStory*
     return FigureEvents(trace, episode, witness, last).choose();
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -10,12 +10,12 @@
 #include <fmt/format.h>
 #include <set>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
-Figure withKeyOfGuesses(Figure figure, const picture::Words& words)
+Figure withKeyOfGuesses(Figure figure, const render::Words& words)
 {
-    if (std::ranges::any_of(figure.strand.rows, &picture::Strand::Row::isGuess)) {
+    if (std::ranges::any_of(figure.strand.rows, &render::Strand::Row::isGuess)) {
         figure.key += (figure.key.empty() ? "" : " ") + words.said("Dotted arrows are inferred.");
     }
     return figure;
@@ -23,20 +23,20 @@ Figure withKeyOfGuesses(Figure figure, const picture::Words& words)
 
 /// The faults of a protocol's own that hit the request, such as a slow backend. A lane's other bars
 /// keep their place.
-void addFaultsOfProtocol(picture::Strand& strand, const RequestStory& request,
-                         const trace::Trace& trace, const picture::Words& words)
+void addFaultsOfProtocol(render::Strand& strand, const RequestStory& request,
+                         const trace::Trace& trace, const render::Words& words)
 {
     Story faults;
     for (const auto& each : request.faults) {
         faults.episodes.push_back(each.second);
     }
-    picture::OverviewOptions told{.words = words};
+    render::OverviewOptions told{.words = words};
     showInOverview(faults, trace.about(), told);
     for (const auto& [node, span, text] : told.faults) {
         if (span.to > request.request.wanted
-            && std::ranges::count(strand.lanes, node, &picture::Strand::Lane::node) > 0
-            && std::ranges::count(strand.bars, node, &picture::Strand::Bar::node) == 0) {
-            strand.bars.push_back({node, text, picture::Ink::Bad, span.event,
+            && std::ranges::count(strand.lanes, node, &render::Strand::Lane::node) > 0
+            && std::ranges::count(strand.bars, node, &render::Strand::Bar::node) == 0) {
+            strand.bars.push_back({node, text, render::Ink::Bad, span.event,
                                    span.isOpen() ? EventId{} : trace::eventAt(trace, span.to)});
         }
     }
@@ -58,33 +58,34 @@ std::optional<RequestPick> witnessOf(const Episode& episode, const trace::Trace&
         && !told.reasons.front().cause.waits.empty()) {
         const auto& wait = told.reasons.front().cause.waits.front();
         if (isClient(wait.node) && wait.step && trace[wait.step].request) {
-            pick->name = analysis::nameOf(trace[wait.step].request, trace.about());
+            pick->name = analysis::requests::nameOf(trace[wait.step].request, trace.about());
         }
     }
     if (!pick && !episode.dropped && episode.event
         && trace[episode.event].kind == trace::Kind::Reply) {
-        pick = RequestPick{.name = analysis::nameOf(trace[episode.event].request, trace.about())};
+        pick = RequestPick{
+            .name = analysis::requests::nameOf(trace[episode.event].request, trace.about())};
     }
     return pick;
 }
 
 } // namespace
 
-Figure figureOf(const RequestStory& story, const trace::Trace& trace, const picture::Words& words)
+Figure figureOf(const RequestStory& story, const trace::Trace& trace, const render::Words& words)
 {
     const auto wording = wordingOf(story, trace, words);
     Figure figure{wording.title,
                   {{wording.outcome, {}, wording.ink}, {wording.remarks}},
-                  picture::strandOf(trace, story.strand, words)};
+                  render::strandOf(trace, story.strand, words)};
     std::set<EventId> linked;
-    const auto add = [&](RequestWording::Part part, picture::Ink ink) {
+    const auto add = [&](RequestWording::Part part, render::Ink ink) {
         for (const auto& link : part.links) {
             part.text += linked.insert(link.event).second ? " (" + link.text + ")" : "";
         }
         figure.lines.push_back({part.text, part.time, ink});
     };
     addFaultsOfProtocol(figure.strand, story, trace, words);
-    add(wording.failure, picture::Ink::Text);
+    add(wording.failure, render::Ink::Text);
     for (std::size_t i = 0; i < wording.passages.size(); ++i) {
         add(wording.passages[i], inkOf(story.passages.at(i)));
     }
@@ -93,7 +94,7 @@ Figure figureOf(const RequestStory& story, const trace::Trace& trace, const pict
 }
 
 Figure figureOf(const Episode& episode, const Finder& finder, const trace::Trace& trace,
-                Instant now, const picture::Words& words)
+                Instant now, const render::Words& words)
 {
     const auto& about = trace.about();
     const auto pick = witnessOf(episode, trace);
@@ -102,21 +103,21 @@ Figure figureOf(const Episode& episode, const Finder& finder, const trace::Trace
     const auto when = boost::replace_all_copy(instantText(episode.from, about), " ", "\u00A0");
     Figure figure{wording.title + (when.empty() ? "" : " · " + when),
                   {},
-                  picture::strandOf(
+                  render::strandOf(
                       trace, strandEventsOf(episode, witness.get(), trace, finder.size()), words)};
     for (const auto& line : wording.lines) {
         figure.lines.push_back({line});
     }
     if (witness) {
         addFaultsOfProtocol(figure.strand, *witness, trace, words);
-        figure.key = picture::fill(words.said("Of the requests, only {} is drawn."),
-                                   {analysis::nameOf(witness->request.id, about)});
+        figure.key = render::fill(words.said("Of the requests, only {} is drawn."),
+                                  {analysis::requests::nameOf(witness->request.id, about)});
     }
     return withKeyOfGuesses(std::move(figure), words);
 }
 
 Figures::Figures(trace::TracePtr trace, std::shared_ptr<const trace::StateSource> states,
-                 EventId last, Instant now, picture::Words words, const Progress& progress)
+                 EventId last, Instant now, render::Words words, const Progress& progress)
     : m_trace(std::move(trace))
     , m_words(std::move(words))
     , m_finder(m_trace, std::move(states))
@@ -186,4 +187,4 @@ Result<std::vector<Figure>> Figures::named(const std::string& request,
     return figures;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -6,7 +6,7 @@
 
 #include <span>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// A request or an episode for people who do not have the run. Its texts are translated.
 struct Figure
@@ -15,22 +15,22 @@ struct Figure
     {
         std::string text{};
         std::string time{}; ///< that this part of a request took
-        picture::Ink ink = picture::Ink::Text; ///< of the time, or else of the text
+        render::Ink ink = render::Ink::Text; ///< of the time, or else of the text
     };
 
     std::string title{};
     std::vector<Line> lines{};
-    picture::Strand strand{};
+    render::Strand strand{};
     std::string key{}; ///< what a reader must know about the strand; may be empty
 
     [[nodiscard]] bool hasMessages() const;
 };
 
-Figure figureOf(const RequestStory&, const trace::Trace&, const picture::Words&);
+Figure figureOf(const RequestStory&, const trace::Trace&, const render::Words&);
 
 /// The finder has read the trace up to `now`.
 Figure figureOf(const Episode&, const Finder&, const trace::Trace&, Instant now,
-                const picture::Words&);
+                const render::Words&);
 
 /// Reads a run once, and makes its figures.
 class Figures
@@ -38,7 +38,7 @@ class Figures
 public:
     /// If the work is cancelled, it knows only the beginning of the run.
     Figures(trace::TracePtr, std::shared_ptr<const trace::StateSource>, EventId last, Instant now,
-            picture::Words, const Progress& = {});
+            render::Words, const Progress& = {});
 
     [[nodiscard]] const Story& story() const { return m_story; }
     [[nodiscard]] const Finder& finder() const { return m_finder; }
@@ -55,15 +55,15 @@ public:
 
 private:
     trace::TracePtr m_trace;
-    picture::Words m_words;
+    render::Words m_words;
     Finder m_finder;
     Story m_story;
 };
 
 /// The few events that show an episode: what was done, the messages that led to each result, and
 /// those of one request that suffered. `witness` may be nullptr.
-picture::StrandEvents strandEventsOf(const Episode&, const RequestStory* witness,
-                                     const trace::Trace&, EventId last);
+render::StrandEvents strandEventsOf(const Episode&, const RequestStory* witness,
+                                    const trace::Trace&, EventId last);
 
 /// Where figures come from.
 struct Imprint
@@ -73,15 +73,15 @@ struct Imprint
 };
 
 /// A strand in that width. One that needs more goes on in further bands, as a text does in lines.
-std::vector<picture::Drawing> bandsOf(const picture::Strand&, double width,
-                                      const picture::TextMeasure&);
+std::vector<render::Drawing> bandsOf(const render::Strand&, double width,
+                                     const render::TextMeasure&);
 
 constexpr double figureWidth = 900; ///< about the column of a page
 
 /// Below each other.
-picture::Drawing drawFigures(std::span<const Figure>, const Imprint&, const picture::TextMeasure&);
+render::Drawing drawFigures(std::span<const Figure>, const Imprint&, const render::TextMeasure&);
 
 /// One sequence diagram. A scenario of a usual length follows in comments.
 std::string mermaidOf(std::span<const Figure>, const Imprint&);
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -4,15 +4,15 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 /// The rows from `begin` to before `end`, with the bars that reach into them.
-picture::Strand partOfStrand(const picture::Strand& whole, std::ptrdiff_t begin, std::ptrdiff_t end)
+render::Strand partOfStrand(const render::Strand& whole, std::ptrdiff_t begin, std::ptrdiff_t end)
 {
-    picture::Strand part{whole.lanes, {whole.rows.begin() + begin, whole.rows.begin() + end}};
-    const auto first = std::ranges::min(part.rows, {}, &picture::Strand::Row::event).event;
-    const auto last = std::ranges::max(part.rows, {}, &picture::Strand::Row::event).event;
+    render::Strand part{whole.lanes, {whole.rows.begin() + begin, whole.rows.begin() + end}};
+    const auto first = std::ranges::min(part.rows, {}, &render::Strand::Row::event).event;
+    const auto last = std::ranges::max(part.rows, {}, &render::Strand::Row::event).event;
     const bool goesOn = end < std::ssize(whole.rows);
     for (auto bar : whole.bars) {
         if ((!goesOn || bar.from <= last) && (begin == 0 || !bar.to || bar.to >= first)) {
@@ -24,13 +24,13 @@ picture::Strand partOfStrand(const picture::Strand& whole, std::ptrdiff_t begin,
 }
 
 /// The row near the middle before which the fewest arrows and waits are unfinished.
-std::ptrdiff_t breakOfStrand(const picture::Strand& strand)
+std::ptrdiff_t breakOfStrand(const render::Strand& strand)
 {
     const auto& rows = strand.rows;
     const auto size = std::ssize(rows);
     const auto costAt = [&](std::ptrdiff_t place) {
         const auto next = std::ranges::min_element(rows.begin() + place, rows.end(), {},
-                                                   &picture::Strand::Row::event)
+                                                   &render::Strand::Row::event)
                               ->event;
         return std::pair(
             std::count_if(rows.begin(), rows.begin() + place,
@@ -46,14 +46,14 @@ std::ptrdiff_t breakOfStrand(const picture::Strand& strand)
 
 } // namespace
 
-std::vector<picture::Drawing> bandsOf(const picture::Strand& strand, double width,
-                                      const picture::TextMeasure& measure)
+std::vector<render::Drawing> bandsOf(const render::Strand& strand, double width,
+                                     const render::TextMeasure& measure)
 {
     constexpr double mostShrunk = 0.9;
     if (strand.rows.empty() || strand.lanes.empty()) {
         return {};
     }
-    auto whole = picture::drawStrand(strand, {width}, measure);
+    auto whole = render::drawStrand(strand, {width}, measure);
     if (const double factor = width / whole.width; factor >= mostShrunk || strand.rows.size() < 2) {
         whole.enlarge(factor, {});
         whole.width = width;
@@ -68,21 +68,21 @@ std::vector<picture::Drawing> bandsOf(const picture::Strand& strand, double widt
     return bands;
 }
 
-picture::Drawing drawFigures(std::span<const Figure> figures, const Imprint& imprint,
-                             const picture::TextMeasure& measure)
+render::Drawing drawFigures(std::span<const Figure> figures, const Imprint& imprint,
+                            const render::TextMeasure& measure)
 {
-    using picture::Ink;
-    using picture::Typeface;
+    using render::Ink;
+    using render::Typeface;
     constexpr double margin = 18;
     constexpr double room = figureWidth - 2 * margin;
-    picture::Drawing all{figureWidth, 0, {}};
+    render::Drawing all{figureWidth, 0, {}};
     const auto write = [&](const std::string& text, double size, Ink ink, Typeface face,
                            double indent = 0) {
         // Other people's fonts may be wider.
-        for (auto& line : picture::wrapped(measure, text, face, size, 0.94 * room - indent)) {
+        for (auto& line : render::wrapped(measure, text, face, size, 0.94 * room - indent)) {
             all.height += std::round(1.45 * size);
             all.add(
-                picture::TextItem{{margin + indent, all.height}, std::move(line), ink, size, face});
+                render::TextItem{{margin + indent, all.height}, std::move(line), ink, size, face});
         }
     };
     for (const auto& figure : figures) {
@@ -95,12 +95,12 @@ picture::Drawing drawFigures(std::span<const Figure> figures, const Imprint& imp
                       line.ink == Ink::Text ? Typeface::Ui : Typeface::UiBold);
                 continue;
             }
-            all.add(picture::TextItem{{margin + 60, all.height + 20},
-                                      line.time,
-                                      line.ink,
-                                      12.5,
-                                      Typeface::UiBold,
-                                      picture::Align::Right});
+            all.add(render::TextItem{{margin + 60, all.height + 20},
+                                     line.time,
+                                     line.ink,
+                                     12.5,
+                                     Typeface::UiBold,
+                                     render::Align::Right});
             write(line.text, 13.5, Ink::Text, Typeface::Ui, 72);
         }
         for (auto& band : bandsOf(figure.strand, room, measure)) {
@@ -117,8 +117,8 @@ picture::Drawing drawFigures(std::span<const Figure> figures, const Imprint& imp
 
 bool Figure::hasMessages() const
 {
-    using Row = picture::Strand::Row;
+    using Row = render::Strand::Row;
     return std::ranges::count(strand.rows, Row::Kind::Message, &Row::kind) > 0;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

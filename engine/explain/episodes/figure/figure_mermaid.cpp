@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <sstream>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using trace::formats::mermaidText;
@@ -73,8 +73,8 @@ public:
         for (auto row = rows.begin(); row != rows.end(); ++row) {
             const auto wait = std::ranges::find(row, rows.end(), Row::Kind::Wait, &Row::kind);
             if (!isShaded && wait != rows.end() && (wait == row || row->event > wait->event)) {
-                m_out += wait->ink == picture::Ink::Bad ? "    rect rgba(220, 60, 60, 0.1)\n"
-                                                        : "    rect rgba(128, 128, 128, 0.1)\n";
+                m_out += wait->ink == render::Ink::Bad ? "    rect rgba(220, 60, 60, 0.1)\n"
+                                                       : "    rect rgba(128, 128, 128, 0.1)\n";
                 isShaded = true;
             }
             add(*row);
@@ -102,8 +102,8 @@ public:
     }
 
 private:
-    using Lane = picture::Strand::Lane;
-    using Row = picture::Strand::Row;
+    using Lane = render::Strand::Lane;
+    using Row = render::Strand::Row;
 
     [[nodiscard]] std::ptrdiff_t placeOf(NodeId node) const
     {
@@ -118,7 +118,7 @@ private:
         std::string all;
         for (const auto& text : texts) {
             for (const auto& line :
-                 picture::wrapped(m_measure, text, picture::Typeface::Ui, 17, room)) {
+                 render::wrapped(m_measure, text, render::Typeface::Ui, 17, room)) {
                 all += (all.empty() ? "" : "\n") + line;
             }
         }
@@ -136,7 +136,7 @@ private:
     void add(const Row& row)
     {
         const auto from = placeOf(row.node);
-        const auto text = picture::textOf(row);
+        const auto text = render::textOf(row);
         if (row.kind == Row::Kind::Message) {
             const auto to = placeOf(row.peer);
             const auto* head = row.fate == Row::Fate::Lost ? "x"
@@ -153,7 +153,7 @@ private:
 
     std::vector<Lane> m_lanes;
     int m_pitch = 0;
-    picture::SvgMeasure m_measure;
+    render::SvgMeasure m_measure;
     std::string m_out;
 };
 
@@ -168,4 +168,4 @@ std::string mermaidOf(std::span<const Figure> figures, const Imprint& imprint)
     return writer.finish(imprint);
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -5,20 +5,20 @@
 
 #include <fmt/ranges.h>
 
-namespace lightcone::session {
+namespace lightcone::explain::episodes {
 
-episodes::Imprint imprintOf(const trace::About& about, const std::string& scenario,
-                            const std::string& version, const picture::Words& words)
+Imprint imprintOf(const trace::About& about, const std::string& scenario,
+                  const std::string& version, const render::Words& words)
 {
-    const auto parsed = scenario::parseScenario(scenario);
+    const auto parsed = scenario::parser::parseScenario(scenario);
     const bool repeats = parsed && !scenario.empty();
     std::vector<std::string> parts{
         repeats ? words.said(parsed->title) : "", words.said(about.card.title),
-        repeats ? picture::fill(words.said("seed {}"), {std::to_string(about.seed)}) : "",
+        repeats ? render::fill(words.said("seed {}"), {std::to_string(about.seed)}) : "",
         "Lightcone " + version};
     std::erase(parts, "");
     return {fmt::to_string(fmt::join(parts, " · ")),
-            repeats ? scenario::withoutSolutions(withMarks(scenario, {})) : ""};
+            repeats ? scenario::parser::withoutSolutions(session::withMarks(scenario, {})) : ""};
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::explain::episodes

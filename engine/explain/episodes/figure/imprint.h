@@ -2,10 +2,10 @@
 
 #include "engine/explain/episodes/figure/figure.h"
 
-namespace lightcone::session {
+namespace lightcone::explain::episodes {
 
 /// What others need to repeat a run. The scenario loses its solutions and its other branches.
-episodes::Imprint imprintOf(const trace::About&, const std::string& scenario,
-                            const std::string& version, const picture::Words&);
+Imprint imprintOf(const trace::About&, const std::string& scenario, const std::string& version,
+                  const render::Words&);
 
-} // namespace lightcone::session
+} // namespace lightcone::explain::episodes

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <array>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
-using analysis::Leg;
-using analysis::Obstacle;
+using analysis::requests::Leg;
+using analysis::requests::Obstacle;
 
 bool isUnderWay(const Leg& leg)
 {
@@ -52,7 +52,7 @@ auto topicOfPassage(const Passage& passage)
     const bool isOfNode = wait != nullptr && !leg.cause->beside.empty();
     return std::tuple(passage.kind, isOfNode ? wait->node : NodeId{},
                       !isRoutine && leg.kind == Leg::Kind::Line,
-                      !isRoutine && leg.cause ? leg.cause->faults : analysis::Faults{},
+                      !isRoutine && leg.cause ? leg.cause->faults : analysis::requests::Faults{},
                       wait != nullptr ? wait->row : 0,
                       isWaiting && !hasRow ? std::pair(leg.kind, leg.node)
                                            : std::pair(Leg::Kind::Unknown, NodeId{}));
@@ -68,11 +68,11 @@ Passage passageOfLeg(const Leg& leg)
         : isUnderWay(leg)        ? Passage::Kind::Routine
                                  : Passage::Kind::Waiting;
     return {kind, leg.from,     leg.to,
-            leg,  leg.length(), leg.cause ? leg.cause->faults : analysis::Faults{}};
+            leg,  leg.length(), leg.cause ? leg.cause->faults : analysis::requests::Faults{}};
 }
 
 /// When the last of its crashes, pauses and cuts was over. Never, if it has other obstacles.
-Instant endOfObstacles(const Leg& leg, const analysis::Conditions& conditions)
+Instant endOfObstacles(const Leg& leg, const analysis::requests::Conditions& conditions)
 {
     if (!hasObstacles(leg.cause) || leg.kind == Leg::Kind::Line) {
         return Instant::max();
@@ -86,7 +86,8 @@ Instant endOfObstacles(const Leg& leg, const analysis::Conditions& conditions)
     return end;
 }
 
-void addPassagesOfLeg(std::vector<Passage>& all, Leg leg, const analysis::Conditions& conditions)
+void addPassagesOfLeg(std::vector<Passage>& all, Leg leg,
+                      const analysis::requests::Conditions& conditions)
 {
     if (leg.kind == Leg::Kind::Work && leg.cause && !leg.cause->beside.empty()
         && std::ranges::count(leg.cause->obstacles, leg.node, &Obstacle::node) == 0) {
@@ -147,7 +148,7 @@ void joinEqualPassages(std::vector<Passage>& all)
             const auto& last = joined.back();
             absorbPassage(each, last);
             each.told += last.told;
-            analysis::addFaults(each.faults, last.faults);
+            analysis::requests::addFaults(each.faults, last.faults);
             if (rankOf(last.main) >= rankOf(each.main)) {
                 each.main = last.main;
             }
@@ -211,21 +212,22 @@ void joinClosestPassages(std::vector<Passage>& all)
         std::swap(all[best], all[best + 1]);
     }
     absorbPassage(all[best], all[best + 1]);
-    analysis::addFaults(all[best].faults, all[best + 1].faults);
+    analysis::requests::addFaults(all[best].faults, all[best + 1].faults);
     all.erase(all.begin() + static_cast<std::ptrdiff_t>(best + 1));
     joinEqualPassages(all);
 }
 
 /// A real node that is waited for may be silent to its observer too. Nobody knows why.
-void addSilences(Passage& passage, const analysis::Conditions& conditions)
+void addSilences(Passage& passage, const analysis::requests::Conditions& conditions)
 {
     const auto& leg = passage.main;
     const bool waits = leg.cause && !leg.cause->waits.empty();
     const auto peers = waits ? leg.cause->waits.back().peers : std::vector{leg.peer};
     if (peers.size() == 1) {
-        for (const auto& silence : conditions.during(
-                 passage.from, passage.to, analysis::Condition::Kind::Silent, peers.front())) {
-            analysis::addFaults(passage.faults, {silence.event});
+        for (const auto& silence :
+             conditions.during(passage.from, passage.to,
+                               analysis::requests::Condition::Kind::Silent, peers.front())) {
+            analysis::requests::addFaults(passage.faults, {silence.event});
         }
     }
 }
@@ -316,7 +318,8 @@ std::string_view toText(Passage::Kind kind)
     return names.at(static_cast<std::size_t>(kind));
 }
 
-std::vector<Passage> passagesOf(std::span<const Leg> legs, const analysis::Conditions& conditions,
+std::vector<Passage> passagesOf(std::span<const Leg> legs,
+                                const analysis::requests::Conditions& conditions,
                                 Duration longestRoutine)
 {
     std::vector<Passage> all;
@@ -350,4 +353,4 @@ std::vector<Passage> passagesOf(std::span<const Leg> legs, const analysis::Condi
     return all;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -3,7 +3,7 @@
 #include "engine/analysis/requests/conditions.h"
 #include "engine/analysis/requests/path.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// The queue of a processor or link in which a request's message stood.
 struct QueueStay
@@ -40,9 +40,9 @@ struct Passage
     Kind kind = Kind::Routine;
     Instant from{};
     Instant to{};
-    analysis::Leg main{}; ///< the one that stands for all
+    analysis::requests::Leg main{}; ///< the one that stands for all
     Duration told{}; ///< the time of the legs that are like it
-    analysis::Faults faults{};
+    analysis::requests::Faults faults{};
     std::vector<NodeId> route{}; ///< of its messages; unless it is routine, whom its client tried
     Duration disks{};
     std::uint64_t asks = 0; ///< how often the waiting node sent one peer the same type of message
@@ -60,7 +60,7 @@ constexpr std::size_t mostPassages = 7;
 
 /// They cover the same time as the legs, without gaps. A message or a write that takes more
 /// than `longestRoutine` is told by itself.
-std::vector<Passage> passagesOf(std::span<const analysis::Leg>, const analysis::Conditions&,
-                                Duration longestRoutine);
+std::vector<Passage> passagesOf(std::span<const analysis::requests::Leg>,
+                                const analysis::requests::Conditions&, Duration longestRoutine);
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -5,18 +5,19 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
-auto rankOfRequest(const analysis::Analysis& facts, const analysis::Request& request,
-                   const RequestPick& pick, Instant now)
+auto rankOfRequest(const analysis::requests::Analysis& facts,
+                   const analysis::requests::Request& request, const RequestPick& pick, Instant now)
 {
-    const auto harm = pick.prefersFailed ? facts.harmOf(request, now) : analysis::Harm{};
-    const auto hits = [&](const analysis::Faults& faults) {
+    const auto harm = pick.prefersFailed ? facts.harmOf(request, now) : analysis::requests::Harm{};
+    const auto hits = [&](const analysis::requests::Faults& faults) {
         return std::ranges::find_first_of(faults, pick.faults) != faults.end();
     };
     const bool hasFailed = pick.prefersFailed
-        && (harm.isStale || (!request.isOpen() && request.outcome != analysis::Outcome::Succeeded));
+        && (harm.isStale
+            || (!request.isOpen() && request.outcome != analysis::requests::Outcome::Succeeded));
     const auto& cause = hasFailed ? harm.failure : harm.delay;
     const bool endsThere = !request.isOpen() && request.ended <= pick.to;
     // One that only waited in line shows little of a fault.
@@ -27,10 +28,10 @@ auto rankOfRequest(const analysis::Analysis& facts, const analysis::Request& req
 
 } // namespace
 
-const analysis::Request* pickedRequest(const analysis::Analysis& facts, const RequestPick& pick,
-                                       Instant now)
+const analysis::requests::Request* pickedRequest(const analysis::requests::Analysis& facts,
+                                                 const RequestPick& pick, Instant now)
 {
-    const analysis::Request* best = nullptr;
+    const analysis::requests::Request* best = nullptr;
     std::tuple<bool, bool, bool, bool, Duration> highest;
     for (const auto& each : facts.requests().all()) {
         if (!each.begin) {
@@ -39,7 +40,7 @@ const analysis::Request* pickedRequest(const analysis::Analysis& facts, const Re
         if (pick.event) {
             best = each.begin == pick.event ? &each : best;
         } else if (!pick.name.empty()) {
-            best = analysis::nameOf(each.id, facts.trace().about()) == pick.name
+            best = analysis::requests::nameOf(each.id, facts.trace().about()) == pick.name
                     || std::to_string(each.begin.value) == pick.name
                 ? &each
                 : best;
@@ -64,11 +65,11 @@ Result<RequestStory> requestStoryOf(const trace::TracePtr& trace, std::string_vi
         return *story;
     }
     const auto slowest = finder.requestStory({.to = Instant::max()}, now);
-    return Error{slowest
-                     ? fmt::format("the run has no request '{}': expected a name such as {}, its "
-                                   "slowest",
-                                   name, analysis::nameOf(slowest->request.id, trace->about()))
-                     : "the run shows no requests"};
+    return Error{
+        slowest ? fmt::format("the run has no request '{}': expected a name such as {}, its "
+                              "slowest",
+                              name, analysis::requests::nameOf(slowest->request.id, trace->about()))
+                : "the run shows no requests"};
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

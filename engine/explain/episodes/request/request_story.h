@@ -7,7 +7,7 @@
 #include "engine/render/boards/shown_request.h"
 #include "engine/render/strand/strand.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// Which request somebody means.
 struct RequestPick
@@ -19,7 +19,7 @@ struct RequestPick
     Instant from{};
     Instant to{};
     bool prefersFailed = false;
-    analysis::Faults faults{}; ///< those that these have hit come before all others
+    analysis::requests::Faults faults{}; ///< those that these have hit come before all others
 };
 
 /// The request that shows an episode's cost best; nothing if no request has suffered.
@@ -28,12 +28,12 @@ std::optional<RequestPick> pickOf(const Episode&, const trace::About&);
 /// How one request ended, where its time went, and why.
 struct RequestStory
 {
-    analysis::Request request{};
+    analysis::requests::Request request{};
     Duration latency{};
     Duration usual{}; ///< zero: not known
     bool isSlow = false;
     bool isStale = false;
-    analysis::CausePtr failure{};
+    analysis::requests::CausePtr failure{};
     std::vector<Passage> passages{}; ///< they add up to its latency; none if the run has no times
 
     /// All that it names, the weightiest first. One that no episode tells has only its `event`.
@@ -42,18 +42,20 @@ struct RequestStory
     std::uint64_t alike = 0; ///< other requests with the same outcome and faults, if it suffered
     EventId nextAlike{}; ///< its Request event
 
-    picture::StrandEvents strand{};
-    picture::ShownRequest shown{};
+    render::StrandEvents strand{};
+    render::ShownRequest shown{};
     bool isWhole = true; ///< otherwise these two lack the middle of its events
     std::vector<EventId> stops{}; ///< of stepping within it, in order; never empty
 
-    std::optional<analysis::Sequel> sequel{}; ///< if its outcome is unknown, and the run can tell
+    std::optional<analysis::requests::Sequel>
+        sequel{}; ///< if its outcome is unknown, and the run can tell
     EventId refusal{}; ///< the step that refused it
     std::map<EventId, Instant> pastFaults{}; ///< those that were over before it began, and when
 
     [[nodiscard]] bool wentWrong() const
     {
-        return isStale || (!request.isOpen() && request.outcome != analysis::Outcome::Succeeded);
+        return isStale
+            || (!request.isOpen() && request.outcome != analysis::requests::Outcome::Succeeded);
     }
 };
 
@@ -61,7 +63,7 @@ struct RequestStory
 Result<RequestStory> requestStoryOf(const trace::TracePtr&, std::string_view name, EventId last,
                                     Instant now);
 
-picture::Ink inkOf(const Passage&);
+render::Ink inkOf(const Passage&);
 
 struct RequestWording
 {
@@ -79,7 +81,7 @@ struct RequestWording
 
     std::string title{}; ///< "c2#4: start trip"
     std::string outcome{}; ///< "Undone after 2.3 s"
-    picture::Ink ink = picture::Ink::Good;
+    render::Ink ink = render::Ink::Good;
     std::string remarks{}; ///< its answer and tries, and the usual latency
     Part failure{}; ///< why it went wrong; without a text if it did not
     std::vector<Part> passages{};
@@ -90,6 +92,6 @@ struct RequestWording
     [[nodiscard]] std::vector<std::string> lines() const;
 };
 
-RequestWording wordingOf(const RequestStory&, const trace::Trace&, const picture::Words&);
+RequestWording wordingOf(const RequestStory&, const trace::Trace&, const render::Words&);
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -4,34 +4,34 @@
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/meaning.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 /// Gives a path the causes that episodes find in a run without marks.
-void addUnmarkedCauses(RequestStory& story, analysis::Path& path, const ServiceTracker& service,
-                       const trace::Trace& trace)
+void addUnmarkedCauses(RequestStory& story, analysis::requests::Path& path,
+                       const ServiceTracker& service, const trace::Trace& trace)
 {
     const auto& request = story.request;
     for (auto& leg : path.legs) {
-        if (story.isSlow && !analysis::hasObstacles(leg.cause)
+        if (story.isSlow && !analysis::requests::hasObstacles(leg.cause)
             && leg.length() > story.latency / 8) {
             const auto cause = service.whyUnmarked(&request, leg.from, leg.to).cause;
-            leg.cause = analysis::hasObstacles(cause) ? cause : leg.cause;
+            leg.cause = analysis::requests::hasObstacles(cause) ? cause : leg.cause;
         }
     }
-    const bool isRefused = request.outcome == analysis::Outcome::Refused;
-    if (!analysis::hasObstacles(story.failure)
+    const bool isRefused = request.outcome == analysis::requests::Outcome::Refused;
+    if (!analysis::requests::hasObstacles(story.failure)
         && (isRefused ? reasonOfRefusal(trace[request.end]).empty()
-                      : request.outcome == analysis::Outcome::Unknown)) {
+                      : request.outcome == analysis::requests::Outcome::Unknown)) {
         const auto cause =
             service.whyUnmarked(isRefused ? nullptr : &request, request.wanted, request.ended)
                 .cause;
-        story.failure = analysis::hasObstacles(cause) ? cause : story.failure;
+        story.failure = analysis::requests::hasObstacles(cause) ? cause : story.failure;
     }
 }
 
 /// How often the node asked, and how its wait ended.
-void addTries(Passage& passage, Instant toldUntil, const analysis::Involvement& involved,
+void addTries(Passage& passage, Instant toldUntil, const analysis::requests::Involvement& involved,
               const trace::Trace& trace)
 {
     const auto& cause = passage.main.cause;
@@ -52,8 +52,8 @@ void addTries(Passage& passage, Instant toldUntil, const analysis::Involvement& 
             && passage.kind != Passage::Kind::Routine) {
             addNode(passage.route, event.peer);
         }
-        const bool needsClient =
-            isClient(passage.main.node) || passage.main.kind == analysis::Leg::Kind::Stopped;
+        const bool needsClient = isClient(passage.main.node)
+            || passage.main.kind == analysis::requests::Leg::Kind::Stopped;
         if (event.at > nearItsEnd
             && (isClient(event.node)
                     ? needsClient
@@ -147,7 +147,7 @@ void nameFaults(RequestStory& story, const std::vector<Episode>& findings)
             weights[fault] += passage.length();
         }
     }
-    for (const auto fault : story.failure ? story.failure->faults : analysis::Faults{}) {
+    for (const auto fault : story.failure ? story.failure->faults : analysis::requests::Faults{}) {
         weights[fault] += story.latency;
     }
     for (const auto& each : weights) {
@@ -163,7 +163,7 @@ void nameFaults(RequestStory& story, const std::vector<Episode>& findings)
                              [&](const auto& each) { return -weights[each.first]; });
 }
 
-void addEnding(RequestStory& story, const analysis::Analysis& facts)
+void addEnding(RequestStory& story, const analysis::requests::Analysis& facts)
 {
     const auto& trace = facts.trace();
     const auto& request = story.request;
@@ -175,28 +175,28 @@ void addEnding(RequestStory& story, const analysis::Analysis& facts)
     if (!facts.hasMarks()) {
         return;
     }
-    if (request.outcome == analysis::Outcome::Unknown) {
+    if (request.outcome == analysis::requests::Outcome::Unknown) {
         story.sequel = sequelOf(facts, request);
-    } else if (request.outcome == analysis::Outcome::Refused) {
+    } else if (request.outcome == analysis::requests::Outcome::Refused) {
         const auto answer = facts.requests().answerOf(request);
-        const auto sent = answer ? analysis::sendOf(trace, answer) : answer;
+        const auto sent = answer ? analysis::requests::sendOf(trace, answer) : answer;
         story.refusal = sent ? trace[sent].cause : sent;
     }
 }
 
-void countAlike(RequestStory& story, const analysis::Analysis& facts)
+void countAlike(RequestStory& story, const analysis::requests::Analysis& facts)
 {
     const auto& own = story.request;
-    const picture::Words words;
-    const auto endOf = [&](const analysis::Request& request) {
+    const render::Words words;
+    const auto endOf = [&](const analysis::requests::Request& request) {
         const auto harm = facts.harmOf(request, {});
         const auto& why = harm.failure;
         // Answers that differ only in the number of a saga or a transaction are alike.
-        auto reason = request.outcome == analysis::Outcome::Failed
-            ? picture::labelOf(facts.trace(), request.end, words).text
+        auto reason = request.outcome == analysis::requests::Outcome::Failed
+            ? render::labelOf(facts.trace(), request.end, words).text
             : "";
         std::erase_if(reason, [](char letter) { return letter >= '0' && letter <= '9'; });
-        if (request.outcome == analysis::Outcome::Refused) {
+        if (request.outcome == analysis::requests::Outcome::Refused) {
             reason = reasonOfRefusal(facts.trace()[request.end]);
         }
         return std::tuple(reason, request.failure, harm.isStale,
@@ -214,13 +214,14 @@ void countAlike(RequestStory& story, const analysis::Analysis& facts)
 
 /// While the node that will answer holds a request, its client's further tries mostly lead to
 /// nothing. Their arrows would hide what matters.
-void setIdleTriesAside(picture::StrandEvents& strand, const RequestStory& story,
+void setIdleTriesAside(render::StrandEvents& strand, const RequestStory& story,
                        const trace::Trace& trace)
 {
     const auto questionOf = [&](EventId send) {
         const auto step = trace[send].cause;
-        return step && trace[step].kind == trace::Kind::Deliver ? analysis::sendOf(trace, step)
-                                                                : EventId{};
+        return step && trace[step].kind == trace::Kind::Deliver
+            ? analysis::requests::sendOf(trace, step)
+            : EventId{};
     };
     const auto holder = story.request.isAnswered() ? story.request.by : NodeId{};
     std::set<EventId> idle;
@@ -250,11 +251,12 @@ void setIdleTriesAside(picture::StrandEvents& strand, const RequestStory& story,
 }
 
 /// Its messages, and the changes of the network, the disks and the clocks that its story names.
-picture::StrandEvents strandOfRequest(const RequestStory& story, const analysis::Analysis& facts)
+render::StrandEvents strandOfRequest(const RequestStory& story,
+                                     const analysis::requests::Analysis& facts)
 {
     using Is = trace::Kind;
     const auto& trace = facts.trace();
-    picture::StrandEvents strand{story.shown.events, facts.size()};
+    render::StrandEvents strand{story.shown.events, facts.size()};
     std::erase_if(strand.events, [&](EventId id) {
         return trace[id].kind == Is::Note || trace[id].kind == Is::Deliver;
     });
@@ -293,7 +295,7 @@ picture::StrandEvents strandOfRequest(const RequestStory& story, const analysis:
     return strand;
 }
 
-void addEventsOfRequest(RequestStory& story, analysis::Involvement involved,
+void addEventsOfRequest(RequestStory& story, analysis::requests::Involvement involved,
                         const trace::Trace& trace)
 {
     auto& shown = story.shown;
@@ -309,7 +311,7 @@ void addEventsOfRequest(RequestStory& story, analysis::Involvement involved,
     }
     const auto& payload = trace[story.request.begin].payload;
     const auto body = payload ? payload->describe() : describe::Value();
-    const auto* key = body.exists() ? picture::findDeep(body, describe::Facet::Key) : nullptr;
+    const auto* key = body.exists() ? render::findDeep(body, describe::Facet::Key) : nullptr;
     if (key != nullptr && key->held().exists()) {
         shown.key = key->held().kind() == describe::ShapeKind::Text ? key->held().asText()
                                                                     : describe::brief(*key, {});
@@ -318,9 +320,9 @@ void addEventsOfRequest(RequestStory& story, analysis::Involvement involved,
 
 } // namespace
 
-RequestStory tellRequest(const analysis::Analysis& facts, const ServiceTracker& service,
-                         const analysis::Request& request, const std::vector<Episode>& findings,
-                         Instant now)
+RequestStory tellRequest(const analysis::requests::Analysis& facts, const ServiceTracker& service,
+                         const analysis::requests::Request& request,
+                         const std::vector<Episode>& findings, Instant now)
 {
     const auto& trace = facts.trace();
     const auto harm = facts.harmOf(request, now);
@@ -333,10 +335,11 @@ RequestStory tellRequest(const analysis::Analysis& facts, const ServiceTracker& 
                        harm.failure};
     story.failure = withAllMet(story.failure, request.wanted, facts.conditions());
     addUnmarkedCauses(story, path, service, trace);
-    auto involved = analysis::involvementOf(facts, request, path);
+    auto involved = analysis::requests::involvementOf(facts, request, path);
     if (trace::capabilitiesOf(trace.about()).seesTimes) {
-        story.passages = passagesOf(path.legs, facts.conditions(),
-                                    std::max(story.usual, analysis::Availability::leastPatience));
+        story.passages =
+            passagesOf(path.legs, facts.conditions(),
+                       std::max(story.usual, analysis::requests::Availability::leastPatience));
     }
     for (auto each = story.passages.begin(); each != story.passages.end(); ++each) {
         // A routine tells no time-out, so the wait before it does.
@@ -358,4 +361,4 @@ RequestStory tellRequest(const analysis::Analysis& facts, const ServiceTracker& 
     return story;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 Episode episodeOfLines(LoggedEpisode logged)
@@ -79,4 +79,4 @@ std::optional<Episode> storedEpisodeOf(const trace::Trace& trace, EventId id)
     return episode;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

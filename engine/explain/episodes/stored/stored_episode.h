@@ -4,7 +4,7 @@
 #include "engine/trace/logged.h"
 #include "engine/trace/trace.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// The payload of a Say event that holds the episode, and its words in English.
 node::PayloadPtr payloadOf(const LoggedEpisode&, const trace::About&, const trace::Logged&);
@@ -12,4 +12,4 @@ node::PayloadPtr payloadOf(const LoggedEpisode&, const trace::About&, const trac
 /// The episode that such an event holds.
 std::optional<Episode> storedEpisodeOf(const trace::Trace&, EventId);
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 namespace {
 
@@ -68,7 +68,7 @@ std::vector<Episode> effectsOf(const Episode& episode)
 
 } // namespace
 
-Wording wordingOf(const Episode& episode, const trace::About& about, const picture::Words& words)
+Wording wordingOf(const Episode& episode, const trace::About& about, const render::Words& words)
 {
     auto wording = Narrator(episode, about, words).alone();
     std::string cause; // of the gravest cost that has one
@@ -88,4 +88,4 @@ Wording wordingOf(const Episode& episode, const trace::About& about, const pictu
     return wording;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -7,18 +7,18 @@
 #include <algorithm>
 #include <functional>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
-using analysis::Obstacle;
+using analysis::requests::Obstacle;
 
 namespace {
 
 /// The first and the last wait say enough. A node that only waits for the next one is left out.
-std::vector<analysis::Wait> tellingWaitsOf(const analysis::Cause& cause)
+std::vector<analysis::requests::Wait> tellingWaitsOf(const analysis::requests::Cause& cause)
 {
     using node::MarkKind;
     auto waits = cause.waits;
-    std::erase_if(waits, [&](const analysis::Wait& wait) {
+    std::erase_if(waits, [&](const analysis::requests::Wait& wait) {
         const bool isMoot = wait.kind == MarkKind::Waits && cause.obstacles.size() == 1
             && cause.obstacles.front().kind == Obstacle::Kind::Down
             && cause.obstacles.front().node == wait.node;
@@ -39,7 +39,7 @@ std::vector<analysis::Wait> tellingWaitsOf(const analysis::Cause& cause)
 
 } // namespace
 
-std::string Narrator::clause(const analysis::Wait& wait) const
+std::string Narrator::clause(const analysis::requests::Wait& wait) const
 {
     const auto& rows = m_about.card.pictures.waits;
     auto peers = wait.peers;
@@ -133,7 +133,7 @@ std::string Narrator::clause(std::span<const Obstacle> obstacles) const
 }
 
 /// The waits, then what was believed of other nodes, then the obstacles.
-std::string Narrator::clause(const analysis::Cause& cause) const
+std::string Narrator::clause(const analysis::requests::Cause& cause) const
 {
     const auto extend = [this](std::string& text, const char* pattern, const std::string& more) {
         text = text.empty() || more.empty() || text == more
@@ -193,7 +193,7 @@ std::string Narrator::reason() const
         : say(isExample ? "For example, {text}." : "The cause: {text}.", {{"text", text}});
 }
 
-std::string Narrator::waitClause(const analysis::Cause& cause) const
+std::string Narrator::waitClause(const analysis::requests::Cause& cause) const
 {
     const auto waits = tellingWaitsOf(cause);
     return waits.empty() ? "" : clause(waits.front());
@@ -214,11 +214,11 @@ std::string Narrator::spent() const
                {{"list", listed(shares)}});
 }
 
-std::string causeText(const analysis::Cause& cause, const trace::About& about,
-                      const picture::Words& words)
+std::string causeText(const analysis::requests::Cause& cause, const trace::About& about,
+                      const render::Words& words)
 {
     const Episode none;
     return Narrator(none, about, words).clause(cause);
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -4,7 +4,7 @@
 #include "engine/explain/episodes/wording/narrator.h"
 #include "engine/trace/capabilities.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 using describe::Tone;
 
@@ -293,4 +293,4 @@ std::string Narrator::band() const
         : say("{what}, locks {keys}", {{"what", words}, {"keys", listed(m_episode.keys)}});
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 Wording Narrator::fault() const
 {
@@ -18,7 +18,7 @@ Wording Narrator::fault() const
             say("{actor} requested: {text}", {{"text", m_episode.text}}), {}, describe::Tone::Busy};
     }
     if (m_episode.is(Type::Message, Type::Close, Type::DiskReplaced)) {
-        const auto& titles = acts::cardOf(m_episode.verb).titles;
+        const auto& titles = faults::actions::cardOf(m_episode.verb).titles;
         const auto title = titles[std::min(m_episode.nodes.size(), titles.size() - 1)];
         return {say(title.empty() ? titles.front() : title), {}, describe::Tone::Bad};
     }
@@ -37,7 +37,7 @@ Wording Narrator::fault() const
         : Wording{lifeTitle()};
     if (!m_episode.text.empty() && m_episode.text != trace::unheardNote
         && (is(Type::Silence) || is(Type::Crash) || is(Type::Pause))) {
-        wording.lines.push_back(is(Type::Silence) ? sentence(picture::noteOf(
+        wording.lines.push_back(is(Type::Silence) ? sentence(render::noteOf(
                                     m_about, isOne() ? m_episode.nodes.front() : NodeId{},
                                     m_episode.text, say("{text}")))
                                                   : say("Its log says: {text}"));
@@ -53,7 +53,7 @@ Wording Narrator::fault() const
             say(healed.size() == 1 ? "That healed the link between {who}."
                                    : "That healed {number} links that were cut.",
                 {{"who", names(std::array{healed.front().first, healed.front().second})},
-                 {"number", picture::grouped(healed.size())}}));
+                 {"number", render::grouped(healed.size())}}));
     }
     wording.tone = describe::Tone::Bad;
     return wording;
@@ -236,9 +236,9 @@ Wording Narrator::digest() const
     if (faults + recoveries > 0) {
         wording.lines.push_back(say(
             "Faults: {faults}. Recoveries: {recoveries}.",
-            {{"faults", picture::grouped(faults)}, {"recoveries", picture::grouped(recoveries)}}));
+            {{"faults", render::grouped(faults)}, {"recoveries", render::grouped(recoveries)}}));
     }
     return wording;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

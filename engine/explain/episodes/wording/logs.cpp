@@ -2,7 +2,7 @@
 
 #include "engine/explain/episodes/wording/narrator.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 std::string Narrator::loggedTitle() const
 {
@@ -144,4 +144,4 @@ Wording Narrator::ofLog() const
     return wording;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

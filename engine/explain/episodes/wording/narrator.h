@@ -4,7 +4,7 @@
 
 #include <span>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// Words one episode. A pattern is translated before its places are filled, so that names and
 /// quotations stay as they are. resources/scenarios/words.LANGUAGE.txt has each pattern.
@@ -13,7 +13,7 @@ class Narrator
 public:
     using Places = std::vector<std::pair<std::string, std::string>>;
 
-    Narrator(const Episode&, const trace::About&, const picture::Words&);
+    Narrator(const Episode&, const trace::About&, const render::Words&);
 
     /// Without its consequences and its causes.
     [[nodiscard]] Wording told(bool isNested) const;
@@ -25,10 +25,10 @@ public:
     [[nodiscard]] std::vector<std::string> under(const Episode& parent) const;
 
     // causes.cpp
-    [[nodiscard]] std::string clause(const analysis::Cause&) const;
+    [[nodiscard]] std::string clause(const analysis::requests::Cause&) const;
 
     /// Only what was waited for; empty if that is not known.
-    [[nodiscard]] std::string waitClause(const analysis::Cause&) const;
+    [[nodiscard]] std::string waitClause(const analysis::requests::Cause&) const;
 
     /// The few words of its bar in the overview; empty if it has none.
     [[nodiscard]] std::string band() const;
@@ -54,9 +54,9 @@ private:
                                                    std::size_t most) const;
 
     // causes.cpp
-    [[nodiscard]] std::string clause(const analysis::Wait&) const;
-    [[nodiscard]] std::string clause(std::span<const analysis::Obstacle>) const;
-    [[nodiscard]] std::string clauseOfLinks(std::span<const analysis::Obstacle>) const;
+    [[nodiscard]] std::string clause(const analysis::requests::Wait&) const;
+    [[nodiscard]] std::string clause(std::span<const analysis::requests::Obstacle>) const;
+    [[nodiscard]] std::string clauseOfLinks(std::span<const analysis::requests::Obstacle>) const;
     [[nodiscard]] std::string spent() const;
 
     // faults.cpp
@@ -94,10 +94,10 @@ private:
 
     const Episode& m_episode;
     const trace::About& m_about;
-    const picture::Words& m_words;
+    const render::Words& m_words;
 };
 
 /// What can be said of the clients of real nodes; nullptr if the usual words are true.
 const char* patternOfUnwatchedClients(const Present&, const trace::About&);
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

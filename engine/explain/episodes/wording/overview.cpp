@@ -6,12 +6,11 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
-void showInOverview(const Story& story, const trace::About& about,
-                    picture::OverviewOptions& options)
+void showInOverview(const Story& story, const trace::About& about, render::OverviewOptions& options)
 {
-    const auto add = [&](std::vector<picture::ToldSpan>& spans, const Episode& episode) {
+    const auto add = [&](std::vector<render::ToldSpan>& spans, const Episode& episode) {
         auto text = Narrator(episode, about, options.words).band();
         if (!text.empty() && !episode.nodes.empty() && !episode.dropped) {
             spans.push_back(
@@ -53,4 +52,4 @@ void showInOverview(const Story& story, const trace::About& about,
     options.stale = story.stale;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

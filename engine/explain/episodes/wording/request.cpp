@@ -13,14 +13,14 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 class RequestNarrator
 {
 public:
     RequestNarrator(const RequestStory& story, const trace::Trace& trace,
-                    const picture::Words& words)
+                    const render::Words& words)
         : m_story(story)
         , m_request(story.request)
         , m_trace(trace)
@@ -33,9 +33,9 @@ public:
 
     [[nodiscard]] RequestWording told() const
     {
-        using picture::Ink;
-        RequestWording wording{analysis::nameOf(m_request.id, m_about) + ": "
-                                   + picture::labelOf(m_trace, m_request.begin, m_words).text,
+        using render::Ink;
+        RequestWording wording{analysis::requests::nameOf(m_request.id, m_about) + ": "
+                                   + render::labelOf(m_trace, m_request.begin, m_words).text,
                                outcome(),
                                m_story.wentWrong()      ? Ink::Bad
                                    : m_story.isSlow     ? Ink::Cursor
@@ -45,23 +45,23 @@ public:
         if (m_story.wentWrong()) {
             const auto why = clause(m_story.failure);
             // Why its client asked that node, and did not wait longer, is not known.
-            const bool wasGivenUp = m_request.outcome == analysis::Outcome::Unknown;
+            const bool wasGivenUp = m_request.outcome == analysis::requests::Outcome::Unknown;
             wording.failure = {
                 {},
                 say(why.empty()      ? "The cause is not known."
                         : wasGivenUp ? "Meanwhile, {text}."
                                      : "The cause: {text}.",
                     {{"text", why}}),
-                linksTo(m_story.failure ? m_story.failure->faults : analysis::Faults{})};
+                linksTo(m_story.failure ? m_story.failure->faults : analysis::requests::Faults{})};
             addSequel(wording.failure);
             addRefusal(wording.failure);
         }
-        analysis::Faults linked;
+        analysis::requests::Faults linked;
         for (const auto& passage : m_story.passages) {
             auto faults = passage.faults;
             std::erase_if(faults,
                           [&](EventId each) { return std::ranges::count(linked, each) > 0; });
-            analysis::addFaults(linked, faults);
+            analysis::requests::addFaults(linked, faults);
             wording.passages.push_back({time(passage.length()), textOf(passage), linksTo(faults)});
         }
         if (m_story.alike > 0) {
@@ -69,14 +69,14 @@ public:
                 say(m_story.sequel           ? "{number} more got no answer after the same waits."
                         : m_story.alike == 1 ? "1 more request ended like this."
                                              : "{number} more requests ended like this.",
-                    {{"number", picture::grouped(m_story.alike)}});
+                    {{"number", render::grouped(m_story.alike)}});
         }
         wording.mainFault = m_story.faults.empty() ? "" : titleOf(m_story.faults.front().second);
         return wording;
     }
 
 private:
-    using Is = analysis::Leg::Kind;
+    using Is = analysis::requests::Leg::Kind;
 
     [[nodiscard]] std::string say(std::string_view pattern,
                                   const Narrator::Places& places = {}) const
@@ -89,7 +89,7 @@ private:
         return say(pattern, {{"who", m_about.nameOf(node)}});
     }
 
-    [[nodiscard]] std::string clause(const analysis::CausePtr& cause) const
+    [[nodiscard]] std::string clause(const analysis::requests::CausePtr& cause) const
     {
         return cause ? m_narrator.clause(*cause) : "";
     }
@@ -124,7 +124,7 @@ private:
     {
         constexpr std::array names{"Succeeded", "", "Refused", "Outcome unknown",
                                    "Still under way"};
-        auto what = m_request.outcome == analysis::Outcome::Failed
+        auto what = m_request.outcome == analysis::requests::Outcome::Failed
             ? capitalised(m_words.said(m_about.card.pictures.failures[m_request.failure].words))
             : say(m_story.isStale ? "Read a stale value"
                                   : names.at(static_cast<std::size_t>(m_request.outcome)));
@@ -136,22 +136,22 @@ private:
     [[nodiscard]] std::string remarks() const
     {
         std::string text;
-        if (m_request.outcome == analysis::Outcome::Unknown) {
+        if (m_request.outcome == analysis::requests::Outcome::Unknown) {
             append(text,
-                   say(picture::gotNoAnswer(m_trace, m_request.end)
+                   say(render::gotNoAnswer(m_trace, m_request.end)
                            ? "Its client gave up, and does not know whether it took effect."
                            : "Its client does not know whether it took effect."));
         }
         if (m_request.end && m_trace[m_request.end].payload
-            && !picture::gotNoAnswer(m_trace, m_request.end)) {
+            && !render::gotNoAnswer(m_trace, m_request.end)) {
             append(text,
                    say("The answer was “{text}”.",
-                       {{"text", picture::labelOf(m_trace, m_request.end, m_words).text}}));
+                       {{"text", render::labelOf(m_trace, m_request.end, m_words).text}}));
         }
         if (m_request.tries > 1) {
             append(text,
                    say("Its client tried {number} times.",
-                       {{"number", picture::grouped(m_request.tries)}}));
+                       {{"number", render::grouped(m_request.tries)}}));
         }
         if (m_story.usual > Duration::zero() && trace::capabilitiesOf(m_about).seesTimes) {
             append(text, say("A request usually takes {time}.", {{"time", time(m_story.usual)}}));
@@ -182,10 +182,10 @@ private:
             return;
         }
         const auto what = sequel.effect
-            ? m_narrator.clause(analysis::Cause{{*sequel.effect}})
+            ? m_narrator.clause(analysis::requests::Cause{{*sequel.effect}})
             : say("{who} answered “{text}”",
                   {{"who", m_about.nameOf(m_trace[event].node)},
-                   {"text", picture::labelOf(m_trace, event, m_words).text}});
+                   {"text", render::labelOf(m_trace, event, m_words).text}});
         append(part.text,
                say(event > m_request.end ? "After its client had given up, {text}."
                                          : "Its client did not hear in time that {text}.",
@@ -198,7 +198,7 @@ private:
     {
         const auto step = m_story.refusal;
         const auto rules =
-            step ? picture::rulesOfStep(m_trace, step) : std::vector<picture::StepRule>();
+            step ? render::rulesOfStep(m_trace, step) : std::vector<render::StepRule>();
         if (const auto* rule = mainRuleOf(rules)) {
             const auto told = fillTold(rule->row->told, m_trace, step, rule->values, {}, m_words);
             if (told.isWhole && !told.text.empty()) {
@@ -214,7 +214,8 @@ private:
         return title.empty() ? say("An earlier fault") : title;
     }
 
-    [[nodiscard]] std::vector<RequestWording::Link> linksTo(const analysis::Faults& faults) const
+    [[nodiscard]] std::vector<RequestWording::Link>
+    linksTo(const analysis::requests::Faults& faults) const
     {
         std::vector<RequestWording::Link> links;
         for (const auto& [fault, episode] : m_story.faults) {
@@ -264,14 +265,14 @@ private:
         std::uint64_t others = 0;
         for (const auto& [type, count] : stay.ahead) {
             if (groups.size() < maxGroups) {
-                groups.push_back(picture::grouped(count) + " × "
+                groups.push_back(render::grouped(count) + " × "
                                  + (type.empty() ? say("timer") : type));
             } else {
                 others += count;
             }
         }
         if (others > 0) {
-            groups.push_back(say("{number} more", {{"number", picture::grouped(others)}}));
+            groups.push_back(say("{number} more", {{"number", render::grouped(others)}}));
         }
         if (!groups.empty()) {
             append(text, say("Served ahead of it: {list}.", {{"list", m_narrator.listed(groups)}}));
@@ -279,7 +280,7 @@ private:
     }
 
     /// What is known of a leg that has no cause.
-    [[nodiscard]] std::string plain(const analysis::Leg& leg) const
+    [[nodiscard]] std::string plain(const analysis::requests::Leg& leg) const
     {
         const auto asked = isClient(leg.node) ? m_trace[m_request.begin].peer : leg.node;
         switch (leg.kind) {
@@ -306,7 +307,7 @@ private:
 
     [[nodiscard]] std::string aftermath(const Passage& passage) const
     {
-        using analysis::Obstacle;
+        using analysis::requests::Obstacle;
         auto cause = *passage.main.cause;
         const auto first = cause.obstacles.front();
         const bool isOfNode = cause.obstacles.size() == 1 && first.kind != Obstacle::Kind::Cut;
@@ -333,7 +334,7 @@ private:
             const auto who = m_about.nameOf(node);
             append(text,
                    say(text.starts_with(who + " ") ? unnamed : named,
-                       {{"who", who}, {"number", picture::grouped(passage.asks)}}));
+                       {{"who", who}, {"number", render::grouped(passage.asks)}}));
         };
         if (passage.asks > 2) {
             add(passage.main.cause->waits.back().node, "It asked {number} times.",
@@ -348,7 +349,7 @@ private:
     [[nodiscard]] std::string newPartOf(const Passage& passage) const
     {
         const auto& cause = passage.main.cause;
-        const auto tellsIt = [&](const analysis::CausePtr& told) {
+        const auto tellsIt = [&](const analysis::requests::CausePtr& told) {
             return cause && told && !cause->beside.empty() && !told->beside.empty()
                 && !cause->waits.empty() && cause->faults == told->faults;
         };
@@ -358,8 +359,9 @@ private:
                })) {
             return clause(cause);
         }
-        return passage.main.kind == Is::Retry ? ""
-                                              : m_narrator.clause(analysis::Cause{cause->waits});
+        return passage.main.kind == Is::Retry
+            ? ""
+            : m_narrator.clause(analysis::requests::Cause{cause->waits});
     }
 
     [[nodiscard]] std::string textOf(const Passage& passage) const
@@ -394,7 +396,7 @@ private:
             append(text,
                    say(passage.route.size() > 4 ? "Its client tried {number} nodes."
                                                 : "Its client tried {who}.",
-                       {{"number", picture::grouped(passage.route.size())},
+                       {{"number", render::grouped(passage.route.size())},
                         {"who", m_narrator.names(passage.route)}}));
         } else if (pauses && isClient(leg.node) && leg.length() > passage.length() / 2) {
             append(text, m_narrator.sentence(plain(leg)));
@@ -406,19 +408,19 @@ private:
     }
 
     const RequestStory& m_story;
-    const analysis::Request& m_request;
+    const analysis::requests::Request& m_request;
     const trace::Trace& m_trace;
     const trace::About& m_about;
-    const picture::Words& m_words;
+    const render::Words& m_words;
     Episode m_none;
     Narrator m_narrator;
 };
 
 } // namespace
 
-picture::Ink inkOf(const Passage& passage)
+render::Ink inkOf(const Passage& passage)
 {
-    using picture::Ink;
+    using render::Ink;
     constexpr std::array inks{Ink::Good, Ink::Muted, Ink::Bad, Ink::Cursor};
     return inks.at(static_cast<std::size_t>(passage.kind));
 }
@@ -441,9 +443,9 @@ std::vector<std::string> RequestWording::lines() const
 }
 
 RequestWording wordingOf(const RequestStory& story, const trace::Trace& trace,
-                         const picture::Words& words)
+                         const render::Words& words)
 {
     return RequestNarrator(story, trace, words).told();
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using trace::Symptom;
@@ -46,7 +46,7 @@ std::vector<std::string> Narrator::textsOf(std::vector<Symptom> all, std::size_t
     }
     if (!all.empty()) {
         texts.back() = say("{text} (and {number} more like it)",
-                           {{"text", texts.back()}, {"number", picture::grouped(all.size())}});
+                           {{"text", texts.back()}, {"number", render::grouped(all.size())}});
     }
     return texts;
 }
@@ -124,4 +124,4 @@ const char* patternOfUnwatchedClients(const Present& present, const trace::About
                                                          : nullptr;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -9,7 +9,7 @@
 #include <cmath>
 #include <fmt/format.h>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using namespace std::chrono_literals;
@@ -23,7 +23,7 @@ std::string shortened(std::string_view text)
 
 } // namespace
 
-Narrator::Narrator(const Episode& episode, const trace::About& about, const picture::Words& words)
+Narrator::Narrator(const Episode& episode, const trace::About& about, const render::Words& words)
     : m_episode(episode)
     , m_about(about)
     , m_words(words)
@@ -64,7 +64,7 @@ std::string Narrator::place(std::string_view name, const Places& places) const
         return name == "node" ? names(episode.nodes) : m_about.nameOf(episode.former);
     }
     if (name == "count" || name == "amount") {
-        return picture::grouped(name == "count" ? episode.count : episode.amount);
+        return render::grouped(name == "count" ? episode.count : episode.amount);
     }
     if (name == "peers" && !episode.groups.empty()) {
         return names(episode.groups.front());
@@ -112,7 +112,7 @@ std::string Narrator::listed(const std::vector<std::string>& all) const
     return all.size() <= most
         ? say("{list} and {last}", {{"list", list}, {"last", all.back()}})
         : say("{list} and {number} more",
-              {{"list", list}, {"number", picture::grouped(all.size() - most + 1)}});
+              {{"list", list}, {"number", render::grouped(all.size() - most + 1)}});
 }
 
 std::string Narrator::names(std::span<const NodeId> nodes) const
@@ -243,7 +243,7 @@ std::vector<std::string> Narrator::under(const Episode& parent) const
 }
 
 std::vector<std::string> presentOf(const Story& story, const trace::About& about,
-                                   const picture::Words& words)
+                                   const render::Words& words)
 {
     using Service = Present::Service;
     const Episode none;
@@ -259,7 +259,7 @@ std::vector<std::string> presentOf(const Story& story, const trace::About& about
     const auto count = [&](std::uint64_t number, const char* one, const char* several) {
         if (number > 0) {
             lines.push_back(
-                narrator.say(number == 1 ? one : several, {{"count", picture::grouped(number)}}));
+                narrator.say(number == 1 ? one : several, {{"count", render::grouped(number)}}));
         }
     };
     if (present.hasLeaders && present.leaders.empty()) {
@@ -311,7 +311,7 @@ std::vector<std::string> presentOf(const Story& story, const trace::About& about
     return lines;
 }
 
-std::string durationText(Duration duration, const trace::About& about, const picture::Words& words)
+std::string durationText(Duration duration, const trace::About& about, const render::Words& words)
 {
     const auto source = trace::capabilitiesOf(about);
     Episode scale;
@@ -358,4 +358,4 @@ std::string_view toText(Present::Service service)
     return names.at(static_cast<std::size_t>(service));
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

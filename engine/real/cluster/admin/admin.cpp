@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The connection to one node. It carries one question at a time, and is not used after a failure.
 class Admin::Line final : public Receiver, public std::enable_shared_from_this<Line>
@@ -250,4 +250,4 @@ std::vector<Address> Admin::peerAddresses() const
     return addresses;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

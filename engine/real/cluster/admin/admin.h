@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 struct AdminPlan
 {
@@ -83,4 +83,4 @@ private:
     std::atomic<bool> m_interrupted{false};
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

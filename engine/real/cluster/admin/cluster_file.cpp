@@ -6,7 +6,7 @@
 #include <fstream>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -171,4 +171,4 @@ Result<ClusterFile> readClusterFile(const std::string& path)
     return out;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

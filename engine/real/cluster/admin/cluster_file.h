@@ -10,7 +10,7 @@
 
 /// A cluster file, as `lightcone-node init` writes it for clients and explorers: the nodes'
 /// addresses and the credentials to use. The manual lists the keys.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 struct ClusterFile
 {
@@ -29,4 +29,4 @@ Result<std::vector<MemberAddress>> readMembers(TomlTable& root);
 Result<TlsFiles> readTlsFiles(TomlTable& root, const TomlFile& file);
 Result<std::string> readTokenFile(const std::string& path);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

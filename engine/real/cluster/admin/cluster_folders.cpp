@@ -15,7 +15,7 @@
 #include <tuple>
 #include <unistd.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -257,4 +257,4 @@ Result<std::vector<std::string>> renewCertificates(const fs::path& root, const V
     return paths;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The usual distance between a node's peer port and its control port.
 constexpr std::uint16_t controlOffset = 100;
@@ -46,4 +46,4 @@ Result<void> tellUsers(const std::filesystem::path& root, const MemberAddress&);
 Result<std::vector<std::string>> renewCertificates(const std::filesystem::path& root,
                                                    const Validity&);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 Hello explorersHello(std::string software, std::string cluster, std::string token)
 {
@@ -202,4 +202,4 @@ Duration Explorer::roundTrip() const
     return m_inside->roundTrip();
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -13,7 +13,7 @@
 #include <memory>
 #include <string>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Receives what a node sends on its control port.
 class NodeObserver
@@ -88,4 +88,4 @@ private:
 /// The Hello of an explorer. An empty cluster or protocol accepts any.
 Hello explorersHello(std::string software, std::string cluster, std::string token);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -61,9 +61,9 @@ Result<void> endFaults(Admin& admin, const ClusterHealth& health,
         }
         // Without a line, a node heals link by link, and leaves the other cuts.
         const auto line = keepsCuts && cuts(fault) ? std::string() : fault.ending;
-        const auto answers =
-            admin.ask(addresses, InjectFault{1, faults::RemoveRule{nameOfFault(fault)}, line},
-                      admin.plan().patience);
+        const auto answers = admin.ask(
+            addresses, InjectFault{1, faults::network::RemoveRule{nameOfFault(fault)}, line},
+            admin.plan().patience);
         for (std::size_t i = 0; i < answers.size(); ++i) {
             reasons[addresses[i]] = answers[i].whyNot;
         }
@@ -84,4 +84,4 @@ Result<void> endFaults(Admin& admin, const ClusterHealth& health,
     return {};
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The injected faults that the members report, each once.
 std::vector<FaultInForce> faultsIn(const ClusterHealth&);
@@ -14,4 +14,4 @@ std::vector<FaultInForce> faultsIn(const ClusterHealth&);
 /// health, and asks again. The error names one that is left, and why.
 Result<void> endFaults(Admin&, const ClusterHealth&, const std::vector<std::string>& lines);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

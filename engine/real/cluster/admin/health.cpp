@@ -8,7 +8,7 @@
 #include <fmt/ranges.h>
 #include <tuple>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -386,4 +386,4 @@ std::string ageText(std::int64_t seconds)
     return seconds < 0 ? "-" : trace::durationText(age, trace::Precision::Age);
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 struct MemberHealth
 {
@@ -50,4 +50,4 @@ void conclude(ClusterHealth&, const boost::json::value& needs = {});
 /// "12 s", "3 min", "5 h", "40 d"; "-" if not known.
 std::string ageText(std::int64_t seconds);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

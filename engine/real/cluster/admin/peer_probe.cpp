@@ -9,7 +9,7 @@
 #include <functional>
 #include <set>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -71,4 +71,4 @@ std::vector<RunningPeer> probePeers(Hello hello, const TlsPtr& tls,
     return running;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

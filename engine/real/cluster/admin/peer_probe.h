@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A member that has answered on its peer port.
 struct RunningPeer
@@ -20,4 +20,4 @@ struct RunningPeer
 /// Blocks until each has answered or timed out.
 std::vector<RunningPeer> probePeers(Hello hello, const TlsPtr&, const std::vector<MemberAddress>&);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

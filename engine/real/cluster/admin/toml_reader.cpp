@@ -9,7 +9,7 @@
 #include <sstream>
 #include <toml++/toml.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -252,4 +252,4 @@ Result<void> TomlTable::finish() const
     return {};
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

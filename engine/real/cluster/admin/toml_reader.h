@@ -13,7 +13,7 @@
 
 /// Reads TOML strictly: the caller asks for each key by name, an unknown key is an error, and every
 /// error has file, line and column.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 class TomlTable;
 
@@ -82,4 +82,4 @@ private:
     std::shared_ptr<Inside> m_inside;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -16,7 +16,7 @@
 #include <list>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The state shared with pending callbacks, which may outlive the ClusterClient.
 class ClusterClient::Inside final : public std::enable_shared_from_this<Inside>
@@ -691,4 +691,4 @@ std::uint64_t ClusterClient::silences() const
     return m_inside->silences();
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -25,7 +25,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 struct ClientPlan
 {
@@ -106,4 +106,4 @@ private:
     std::shared_ptr<Inside> m_inside;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 GivenAddresses::GivenAddresses(const boost::asio::any_io_executor& executor,
                                const std::vector<Dial::Plan>& given,
@@ -65,4 +65,4 @@ bool GivenAddresses::tryOther(NodeId member)
     return found->hasFailed;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

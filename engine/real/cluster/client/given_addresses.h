@@ -8,7 +8,7 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Finds out who answers at the addresses that a person gave and no member names, as those of a
 /// tunnel. Destroying it cancels all attempts.
@@ -48,4 +48,4 @@ private:
     std::vector<Stranger> m_strangers;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -13,7 +13,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 double LoadResult::perSecond() const
 {
@@ -283,21 +283,21 @@ private:
         finishIfOver();
     }
 
-    [[nodiscard]] analysis::Request requestOf(const LoadOperation& operation) const
+    [[nodiscard]] analysis::requests::Request requestOf(const LoadOperation& operation) const
     {
         const auto& answered = operation.answered;
-        analysis::Request request{.wanted = operation.begun,
-                                  .triedAt = answered.triedAt,
-                                  .ended = operation.ended,
-                                  .answer = answered.answer};
+        analysis::requests::Request request{.wanted = operation.begun,
+                                            .triedAt = answered.triedAt,
+                                            .ended = operation.ended,
+                                            .answer = answered.answer};
         const auto failure = request.isDone() && answered.body
-            ? analysis::failureOf(m_about, *answered.body)
+            ? analysis::requests::failureOf(m_about, *answered.body)
             : std::nullopt;
         request.conclude(failure);
         return request;
     }
 
-    void endWait(std::uint64_t number, const analysis::Request& request)
+    void endWait(std::uint64_t number, const analysis::requests::Request& request)
     {
         m_availability.seeWaiting(request.ended, *m_wanted.front());
         m_availability.end(request);
@@ -322,9 +322,9 @@ private:
         return sum;
     }
 
-    void count(const LoadOperation& operation, const analysis::Request& request)
+    void count(const LoadOperation& operation, const analysis::requests::Request& request)
     {
-        if (request.outcome == analysis::Outcome::Failed) {
+        if (request.outcome == analysis::requests::Outcome::Failed) {
             ++m_result.failed;
             ++m_result.failures[m_about.card.pictures.failures[request.failure].words];
         }
@@ -385,7 +385,7 @@ private:
     std::uint64_t m_asked = 0;
     /// From the oldest open operation to the newest one; nothing for those that have ended.
     std::deque<std::optional<Instant>> m_wanted;
-    analysis::Availability m_availability{{}, {}};
+    analysis::requests::Availability m_availability{{}, {}};
     trace::About m_about; ///< only its card
     std::uint64_t m_silencesBefore = 0;
     std::uint32_t m_turn = 0;
@@ -431,4 +431,4 @@ const LoadResult& Load::result() const
     return m_inside->result();
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

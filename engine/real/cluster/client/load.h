@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 using node::LoadPlan;
 
@@ -50,7 +50,7 @@ struct LoadResult
     std::uint64_t silences = 0; ///< attempts that a node did not answer
     Duration took{}; ///< the measured time
     Duration longestGap{}; ///< the longest time in which none was Done
-    Duration unavailable{}; ///< the outages of analysis::Availability; known at the end
+    Duration unavailable{}; ///< the outages of analysis::requests::Availability; known at the end
     std::string firstRefusal{};
 
     [[nodiscard]] double perSecond() const;
@@ -85,4 +85,4 @@ private:
     explicit Load(std::shared_ptr<Inside> inside);
     std::shared_ptr<Inside> m_inside;
 };
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -2,7 +2,7 @@
 
 #include <optional>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 describe::NodeNames namesOf(const Welcome& welcome)
 {
@@ -56,4 +56,4 @@ Answered askAndWait(boost::asio::io_context& context, ClusterClient& cluster,
     return *result;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

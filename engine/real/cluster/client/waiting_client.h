@@ -7,7 +7,7 @@
 
 #include <memory>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The cluster's names of its members. Refers to the Welcome.
 describe::NodeNames namesOf(const Welcome&);
@@ -19,4 +19,4 @@ Result<std::unique_ptr<ClusterClient>> openCluster(boost::asio::io_context&, con
 Answered askAndWait(boost::asio::io_context&, ClusterClient&, const node::PayloadPtr& request,
                     NodeId only = {});
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A node's own clock. An operator can set it and change its rate.
 class SkewedClock
@@ -120,4 +120,4 @@ private:
     std::set<std::pair<Instant, node::TimerId>> m_order;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

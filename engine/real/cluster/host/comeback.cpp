@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 const node::Rescue* watchfulRescue(const node::Protocol& protocol, const node::Setup& setup)
 {
@@ -465,4 +465,4 @@ void Comeback::addTo(NodeStatus& status) const
     }
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

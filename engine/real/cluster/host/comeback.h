@@ -18,7 +18,7 @@
 #include <set>
 #include <string>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Follows a PeerReport several times a second. A newer build may append members.
 struct DataReport
@@ -123,4 +123,4 @@ private:
     std::string m_whyNotKept; ///< the last error of keep()
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

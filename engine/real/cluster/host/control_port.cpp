@@ -13,7 +13,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -460,4 +460,4 @@ std::size_t ControlPort::explorers() const
     }));
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

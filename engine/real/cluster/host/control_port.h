@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// What the control port needs of the node. Called on the host's thread, between two steps.
 class ObservedNode
@@ -123,4 +123,4 @@ private:
     std::unique_ptr<Encoder> m_encoder;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -29,7 +29,7 @@
 #include <deque>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -686,4 +686,4 @@ NodeStatus Daemon::status() const
     return m_inside->status();
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -18,7 +18,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The configuration of one live node.
 struct DaemonPlan
@@ -90,4 +90,4 @@ private:
     std::shared_ptr<Inside> m_inside;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

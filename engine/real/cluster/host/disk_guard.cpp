@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -93,8 +93,10 @@ void DiskGuard::boot(const Storage& storage, const node::Setup& setup, node::Foo
     if (settlement != Settlement::Merge) {
         known.erase(m_self);
         // A log that has not gone on has taken nothing from the other copies that it has met.
-        m_guard = ancestry::Guard(
-            m_self, settlement == Settlement::ChooseLog ? ancestry::Knowledge() : std::move(known));
+        m_guard = faults::disk_guard::Guard(m_self,
+                                            settlement == Settlement::ChooseLog
+                                                ? faults::disk_guard::Knowledge()
+                                                : std::move(known));
     }
     m_guard.boot(disk, {id, storage.durable()},
                  footing == node::Footing::Founder
@@ -122,7 +124,7 @@ std::string DiskGuard::judge(const std::string& name, const Hello& hello)
     }
     auto why = m_records->whyNot(name, hello);
     ByteReader reader(hello.ancestry);
-    const auto theirs = describe::decode<ancestry::Ancestry>(reader);
+    const auto theirs = describe::decode<faults::disk_guard::Ancestry>(reader);
     if (why.empty() && reader.ok() && theirs.isValid()) {
         why = m_guard.whyRefused(name, hello.from, theirs);
         why = why.empty() ? whyBehindItsCounts(name, hello, theirs) : why;
@@ -136,22 +138,22 @@ std::string DiskGuard::judge(const std::string& name, const Hello& hello)
 /// Of a peer that was last met under a release up to 0.5, only counts are known. Its next boot
 /// must have begun with those records, however often it has been started since.
 std::string DiskGuard::whyBehindItsCounts(const std::string& name, const Hello& hello,
-                                          const ancestry::Ancestry& theirs) const
+                                          const faults::disk_guard::Ancestry& theirs) const
 {
     if (m_guard.knowledge().contains(hello.from) || std::ranges::count(peers(), hello.from) == 0) {
         return {};
     }
     const auto& known = m_records->recordOf(hello.from).data;
-    const auto met = std::ranges::find(theirs.boots, known.boot, &ancestry::Boot::id);
+    const auto met = std::ranges::find(theirs.boots, known.boot, &faults::disk_guard::Boot::id);
     const auto next = met != theirs.boots.end() ? std::next(met)
         : theirs.dropped == 0                   ? theirs.boots.begin()
                                                 : theirs.boots.end();
     if (next == theirs.boots.end()) {
         return {};
     }
-    return ancestry::whyOutdated(name,
-                                 ancestry::Counts{{}, known.replaced, 0, known.boot, known.durable},
-                                 ancestry::Counts{{}, theirs.disk, 1, next->id, next->records});
+    return faults::disk_guard::whyOutdated(
+        name, faults::disk_guard::Counts{{}, known.replaced, 0, known.boot, known.durable},
+        faults::disk_guard::Counts{{}, theirs.disk, 1, next->id, next->records});
 }
 
 void DiskGuard::refuse(const std::string& name, Peer& peer, std::uint64_t boot,
@@ -190,8 +192,8 @@ Result<bool> DiskGuard::hear(const std::string& name, NodeId id, BytesView bytes
         return false;
     }
     ByteReader reader(bytes);
-    const auto theirs = describe::decode<ancestry::Knowledge>(reader);
-    if (!reader.ok() || !ancestry::isValid(theirs) || !theirs.contains(id)) {
+    const auto theirs = describe::decode<faults::disk_guard::Knowledge>(reader);
+    if (!reader.ok() || !faults::disk_guard::isValid(theirs) || !theirs.contains(id)) {
         return fail("expected the boots of each known disk after the news, found invalid bytes");
     }
     auto& peer = m_peers[id];
@@ -245,4 +247,4 @@ Result<void> DiskGuard::store()
     return kept;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

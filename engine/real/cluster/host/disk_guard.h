@@ -13,10 +13,10 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
-/// Runs an ancestry::Guard on a real node: with its files, and the bytes of greetings and reports.
-/// A peer of a release up to 0.5 sends no ancestry, and is judged by its counts alone.
+/// Runs an faults::disk_guard::Guard on a real node: with its files, and the bytes of greetings and
+/// reports. A peer of a release up to 0.5 sends no ancestry, and is judged by its counts alone.
 class DiskGuard
 {
 public:
@@ -69,18 +69,18 @@ private:
     DiskGuard(Filesystem&, std::string directory, NodeId self, FolderAncestry, Log);
     void boot(const Storage&, const node::Setup&, node::Footing, std::uint64_t id);
     [[nodiscard]] std::string whyBehindItsCounts(const std::string& name, const Hello&,
-                                                 const ancestry::Ancestry&) const;
+                                                 const faults::disk_guard::Ancestry&) const;
     void refuse(const std::string& name, Peer&, std::uint64_t boot, const std::string& why);
 
     Filesystem* m_files;
     std::string m_directory;
     NodeId m_self;
     std::int64_t m_lineage;
-    ancestry::Guard m_guard;
+    faults::disk_guard::Guard m_guard;
     Log m_log;
     std::unique_ptr<PeerRecords> m_records;
     std::map<NodeId, Peer> m_peers;
     bool m_isStored = false;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -5,14 +5,14 @@
 #include <algorithm>
 #include <set>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
 constexpr const char* sameEnds = "is at both ends: expected two different ends of a link";
 
 /// The nodes that a cut or its end names.
-std::vector<NodeId> namedNodes(const faults::NetworkFault& fault)
+std::vector<NodeId> namedNodes(const faults::network::NetworkFault& fault)
 {
     std::vector<NodeId> nodes;
     std::visit(
@@ -31,7 +31,7 @@ std::vector<NodeId> namedNodes(const faults::NetworkFault& fault)
     return nodes;
 }
 
-Result<faults::LinkChange> changeOf(const AdjustLink& adjust)
+Result<faults::network::LinkChange> changeOf(const AdjustLink& adjust)
 {
     const auto all = adjust.replacing();
     if (!(all.loss >= 0 && all.loss <= 1) || all.latency < Duration::zero()
@@ -39,9 +39,10 @@ Result<faults::LinkChange> changeOf(const AdjustLink& adjust)
         return fail(
             "expected a loss from 0 to 1, and a latency and a jitter that are not negative");
     }
-    faults::LinkChange change{{}, adjust.loss};
+    faults::network::LinkChange change{{}, adjust.loss};
     if (adjust.latency) {
-        change.latency = faults::LatencyModel::uniform(all.latency, all.latency + all.jitter);
+        change.latency =
+            faults::network::LatencyModel::uniform(all.latency, all.latency + all.jitter);
     }
     return change;
 }
@@ -56,7 +57,8 @@ trace::Direction directionOf(bool oneWay)
 Faults::Faults(NodeId self, const std::vector<NodeId>& members, std::uint64_t seed)
     : m_self(self)
     , m_members(members)
-    , m_network(members, {faults::LatencyModel{}}, Dice(seed), faults::Network::Kind::Open)
+    , m_network(members, {faults::network::LatencyModel{}}, Dice(seed),
+                faults::network::Network::Kind::Open)
 {
 }
 
@@ -82,7 +84,7 @@ Result<void> Faults::known(const std::vector<NodeId>& nodes, const char* twice) 
 }
 
 /// A rule without a name gets its number as its name.
-Result<void> Faults::admit(faults::AddRule& add)
+Result<void> Faults::admit(faults::network::AddRule& add)
 {
     constexpr std::size_t mostRules = 1000;
     const auto& rules = m_network.rules();
@@ -104,22 +106,23 @@ Result<void> Faults::admit(faults::AddRule& add)
     }
     ++m_rulesAdded;
     add.name = add.name.empty() ? std::to_string(m_rulesAdded) : add.name;
-    if (std::ranges::count(rules, add.name, &faults::Network::ActiveRule::name) > 0) {
+    if (std::ranges::count(rules, add.name, &faults::network::Network::ActiveRule::name) > 0) {
         return fail("there is a rule '" + add.name + "' already");
     }
     return {};
 }
 
-Result<std::vector<std::uint32_t>> Faults::apply(faults::NetworkFault fault)
+Result<std::vector<std::uint32_t>> Faults::apply(faults::network::NetworkFault fault)
 {
-    auto valid =
-        known(namedNodes(fault),
-              std::holds_alternative<faults::Partition>(fault) ? "is in two groups" : sameEnds);
-    if (auto* add = std::get_if<faults::AddRule>(&fault)) {
+    auto valid = known(
+        namedNodes(fault),
+        std::holds_alternative<faults::network::Partition>(fault) ? "is in two groups" : sameEnds);
+    if (auto* add = std::get_if<faults::network::AddRule>(&fault)) {
         valid = admit(*add);
     }
-    if (const auto* remove = std::get_if<faults::RemoveRule>(&fault); remove != nullptr
-        && std::ranges::count(m_network.rules(), remove->rule, &faults::Network::ActiveRule::name)
+    if (const auto* remove = std::get_if<faults::network::RemoveRule>(&fault); remove != nullptr
+        && std::ranges::count(m_network.rules(), remove->rule,
+                              &faults::network::Network::ActiveRule::name)
             == 0) {
         valid = fail("there is no rule '" + remove->rule + "'");
     }
@@ -143,11 +146,11 @@ Result<std::vector<std::uint32_t>> Faults::apply(const ChangeLink& change)
         return valid.error();
     }
     if (!change.from && !change.to) {
-        m_network.apply(faults::ResetNetwork{}); // it replaces the changes of single links
+        m_network.apply(faults::network::ResetNetwork{}); // it replaces the changes of single links
         return change.reset ? std::vector<std::uint32_t>() : apply(all);
     }
     return change.reset
-        ? apply(faults::ResetLink{change.from, change.to, directionOf(change.oneWay)})
+        ? apply(faults::network::ResetLink{change.from, change.to, directionOf(change.oneWay)})
         : apply(all);
 }
 
@@ -158,13 +161,14 @@ Result<std::vector<std::uint32_t>> Faults::apply(const AdjustLink& adjust)
         return how.error();
     }
     return !adjust.from && !adjust.to
-        ? apply(faults::ChangeNetwork{*how})
-        : apply(faults::ChangeLink{adjust.from, adjust.to, directionOf(adjust.oneWay), *how});
+        ? apply(faults::network::ChangeNetwork{*how})
+        : apply(
+            faults::network::ChangeLink{adjust.from, adjust.to, directionOf(adjust.oneWay), *how});
 }
 
 Duration Faults::addedRoundTrip(NodeId peer) const
 {
-    const auto mean = [](const faults::LinkModel& link) {
+    const auto mean = [](const faults::network::LinkModel& link) {
         const auto& latency = link.latency;
         // The limit keeps sums from overflowing.
         return std::min<Duration>(latency.typical / 2 + std::max(latency.typical, latency.high) / 2,
@@ -173,10 +177,10 @@ Duration Faults::addedRoundTrip(NodeId peer) const
     return mean(m_network.model(m_self, peer)) + mean(m_network.model(peer, m_self));
 }
 
-faults::Fate Faults::fateOf(NodeId to, std::string_view type)
+faults::network::Fate Faults::fateOf(NodeId to, std::string_view type)
 {
-    return m_network.isCut(m_self, to) ? faults::Fate{trace::DropReason::Cut}
+    return m_network.isCut(m_self, to) ? faults::network::Fate{trace::DropReason::Cut}
                                        : m_network.send(m_self, to, type, Instant());
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

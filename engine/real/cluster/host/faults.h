@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Checks the faults on links that come over the wire, and applies them to a node's own copy of the
 /// network. That network adds its latency to the real one.
@@ -19,12 +19,12 @@ public:
 
     // These return the ids of removed rules, so that their held messages can be released. On an
     // error (an unknown node, a number out of range) nothing has changed.
-    Result<std::vector<std::uint32_t>> apply(faults::NetworkFault);
+    Result<std::vector<std::uint32_t>> apply(faults::network::NetworkFault);
     Result<std::vector<std::uint32_t>> apply(const ChangeLink&);
     Result<std::vector<std::uint32_t>> apply(const AdjustLink&);
 
     /// What happens to a message of that type. `due` counts from the moment of sending.
-    faults::Fate fateOf(NodeId to, std::string_view type);
+    faults::network::Fate fateOf(NodeId to, std::string_view type);
 
     /// Whether messages from this node are discarded on arrival.
     [[nodiscard]] bool isDeaf(NodeId from) const { return m_network.isCut(from, m_self); }
@@ -38,18 +38,18 @@ public:
         return !m_network.hasCuts() && !m_network.isChanged() && m_network.rules().empty();
     }
 
-    [[nodiscard]] const faults::Network& network() const { return m_network; }
+    [[nodiscard]] const faults::network::Network& network() const { return m_network; }
 
     void setMembers(const std::vector<NodeId>&);
 
 private:
     [[nodiscard]] Result<void> known(const std::vector<NodeId>&, const char* twice) const;
-    Result<void> admit(faults::AddRule&);
+    Result<void> admit(faults::network::AddRule&);
 
     NodeId m_self;
     std::vector<NodeId> m_members;
-    faults::Network m_network;
+    faults::network::Network m_network;
     std::uint64_t m_rulesAdded = 0;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

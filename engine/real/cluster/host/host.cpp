@@ -9,7 +9,7 @@
 
 /// How a node boots, makes steps and stops. host_effects.cpp performs the effects of steps;
 /// host_faults.cpp injects faults; host_rejoin.cpp guards a node that has lost data.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -542,4 +542,4 @@ void Host::fire(node::TimerId timer)
          });
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -31,7 +31,7 @@
 #include <unordered_map>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Sends a node's messages to its peers.
 class MessageSender
@@ -252,7 +252,7 @@ private:
     void transmit(const Outgoing&);
     void answer(const Outgoing&);
     void dropped(const Outgoing&, trace::DropReason);
-    void detain(Outgoing, const faults::Fate&);
+    void detain(Outgoing, const faults::network::Fate&);
     void deliver(const MessageName&, const MessageHeader&, const node::Payload&, Bytes encoded);
     void deliverToSelf(const MessageHeader&, const node::PayloadPtr&);
     void release(const std::vector<std::uint32_t>& rules);
@@ -277,11 +277,11 @@ private:
     void fire(node::TimerId);
 
     using Tell = std::function<void()>;
-    Result<void> apply(const faults::Crash&, const Tell&);
-    Result<void> apply(const faults::Pause&, const Tell&);
-    Result<void> apply(const faults::Resume&, const Tell&);
-    Result<void> apply(const faults::SetClock&, const Tell&);
-    Result<void> apply(const faults::SetDisk&, const Tell&);
+    Result<void> apply(const faults::network::Crash&, const Tell&);
+    Result<void> apply(const faults::network::Pause&, const Tell&);
+    Result<void> apply(const faults::network::Resume&, const Tell&);
+    Result<void> apply(const faults::network::SetClock&, const Tell&);
+    Result<void> apply(const faults::network::SetDisk&, const Tell&);
 
     /// A fault on links has no effect until the next message is sent.
     template <class OnLinks>
@@ -351,4 +351,4 @@ private:
     std::shared_ptr<Host*> m_self; ///< for late callbacks: empty when the host is gone
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -9,7 +9,7 @@
 
 /// Performs the effects of a step: writes and timers first, then messages and replies as soon as
 /// they may leave.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -128,7 +128,7 @@ void Host::leave(const Outgoing& outgoing)
     }
 }
 
-void Host::detain(Outgoing outgoing, const faults::Fate& fate)
+void Host::detain(Outgoing outgoing, const faults::network::Fate& fate)
 {
     if (m_held.size() + m_delayed.size() >= mostHeldMessages) {
         dropped(outgoing, trace::DropReason::Rule);
@@ -224,4 +224,4 @@ void Host::deliverToSelf(const MessageHeader& header, const node::PayloadPtr& bo
     }
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

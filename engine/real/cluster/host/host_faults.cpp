@@ -4,7 +4,7 @@
 #include <utility>
 
 /// How an operator injects faults into a node.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 Result<void> Host::here(NodeId node) const
 {
@@ -29,7 +29,7 @@ Result<void> Host::injectFault(const Fault& fault, const std::string& by, const 
         told.entry = static_cast<std::int64_t>(append(FaultInjected{by, line}, tick()));
         m_log(LogLevel::Warning, "disturbed", {{"by", by}, {"line", line}});
     };
-    const auto* removal = std::get_if<faults::RemoveRule>(&fault);
+    const auto* removal = std::get_if<faults::network::RemoveRule>(&fault);
     if (removal != nullptr && line.empty()) {
         const auto heals = m_ledger.healsOf(removal->rule, *m_plan.setup);
         for (const auto& [heal, itsLine] : heals) {
@@ -43,7 +43,7 @@ Result<void> Host::injectFault(const Fault& fault, const std::string& by, const 
     }
     const auto meant = removal != nullptr ? m_ledger.endOf(removal->rule).value_or(fault) : fault;
     auto done = std::visit([&](const auto& each) { return apply(each, tell); }, meant);
-    if (done && !std::holds_alternative<faults::Crash>(meant)) {
+    if (done && !std::holds_alternative<faults::network::Crash>(meant)) {
         m_ledger.enter(meant, std::move(told), m_faults.network(), *m_plan.setup);
     }
     return done;
@@ -57,7 +57,7 @@ void Host::addTo(NodeStatus& status) const
     m_ledger.addTo(status, m_faults.network(), *m_plan.setup);
 }
 
-Result<void> Host::apply(const faults::Crash& crash, const Tell& tell)
+Result<void> Host::apply(const faults::network::Crash& crash, const Tell& tell)
 {
     if (auto mine = here(crash.node); !mine) {
         return mine;
@@ -72,7 +72,7 @@ Result<void> Host::apply(const faults::Crash& crash, const Tell& tell)
     return {};
 }
 
-Result<void> Host::apply(const faults::Pause& pause, const Tell& tell)
+Result<void> Host::apply(const faults::network::Pause& pause, const Tell& tell)
 {
     if (auto mine = here(pause.node); !mine) {
         return mine;
@@ -87,7 +87,7 @@ Result<void> Host::apply(const faults::Pause& pause, const Tell& tell)
     return {};
 }
 
-Result<void> Host::apply(const faults::Resume& resumed, const Tell& tell)
+Result<void> Host::apply(const faults::network::Resume& resumed, const Tell& tell)
 {
     if (auto mine = here(resumed.node); !mine) {
         return mine;
@@ -122,7 +122,7 @@ void Host::resume()
     }
 }
 
-Result<void> Host::apply(const faults::SetClock& set, const Tell& tell)
+Result<void> Host::apply(const faults::network::SetClock& set, const Tell& tell)
 {
     constexpr double slowest = 0.01;
     constexpr double fastest = 100;
@@ -143,7 +143,7 @@ Result<void> Host::apply(const faults::SetClock& set, const Tell& tell)
     return {};
 }
 
-Result<void> Host::apply(const faults::SetDisk& set, const Tell& tell)
+Result<void> Host::apply(const faults::network::SetDisk& set, const Tell& tell)
 {
     constexpr double slowest = 1e6;
     if (auto mine = here(set.node); !mine) {
@@ -152,9 +152,9 @@ Result<void> Host::apply(const faults::SetDisk& set, const Tell& tell)
     const auto& disk = set.condition;
     DiskFault fault;
     switch (disk.kind) {
-    case faults::DiskKind::Healthy:
+    case faults::network::DiskKind::Healthy:
         break;
-    case faults::DiskKind::Slow:
+    case faults::network::DiskKind::Slow:
         if (!(disk.factor >= 1 && disk.factor <= slowest) || disk.latency < Duration::zero()) {
             return fail("expected a factor from 1 to 1000000 and a latency that is not negative");
         }
@@ -164,10 +164,10 @@ Result<void> Host::apply(const faults::SetDisk& set, const Tell& tell)
             fault.factor = disk.factor;
         }
         break;
-    case faults::DiskKind::Full:
+    case faults::network::DiskKind::Full:
         fault.full = true;
         break;
-    case faults::DiskKind::Forgetful:
+    case faults::network::DiskKind::Forgetful:
         return fail("a real disk cannot forget writes that it has acknowledged");
     }
     tell();
@@ -175,4 +175,4 @@ Result<void> Host::apply(const faults::SetDisk& set, const Tell& tell)
     return {};
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -5,7 +5,7 @@
 
 /// How a host guards a node that has lost data or files, or that has data which its leader lacks.
 /// It holds inputs back before the input log records them, so explorers repeat the same steps.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 void Host::beginRejoin(node::Rejoin& rejoin)
 {
@@ -97,4 +97,4 @@ void Host::watchCatchUp()
     }
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

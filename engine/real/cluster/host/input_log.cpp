@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 Result<std::vector<Entry>> entriesOf(const EncodedEntries& stretch)
 {
@@ -179,4 +179,4 @@ EncodedEntries InputLog::read(std::uint64_t from, std::size_t mostBytes) const
     return stretch;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A node's state between two steps, from which a checkpoint is made. It is encoded only on demand,
 /// so the host only pays for a clone.
@@ -146,4 +146,4 @@ private:
     std::size_t m_sinceCheckpoint = 0;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

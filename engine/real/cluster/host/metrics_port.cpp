@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 class MetricsPort::Server final : public std::enable_shared_from_this<Server>
 {
@@ -130,4 +130,4 @@ Result<std::unique_ptr<MetricsPort>> MetricsPort::open(const boost::asio::any_io
     }
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

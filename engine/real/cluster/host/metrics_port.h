@@ -9,7 +9,7 @@
 #include <memory>
 #include <string>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Answers `GET /metrics` over plain HTTP, one request for each connection.
 class MetricsPort
@@ -30,4 +30,4 @@ private:
     std::shared_ptr<Server> m_server;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

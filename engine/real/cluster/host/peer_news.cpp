@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -167,4 +167,4 @@ std::string PeerNews::whyIgnored(NodeId id) const
     return {};
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Follows the Digests. Releases up to 0.4 neither send nor read it. A newer build may append
 /// members.
@@ -78,4 +78,4 @@ private:
     std::map<NodeId, Peer> m_peers;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -10,7 +10,7 @@
 #include <span>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -267,4 +267,4 @@ void ReplicaCheck::addTo(NodeStatus& status, const node::Node& node) const
     }
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A hash of all keys and values after the entries up to an index.
 struct Digest
@@ -111,4 +111,4 @@ private:
     std::map<NodeId, Peer> m_peers;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 describe::Value fieldWith(const node::Card& card, const node::Node& node, describe::Facet facet)
 {
@@ -105,4 +105,4 @@ std::string RoleWatch::reason(const node::Setup& setup, const Cause& cause,
     return why;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The field of a node's state that has this facet. The result does not exist() if there is none.
 describe::Value fieldWith(const node::Card&, const node::Node&, describe::Facet);
@@ -56,4 +56,4 @@ private:
     std::int64_t m_leaderChanges = 0;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

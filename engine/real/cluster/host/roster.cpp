@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -114,4 +114,4 @@ Result<void> storeRoster(Filesystem& files, const std::string& directory, const 
     return replaceFile(files, directory, rosterName, encodeRoster(roster));
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

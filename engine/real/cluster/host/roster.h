@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Whether members can join and leave a running cluster. The protocol needs the requests
 /// `addServer` and `removeServer`, and the parameter `spares`.
@@ -31,4 +31,4 @@ Result<Membership> merged(const node::Protocol&, Membership, const Roster&);
 Result<Roster> loadRoster(Filesystem&, const std::string& directory);
 Result<void> storeRoster(Filesystem&, const std::string& directory, const Roster&);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

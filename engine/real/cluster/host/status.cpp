@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -207,4 +207,4 @@ std::string metricsText(const NodeStatus& status, const std::string& software)
     return out + conditionMetrics(status);
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The health reports a member that is behind and commits nothing for this long.
 constexpr std::int64_t stallSeconds = 5;
@@ -103,4 +103,4 @@ std::string namesText(const std::vector<std::string>&);
 /// Replaces control characters, so that a text from another machine is safe on a terminal.
 std::string printable(std::string text);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 std::int64_t numberIn(const describe::Value& value)
 {
@@ -97,4 +97,4 @@ void describeDisk(Filesystem& files, const std::string& directory, NodeStatus& s
     }
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

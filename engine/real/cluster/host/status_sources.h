@@ -8,7 +8,7 @@
 #include <string>
 
 /// The parts of a node's status that come from its protocol and its disk.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The number in a field of the state, or -1.
 std::int64_t numberIn(const describe::Value&);
@@ -24,4 +24,4 @@ void describeHost(const Host&, NodeStatus&);
 
 void describeDisk(Filesystem&, const std::string& directory, NodeStatus&);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

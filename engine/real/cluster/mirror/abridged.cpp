@@ -8,7 +8,7 @@
 #include <bit>
 #include <vector>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 namespace {
 
@@ -110,4 +110,4 @@ Value abridged(describe::Object object)
                                                     : layout.count(object.address));
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -8,7 +8,7 @@
 #include <utility>
 
 /// What people do to the live cluster: requests, faults and their consequences.
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 using trace::Event;
 using trace::Kind;
@@ -39,7 +39,7 @@ struct World::ActConsequences
         });
     }
 
-    template <std::convertible_to<faults::NetworkFault> Fault>
+    template <std::convertible_to<faults::network::NetworkFault> Fault>
     void operator()(const Fault& fault) const
     {
         for (const auto& change : world.m_network.apply(fault)) {
@@ -111,8 +111,8 @@ void World::consequences(const std::string& line, EventId act, trace::Sink* sink
     if (!planned) {
         return; // written by another build: only the act itself can be recorded
     }
-    const auto& statement = std::get<scenario::Act>(planned->line.statement);
-    const auto action = actionOf(statement, scenario::BindingContext{m_plan.get()});
+    const auto& statement = std::get<scenario::parser::Act>(planned->line.statement);
+    const auto action = actionOf(statement, scenario::parser::BindingContext{m_plan.get()});
     if (action) {
         const auto before = m_last;
         std::visit(ActConsequences{*this, act, sink}, *action);
@@ -164,4 +164,4 @@ void World::take(const RequestTimedOut& gaveUp, trace::Sink* sink)
     newest = std::max(newest, gaveUp.request.sequence);
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

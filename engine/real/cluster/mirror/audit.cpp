@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 namespace {
 
@@ -89,4 +89,4 @@ void Audit::differs(std::uint64_t inputs)
     m_difference = std::min(inputs, m_difference.value_or(inputs));
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

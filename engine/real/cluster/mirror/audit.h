@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 /// Repeats inputs that another build may have recorded, and finds the first step that this build
 /// takes differently. Inputs show the messages that arrived and the number of writes that were
@@ -37,4 +37,4 @@ private:
     std::optional<std::uint64_t> m_difference;
 };
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

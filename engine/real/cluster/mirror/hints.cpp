@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <array>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 namespace {
 
@@ -53,7 +53,9 @@ void World::take(Member& member, const Hint& hint, trace::Sink* sink)
         const auto act = recordAct(hint.text, false, sink);
         consequences(hint.text, act, sink);
         if (member.life == trace::Life::Paused
-            && hint.text == acts::lineOf(acts::Verb::Pause, m_plan->about.nameOf(member.id))) {
+            && hint.text
+                == faults::actions::lineOf(faults::actions::Verb::Pause,
+                                           m_plan->about.nameOf(member.id))) {
             record(sink, [&] {
                 return trace::Event{act, m_now, member.id, {}, trace::Kind::Pause};
             });
@@ -88,4 +90,4 @@ bool World::isNews(const std::string& line) const
     return std::ranges::count(m_faults, line) == 0;
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 /// What the explorer knows of a node beyond its input log. A flight recording stores it as a remark
 /// with a node, because another kind of input would make older recordings unreadable.
@@ -25,4 +25,4 @@ struct Hint
     [[nodiscard]] static std::optional<Hint> in(const Input&);
 };
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

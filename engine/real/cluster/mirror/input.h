@@ -16,7 +16,7 @@
 
 /// The inputs of a live run: the nodes' input logs, merged into one order. The same inputs give the
 /// same events, so any moment of the run can be found again.
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 /// A checkpoint of the node. Its steps are repeated from here.
 struct NodeJoined
@@ -152,4 +152,4 @@ inline std::size_t stateBytesIn(const Input& input)
     return booted != nullptr ? booted->disk.size() : 0;
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

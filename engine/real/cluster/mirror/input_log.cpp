@@ -7,7 +7,7 @@
 #include <cstdio>
 #include <utility>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 namespace {
 
@@ -149,4 +149,4 @@ std::size_t InputLog::memory() const
     return m_open.size() + m_sealed;
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -10,7 +10,7 @@
 #include <mutex>
 #include <vector>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 /// All inputs of a live run, in order. Older ones are kept in an unnamed temporary file, so that
 /// hours of watching do not fill the memory; without such a file they stay in memory. One thread
@@ -61,4 +61,4 @@ private:
     std::shared_ptr<File> m_file;
 };
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 InputMerge::InputMerge(const std::vector<NodeId>& members, Duration now, MergeSettings settings)
     : m_settings(settings)
@@ -525,4 +525,4 @@ Input InputMerge::pop(NodeLog& log, const World& world)
     return input;
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

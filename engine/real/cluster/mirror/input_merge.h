@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 /// Times that are closer than this do not change the order of inputs.
 constexpr Duration clearlyEarlier = std::chrono::milliseconds(100);
@@ -212,4 +212,4 @@ private:
     cluster::HybridTime m_latest{}; ///< of the inputs so far
 };
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -7,7 +7,7 @@
 #include <utility>
 
 /// How the merge goes on without a node, and what it does with the inputs that come afterwards.
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 namespace {
 
@@ -386,4 +386,4 @@ std::optional<Input> InputMerge::chooseAgain(const World& world)
     return pop(*best, world);
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

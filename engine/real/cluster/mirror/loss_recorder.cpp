@@ -2,7 +2,7 @@
 
 #include "engine/session/runner/lost_writes.h"
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 LossRecorder::LossRecorder(const World& first)
 {
@@ -51,4 +51,4 @@ void LossRecorder::findAnswers(const std::vector<node::Loss>& losses, const Worl
     m_searched = world.last();
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 /// Keeps the lost writes of a live run beside its events. Clients are not observed, so a write
 /// counts as acknowledged if the trace has its answer.
@@ -29,4 +29,4 @@ private:
     EventId m_searched{};
 };
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 /// Which members are seen, not seen or removed, and what invariants are shown of them.
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 World::Visibility World::visibilityOf(const Member& member) const
 {
@@ -72,4 +72,4 @@ std::vector<std::size_t> World::observe(node::Observation observation)
     return m_monitor.observeOneNode(observation);
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

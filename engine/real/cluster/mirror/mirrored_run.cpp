@@ -10,7 +10,7 @@
 #include <tuple>
 #include <utility>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 using trace::Kind;
 
@@ -183,7 +183,7 @@ trace::ClusterState MirroredView::stateOf(EventId event, const World& world,
     return state;
 }
 
-MirroredRun::MirroredRun(const scenario::PlanPtr& plan)
+MirroredRun::MirroredRun(const scenario::parser::PlanPtr& plan)
     : MirroredRun(std::make_shared<const Keyframe>(Keyframe{World(plan), 0}))
 {
 }
@@ -243,7 +243,7 @@ std::unique_ptr<MirroredRun> MirroredRun::rewound(Instant time, std::deque<Input
     return std::unique_ptr<MirroredRun>(new MirroredRun(*this, *end));
 }
 
-std::unique_ptr<MirroredRun> MirroredRun::repeatedWith(const scenario::PlanPtr& plan) const
+std::unique_ptr<MirroredRun> MirroredRun::repeatedWith(const scenario::parser::PlanPtr& plan) const
 {
     auto run = std::make_unique<MirroredRun>(plan);
     m_log->forEach(0, [&](const Input& input) {
@@ -304,7 +304,7 @@ void MirroredRun::keepFrames()
     }
 }
 
-Transcript::Transcript(const scenario::PlanPtr& plan)
+Transcript::Transcript(const scenario::parser::PlanPtr& plan)
     : m_trace(plan->about, trace::Vault::open())
     , m_lanes(m_trace.lanes(), plan->protocol->card().state)
     , m_world(plan)
@@ -403,4 +403,4 @@ void MirroredStates::tell(EventId first, EventId last, trace::StateRecorder& rec
     });
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

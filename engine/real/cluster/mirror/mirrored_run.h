@@ -21,7 +21,7 @@
 #include <mutex>
 #include <span>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 /// The state of a live run after a number of inputs.
 struct Keyframe
@@ -61,14 +61,14 @@ struct MirroredView
 class MirroredRun
 {
 public:
-    explicit MirroredRun(const scenario::PlanPtr&);
+    explicit MirroredRun(const scenario::parser::PlanPtr&);
 
     /// The next part of a run, which begins where this world stands.
     explicit MirroredRun(const World& before);
 
     /// The same run for a plan that has more spares: it takes all inputs again. The events keep
     /// their numbers and notes, unless this is a later part.
-    [[nodiscard]] std::unique_ptr<MirroredRun> repeatedWith(const scenario::PlanPtr&) const;
+    [[nodiscard]] std::unique_ptr<MirroredRun> repeatedWith(const scenario::parser::PlanPtr&) const;
 
     /// The run before that time of inputs, with a new trace; a later part keeps its first instant.
     /// The other inputs are appended to `undone`.
@@ -114,7 +114,7 @@ private:
 class Transcript
 {
 public:
-    explicit Transcript(const scenario::PlanPtr&);
+    explicit Transcript(const scenario::parser::PlanPtr&);
 
     /// Appends the input's events to the trace and reports the states that it changes. For the
     /// lender see World::take().
@@ -153,4 +153,4 @@ private:
     MirroredView m_view;
 };
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 cluster::Watch NodeSubscription::begin(Duration now, const cluster::Welcome& welcome)
 {
@@ -93,4 +93,4 @@ Result<bool> NodeSubscription::hear(const cluster::InputsMissing& missing, Durat
     return true;
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -11,7 +11,7 @@
 #include <cstdint>
 #include <optional>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 /// Receives one node's input log over any number of connections and passes it to the merge.
 /// Remembers the position, so that a new connection continues there.
@@ -67,4 +67,4 @@ private:
     ClockOffset m_offset;
 };
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 using trace::Event;
 using trace::Kind;
@@ -198,13 +198,13 @@ void World::repeatVerdicts(EventId cause, trace::Sink* sink)
 {
     for (std::size_t place = 0; place < m_monitor.invariants().size(); ++place) {
         auto verdict = m_monitor.checkAt(place).verdict;
-        if (verdict.standing() == judge::Standing::Holds || verdict.isVacuous()) {
+        if (verdict.standing() == analysis::checkers::Standing::Holds || verdict.isVacuous()) {
             continue;
         }
         verdict.text.insert(0, verdict.isBroken() ? "before this part: " : "");
         verdict.event = cause;
         const auto told = record(sink, [&] {
-            auto event = judge::recordOf(verdict, static_cast<std::uint16_t>(place));
+            auto event = analysis::checkers::recordOf(verdict, static_cast<std::uint16_t>(place));
             event.at = m_now;
             return event;
         });
@@ -260,4 +260,4 @@ void World::introduce(Member& member, trace::Sink* sink)
     }
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

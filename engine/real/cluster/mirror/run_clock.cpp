@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 namespace {
 
@@ -48,9 +48,11 @@ NodeClock::Reading NodeClock::read(const cluster::Entry& entry)
 {
     Reading reading(entry.time);
     const auto* fault = std::get_if<cluster::FaultInjected>(&entry.what);
-    const auto* card =
-        fault != nullptr ? acts::findVerb(acts::splitVerb(fault->line).word) : nullptr;
-    if ((card != nullptr && card->verb == acts::Verb::SetClock) || entry.now < Instant{}) {
+    const auto* card = fault != nullptr
+        ? faults::actions::findVerb(faults::actions::splitVerb(fault->line).word)
+        : nullptr;
+    if ((card != nullptr && card->verb == faults::actions::Verb::SetClock)
+        || entry.now < Instant{}) {
         *this = {}; // an operator has set the monotonic clock
         return reading;
     }
@@ -182,4 +184,4 @@ std::optional<Duration> ClockOffset::watermark(std::int64_t theirs, std::int64_t
     return std::nullopt;
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

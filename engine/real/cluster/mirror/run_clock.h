@@ -11,7 +11,7 @@
 #include <memory>
 #include <optional>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 using trace::leastClockError;
 
@@ -113,4 +113,4 @@ private:
     std::optional<Duration> m_told;
 };
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

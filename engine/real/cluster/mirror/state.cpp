@@ -13,7 +13,7 @@
 #include <utility>
 
 /// The described state of a live cluster, for views.
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 using trace::ClusterState;
 using trace::Life;
@@ -120,4 +120,4 @@ ClusterState World::state(Detail detail) const
     return state;
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

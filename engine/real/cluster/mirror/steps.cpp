@@ -11,7 +11,7 @@
 #include <utility>
 
 /// Repeats the entries of the nodes' input logs and the effects of their steps.
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 using trace::Channel;
 using trace::Event;
@@ -352,8 +352,9 @@ Result<void> World::happen(Member& member, const cluster::FaultInjected& disturb
     // A cut or a rule is not why the process ends later.
     const auto act = actOf(disturbed.line, member.id, sink);
     Event line{.kind = Kind::Act, .payload = node::makePayload(node::Text{disturbed.line})};
-    const auto verb = acts::actOf(m_plan->about, line).verb;
-    if (verb == acts::Verb::Crash || verb == acts::Verb::Pause || verb == acts::Verb::Resume) {
+    const auto verb = faults::actions::actOf(m_plan->about, line).verb;
+    if (verb == faults::actions::Verb::Crash || verb == faults::actions::Verb::Pause
+        || verb == faults::actions::Verb::Resume) {
         member.act = act;
     }
     return {};
@@ -532,4 +533,4 @@ void World::judge(Member& member, EventId event, bool boots, trace::Sink* sink)
     }
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

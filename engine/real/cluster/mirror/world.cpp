@@ -17,13 +17,13 @@
 #include <utility>
 
 /// How nodes join, are lost and end.
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 using trace::Event;
 using trace::Kind;
 using trace::Life;
 
-World::World(scenario::PlanPtr plan)
+World::World(scenario::parser::PlanPtr plan)
     : m_plan(std::move(plan))
     , m_monitor(*m_plan->protocol, m_plan->setup)
     , m_network(m_plan->setup->ids(), m_plan->settings.link(), Dice(m_plan->settings.seed))
@@ -625,4 +625,4 @@ std::uint64_t World::fingerprint(NodeId id) const
     return hasher.value();
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

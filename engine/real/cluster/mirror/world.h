@@ -33,7 +33,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 /// A live cluster, repeated in the explorer: every node's state machine makes the steps of its
 /// input log again, and the effects become the run's events. A copy serves as a keyframe. The same
@@ -41,7 +41,7 @@ namespace lightcone::mirror {
 class World
 {
 public:
-    explicit World(scenario::PlanPtr);
+    explicit World(scenario::parser::PlanPtr);
 
     /// Applies the next input, which is not before inputTime(). What cannot be repeated becomes a
     /// Gap event.
@@ -54,14 +54,14 @@ public:
     /// Applies a result of the lender's withoutStates(). Both worlds then share those states.
     void take(const Input&, trace::Sink*, const World* lender);
 
-    [[nodiscard]] const scenario::Plan& plan() const { return *m_plan; }
-    [[nodiscard]] const scenario::PlanPtr& sharedPlan() const { return m_plan; }
+    [[nodiscard]] const scenario::parser::Plan& plan() const { return *m_plan; }
+    [[nodiscard]] const scenario::parser::PlanPtr& sharedPlan() const { return m_plan; }
     [[nodiscard]] EventId last() const { return m_last; }
     [[nodiscard]] Instant now() const { return m_now; }
 
     /// All members in the plan's order. Valid until the next change.
     [[nodiscard]] std::span<const node::Sight> sights() const { return m_sights; }
-    [[nodiscard]] const judge::Monitor& monitor() const { return m_monitor; }
+    [[nodiscard]] const analysis::checkers::Monitor& monitor() const { return m_monitor; }
 
     /// The lost writes that the invariants have seen, also before a gap.
     [[nodiscard]] std::vector<node::Loss> losses() const;
@@ -115,7 +115,7 @@ public:
     /// A fingerprint of a node's state, to compare it with the real one.
     [[nodiscard]] std::uint64_t fingerprint(NodeId) const;
 
-    [[nodiscard]] const faults::Network& network() const { return m_network; }
+    [[nodiscard]] const faults::network::Network& network() const { return m_network; }
     [[nodiscard]] sim::DiskCondition diskConditionOf(NodeId) const; ///< injected disk faults
 
     /// The time of the newest input. Unlike now(), it goes on from one part to the next.
@@ -317,7 +317,7 @@ private:
     [[nodiscard]] const Member* find(NodeId) const;
     [[nodiscard]] sim::Slot placeOf(NodeId) const;
 
-    scenario::PlanPtr m_plan;
+    scenario::parser::PlanPtr m_plan;
     EventId m_last{};
     Instant m_now{};
     Duration m_origin{}; ///< the inputs' time at which this part begins
@@ -326,9 +326,9 @@ private:
     std::vector<trace::Symptom> m_symptoms; ///< that last
     std::vector<Member> m_members;
     std::vector<node::Sight> m_sights;
-    judge::Monitor m_monitor;
+    analysis::checkers::Monitor m_monitor;
     std::vector<node::Loss> m_lossesBeforeGap;
-    faults::Network m_network;
+    faults::network::Network m_network;
     std::map<cluster::MessageName, Flight> m_flights;
     std::map<cluster::MessageName, EventId>
         m_copied; ///< delivered while a rule duplicates messages
@@ -347,4 +347,4 @@ private:
     std::optional<node::TimerId> m_timer; ///< that began the newest step
 };
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -17,13 +17,13 @@
 #include <fmt/format.h>
 #include <fstream>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 struct FlightHead
 {
     std::uint64_t inputShape = 0; ///< the fingerprint of mirror::Input
     std::string protocol{};
-    std::uint64_t shapes = 0; ///< cluster::announcedShapes()
+    std::uint64_t shapes = 0; ///< announcedShapes()
     Bytes parameters{};
     bool continues = false;
 };
@@ -38,7 +38,7 @@ constexpr std::string_view flightMark("\x89LCFLT\r\n", 8);
 /// Far more than a recorder writes into two parts.
 constexpr std::uint64_t mostFlightEvents = 16'000'000;
 
-/// inputShape() of releases 0.2 to 0.5. They lack the last kinds of cluster::Input.
+/// inputShape() of releases 0.2 to 0.5. They lack the last kinds of Input.
 constexpr std::uint64_t inputShapeWithoutDeadlines = 0x17315EB394E69FD4ULL;
 
 std::uint64_t inputShape()
@@ -77,11 +77,11 @@ public:
             in.read(mark.data(), static_cast<std::streamsize>(mark.size())) && mark != flightMark) {
             return isNone;
         }
-        const auto size = cluster::posixFilesystem().size(path.string());
-        if (size && *size > memoryLeft().value_or(*size)) {
+        const auto size = posixFilesystem().size(path.string());
+        if (size && *size > session::memoryLeft().value_or(*size)) {
             return Error{"does not fit into the memory", path.string()};
         }
-        auto bytes = cluster::posixFilesystem().read(path.string());
+        auto bytes = posixFilesystem().read(path.string());
         if (!bytes) {
             return bytes.error();
         }
@@ -178,8 +178,8 @@ private:
 };
 
 /// Repeats at most so many inputs of a part, after those of the part before it, if that is given.
-Recording repeatFlight(const LivePlan& plan, FlightReader* before, FlightReader& part,
-                       const Progress& progress, std::optional<std::uint64_t> most = {})
+session::Recording repeatFlight(const LivePlan& plan, FlightReader* before, FlightReader& part,
+                                const Progress& progress, std::optional<std::uint64_t> most = {})
 {
     mirror::MirroredRun mirrored(plan.plan);
     mirror::Audit audit;
@@ -212,8 +212,8 @@ Recording repeatFlight(const LivePlan& plan, FlightReader* before, FlightReader&
     if (audit.difference()) {
         return repeatFlight(plan, before, part, progress, audit.difference());
     }
-    Recording recording{mirrored.trace(),
-                        std::make_shared<mirror::MirroredStates>(mirrored.view())};
+    session::Recording recording{mirrored.trace(),
+                                 std::make_shared<mirror::MirroredStates>(mirrored.view())};
     if (mirrored.inputs() == most) {
         recording.damage =
             fmt::format("this build takes another step than the recorded nodes after "
@@ -240,12 +240,12 @@ std::filesystem::path partBefore(const std::filesystem::path& path)
     const auto name = path.filename().string();
     std::uint64_t number = 0;
     std::from_chars(name.data(), name.data() + name.size(), number);
-    return path.parent_path() / flightPartName(number - 1);
+    return path.parent_path() / session::flightPartName(number - 1);
 }
 
 } // namespace
 
-Result<FlightFile> FlightFile::create(cluster::Filesystem& files, const std::filesystem::path& path,
+Result<FlightFile> FlightFile::create(Filesystem& files, const std::filesystem::path& path,
                                       const mirror::World& world, bool continues,
                                       std::uint64_t maxBacklog)
 {
@@ -255,9 +255,8 @@ Result<FlightFile> FlightFile::create(cluster::Filesystem& files, const std::fil
     }
     const auto& card = world.plan().protocol->card();
     const auto& parameters = world.plan().setup->parameters;
-    FlightHead head{
-        inputShape(), card.id, cluster::announcedShapes(card, parameters), {}, continues};
-    head.parameters = cluster::encodeParameters(card, parameters);
+    FlightHead head{inputShape(), card.id, announcedShapes(card, parameters), {}, continues};
+    head.parameters = encodeParameters(card, parameters);
     FlightFile made;
     made.m_file = std::move(*file);
     made.m_transcriber = std::make_shared<Transcriber>(world.sharedPlan(), maxBacklog);
@@ -329,7 +328,7 @@ Result<void> FlightFile::write(BytesView bytes)
                          : m_file->writeAt(std::exchange(m_size, m_size + bytes.size()), bytes);
 }
 
-Result<Recording> openFlight(const std::filesystem::path& path, const Progress& progress)
+Result<session::Recording> openFlight(const std::filesystem::path& path, const Progress& progress)
 {
     auto part = FlightReader::open(path);
     if (!part) {
@@ -351,9 +350,9 @@ Result<Recording> openFlight(const std::filesystem::path& path, const Progress& 
         }
         // Without an orderly end, the inputs reach further than the events.
         if (opened && !(opened->damage && (exact || opened->trace->size() == 0))) {
-            return Recording{.trace = std::move(opened->trace),
-                             .states = std::move(opened->states),
-                             .damage = std::move(opened->damage)};
+            return session::Recording{.trace = std::move(opened->trace),
+                                      .states = std::move(opened->states),
+                                      .damage = std::move(opened->damage)};
         }
     }
     if (!plan) {
@@ -369,4 +368,4 @@ Result<Recording> openFlight(const std::filesystem::path& path, const Progress& 
     return recording;
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

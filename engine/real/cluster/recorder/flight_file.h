@@ -9,7 +9,7 @@
 #include <memory>
 #include <string>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 class Transcriber;
 
@@ -20,7 +20,7 @@ class FlightFile
 public:
     /// continues: no input is missing between the previous part and this one. For maxBacklog see
     /// Transcriber; the default is the work of some ten seconds.
-    static Result<FlightFile> create(cluster::Filesystem&, const std::filesystem::path&,
+    static Result<FlightFile> create(Filesystem&, const std::filesystem::path&,
                                      const mirror::World&, bool continues,
                                      std::uint64_t maxBacklog = std::uint64_t{16} << 30);
 
@@ -48,7 +48,7 @@ public:
 private:
     Result<void> write(BytesView);
 
-    std::unique_ptr<cluster::File> m_file;
+    std::unique_ptr<File> m_file;
     Bytes m_waiting;
     bool m_waitsWithStates = false;
     std::size_t m_unflushed = 0; ///< bytes of inputs
@@ -61,6 +61,6 @@ private:
 /// Opens a part, up to its first damage. If this build takes the same steps, the part before it is
 /// included, because the last part may be very short. A part of release 0.2 has only inputs: it
 /// opens up to the first step that this build takes differently.
-Result<Recording> openFlight(const std::filesystem::path&, const Progress& = {});
+Result<session::Recording> openFlight(const std::filesystem::path&, const Progress& = {});
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -11,7 +11,7 @@ constexpr std::uint64_t leastLargePart = std::uint64_t{1} << 20;
 
 } // namespace
 
-FlightRecorder::FlightRecorder(WatchSettings settings, const std::string& cluster)
+FlightRecorder::FlightRecorder(session::WatchSettings settings, const std::string& cluster)
     : m_folder(std::move(settings), cluster)
 {
 }
@@ -108,7 +108,7 @@ Result<void> FlightRecorder::beginPart(const mirror::World& world)
         }
     }
     auto part =
-        FlightFile::create(cluster::posixFilesystem(), folder() / flightPartName(m_parts + 1),
+        FlightFile::create(posixFilesystem(), folder() / session::flightPartName(m_parts + 1),
                            world, m_part && world.last());
     if (!part) {
         return part.error();
@@ -125,8 +125,8 @@ Result<void> FlightRecorder::beginPart(const mirror::World& world)
 void FlightRecorder::failed(const Error& error)
 {
     m_part.reset();
-    m_nextTry = m_now + betweenRecorderTries;
+    m_nextTry = m_now + session::betweenRecorderTries;
     m_problem = "The flight recorder cannot write: " + error.text();
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -6,14 +6,14 @@
 #include <future>
 #include <optional>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 /// Writes a live run to a folder of its own, part after part. After an error it tries
 /// again with a new part. For one thread.
 class FlightRecorder
 {
 public:
-    FlightRecorder(WatchSettings, const std::string& cluster);
+    FlightRecorder(session::WatchSettings, const std::string& cluster);
     FlightRecorder(const FlightRecorder&) = delete;
     FlightRecorder& operator=(const FlightRecorder&) = delete;
     ~FlightRecorder();
@@ -48,7 +48,7 @@ private:
     void finishPart();
     void failed(const Error&);
 
-    FlightFolder m_folder;
+    session::FlightFolder m_folder;
     std::optional<FlightFile> m_part;
     std::uint64_t m_parts = 0;
     std::uint64_t m_partBegan = 0; ///< the number of events before this part
@@ -59,4 +59,4 @@ private:
     std::future<Result<void>> m_closing; ///< the part before, if its states are large
 };
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

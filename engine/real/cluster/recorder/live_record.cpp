@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -29,12 +29,12 @@ void LiveQueryView::update(const mirror::World& world)
     cluster.update(sights, {paused.get(), sights.size()}, world.now(), {});
 }
 
-LiveRecord::LiveRecord(const scenario::PlanPtr& plan, const WatchSettings& settings,
-                       const std::string& cluster)
+LiveRecord::LiveRecord(const scenario::parser::PlanPtr& plan,
+                       const session::WatchSettings& settings, const std::string& cluster)
     : m_mostEvents(settings.mostEvents)
     , m_mirrored(std::make_unique<mirror::MirroredRun>(plan))
     , m_recorder(settings, cluster)
-    , m_stretches(m_recorder.folder(), [this](const Stretch& stretch) {
+    , m_stretches(m_recorder.folder(), [this](const session::Stretch& stretch) {
         return [view = m_mirrored->view(), stretch](const auto& file) {
             return save(view, stretch, file);
         };
@@ -129,7 +129,7 @@ bool LiveRecord::shorten(bool needed)
     return true;
 }
 
-bool LiveRecord::grow(const scenario::PlanPtr& plan)
+bool LiveRecord::grow(const scenario::parser::PlanPtr& plan)
 {
     const bool renumbered = m_mirrored->isLaterPart();
     if (renumbered) {
@@ -169,7 +169,7 @@ void LiveRecord::flush(Duration now)
     m_stretches.flush(m_mirrored->world().now(), now);
 }
 
-Result<void> LiveRecord::save(const mirror::MirroredView& view, const Stretch& stretch,
+Result<void> LiveRecord::save(const mirror::MirroredView& view, const session::Stretch& stretch,
                               const std::filesystem::path& file)
 {
     const auto last = std::min(trace::eventAt(*view.trace, stretch.until), EventId(view.events));
@@ -189,7 +189,7 @@ Result<void> LiveRecord::save(const mirror::MirroredView& view, const Stretch& s
     return saveSimulation(mirrored.view(), file);
 }
 
-RecorderStatus LiveRecord::status() const
+session::RecorderStatus LiveRecord::status() const
 {
     auto status = m_stretches.status();
     status.shortenings = m_shortenings;
@@ -199,4 +199,4 @@ RecorderStatus LiveRecord::status() const
     return status;
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -8,12 +8,12 @@
 #include <deque>
 #include <memory>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 /// A repeated cluster as queries see it.
 struct LiveQueryView
 {
-    query::RunningCluster cluster;
+    analysis::query::RunningCluster cluster;
     void update(const mirror::World&);
 };
 
@@ -22,7 +22,8 @@ struct LiveQueryView
 class LiveRecord
 {
 public:
-    LiveRecord(const scenario::PlanPtr&, const WatchSettings&, const std::string& cluster);
+    LiveRecord(const scenario::parser::PlanPtr&, const session::WatchSettings&,
+               const std::string& cluster);
     LiveRecord(const LiveRecord&) = delete;
     LiveRecord& operator=(const LiveRecord&) = delete;
 
@@ -61,7 +62,7 @@ public:
     bool shorten(bool needed);
 
     /// Goes on with a plan that has more spares. Returns whether the events have new numbers.
-    bool grow(const scenario::PlanPtr&);
+    bool grow(const scenario::parser::PlanPtr&);
 
     /// From then on, all events so far survive the end of this process.
     void writeInputs() { m_recorder.writeInputs(); }
@@ -69,9 +70,9 @@ public:
     /// Writes what is due. now: any clock that goes on when the nodes do nothing.
     void flush(Duration now);
 
-    Stretches& stretches() { return m_stretches; }
+    session::Stretches& stretches() { return m_stretches; }
 
-    [[nodiscard]] RecorderStatus status() const;
+    [[nodiscard]] session::RecorderStatus status() const;
 
     /// The number of events so far that were more than timers and messages between nodes.
     [[nodiscard]] std::uint64_t notableEvents() const { return m_notable; }
@@ -79,7 +80,7 @@ public:
 private:
     void arm();
     void keepNotes();
-    static Result<void> save(const mirror::MirroredView&, const Stretch&,
+    static Result<void> save(const mirror::MirroredView&, const session::Stretch&,
                              const std::filesystem::path&);
 
     std::uint64_t m_mostEvents;
@@ -91,7 +92,7 @@ private:
     std::uint64_t m_notable = 0;
     std::uint64_t m_shortenings = 0;
     LiveQueryView m_asked;
-    Stretches m_stretches;
+    session::Stretches m_stretches;
 };
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

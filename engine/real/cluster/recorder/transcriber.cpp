@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -22,8 +22,8 @@ std::uint64_t costPerInputOf(const mirror::World& world)
     std::uint64_t compared = 0;
     for (const auto& sight : world.sights()) {
         if (sight.node != nullptr) {
-            compared = std::max<std::uint64_t>(
-                compared, cluster::estimatedBytes(sight.node->object(), cluster::SizeOf::Copy));
+            compared = std::max<std::uint64_t>(compared,
+                                               estimatedBytes(sight.node->object(), SizeOf::Copy));
         }
     }
     return minCostPerInput + compared;
@@ -31,7 +31,7 @@ std::uint64_t costPerInputOf(const mirror::World& world)
 
 } // namespace
 
-Transcriber::Transcriber(const scenario::PlanPtr& plan, std::uint64_t maxBacklog)
+Transcriber::Transcriber(const scenario::parser::PlanPtr& plan, std::uint64_t maxBacklog)
     : m_maxBacklog(maxBacklog)
     , m_transcript(plan)
     , m_writer(m_out, m_transcript.trace())
@@ -145,4 +145,4 @@ Bytes Transcriber::written()
     return bytes;
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -10,7 +10,7 @@
 #include <sstream>
 #include <vector>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 /// Turns inputs into the blocks of a .lightcone file, on another thread. It has a world of its own,
 /// which begins with the part, so that the events are those that a reader gets from the inputs.
@@ -18,7 +18,7 @@ class Transcriber
 {
 public:
     /// maxBacklog: how much work may wait, as the bytes of states that its steps will compare.
-    Transcriber(const scenario::PlanPtr&, std::uint64_t maxBacklog);
+    Transcriber(const scenario::parser::PlanPtr&, std::uint64_t maxBacklog);
 
     /// The world has the states that the input brings. Large ones are shared with it.
     void add(const mirror::Input&, const mirror::World&);
@@ -63,4 +63,4 @@ private:
     std::future<void> m_work; ///< the last member, because its destructor waits
 };
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -13,17 +13,17 @@
 #include <thread>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 namespace {
 
 /// Sends one request as a client, and returns the answer or the error as a text.
-std::string askAsClient(const cluster::Admin& admin, const std::string& words)
+std::string askAsClient(const Admin& admin, const std::string& words)
 {
     if (const auto& why = admin.known().terms.whyNoRequests; !why.empty()) {
         return why;
     }
-    cluster::ClientPlan plan;
+    ClientPlan plan;
     plan.addresses = admin.peerAddresses();
     plan.tls = admin.plan().tls;
     plan.cluster = admin.known().welcome.cluster;
@@ -31,31 +31,30 @@ std::string askAsClient(const cluster::Admin& admin, const std::string& words)
     plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
     plan.fitsTimeout = plan.fitsPatience = true;
     boost::asio::io_context io(1);
-    const auto cluster = cluster::openCluster(io, plan);
+    const auto cluster = openCluster(io, plan);
     if (!cluster) {
         return cluster.error().message;
     }
-    const auto names = cluster::namesOf((*cluster)->welcome());
-    scenario::SourceText source;
+    const auto names = namesOf((*cluster)->welcome());
+    scenario::parser::SourceText source;
     source.text = words;
-    const auto request = scenario::requestOf(source, (*cluster)->protocol(), names);
+    const auto request = scenario::parser::requestOf(source, (*cluster)->protocol(), names);
     if (!request) {
         return request.error().message;
     }
-    const auto answered = cluster::askAndWait(io, **cluster, *request);
+    const auto answered = askAndWait(io, **cluster, *request);
     if (answered.answer == node::Answer::Unknown) {
-        return cluster::whyNotDone(answered) + ": the request may or may not be executed";
+        return whyNotDone(answered) + ": the request may or may not be executed";
     }
     return names.name(answered.by) + ": " + describe::toText(answered.body->describe(), names);
 }
 
-cluster::AdminPlan adminPlanOf(const ConnectPlan& plan, const cluster::TlsPtr& tls)
+AdminPlan adminPlanOf(const ConnectPlan& plan, const TlsPtr& tls)
 {
-    cluster::AdminPlan made{plan.addresses, tls,
-                            cluster::explorersHello(plan.software, plan.cluster, plan.token)};
+    AdminPlan made{plan.addresses, tls, explorersHello(plan.software, plan.cluster, plan.token)};
     made.hello.belongs.clusterId = plan.clusterId;
     for (const auto& text : plan.peers) {
-        if (const auto address = cluster::parseAddress(text)) {
+        if (const auto address = parseAddress(text)) {
             made.peers.push_back(*address);
         }
     }
@@ -66,9 +65,9 @@ class ThreadedMonitor final : public ClusterMonitor
 {
 public:
     explicit ThreadedMonitor(const ConnectPlan& plan)
-        : m_tls(plan.authority.empty() ? cluster::TlsPtr()
-                                       : cluster::openTls({plan.authority, plan.certificate,
-                                                           plan.key, plan.passphrase}))
+        : m_tls(plan.authority.empty()
+                    ? TlsPtr()
+                    : openTls({plan.authority, plan.certificate, plan.key, plan.passphrase}))
         , m_plan(adminPlanOf(plan, m_tls ? *m_tls : nullptr))
         , m_admin(m_plan)
         , m_thread([this] { work(); })
@@ -88,9 +87,9 @@ private:
     void work();
     void publish(ClusterHealth);
 
-    const Result<cluster::TlsPtr> m_tls;
-    const cluster::AdminPlan m_plan;
-    cluster::Admin m_admin;
+    const Result<TlsPtr> m_tls;
+    const AdminPlan m_plan;
+    Admin m_admin;
     std::atomic<std::uint64_t> m_round{0};
     mutable std::mutex m_mutex;
     std::condition_variable m_wake;
@@ -136,7 +135,7 @@ void ThreadedMonitor::hurry()
 
 Result<void> ThreadedMonitor::endFaults(const std::vector<std::string>& lines)
 {
-    cluster::Admin admin(m_plan);
+    Admin admin(m_plan);
     const auto health = admin.health();
     auto done = health ? cluster::endFaults(admin, *health, lines) : health.error();
     hurry();
@@ -189,4 +188,4 @@ std::unique_ptr<ClusterMonitor> monitorCluster(const ConnectPlan& plan)
     return std::make_unique<ThreadedMonitor>(plan);
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

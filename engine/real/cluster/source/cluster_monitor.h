@@ -7,10 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::session {
-
-using cluster::ClusterHealth;
-using cluster::MemberHealth;
+namespace lightcone::real::cluster {
 
 /// Asks a cluster for its health every second, and sends requests, on a thread of its own. It
 /// repeats no steps, so it also works with nodes of another build.
@@ -49,4 +46,4 @@ public:
 
 std::unique_ptr<ClusterMonitor> monitorCluster(const ConnectPlan&);
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

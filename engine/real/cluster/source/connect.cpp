@@ -21,7 +21,7 @@
 #include <thread>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -30,13 +30,13 @@ using std::chrono::milliseconds;
 /// What one node says about its cluster.
 struct Found
 {
-    cluster::Welcome welcome;
-    cluster::Terms terms;
+    Welcome welcome;
+    Terms terms;
     Duration distance{};
 };
 
 /// Connects to one address to find out which cluster it belongs to.
-class ClusterProbe final : public cluster::NodeObserver
+class ClusterProbe final : public NodeObserver
 {
 public:
     ClusterProbe(std::string address, std::optional<Found>& found)
@@ -45,15 +45,15 @@ public:
     {
     }
 
-    Result<cluster::ExplorerMessage> onOpened(const cluster::Welcome& welcome) override
+    Result<ExplorerMessage> onOpened(const Welcome& welcome) override
     {
         m_welcome = welcome;
-        return cluster::ExplorerMessage(cluster::Inspect{1, cluster::Topic::Configuration});
+        return ExplorerMessage(Inspect{1, Topic::Configuration});
     }
 
-    Result<void> onNodeMessage(cluster::NodeMessage& word) override
+    Result<void> onNodeMessage(NodeMessage& word) override
     {
-        if (auto* terms = std::get_if<cluster::Terms>(&word); terms != nullptr && !*m_found) {
+        if (auto* terms = std::get_if<Terms>(&word); terms != nullptr && !*m_found) {
             m_found->emplace(Found{m_welcome, std::move(*terms), explorer->roundTrip()});
         }
         return {};
@@ -74,33 +74,32 @@ public:
         return m_address + ": " + (m_why.empty() ? "it does not answer" : m_why);
     }
 
-    const cluster::Explorer* explorer = nullptr;
+    const Explorer* explorer = nullptr;
 
 private:
     std::string m_address;
     std::string m_why;
     bool m_unwanted = false;
-    cluster::Welcome m_welcome;
+    Welcome m_welcome;
     std::optional<Found>* m_found;
 };
 
-Result<Found> findCluster(const ConnectPlan& plan, const cluster::TlsPtr& tls,
-                          const Progress& progress)
+Result<Found> findCluster(const ConnectPlan& plan, const TlsPtr& tls, const Progress& progress)
 {
     boost::asio::io_context io(1);
     std::optional<Found> found;
     std::deque<ClusterProbe> probes;
-    std::deque<cluster::Explorer> explorers;
+    std::deque<Explorer> explorers;
     for (const auto& text : plan.addresses) {
-        auto address = cluster::parseAddress(text);
+        auto address = parseAddress(text);
         if (!address) {
             return address.error();
         }
         auto& probe = probes.emplace_back(text, found);
-        cluster::Explorer::Plan explorer;
+        Explorer::Plan explorer;
         explorer.address = std::move(*address);
         explorer.tls = tls;
-        explorer.hello = cluster::explorersHello(plan.software, plan.cluster, plan.token);
+        explorer.hello = explorersHello(plan.software, plan.cluster, plan.token);
         explorer.hello.belongs.clusterId = plan.clusterId;
         probe.explorer = &explorers.emplace_back(io.get_executor(), std::move(explorer), probe);
         explorers.back().start();
@@ -135,12 +134,12 @@ Result<Found> findCluster(const ConnectPlan& plan, const cluster::TlsPtr& tls,
 /// The status says where the members are reached, and whether subscribing would do harm.
 Result<void> awaitStatus(const ClusterMonitor& monitor, Duration patience, const Progress& progress)
 {
-    for (const auto end = cluster::steadyNow() + patience; !progress.cancelled();) {
+    for (const auto end = steadyNow() + patience; !progress.cancelled();) {
         const auto health = monitor.report().health;
         if (health && !health->members.empty()) {
             return {};
         }
-        if (health && cluster::steadyNow() >= end) {
+        if (health && steadyNow() >= end) {
             return fail(health->problems.back());
         }
         std::this_thread::sleep_for(milliseconds(5));
@@ -156,9 +155,9 @@ Error notRepeatable(const std::string& protocolId, const std::string& software)
 }
 
 /// The cluster line for these parameters; defaults are left out.
-scenario::Scenario scenarioOf(const node::Card& card, const describe::Value& parameters)
+scenario::parser::Scenario scenarioOf(const node::Card& card, const describe::Value& parameters)
 {
-    scenario::Scenario scenario;
+    scenario::parser::Scenario scenario;
     scenario.cluster.protocol = card.id;
     for (const auto& [name, text] : node::changedParameters(card, parameters)) {
         scenario.cluster.settings.push_back({name, text});
@@ -176,10 +175,10 @@ Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
         return fail("its nodes run '" + protocolId + "', which this build does not know");
     }
     const auto& card = protocol->card();
-    if (!cluster::hasOurTypes(card, shapes)) {
+    if (!hasOurTypes(card, shapes)) {
         return notRepeatable(card.id, software);
     }
-    const auto repetition = cluster::repetitionOf(*protocol, shapes, encodedParameters);
+    const auto repetition = repetitionOf(*protocol, shapes, encodedParameters);
     if (!repetition) {
         return repetition.error();
     }
@@ -187,7 +186,7 @@ Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
     if (!plan) {
         return plan.error();
     }
-    auto live = std::make_shared<scenario::Plan>(**plan);
+    auto live = std::make_shared<scenario::parser::Plan>(**plan);
     live->about.origin = trace::realNodesOrigin;
     live->about.scenario.clear();
     live->about.clients.clear();
@@ -196,7 +195,7 @@ Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
 
 Result<ConnectPlan> readConnectPlan(const std::string& path)
 {
-    auto file = cluster::readClusterFile(path);
+    auto file = readClusterFile(path);
     if (!file) {
         return file.error();
     }
@@ -216,15 +215,15 @@ Result<ConnectPlan> readConnectPlan(const std::string& path)
 
 std::string wrongAddress(std::string_view address)
 {
-    const auto read = cluster::parseAddress(address);
+    const auto read = parseAddress(address);
     return read ? std::string() : read.error().message;
 }
 
-Result<std::unique_ptr<Session>> connect(const ConnectPlan& plan, const Progress& progress)
+Result<std::unique_ptr<session::Session>> connect(const ConnectPlan& plan, const Progress& progress)
 {
     WatchedCluster cluster{.wanted = plan};
     if (!plan.authority.empty()) {
-        auto tls = cluster::openTls({plan.authority, plan.certificate, plan.key, plan.passphrase});
+        auto tls = openTls({plan.authority, plan.certificate, plan.key, plan.passphrase});
         if (!tls) {
             return tls.error();
         }
@@ -246,7 +245,7 @@ Result<std::unique_ptr<Session>> connect(const ConnectPlan& plan, const Progress
     cluster.name = found->welcome.cluster;
     cluster.members = found->welcome.members;
     for (const auto& member : cluster.plan->setup->members) {
-        if (std::ranges::find(cluster.members, member.id, &cluster::MemberAddress::id)
+        if (std::ranges::find(cluster.members, member.id, &MemberAddress::id)
             == cluster.members.end()) {
             return fail("the node that answered does not know where " + member.name + " is");
         }
@@ -259,7 +258,7 @@ Result<std::unique_ptr<Session>> connect(const ConnectPlan& plan, const Progress
     if (const auto known = awaitStatus(*cluster.monitor, plan.patience, progress); !known) {
         return known.error();
     }
-    if (const auto left = memoryLeft()) {
+    if (const auto left = session::memoryLeft()) {
         constexpr std::uint64_t memoryPerStateByte = 8; // with disks, keyframes and the recorder
         cluster.wanted.mostStateBytes = std::min(plan.mostStateBytes, *left / memoryPerStateByte);
     }
@@ -268,7 +267,7 @@ Result<std::unique_ptr<Session>> connect(const ConnectPlan& plan, const Progress
 
 bool needsPassphrase(const ConnectPlan& plan)
 {
-    return !plan.key.empty() && cluster::isLocked(plan.key, plan.passphrase);
+    return !plan.key.empty() && isLocked(plan.key, plan.passphrase);
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

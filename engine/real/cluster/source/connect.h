@@ -13,7 +13,7 @@
 #include <vector>
 
 /// Connecting to real nodes.
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 /// Manages the nodes' processes on this machine, if this program started them. Called on the
 /// session's thread.
@@ -49,7 +49,7 @@ struct ConnectPlan
     std::string software = "lightcone";
     std::string clusterId{}; ///< of the expected cluster; empty: any
     std::string passphrase{}; ///< of an encrypted key
-    WatchSettings watch{};
+    session::WatchSettings watch{};
     std::vector<std::string> peers{}; ///< peer ports, if they are given too
 
     /// If the states of all nodes together are larger, only their status is read.
@@ -66,9 +66,9 @@ std::string wrongAddress(std::string_view address);
 /// Waits for the first node to answer, then watches its whole cluster. The error gives the reason
 /// for each address in one sentence. After the code IncompatibleBuild, a ClusterMonitor still
 /// works.
-Result<std::unique_ptr<Session>> connect(const ConnectPlan&, const Progress&);
+Result<std::unique_ptr<session::Session>> connect(const ConnectPlan&, const Progress&);
 
 /// Whether the plan's key is encrypted, and its passphrase does not open it.
 bool needsPassphrase(const ConnectPlan&);
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

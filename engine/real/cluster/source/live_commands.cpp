@@ -10,7 +10,7 @@
 #include <utility>
 
 /// Commands of the user for real nodes.
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 void LiveSource::complain(const std::string& line, const std::string& why)
 {
@@ -24,18 +24,18 @@ LiveSource::NodeConnection* LiveSource::connectionOf(NodeId id)
     return found == m_connections.end() ? nullptr : found->get();
 }
 
-cluster::Explorer* LiveSource::explorerOf(NodeId id)
+Explorer* LiveSource::explorerOf(NodeId id)
 {
     auto* connection = connectionOf(id);
     return connection == nullptr ? nullptr : connection->explorer();
 }
 
-Result<sim::Action> LiveMoment::resolve(const scenario::PlannedLine& planned) const
+Result<sim::Action> LiveMoment::resolve(const scenario::parser::PlannedLine& planned) const
 {
     LiveQueryView asked;
     asked.update(world);
-    return actionOf(std::get<scenario::Act>(planned.line.statement),
-                    scenario::BindingContext{&plan, &asked.cluster});
+    return actionOf(std::get<scenario::parser::Act>(planned.line.statement),
+                    scenario::parser::BindingContext{&plan, &asked.cluster});
 }
 
 Result<NodeCommand> LiveMoment::commandOf(const sim::Action& action) const
@@ -65,11 +65,11 @@ std::optional<std::string> LiveMoment::whyNot(const NodeCommand& command) const
     }
     std::optional<std::string> why;
     for (const auto target : command.targets) {
-        const auto node = std::ranges::find(nodes, target, &LiveNode::id);
+        const auto node = std::ranges::find(nodes, target, &session::LiveNode::id);
         std::string wrong;
         if (node == nodes.end()) {
             wrong = "it is not a member";
-        } else if (node->state != LiveNode::State::Connected) {
+        } else if (node->state != session::LiveNode::State::Connected) {
             wrong = node->name + " is not connected";
         } else {
             const auto& denied = command.kind == NodeCommand::Kind::Request
@@ -86,17 +86,17 @@ std::optional<std::string> LiveMoment::whyNot(const NodeCommand& command) const
     return why;
 }
 
-std::optional<std::string> LiveSource::whyNotAt(const UserAct& act, EventId) const
+std::optional<std::string> LiveSource::whyNotAt(const session::UserAct& act, EventId) const
 {
     return "Cannot " + act.name
         + ": the past of real nodes cannot be changed: go to the end, or continue as a simulation "
           "from there";
 }
 
-void LiveSource::act(const UserAct& act, Playback& playback)
+void LiveSource::act(const session::UserAct& act, session::Playback& playback)
 {
     if (m_polled) {
-        complain(act.name, onlyReads);
+        complain(act.name, session::onlyReads);
         return;
     }
     const auto members = nodes();
@@ -116,8 +116,8 @@ void LiveSource::act(const UserAct& act, Playback& playback)
         return;
     }
     if (command->kind == Kind::Load) {
-        const auto& load = std::get<scenario::Act>(planned->line.statement);
-        setLoad(std::get<scenario::Load>(load), planned->text);
+        const auto& load = std::get<scenario::parser::Act>(planned->line.statement);
+        setLoad(std::get<scenario::parser::Load>(load), planned->text);
         return;
     }
     if (command->kind != Kind::Fault) {
@@ -136,11 +136,11 @@ void LiveSource::act(const UserAct& act, Playback& playback)
 }
 
 /// areAll: a rule that they lack is gone.
-void LiveSource::learnRules(const std::vector<cluster::FaultInForce>& faults, bool areAll)
+void LiveSource::learnRules(const std::vector<FaultInForce>& faults, bool areAll)
 {
     std::erase_if(m_rules, [&](const AddedRule& rule) {
         return areAll && m_report.round > rule.round + 2
-            && std::ranges::count(faults, rule.id, &cluster::FaultInForce::rule) == 0;
+            && std::ranges::count(faults, rule.id, &FaultInForce::rule) == 0;
     });
     for (const auto& fault : faults) {
         if (!fault.rule.empty() && std::ranges::count(m_rules, fault.rule, &AddedRule::id) == 0) {
@@ -154,8 +154,8 @@ std::vector<LiveSource::AddedRule>::iterator LiveSource::ruleOf(const std::strin
 {
     if (const auto index = world().network().findRule(nameOrNumber)) {
         const auto& shown = world().network().rules()[*index];
-        const auto line =
-            sim::toLine(faults::AddRule{shown.rule, shown.name}, m_plan->about.names(), {});
+        const auto line = sim::toLine(faults::network::AddRule{shown.rule, shown.name},
+                                      m_plan->about.names(), {});
         return std::ranges::find(m_rules, line, &AddedRule::line);
     }
     // No node has reported it yet.
@@ -169,10 +169,10 @@ std::vector<LiveSource::AddedRule>::iterator LiveSource::ruleOf(const std::strin
 
 void LiveSource::injectFault(NodeCommand command, const std::string& line)
 {
-    if (auto* add = std::get_if<faults::AddRule>(&command.fault)) {
+    if (auto* add = std::get_if<faults::network::AddRule>(&command.fault)) {
         const auto id = fmt::format("explorer {} rule {}", m_client.self().value, m_ids + 1);
         m_rules.push_back({std::exchange(add->name, id), id, line, m_cluster.monitor->round()});
-    } else if (auto* remove = std::get_if<faults::RemoveRule>(&command.fault)) {
+    } else if (auto* remove = std::get_if<faults::network::RemoveRule>(&command.fault)) {
         const auto found = ruleOf(remove->rule);
         if (found == m_rules.end()) {
             complain(line, "no node reports that message rule");
@@ -180,7 +180,7 @@ void LiveSource::injectFault(NodeCommand command, const std::string& line)
         }
         remove->rule = found->id;
         m_rules.erase(found);
-    } else if (std::holds_alternative<faults::ClearRules>(command.fault)) {
+    } else if (std::holds_alternative<faults::network::ClearRules>(command.fault)) {
         m_rules.clear();
     }
     std::string unreached;
@@ -218,7 +218,7 @@ void LiveSource::clientEffects(node::Client::Effects& effects)
             Bytes body;
             transmit->body->encode(body);
             if (explorer != nullptr
-                && explorer->say(cluster::Submit{++m_ids, transmit->request, std::move(body)})) {
+                && explorer->say(Submit{++m_ids, transmit->request, std::move(body)})) {
                 m_pending[m_ids] = {{}, transmit->to, transmit->request};
             } else {
                 m_client.onUnsent(transmit->request);
@@ -235,15 +235,15 @@ void LiveSource::clientEffects(node::Client::Effects& effects)
     effects.clear();
 }
 
-void LiveSource::setLoad(const scenario::Load& load, const std::string& line)
+void LiveSource::setLoad(const scenario::parser::Load& load, const std::string& line)
 {
     if (load.stop) {
         m_traffic.end = {};
     } else {
         // A cluster that runs elsewhere has keys of its own, which traffic must not overwrite.
         const auto plan =
-            scenario::liveLoadOf(load.settings, *m_plan->protocol, m_plan->about.names(),
-                                 m_cluster.wanted.keeper ? "k" : "lightcone-traffic-");
+            scenario::parser::liveLoadOf(load.settings, *m_plan->protocol, m_plan->about.names(),
+                                         m_cluster.wanted.keeper ? "k" : "lightcone-traffic-");
         if (!plan) {
             complain(line, plan.error().message);
             return;
@@ -274,26 +274,26 @@ void LiveSource::tickClient()
 }
 
 /// Handles an answer to one of our commands; false if the message is something else.
-bool LiveSource::answers(NodeId from, const cluster::NodeMessage& word)
+bool LiveSource::answers(NodeId from, const NodeMessage& word)
 {
     const auto take = [&](std::uint64_t id) -> std::optional<Pending> {
         auto pending = m_pending.extract(id);
         return pending && pending.mapped().node == from ? std::optional(pending.mapped())
                                                         : std::nullopt;
     };
-    if (const auto* denied = std::get_if<cluster::CommandRejected>(&word)) {
+    if (const auto* denied = std::get_if<CommandRejected>(&word)) {
         if (const auto pending = take(denied->id)) {
             complain(pending->line.empty() ? "ask" : pending->line,
                      m_plan->about.nameOf(from) + ": " + denied->why);
         }
         return true;
     }
-    if (const auto* obeyed = std::get_if<cluster::CommandAccepted>(&word)) {
+    if (const auto* obeyed = std::get_if<CommandAccepted>(&word)) {
         (void)take(obeyed->id);
         m_cluster.monitor->hurry();
         return true;
     }
-    const auto* replied = std::get_if<cluster::RequestReply>(&word);
+    const auto* replied = std::get_if<RequestReply>(&word);
     if (replied == nullptr) {
         return false;
     }
@@ -320,4 +320,4 @@ bool LiveSource::answers(NodeId from, const cluster::NodeMessage& word)
     return true;
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

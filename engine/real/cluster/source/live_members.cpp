@@ -6,11 +6,11 @@
 #include <algorithm>
 
 /// How a live run follows the members that an operator adds.
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 /// Whether the run can have the members of a node with these parameters. Nodes hear of a new member
 /// one after the other, and the first that names it makes the run grow.
-bool LiveSource::acceptsMembers(const describe::Value& parameters, const cluster::Welcome& welcome)
+bool LiveSource::acceptsMembers(const describe::Value& parameters, const Welcome& welcome)
 {
     const auto known = m_cluster.plan->setup;
     const auto* spares = parameters.find("spares");
@@ -21,12 +21,12 @@ bool LiveSource::acceptsMembers(const describe::Value& parameters, const cluster
     const auto& card = m_plan->protocol->card();
     const auto grown =
         describe::parseFields(known->parameters, "spares=" + describe::toText(*spares));
-    if (!cluster::changesMembers(card) || !grown) {
+    if (!changesMembers(card) || !grown) {
         return false;
     }
     Bytes encoded;
     describe::encode(*grown, encoded);
-    const auto theirs = livePlan(card.id, cluster::watchedShapes(card), welcome.software, encoded);
+    const auto theirs = livePlan(card.id, watchedShapes(card), welcome.software, encoded);
     if (!theirs) {
         return false;
     }
@@ -35,8 +35,7 @@ bool LiveSource::acceptsMembers(const describe::Value& parameters, const cluster
         if (known->member(member.id) != nullptr) {
             continue;
         }
-        const auto added =
-            std::ranges::find(welcome.members, member.id, &cluster::MemberAddress::id);
+        const auto added = std::ranges::find(welcome.members, member.id, &MemberAddress::id);
         if (added == welcome.members.end()) {
             return false;
         }
@@ -67,4 +66,4 @@ bool LiveSource::grow()
     return renumbered;
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -6,17 +6,17 @@
 #include <cstdint>
 #include <string>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 struct LivePlan
 {
-    scenario::PlanPtr plan;
-    bool exact = true; ///< see cluster::Repetition
+    scenario::parser::PlanPtr plan;
+    bool exact = true; ///< see Repetition
 };
 
 /// The plan that repeats real nodes, from what they say about themselves. shapes:
-/// cluster::announcedShapes() of their build.
+/// announcedShapes() of their build.
 Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
                           const std::string& software, BytesView encodedParameters);
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

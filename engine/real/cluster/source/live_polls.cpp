@@ -8,7 +8,7 @@
 #include <utility>
 
 /// What a live run does with the status of its nodes.
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -33,12 +33,12 @@ void LiveSource::begin()
     const auto& wanted = m_cluster.wanted;
     m_report = m_cluster.monitor->report();
     m_following = followingFor(m_report.health.value(), wanted.mostStateBytes, wanted.fromOldest);
-    if (m_following.kind != Following::Kind::PollsOnly) {
+    if (m_following.kind != session::Following::Kind::PollsOnly) {
         for (const auto& member : m_cluster.members) {
             m_connections.push_back(std::make_unique<NodeConnection>(*this, member));
         }
     }
-    if (m_following.kind != Following::Kind::Steps) {
+    if (m_following.kind != session::Following::Kind::Steps) {
         showPolls(true);
     }
     takeReport();
@@ -75,12 +75,12 @@ bool LiveSource::tendPolls(bool isLookedAt)
         m_polled->tend(attention());
         return true;
     }
-    if (m_following.kind != Following::Kind::PollsOnly && m_merge.hasCaughtUp()
+    if (m_following.kind != session::Following::Kind::PollsOnly && m_merge.hasCaughtUp()
         && m_following.behind == Duration::zero()) {
         recordRemarks(realTime(), m_merge.quietUntil(world(), realTime()));
         recordRemovals();
         if (m_polled && !isLookedAt) {
-            m_following.kind = Following::Kind::Steps;
+            m_following.kind = session::Following::Kind::Steps;
             showPolls(false);
             return true;
         }
@@ -98,16 +98,18 @@ void LiveSource::showPolls(bool shows)
     settings.mostEvents /= 10; // each poll keeps a state
     settings.partEvents /= 10;
     const auto now = realTime();
-    m_polled = shows ? std::make_unique<PolledWatch>(aboutPolled(m_plan->about),
-                                                     std::chrono::system_clock::now() - now,
-                                                     Instant(now), settings)
-                     : nullptr;
+    m_polled = shows
+        ? std::make_unique<session::PolledWatch>(aboutPolled(m_plan->about),
+                                                 std::chrono::system_clock::now() - now,
+                                                 Instant(now), settings)
+        : nullptr;
     const auto& about =
         shows ? m_polled->run().trace()->about() : m_record.mirrored().trace()->about();
     if (trigger.query.empty()) {
         stretches().setTrigger(trigger, std::nullopt);
-    } else if (auto query = query::Query::parse(trigger.query,
-                                                query::Context::of(about, query::Scope::Both))) {
+    } else if (auto query = analysis::query::Query::parse(
+                   trigger.query,
+                   analysis::query::Context::of(about, analysis::query::Scope::Both))) {
         stretches().setTrigger(trigger, std::move(*query));
     } else {
         complain("keep the trigger", query.error().message);
@@ -129,13 +131,13 @@ void LiveSource::takeReport()
             connection->takeStatus(member->status);
         }
     }
-    const auto faults = cluster::faultsIn(health);
+    const auto faults = faultsIn(health);
     const auto answering =
         std::ranges::count(health.members, std::string(), &MemberHealth::whyDown);
     const auto listing = std::ranges::count_if(
         health.members, [](const MemberHealth& each) { return each.status.stateBytes >= 0; });
     learnRules(faults, answering > 0 && listing == answering);
-    std::vector<InjectedFault> injected;
+    std::vector<session::InjectedFault> injected;
     for (const auto& fault : faults) {
         injected.push_back({fault.line, fault.by, fault.ending});
     }
@@ -144,9 +146,9 @@ void LiveSource::takeReport()
     }
     // The limit for older releases is only about the moment of subscribing.
     if (const auto now = followingFor(health, m_cluster.wanted.mostStateBytes, false);
-        m_following.kind != Following::Kind::PollsOnly && now.mostBytes != mostOfRelease) {
+        m_following.kind != session::Following::Kind::PollsOnly && now.mostBytes != mostOfRelease) {
         m_following.bytes = now.bytes;
-        m_givesUp = now.kind == Following::Kind::PollsOnly ? now : m_givesUp;
+        m_givesUp = now.kind == session::Following::Kind::PollsOnly ? now : m_givesUp;
     }
     repeatLastingCuts(health);
     takeHealth(health);
@@ -163,7 +165,7 @@ void LiveSource::takeHealth(const ClusterHealth& health)
         remark(std::move(text));
         invalidate();
     }
-    if (attention() != Attention::Away) {
+    if (attention() != session::Attention::Away) {
         invalidate(); // time goes on while the nodes are idle
     }
 }
@@ -198,7 +200,7 @@ void LiveSource::remark(std::string text)
     if (m_polled) {
         m_polled->take({.at = Instant(realTime()), .notes = {text}});
     }
-    if (m_following.kind != Following::Kind::PollsOnly) {
+    if (m_following.kind != session::Following::Kind::PollsOnly) {
         m_remarks.emplace_back(realTime(), std::move(text));
     }
 }
@@ -224,8 +226,7 @@ void LiveSource::recordRemovals()
 }
 
 /// A checkpoint has no faults, so the node's status says which were in force.
-void LiveSource::repeatEarlierActs(const mirror::Input& joined,
-                                   const cluster::Checkpoint& checkpoint)
+void LiveSource::repeatEarlierActs(const mirror::Input& joined, const Checkpoint& checkpoint)
 {
     const auto& health = m_report.health.value();
     const auto* member = health.member(m_plan->about.nameOf(joined.node));
@@ -256,7 +257,8 @@ void LiveSource::repeatEarlierActs(const mirror::Input& joined,
         };
         if (newest.network().isCut(link.from, link.to) && from != nullptr && to != nullptr
             && isWhole(from, to) && isWhole(to, from)) {
-            repeat(sim::toLine(faults::Heal{link.from, link.to}, m_plan->about.names(), {}));
+            repeat(
+                sim::toLine(faults::network::Heal{link.from, link.to}, m_plan->about.names(), {}));
         }
     }
 }
@@ -291,8 +293,8 @@ void LiveSource::repeatLastingCuts(const ClusterHealth& health)
     while (m_pollsWithOtherCuts >= leastPolls && !cuts.empty()) {
         const auto link = cuts.extract(cuts.begin()).value();
         const bool isOneWay = cuts.erase({link.second, link.first}) == 0;
-        const faults::Cut cut{link.first, link.second,
-                              isOneWay ? trace::Direction::OneWay : trace::Direction::Both};
+        const faults::network::Cut cut{
+            link.first, link.second, isOneWay ? trace::Direction::OneWay : trace::Direction::Both};
         mirror::Input input{link.first, m_merge.quietUntil(world(), realTime())};
         input.what = mirror::Hint{mirror::Hint::Kind::EarlierAct,
                                   sim::toLine(cut, m_plan->about.names(), {})}
@@ -311,7 +313,7 @@ Duration LiveSource::behind()
     return most < leastBehind || m_full ? Duration::zero() : most;
 }
 
-std::string LiveSource::controlOf(const cluster::MemberAddress& member) const
+std::string LiveSource::controlOf(const MemberAddress& member) const
 {
     const auto& health = m_report.health.value();
     const auto* found = health.member(member.name);
@@ -320,4 +322,4 @@ std::string LiveSource::controlOf(const cluster::MemberAddress& member) const
         : member.control;
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

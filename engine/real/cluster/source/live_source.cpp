@@ -13,7 +13,7 @@
 #include <future>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 namespace {
 
 using std::chrono::milliseconds;
@@ -33,7 +33,7 @@ constexpr std::size_t mostWaitingInputs = 200'000;
 
 constexpr std::size_t mostMemory = std::size_t{2} << 30;
 
-std::vector<NodeId> idsOf(const scenario::Plan& plan, bool onlyServers)
+std::vector<NodeId> idsOf(const scenario::parser::Plan& plan, bool onlyServers)
 {
     std::vector<NodeId> ids;
     for (const auto& member : plan.setup->members) {
@@ -55,34 +55,35 @@ std::optional<std::string> whyFull(const mirror::MirroredRun& mirrored)
 
 NodeId newClient()
 {
-    Dice dice(cluster::randomSeed());
-    return cluster::randomClient(dice);
+    Dice dice(randomSeed());
+    return randomClient(dice);
 }
 
 node::ClientSettings clientSettingsOf(const WatchedCluster& watched)
 {
     const auto& plan = *watched.plan;
-    return cluster::clientSettingsFor(
-        cluster::roundTripOf(plan.protocol->card(), plan.setup->parameters), watched.distance);
+    return clientSettingsFor(roundTripOf(plan.protocol->card(), plan.setup->parameters),
+                             watched.distance);
 }
 
-struct LiveView final : SourceView
+struct LiveView final : session::SourceView
 {
     mirror::MirroredView mirrored;
     std::shared_ptr<const mirror::World> moment;
     bool supervised = false;
     std::shared_ptr<std::atomic<Duration>> stateTime;
 
-    [[nodiscard]] StatePtr stateAt(EventId event, const IsStale& stale) const override
+    [[nodiscard]] session::StatePtr stateAt(EventId event,
+                                            const session::IsStale& stale) const override
     {
         const auto frame = mirrored.frameAt(event, stale);
         if (!frame) {
             return nullptr;
         }
-        const auto begun = cluster::steadyNow();
+        const auto begun = steadyNow();
         auto state = std::make_shared<const trace::ClusterState>(
             mirrored.stateOf(event, frame->world, mirror::World::Detail::AbridgedIfLarge));
-        *stateTime = cluster::steadyNow() - begun;
+        *stateTime = steadyNow() - begun;
         return state;
     }
 
@@ -114,8 +115,8 @@ void SocketLoop::sleep(Duration most)
         io.run_for(most);
         return;
     }
-    const auto end = cluster::steadyNow() + sliceTime;
-    while (io.poll_one() > 0 && cluster::steadyNow() < end) { }
+    const auto end = steadyNow() + session::sliceTime;
+    while (io.poll_one() > 0 && steadyNow() < end) { }
 }
 
 void SocketLoop::wake()
@@ -124,7 +125,7 @@ void SocketLoop::wake()
 }
 
 LiveSource::LiveSource(WatchedCluster cluster, std::shared_ptr<SocketLoop> loop)
-    : WatchingSource(realNodeAbilities)
+    : session::WatchingSource(session::realNodeAbilities)
     , m_cluster(std::move(cluster))
     , m_plan(m_cluster.plan)
     , m_loop(std::move(loop))
@@ -158,7 +159,7 @@ void LiveSource::disconnect()
 
 Duration LiveSource::realTime()
 {
-    return cluster::steadyNow().time_since_epoch();
+    return steadyNow().time_since_epoch();
 }
 
 Instant LiveSource::now() const
@@ -169,7 +170,7 @@ Instant LiveSource::now() const
     return m_head ? (*m_record.mirrored().trace())[m_head].at : Instant{};
 }
 
-Source::BackgroundWork LiveSource::tend(bool hasForks)
+session::Source::BackgroundWork LiveSource::tend(bool hasForks)
 {
     const bool renumbered =
         m_cluster.plan != m_plan && !m_connections.empty() && !m_record.isRebuilding() && grow();
@@ -190,7 +191,7 @@ Source::BackgroundWork LiveSource::tend(bool hasForks)
         m_walker.reset();
         invalidate();
     }
-    const bool isLookedAt = attention() == Attention::InThePast || hasForks
+    const bool isLookedAt = attention() == session::Attention::InThePast || hasForks
         || !(m_polled ? m_polled->follows() : m_follows);
     const bool replaced = tendPolls(isLookedAt);
     const bool shortened = m_record.shorten(isLookedAt && !m_polled) || renumbered || replaced;
@@ -206,15 +207,16 @@ Source::BackgroundWork LiveSource::tend(bool hasForks)
         flush();
     }
     return {behind ? Duration{}
-                : attention() == Attention::Away && Instant(realTime()) >= m_traffic.end ? awayTick
-                                                                                         : tickTime,
+                : attention() == session::Attention::Away && Instant(realTime()) >= m_traffic.end
+                ? awayTick
+                : tickTime,
             shortened || (rebuilt && !m_polled)};
 }
 
 /// Applies the inputs whose order is certain. Returns whether more are ready than a slice can take.
 bool LiveSource::listen()
 {
-    const auto end = realTime() + sliceTime;
+    const auto end = realTime() + session::sliceTime;
     for (unsigned count = 1; !m_full && !m_connections.empty(); ++count) {
         const auto time = realTime();
         if (const auto since = m_merge.lateSince(m_record.newest().world(), time)) {
@@ -261,13 +263,13 @@ void LiveSource::take(const mirror::Input& input, bool takesLong)
     }
 }
 
-void LiveSource::start(Playback& playback)
+void LiveSource::start(session::Playback& playback)
 {
     if (m_polled) {
         m_polled->start(playback);
         return;
     }
-    m_follows = playback.goal().kind == Goal::Kind::Play;
+    m_follows = playback.goal().kind == session::Goal::Kind::Play;
     if (m_follows) {
         return;
     }
@@ -286,29 +288,29 @@ void LiveSource::start(Playback& playback)
     }
 }
 
-Duration LiveSource::advance(Playback& playback)
+Duration LiveSource::advance(session::Playback& playback)
 {
     if (m_polled) {
         return m_polled->advance(playback);
     }
     if (m_follows || !playback.running()) {
-        return untilWoken;
+        return session::untilWoken;
     }
     if (m_walker) {
-        return walk(playback) ? Duration{} : untilWoken;
+        return walk(playback) ? Duration{} : session::untilWoken;
     }
     // The run was shortened or is full. Only a breakpoint outlasts the first.
     if (playback.goal().query && !m_full) {
         playback.start(playback.goal(), last(), now());
         start(playback);
     } else {
-        playback.stop(Status::Kind::Paused);
+        playback.stop(session::Status::Kind::Paused);
     }
-    return untilWoken;
+    return session::untilWoken;
 }
 
 /// Moves the head by one step; false if there is none yet.
-bool LiveSource::walk(Playback& playback)
+bool LiveSource::walk(session::Playback& playback)
 {
     auto& world = m_walker->world;
     const auto before = world.last();
@@ -319,7 +321,7 @@ bool LiveSource::walk(Playback& playback)
         return world.last() == before;
     });
     if (playback.until() && m_walker->inputs > inputs && world.now() > *playback.until()) {
-        playback.stop(Status::Kind::Paused);
+        playback.stop(session::Status::Kind::Paused);
         return false;
     }
     m_head = world.last();
@@ -335,7 +337,7 @@ bool LiveSource::walk(Playback& playback)
 }
 
 /// Real nodes do not wait for a hand, so the head follows them then.
-void LiveSource::halt(const Playback&, Halt why)
+void LiveSource::halt(const session::Playback&, Halt why)
 {
     if (m_polled) {
         m_polled->halt(why);
@@ -350,18 +352,18 @@ void LiveSource::halt(const Playback&, Halt why)
     m_walker.reset();
 }
 
-std::vector<LiveNode> LiveSource::nodes() const
+std::vector<session::LiveNode> LiveSource::nodes() const
 {
-    std::vector<LiveNode> nodes;
+    std::vector<session::LiveNode> nodes;
     for (const auto& connection : m_connections) {
         nodes.push_back(connection->status());
     }
     return nodes;
 }
 
-void LiveSource::describe(Snapshot& snapshot) const
+void LiveSource::describe(session::Snapshot& snapshot) const
 {
-    using Kind = Status::Kind;
+    using Kind = session::Status::Kind;
     snapshot.symptoms = m_symptoms.present();
     snapshot.following = m_following;
     if (m_polled) {
@@ -374,15 +376,16 @@ void LiveSource::describe(Snapshot& snapshot) const
     if (snapshot.running) {
         snapshot.status = {m_follows ? Kind::Following : Kind::RunningOnNodes};
     } else if (!m_walker) { // it has not stopped at a goal
-        snapshot.status = m_full ? Status{Kind::Stopped, *m_full + "; connect again to go on"}
-                                 : Status{Kind::PausedWhileRecording};
+        snapshot.status = m_full
+            ? session::Status{Kind::Stopped, *m_full + "; connect again to go on"}
+            : session::Status{Kind::PausedWhileRecording};
     }
 }
 
 /// How long new events may wait until they are shown.
 Duration LiveSource::betweenViews() const
 {
-    if (attention() == Attention::Away) {
+    if (attention() == session::Attention::Away) {
         return m_record.notableEvents() == m_notable ? awayIdleSnapshots : awayBusySnapshots;
     }
     // The window asks for the states of each snapshot, and large ones take long.
@@ -390,7 +393,7 @@ Duration LiveSource::betweenViews() const
     return std::min<Duration>(restFactor * m_stateTime->load(), milliseconds(500));
 }
 
-SourceViewPtr LiveSource::view(const Playback*)
+session::SourceViewPtr LiveSource::view(const session::Playback*)
 {
     if (m_polled) {
         auto view = m_polled->view(Instant(realTime()));
@@ -420,7 +423,7 @@ SourceViewPtr LiveSource::view(const Playback*)
         ? world().now() + (m_merge.quietUntil(world(), m_viewedAt) - world().inputTime())
         : now();
     view->nodes = nodes();
-    std::erase_if(view->nodes, [this](const LiveNode& node) {
+    std::erase_if(view->nodes, [this](const session::LiveNode& node) {
         const auto* member = m_report.health.value().member(node.name);
         return member != nullptr && member->removed;
     });
@@ -436,10 +439,10 @@ void LiveSource::flush()
     }
 }
 
-std::unique_ptr<Session> liveSession(WatchedCluster cluster)
+std::unique_ptr<session::Session> liveSession(WatchedCluster cluster)
 {
     const auto loop = std::make_shared<SocketLoop>();
-    return watchingSession(std::make_unique<LiveSource>(std::move(cluster), loop), loop);
+    return session::watchingSession(std::make_unique<LiveSource>(std::move(cluster), loop), loop);
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

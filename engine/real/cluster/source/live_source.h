@@ -26,25 +26,25 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 /// What one node reports about its cluster: enough to watch all members.
 struct WatchedCluster
 {
-    scenario::PlanPtr plan{};
+    scenario::parser::PlanPtr plan{};
     std::string name{};
-    std::vector<cluster::MemberAddress> members{};
-    cluster::TlsPtr tls{};
+    std::vector<MemberAddress> members{};
+    TlsPtr tls{};
     ConnectPlan wanted{};
     Duration distance{}; ///< the round trip to the node that answered first
     std::unique_ptr<ClusterMonitor> monitor{}; ///< it has had an answer
 };
 
 /// A session that watches real nodes. It is also a LiveWatch.
-std::unique_ptr<Session> liveSession(WatchedCluster);
+std::unique_ptr<session::Session> liveSession(WatchedCluster);
 
 /// Serves the sockets while the session's thread sleeps.
-struct SocketLoop final : EventLoop
+struct SocketLoop final : session::EventLoop
 {
     boost::asio::io_context io{1};
 
@@ -55,13 +55,13 @@ struct SocketLoop final : EventLoop
 /// What decides whether real nodes take a command.
 struct LiveMoment
 {
-    const scenario::Plan& plan;
+    const scenario::parser::Plan& plan;
     const mirror::World& world;
-    const std::vector<LiveNode>& nodes;
+    const std::vector<session::LiveNode>& nodes;
     bool supervised = false; ///< this program has started their processes
 
     /// The line with its roles and queries resolved, because nodes receive names.
-    [[nodiscard]] Result<sim::Action> resolve(const scenario::PlannedLine&) const;
+    [[nodiscard]] Result<sim::Action> resolve(const scenario::parser::PlannedLine&) const;
 
     /// The error says why the nodes would not take it.
     [[nodiscard]] Result<NodeCommand> commandOf(const sim::Action&) const;
@@ -73,7 +73,7 @@ private:
 /// The branch of real nodes. It receives their input logs and repeats their steps, whatever the
 /// user looks at. Playback only moves the end that is shown. Its forks are simulations. Until the
 /// steps have reached the present, or if they cannot, it shows a run of polls instead.
-class LiveSource final : public WatchingSource
+class LiveSource final : public session::WatchingSource
 {
 public:
     LiveSource(WatchedCluster, std::shared_ptr<SocketLoop>);
@@ -82,24 +82,25 @@ public:
     [[nodiscard]] EventId last() const override { return m_polled ? m_polled->head() : m_head; }
     [[nodiscard]] Instant now() const override;
 
-    void start(Playback&) override;
-    Duration advance(Playback&) override;
+    void start(session::Playback&) override;
+    Duration advance(session::Playback&) override;
     BackgroundWork tend(bool hasForks) override;
-    void halt(const Playback&, Halt) override;
+    void halt(const session::Playback&, Halt) override;
     void close() override;
 
     // live_commands.cpp
-    void act(const UserAct&, Playback&) override;
-    [[nodiscard]] std::optional<std::string> whyNotAt(const UserAct&, EventId) const override;
+    void act(const session::UserAct&, session::Playback&) override;
+    [[nodiscard]] std::optional<std::string> whyNotAt(const session::UserAct&,
+                                                      EventId) const override;
 
     // what_if.cpp
     [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
                                     const std::string& parent) const override;
 
-    [[nodiscard]] SourceViewPtr view(const Playback*) override;
-    void describe(Snapshot&) const override;
+    [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override;
+    void describe(session::Snapshot&) const override;
 
-    Stretches& stretches() override
+    session::Stretches& stretches() override
     {
         return m_polled ? m_polled->stretches() : m_record.stretches();
     }
@@ -114,11 +115,11 @@ private:
 
     [[nodiscard]] static Duration realTime();
     [[nodiscard]] const mirror::World& world() const { return m_record.mirrored().world(); }
-    [[nodiscard]] std::vector<LiveNode> nodes() const;
+    [[nodiscard]] std::vector<session::LiveNode> nodes() const;
     bool listen();
     void take(const mirror::Input&, bool takesLong);
     void disconnect();
-    bool walk(Playback&);
+    bool walk(session::Playback&);
     void flush();
     [[nodiscard]] Duration betweenViews() const;
 
@@ -132,40 +133,41 @@ private:
     void recordRemovals();
     void recordRemarks(Duration reached, Instant at);
     void showPolls(bool);
-    void repeatEarlierActs(const mirror::Input&, const cluster::Checkpoint&);
+    void repeatEarlierActs(const mirror::Input&, const Checkpoint&);
     void repeatLastingCuts(const ClusterHealth&);
     [[nodiscard]] Duration behind();
-    [[nodiscard]] std::string controlOf(const cluster::MemberAddress&) const;
+    [[nodiscard]] std::string controlOf(const MemberAddress&) const;
 
     // live_members.cpp
-    bool acceptsMembers(const describe::Value& parameters, const cluster::Welcome&);
+    bool acceptsMembers(const describe::Value& parameters, const Welcome&);
     bool grow();
 
     // live_commands.cpp
     void performRequest(const NodeCommand&, const std::string& line);
     void injectFault(NodeCommand, const std::string& line);
     void clientEffects(node::Client::Effects&);
-    void setLoad(const scenario::Load&, const std::string& line);
+    void setLoad(const scenario::parser::Load&, const std::string& line);
     void tickClient();
-    bool answers(NodeId from, const cluster::NodeMessage&);
+    bool answers(NodeId from, const NodeMessage&);
     void complain(const std::string& line, const std::string& why);
     NodeConnection* connectionOf(NodeId);
-    cluster::Explorer* explorerOf(NodeId);
+    Explorer* explorerOf(NodeId);
 
     WatchedCluster m_cluster; ///< its plan and members may be ahead of m_plan until the next tend()
-    scenario::PlanPtr m_plan;
+    scenario::parser::PlanPtr m_plan;
     std::shared_ptr<SocketLoop> m_loop;
     LiveRecord m_record;
     mirror::InputMerge m_merge;
-    mutable judge::Evidence m_evidence;
+    mutable analysis::checkers::Evidence m_evidence;
     std::vector<std::unique_ptr<NodeConnection>> m_connections;
     std::optional<std::string> m_full; ///< why no more events can be recorded
 
     ClusterMonitor::Report m_report;
     trace::SymptomLog m_symptoms;
-    Following m_following;
-    std::optional<Following> m_givesUp; ///< why only polls will be shown, once the user can leave
-    std::unique_ptr<PolledWatch> m_polled; ///< is shown instead of m_record
+    session::Following m_following;
+    std::optional<session::Following>
+        m_givesUp; ///< why only polls will be shown, once the user can leave
+    std::unique_ptr<session::PolledWatch> m_polled; ///< is shown instead of m_record
     std::set<std::string> m_answering; ///< in m_polled
     int m_pollsWithOtherCuts = 0; ///< in a row
     /// They wait until the steps have reached their moment.
@@ -216,9 +218,9 @@ private:
     };
     std::vector<AddedRule> m_rules;
     std::vector<AddedRule>::iterator ruleOf(const std::string& nameOrNumber);
-    void learnRules(const std::vector<cluster::FaultInForce>&, bool areAll);
+    void learnRules(const std::vector<FaultInForce>&, bool areAll);
 
     Duration m_flushedAt{};
 };
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -8,17 +8,17 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 namespace {
 
-using history::Ending;
+using analysis::history::Ending;
 
 } // namespace
 
-void LoadHistory::begun(const cluster::LoadOperation& load)
+void LoadHistory::begun(const LoadOperation& load)
 {
-    auto operation = history::operationOf(load.body->describe());
+    auto operation = analysis::history::operationOf(load.body->describe());
     if (!operation) {
         return;
     }
@@ -32,7 +32,7 @@ void LoadHistory::begun(const cluster::LoadOperation& load)
     m_open[{load.client, load.number}] = {m_history.invoke(std::move(*operation)), process};
 }
 
-void LoadHistory::ended(const cluster::LoadOperation& load)
+void LoadHistory::ended(const LoadOperation& load)
 {
     const auto open = m_open.find({load.client, load.number});
     if (open == m_open.end()) {
@@ -42,7 +42,7 @@ void LoadHistory::ended(const cluster::LoadOperation& load)
     m_open.erase(open);
     const auto& answered = load.answered;
     if (answered.answer == node::Answer::Done && answered.body) {
-        history::endAnswered(m_history, place, load.ended, answered.body->describe());
+        analysis::history::endAnswered(m_history, place, load.ended, answered.body->describe());
     } else {
         // A refusal means that nothing was done, unless an earlier attempt reached another node.
         const bool failed = answered.answer != node::Answer::Unknown && answered.tries <= 1;
@@ -63,8 +63,8 @@ void LoadHistory::initial(const std::string& key, const describe::Value& reply, 
     if (value == nullptr || value->held().kind() != describe::ShapeKind::Text) {
         return;
     }
-    if (auto write =
-            history::operationOf(describe::toValue(kv::Put{key, value->held().asText()}))) {
+    if (auto write = analysis::history::operationOf(
+            describe::toValue(kv::Put{key, value->held().asText()}))) {
         write->at = at;
         m_history.end(m_history.invoke(std::move(*write)), Ending::Ok, at);
     }
@@ -74,7 +74,8 @@ void LoadHistory::mark(Instant at, const std::string& text)
 {
     m_history.mark(at,
                    fmt::format("{{:process :nemesis, :type :info, :f :act, :time {}, :value {}}}",
-                               at.time_since_epoch().count(), history::edn::quoted(text)));
+                               at.time_since_epoch().count(),
+                               analysis::history::edn::quoted(text)));
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -9,18 +9,18 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
-/// The history of a load on real nodes, for judge::judge and for files. A process does one
-/// operation at a time and none after an unknown outcome. So a client becomes several processes
+/// The history of a load on real nodes, for analysis::checkers::judge and for files. A process does
+/// one operation at a time and none after an unknown outcome. So a client becomes several processes
 /// when it sends before it has an answer, or when an outcome is unknown.
 class LoadHistory
 {
 public:
     /// Call these from Load::onBegun and Load::onEnded. Requests that are not about keys and values
     /// are ignored.
-    void begun(const cluster::LoadOperation&);
-    void ended(const cluster::LoadOperation&);
+    void begun(const LoadOperation&);
+    void ended(const LoadOperation&);
 
     /// Before the load: records the answer to a read as the write that gave the key its value.
     void initial(const std::string& key, const describe::Value& reply, Instant);
@@ -28,7 +28,7 @@ public:
     /// Records a fault that was injected meanwhile.
     void mark(Instant, const std::string& text);
 
-    [[nodiscard]] const history::History& history() const { return m_history; }
+    [[nodiscard]] const analysis::history::History& history() const { return m_history; }
 
 private:
     struct Open
@@ -38,10 +38,10 @@ private:
     };
     using Name = std::pair<std::uint32_t, std::uint64_t>; ///< client and number of its operation
 
-    history::History m_history;
+    analysis::history::History m_history;
     std::map<Name, Open> m_open;
     std::vector<std::uint64_t> m_idle; ///< processes that may begin another operation
     std::uint64_t m_processes = 0;
 };
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -11,11 +11,11 @@
 #include <mutex>
 #include <thread>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 namespace {
 
-using process::Process;
+using support::process::Process;
 
 /// One run of lightcone-node.
 struct NodeProcess
@@ -37,7 +37,7 @@ struct NodeProcess
 
     bool endsBefore(Instant deadline)
     {
-        while (goesOn() && cluster::steadyNow() < deadline) {
+        while (goesOn() && steadyNow() < deadline) {
             Process::wait(std::array{running.get()}, std::chrono::milliseconds(10));
         }
         return !goesOn();
@@ -53,7 +53,7 @@ Result<NodeProcess> runNodeProgram(const LocalPlan& plan, std::vector<std::strin
     return started ? Result<NodeProcess>(NodeProcess{std::move(*started)}) : started.error();
 }
 
-Result<void> initialize(const LocalPlan& plan, const cluster::PortRange& ports)
+Result<void> initialize(const LocalPlan& plan, const PortRange& ports)
 {
     std::vector<std::string> arguments{"init", "--protocol", plan.protocol, "--allow-faults"};
     arguments.insert(arguments.end(),
@@ -65,7 +65,7 @@ Result<void> initialize(const LocalPlan& plan, const cluster::PortRange& ports)
     if (!init) {
         return init.error();
     }
-    if (!init->endsBefore(cluster::steadyNow() + std::chrono::seconds(20))) {
+    if (!init->endsBefore(steadyNow() + std::chrono::seconds(20))) {
         return fail("'lightcone-node init' did not end within 20 s");
     }
     const auto [status, signal] = *init->running->ended();
@@ -79,7 +79,7 @@ Result<void> initialize(const LocalPlan& plan, const cluster::PortRange& ports)
 class LocalCluster final : public ProcessSupervisor
 {
 public:
-    LocalCluster(LocalPlan plan, std::optional<cluster::PortRange> ports)
+    LocalCluster(LocalPlan plan, std::optional<PortRange> ports)
         : m_plan(std::move(plan))
         , m_ports(std::move(ports))
         , m_thread([this](const std::stop_token& stop) { supervise(stop); })
@@ -143,14 +143,14 @@ private:
         for (const auto& each : nodes) {
             each.second.running->terminate();
         }
-        const auto deadline = cluster::steadyNow() + std::chrono::seconds(2);
+        const auto deadline = steadyNow() + std::chrono::seconds(2);
         for (auto& each : nodes) {
             each.second.endsBefore(deadline);
         }
     }
 
     LocalPlan m_plan;
-    std::optional<cluster::PortRange> m_ports; ///< reserved while the nodes may run
+    std::optional<PortRange> m_ports; ///< reserved while the nodes may run
     std::mutex m_mutex;
     Orders m_orders; ///< which node is to run, or not
     std::jthread m_thread;
@@ -158,8 +158,7 @@ private:
 
 /// A second supervisor could not start nodes that run, and they would end with the first one. So
 /// a directory has one, unless its cluster has just been made on these ports.
-std::shared_ptr<LocalCluster> supervisorOf(const LocalPlan& plan,
-                                           std::optional<cluster::PortRange> ports)
+std::shared_ptr<LocalCluster> supervisorOf(const LocalPlan& plan, std::optional<PortRange> ports)
 {
     static std::mutex mutex;
     static std::map<std::filesystem::path, std::weak_ptr<LocalCluster>> byDirectory;
@@ -177,7 +176,7 @@ std::shared_ptr<LocalCluster> supervisorOf(const LocalPlan& plan,
 /// The parameter `nodes` in a node's configuration; zero if it has none.
 int nodesIn(const std::filesystem::path& configuration)
 {
-    const auto file = cluster::TomlFile::read(configuration);
+    const auto file = TomlFile::read(configuration);
     auto parameters = file ? file->root().table("parameters") : file.error();
     const auto word = parameters ? parameters->word("nodes") : parameters.error();
     int nodes = 0;
@@ -192,7 +191,7 @@ int nodesIn(const std::filesystem::path& configuration)
 
 std::optional<LocalPlan> localClusterIn(const std::filesystem::path& directory)
 {
-    const auto file = cluster::readClusterFile(directory / "operator" / "cluster.toml");
+    const auto file = readClusterFile(directory / "operator" / "cluster.toml");
     if (!file) {
         return std::nullopt;
     }
@@ -206,9 +205,9 @@ Result<ConnectPlan> startLocalCluster(const LocalPlan& plan)
 {
     const auto file = plan.directory / "operator" / "cluster.toml";
     std::error_code ignored;
-    std::optional<cluster::PortRange> ports;
+    std::optional<PortRange> ports;
     if (!std::filesystem::exists(file, ignored)) {
-        auto reserved = cluster::PortRange::reserve(plan.nodes == 0 ? 50 : plan.nodes);
+        auto reserved = PortRange::reserve(plan.nodes == 0 ? 50 : plan.nodes);
         if (const auto done = reserved ? initialize(plan, *reserved) : reserved.error(); !done) {
             return done.error();
         }
@@ -226,4 +225,4 @@ Result<ConnectPlan> startLocalCluster(const LocalPlan& plan)
     return connection;
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

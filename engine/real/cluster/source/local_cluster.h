@@ -6,7 +6,7 @@
 #include <functional>
 #include <optional>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 /// A cluster whose nodes are child processes of this program.
 struct LocalPlan
@@ -29,4 +29,4 @@ std::optional<LocalPlan> localClusterIn(const std::filesystem::path& directory);
 /// this program, however it ends.
 Result<ConnectPlan> startLocalCluster(const LocalPlan&);
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -6,7 +6,7 @@
 #include <utility>
 
 /// Translates actions on a simulated world to commands for real nodes.
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -20,7 +20,7 @@ bool isOneWay(Direction direction)
 class Translator
 {
 public:
-    explicit Translator(const scenario::Plan& plan)
+    explicit Translator(const scenario::parser::Plan& plan)
         : m_plan(&plan)
     {
     }
@@ -94,13 +94,13 @@ public:
     }
     Result<NodeCommand> operator()(const sim::ResetLink& act) const
     {
-        cluster::ChangeLink change{act.from, act.to, isOneWay(act.direction)};
+        ChangeLink change{act.from, act.to, isOneWay(act.direction)};
         change.reset = true;
         return link(act.from, act.to, change);
     }
     Result<NodeCommand> operator()(const sim::ResetNetwork&) const
     {
-        cluster::ChangeLink change;
+        ChangeLink change;
         change.reset = true;
         return tell(all(), change);
     }
@@ -155,8 +155,8 @@ public:
     template <class Other>
     Result<NodeCommand> operator()(const Other&) const
     {
-        if constexpr (sim::plainVerb<Other> != acts::Verb::Other) {
-            if (const auto* why = acts::cardOf(sim::plainVerb<Other>).notOnRealNodes) {
+        if constexpr (sim::plainVerb<Other> != faults::actions::Verb::Other) {
+            if (const auto* why = faults::actions::cardOf(sim::plainVerb<Other>).notOnRealNodes) {
                 return fail(why);
             }
         }
@@ -176,7 +176,7 @@ private:
 
     [[nodiscard]] NodeCommand load() const { return {NodeCommand::Kind::Load, all(), true}; }
 
-    static NodeCommand tell(std::vector<NodeId> targets, cluster::Fault fault)
+    static NodeCommand tell(std::vector<NodeId> targets, Fault fault)
     {
         NodeCommand command;
         command.targets = std::move(targets);
@@ -191,7 +191,7 @@ private:
 
     /// Reaching one end of the link is enough: it drops outgoing messages and discards
     /// incoming ones.
-    static Result<NodeCommand> link(NodeId from, NodeId to, cluster::Fault fault)
+    static Result<NodeCommand> link(NodeId from, NodeId to, Fault fault)
     {
         if (isClient(from) || isClient(to)) {
             return clients();
@@ -201,9 +201,9 @@ private:
         return command;
     }
 
-    static Result<cluster::AdjustLink> changed(const sim::LinkChange& change)
+    static Result<AdjustLink> changed(const sim::LinkChange& change)
     {
-        cluster::AdjustLink made;
+        AdjustLink made;
         if (change.duplicate || change.reorder || change.reorderBy) {
             return fail("on a real link messages can be delayed and lost; use a rule to duplicate "
                         "them: rule duplicate any");
@@ -225,14 +225,14 @@ private:
         return made;
     }
 
-    const scenario::Plan* m_plan;
+    const scenario::parser::Plan* m_plan;
 };
 
 } // namespace
 
-Result<NodeCommand> nodeCommandOf(const sim::Action& action, const scenario::Plan& plan)
+Result<NodeCommand> nodeCommandOf(const sim::Action& action, const scenario::parser::Plan& plan)
 {
     return std::visit(Translator(plan), action);
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 /// What a scenario line means for real nodes.
 struct NodeCommand
@@ -19,12 +19,12 @@ struct NodeCommand
     Kind kind = Kind::Fault;
     std::vector<NodeId> targets{}; ///< the nodes that must get it
     bool anyone = false; ///< one of the targets is enough
-    cluster::Fault fault{};
+    Fault fault{};
     node::PayloadPtr request{};
     NodeId only{}; ///< for a request: the only node to ask
 };
 
 /// The error says why this cannot be done to real nodes.
-Result<NodeCommand> nodeCommandOf(const sim::Action&, const scenario::Plan&);
+Result<NodeCommand> nodeCommandOf(const sim::Action&, const scenario::parser::Plan&);
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

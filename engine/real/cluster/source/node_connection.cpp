@@ -7,7 +7,7 @@
 
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -15,13 +15,13 @@ constexpr Duration betweenNewBeginnings = std::chrono::seconds(2);
 
 } // namespace
 
-LiveSource::NodeConnection::NodeConnection(LiveSource& source, const cluster::MemberAddress& member)
+LiveSource::NodeConnection::NodeConnection(LiveSource& source, const MemberAddress& member)
     : m_source(&source)
     , m_member(member)
     , m_subscription(member.id, source.m_merge,
                      source.m_cluster.wanted.fromOldest && source.m_following.bytes == 0
-                         ? cluster::WatchFrom::Oldest
-                         : cluster::WatchFrom::Now)
+                         ? WatchFrom::Oldest
+                         : WatchFrom::Now)
 {
     m_status.id = member.id;
     m_status.name = member.name;
@@ -34,25 +34,24 @@ void LiveSource::NodeConnection::dial()
     auto& source = *m_source;
     const auto& member = m_member;
     m_status.address = source.controlOf(member);
-    const auto address = cluster::parseAddress(m_status.address);
+    const auto address = parseAddress(m_status.address);
     if (!address) {
-        turn(LiveNode::State::Refused,
+        turn(session::LiveNode::State::Refused,
              member.control.empty() ? "the address of its control port is not known"
                                     : address.error().message);
         m_subscription.end(m_status.why, {});
         return;
     }
-    const auto named = cluster::parseAddress(member.control);
+    const auto named = parseAddress(member.control);
     m_isForwarded = !named || named->port != address->port
-        || cluster::isLoopback(*named) != cluster::isLoopback(*address)
-        || (cluster::isLoopback(*named) && named->host != address->host
-            && address->host != "localhost");
-    cluster::Explorer::Plan plan;
+        || isLoopback(*named) != isLoopback(*address)
+        || (isLoopback(*named) && named->host != address->host && address->host != "localhost");
+    Explorer::Plan plan;
     plan.address = *address;
     plan.tls = source.m_cluster.tls;
     plan.nodeName = member.name;
-    plan.hello = cluster::explorersHello(source.m_cluster.wanted.software, source.m_cluster.name,
-                                         source.m_cluster.wanted.token);
+    plan.hello = explorersHello(source.m_cluster.wanted.software, source.m_cluster.name,
+                                source.m_cluster.wanted.token);
     plan.hello.to = member.id;
     plan.seed = member.id.value;
     plan.redial.most = std::chrono::milliseconds(250); // the run waits for a restarted node
@@ -70,7 +69,7 @@ bool LiveSource::NodeConnection::mayBeAbsent() const
     return member == nullptr ? isSpare : member->removed || (isSpare && !member->votes);
 }
 
-void LiveSource::NodeConnection::takeStatus(const cluster::NodeStatus& status)
+void LiveSource::NodeConnection::takeStatus(const NodeStatus& status)
 {
     if (!m_source->m_full && !(m_explorer && m_explorer->isOpen())
         && m_source->controlOf(m_member) != m_status.address) {
@@ -85,7 +84,7 @@ void LiveSource::NodeConnection::takeStatus(const cluster::NodeStatus& status)
 Duration LiveSource::NodeConnection::behind()
 {
     const auto repeated = m_source->world().entry(id());
-    const bool isHeard = m_status.state == LiveNode::State::Connected;
+    const bool isHeard = m_status.state == session::LiveNode::State::Connected;
     while (!m_counted.empty()
            && (!isHeard || std::cmp_less_equal(m_counted.front().second, repeated))) {
         m_counted.pop_front();
@@ -97,20 +96,19 @@ Duration LiveSource::NodeConnection::behind()
 Error LiveSource::NodeConnection::giveUp(std::string why)
 {
     m_hasGivenUp = true;
-    m_source->m_givesUp = Following{Following::Kind::PollsOnly};
+    m_source->m_givesUp = session::Following{session::Following::Kind::PollsOnly};
     m_source->complain("follow " + m_status.name, why);
     return fail(std::move(why));
 }
 
-void LiveSource::NodeConnection::turn(LiveNode::State state, std::string why)
+void LiveSource::NodeConnection::turn(session::LiveNode::State state, std::string why)
 {
     m_status.state = state;
     m_status.why = std::move(why);
     m_source->invalidate();
 }
 
-Result<cluster::ExplorerMessage>
-LiveSource::NodeConnection::onOpened(const cluster::Welcome& welcome)
+Result<ExplorerMessage> LiveSource::NodeConnection::onOpened(const Welcome& welcome)
 {
     const auto& card = m_source->m_plan->protocol->card();
     if (welcome.protocol != card.id || welcome.node != m_status.id) {
@@ -118,28 +116,28 @@ LiveSource::NodeConnection::onOpened(const cluster::Welcome& welcome)
                     + " at that address, found node " + std::to_string(welcome.node.value) + " of "
                     + welcome.protocol);
     }
-    if (!cluster::hasOurTypes(card, welcome.shapes)) {
+    if (!hasOurTypes(card, welcome.shapes)) {
         return giveUp("it runs an incompatible build of " + card.id + " (" + welcome.software
                       + "), whose steps this build cannot repeat");
     }
     m_welcome = welcome;
     m_wasHeard = true;
     m_lastHeard = realTime();
-    return cluster::ExplorerMessage(m_subscription.begin(realTime(), welcome));
+    return ExplorerMessage(m_subscription.begin(realTime(), welcome));
 }
 
-Result<void> LiveSource::NodeConnection::onNodeMessage(cluster::NodeMessage& word)
+Result<void> LiveSource::NodeConnection::onNodeMessage(NodeMessage& word)
 {
     m_lastHeard = realTime();
     // A node counts as connected from its first message, whose terms say which commands it takes.
-    if (m_status.state != LiveNode::State::Connected) {
-        turn(LiveNode::State::Connected, {});
+    if (m_status.state != session::LiveNode::State::Connected) {
+        turn(session::LiveNode::State::Connected, {});
         m_source->m_merge.setSilent(m_status.id, false, m_lastHeard);
     }
-    if (const auto* terms = std::get_if<cluster::Terms>(&word)) {
+    if (const auto* terms = std::get_if<Terms>(&word)) {
         return onTerms(*terms);
     }
-    const auto heard = m_subscription.hear(word, m_lastHeard, cluster::wallNow());
+    const auto heard = m_subscription.hear(word, m_lastHeard, wallNow());
     if (!heard) {
         m_subscription.startOver();
         return heard.error();
@@ -149,24 +147,24 @@ Result<void> LiveSource::NodeConnection::onNodeMessage(cluster::NodeMessage& wor
     }
     if (m_status.clockOffset != m_subscription.clockOffset()) {
         m_status.clockOffset = m_subscription.clockOffset();
-        if (m_source->attention() != Attention::Away) {
+        if (m_source->attention() != session::Attention::Away) {
             m_source->invalidate();
         }
     }
     return {};
 }
 
-Result<void> LiveSource::NodeConnection::onTerms(const cluster::Terms& terms)
+Result<void> LiveSource::NodeConnection::onTerms(const Terms& terms)
 {
     const auto& protocol = *m_source->m_plan->protocol;
-    const auto theirs = cluster::repetitionOf(protocol, m_welcome.shapes, terms.parameters);
+    const auto theirs = repetitionOf(protocol, m_welcome.shapes, terms.parameters);
     if (theirs && !theirs->exact) {
         return giveUp(
             "it runs release 0.2, whose steps this build cannot repeat with these parameters");
     }
     const auto settings = theirs
-        ? cluster::settingsOfRelease(protocol.card(), m_source->m_plan->setup->parameters,
-                                     theirs->parameters)
+        ? settingsOfRelease(protocol.card(), m_source->m_plan->setup->parameters,
+                            theirs->parameters)
         : std::nullopt;
     if (!settings || !m_source->acceptsMembers(theirs->parameters, m_welcome)) {
         return giveUp(
@@ -182,10 +180,10 @@ Result<void> LiveSource::NodeConnection::onTerms(const cluster::Terms& terms)
     return {};
 }
 
-bool LiveSource::NodeConnection::inject(cluster::InjectFault command)
+bool LiveSource::NodeConnection::inject(InjectFault command)
 {
-    if (const auto* adjust = std::get_if<cluster::AdjustLink>(&command.fault);
-        adjust != nullptr && m_welcome.version < cluster::adjustingWire) {
+    if (const auto* adjust = std::get_if<AdjustLink>(&command.fault);
+        adjust != nullptr && m_welcome.version < adjustingWire) {
         command.fault = adjust->replacing();
     }
     return m_explorer && m_explorer->say(command);
@@ -194,7 +192,7 @@ bool LiveSource::NodeConnection::inject(cluster::InjectFault command)
 void LiveSource::NodeConnection::onClosed(const std::string& why)
 {
     m_status.whyNoFaults = "it is not connected";
-    turn(LiveNode::State::Unreachable, why);
+    turn(session::LiveNode::State::Unreachable, why);
     m_subscription.end(why, realTime());
 }
 
@@ -204,13 +202,13 @@ void LiveSource::NodeConnection::onFailed(const std::string& why, bool absent, b
     if (absent && std::exchange(m_wasHeard, false)) {
         m_subscription.gone({}, realTime());
     }
-    const auto state = rejected ? LiveNode::State::Refused
-        : absent                ? LiveNode::State::Ended
-                                : LiveNode::State::Unreachable;
-    if (m_status.state == LiveNode::State::Connecting && mayBeAbsent()) {
+    const auto state = rejected ? session::LiveNode::State::Refused
+        : absent                ? session::LiveNode::State::Ended
+                                : session::LiveNode::State::Unreachable;
+    if (m_status.state == session::LiveNode::State::Connecting && mayBeAbsent()) {
         m_source->m_merge.excuse(id());
-    } else if (m_status.state == LiveNode::State::Connecting
-               || m_status.state == LiveNode::State::Silent) {
+    } else if (m_status.state == session::LiveNode::State::Connecting
+               || m_status.state == session::LiveNode::State::Silent) {
         m_subscription.end(why, realTime());
     }
     if (m_status.state != state || m_status.why != why) {
@@ -231,10 +229,10 @@ void LiveSource::NodeConnection::checkFollowed()
         m_lastHeard = std::min(m_lastHeard + pause, now);
     }
     const bool isAwaited =
-        open || (m_status.state == LiveNode::State::Connecting && !mayBeAbsent());
-    if (isAwaited && m_status.state != LiveNode::State::Silent
+        open || (m_status.state == session::LiveNode::State::Connecting && !mayBeAbsent());
+    if (isAwaited && m_status.state != session::LiveNode::State::Silent
         && now - m_lastHeard > trace::silentAfter) {
-        turn(LiveNode::State::Silent,
+        turn(session::LiveNode::State::Silent,
              open ? "it is connected but sends nothing" : std::string(trace::sendsNothing));
         m_source->m_merge.setSilent(m_status.id, true, now);
     }
@@ -248,4 +246,4 @@ void LiveSource::NodeConnection::checkFollowed()
     }
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

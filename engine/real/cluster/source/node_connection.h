@@ -6,56 +6,56 @@
 #include <deque>
 #include <string>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 /// The connection to one node. It passes inputs to the subscription and answers to the caller.
-class LiveSource::NodeConnection final : public cluster::NodeObserver
+class LiveSource::NodeConnection final : public NodeObserver
 {
 public:
-    NodeConnection(LiveSource& source, const cluster::MemberAddress& member);
+    NodeConnection(LiveSource& source, const MemberAddress& member);
 
-    Result<cluster::ExplorerMessage> onOpened(const cluster::Welcome&) override;
-    Result<void> onNodeMessage(cluster::NodeMessage&) override;
+    Result<ExplorerMessage> onOpened(const Welcome&) override;
+    Result<void> onNodeMessage(NodeMessage&) override;
     void onClosed(const std::string& why) override;
     void onFailed(const std::string& why, bool absent, bool rejected) override;
 
     /// Sends a fault in the form that the node understands. Returns false if it is not connected.
-    bool inject(cluster::InjectFault);
+    bool inject(InjectFault);
 
     /// Records that the node is silent, and reconnects if its steps can no longer be repeated.
     void checkFollowed();
 
     /// From a poll, which may also have found the node at another address.
-    void takeStatus(const cluster::NodeStatus&);
+    void takeStatus(const NodeStatus&);
 
     /// For how long the run has lacked an input that the node's status has counted.
     [[nodiscard]] Duration behind();
 
-    [[nodiscard]] const LiveNode& status() const { return m_status; }
-    [[nodiscard]] cluster::Explorer* explorer() { return m_explorer ? &*m_explorer : nullptr; }
+    [[nodiscard]] const session::LiveNode& status() const { return m_status; }
+    [[nodiscard]] Explorer* explorer() { return m_explorer ? &*m_explorer : nullptr; }
     [[nodiscard]] NodeId id() const { return m_status.id; }
 
 private:
     void dial();
     [[nodiscard]] bool mayBeAbsent() const;
     Error giveUp(std::string why);
-    void turn(LiveNode::State state, std::string why);
-    Result<void> onTerms(const cluster::Terms&);
+    void turn(session::LiveNode::State state, std::string why);
+    Result<void> onTerms(const Terms&);
 
     LiveSource* m_source;
-    cluster::MemberAddress m_member;
+    MemberAddress m_member;
     bool m_isForwarded = false; ///< then a closed port says nothing about its process
     bool m_hasGivenUp = false;
     std::string m_settings; ///< see Hint::Kind::Settings
     std::deque<std::pair<Duration, std::int64_t>> m_counted; ///< when it had how many inputs
-    LiveNode m_status;
+    session::LiveNode m_status;
     mirror::NodeSubscription m_subscription;
-    cluster::Welcome m_welcome; ///< the newest one
+    Welcome m_welcome; ///< the newest one
     bool m_wasHeard = false; ///< connected at least once since its process last ended
     Duration m_lastHeard = realTime();
     Duration m_checked = m_lastHeard;
     Duration m_beganAnew{};
-    std::optional<cluster::Explorer> m_explorer;
+    std::optional<Explorer> m_explorer;
 };
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

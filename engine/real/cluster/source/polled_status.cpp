@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -17,7 +17,7 @@ NodeId idAmong(const ClusterHealth& health, const MemberHealth& member)
     return NodeId(static_cast<std::uint32_t>(&member - health.members.data() + 1));
 }
 
-describe::Value stateInStatus(const describe::ShapePtr& shape, const cluster::NodeStatus& status)
+describe::Value stateInStatus(const describe::ShapePtr& shape, const NodeStatus& status)
 {
     using describe::Facet;
     using describe::Value;
@@ -72,7 +72,8 @@ trace::About aboutPolled(const trace::About& whole)
     return about;
 }
 
-std::vector<Poll> pollsOf(const ClusterHealth& health, const trace::About& about, Instant at)
+std::vector<session::Poll> pollsOf(const ClusterHealth& health, const trace::About& about,
+                                   Instant at)
 {
     std::vector<trace::LinkState> links;
     for (const auto& member : health.members) {
@@ -82,9 +83,10 @@ std::vector<Poll> pollsOf(const ClusterHealth& health, const trace::About& about
             }
         }
     }
-    std::vector<Poll> polls;
+    std::vector<session::Poll> polls;
     for (const auto& member : health.members) {
-        auto& poll = polls.emplace_back(Poll{at, {idAmong(health, member), member.name, {}}});
+        auto& poll =
+            polls.emplace_back(session::Poll{at, {idAmong(health, member), member.name, {}}});
         poll.links = links;
         if (member.whyDown.empty()) {
             poll.state = stateInStatus(about.card.state, member.status);
@@ -95,23 +97,24 @@ std::vector<Poll> pollsOf(const ClusterHealth& health, const trace::About& about
     return polls;
 }
 
-std::vector<LiveNode> nodesOf(const ClusterMonitor::Report& report)
+std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report& report)
 {
-    std::vector<LiveNode> nodes;
+    std::vector<session::LiveNode> nodes;
     for (std::size_t i = 0; report.health && i < report.health->members.size(); ++i) {
         const auto& member = report.health->members[i];
         if (member.removed) {
             continue;
         }
-        nodes.push_back(
-            {idAmong(*report.health, member), member.name, report.controls[i],
-             member.whyDown.empty() ? LiveNode::State::Connected : LiveNode::State::Unreachable,
-             member.whyDown, report.whyNoFaults, onlyReads});
+        nodes.push_back({idAmong(*report.health, member), member.name, report.controls[i],
+                         member.whyDown.empty() ? session::LiveNode::State::Connected
+                                                : session::LiveNode::State::Unreachable,
+                         member.whyDown, report.whyNoFaults, session::onlyReads});
     }
     return nodes;
 }
 
-Following followingFor(const ClusterHealth& health, std::uint64_t mostBytes, bool fromOldest)
+session::Following followingFor(const ClusterHealth& health, std::uint64_t mostBytes,
+                                bool fromOldest)
 {
     constexpr std::uint64_t mostCopied = 16'000'000; // within a heartbeat
     // So much is repeated in well under a second.
@@ -126,23 +129,24 @@ Following followingFor(const ClusterHealth& health, std::uint64_t mostBytes, boo
     for (const auto& member : health.members) {
         const auto& status = member.status;
         if (status.stateBytes < 0 && count(status.dataBytes) > mostOfRelease) {
-            return {Following::Kind::PollsOnly, {}, count(status.dataBytes), mostOfRelease};
+            return {
+                session::Following::Kind::PollsOnly, {}, count(status.dataBytes), mostOfRelease};
         }
         if (count(status.copiedBytes) > mostCopied) {
-            return {Following::Kind::PollsOnly, {}, count(status.copiedBytes), mostCopied};
+            return {session::Following::Kind::PollsOnly, {}, count(status.copiedBytes), mostCopied};
         }
         bytes += count(status.stateBytes);
         inputs += count(status.messages) + count(status.requests);
-        isLarge = isLarge || count(status.stateBytes) > cluster::largeStateBytes;
+        isLarge = isLarge || count(status.stateBytes) > largeStateBytes;
     }
     if (bytes > mostBytes) {
-        return {Following::Kind::PollsOnly, {}, bytes, mostBytes};
+        return {session::Following::Kind::PollsOnly, {}, bytes, mostBytes};
     }
     const bool isQuick = bytes <= quickBytes && (!fromOldest || inputs <= quickInputs);
-    return {isQuick ? Following::Kind::Steps : Following::Kind::PollsFirst,
+    return {isQuick ? session::Following::Kind::Steps : session::Following::Kind::PollsFirst,
             {},
             isLarge ? bytes : 0,
             mostBytes};
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -6,21 +6,21 @@
 #include <vector>
 
 /// The status of real nodes as a run that is only polled.
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 /// A run of the same members whose states have only what a status says.
 trace::About aboutPolled(const trace::About&);
 
 /// One for each member. about: from aboutPolled().
-std::vector<Poll> pollsOf(const ClusterHealth&, const trace::About&, Instant at);
+std::vector<session::Poll> pollsOf(const ClusterHealth&, const trace::About&, Instant at);
 
-std::vector<LiveNode> nodesOf(const ClusterMonitor::Report&);
+std::vector<session::LiveNode> nodesOf(const ClusterMonitor::Report&);
 
 /// Releases up to 0.4 stand still while they encode their state, and tell only the size of their
 /// directory. Its log takes up to 50 MB without any data.
 constexpr std::uint64_t mostOfRelease = 64'000'000;
 
 /// How a watch begins with nodes in this health. fromOldest: it wants their past too.
-Following followingFor(const ClusterHealth&, std::uint64_t mostBytes, bool fromOldest);
+session::Following followingFor(const ClusterHealth&, std::uint64_t mostBytes, bool fromOldest);
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

@@ -14,7 +14,7 @@
 #include <utility>
 
 /// Simulations that continue from a moment of a live run.
-namespace lightcone::session {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -47,7 +47,8 @@ std::vector<sim::ResumedMember> survivorsOf(const mirror::World& world)
 
 /// The live run's invariants, which continue in the simulation. Those that need unknown parts of
 /// the run are not judged, and the run says so.
-judge::Monitor monitorOf(const mirror::World& live, sim::World& world, trace::Sink& sink)
+analysis::checkers::Monitor monitorOf(const mirror::World& live, sim::World& world,
+                                      trace::Sink& sink)
 {
     auto monitor = live.monitor();
     if (live.seesAll()) {
@@ -106,11 +107,11 @@ void endWhatWasWatched(const mirror::World& live, sim::World& world, trace::Trac
 } // namespace
 
 /// Starts a simulated world with the nodes' states at that moment.
-Result<Source::Fork> LiveSource::fork(EventId at, const std::string& name,
-                                      const std::string& /*parent*/) const
+Result<session::Source::Fork> LiveSource::fork(EventId at, const std::string& name,
+                                               const std::string& /*parent*/) const
 {
     if (m_polled) {
-        return fail(std::string("Cannot continue as a simulation: ") + onlyReads);
+        return fail(std::string("Cannot continue as a simulation: ") + session::onlyReads);
     }
     const auto asked = std::min(at, m_record.mirrored().world().last());
     auto view = m_record.mirrored().view();
@@ -120,14 +121,14 @@ Result<Source::Fork> LiveSource::fork(EventId at, const std::string& name,
     if (std::ranges::none_of(survivors, [](const auto& each) { return each.node != nullptr; })) {
         return fail("Cannot continue as a simulation: no node's state is known at this event");
     }
-    auto plan = std::make_shared<scenario::Plan>(*m_plan);
+    auto plan = std::make_shared<scenario::parser::Plan>(*m_plan);
     auto about = m_record.mirrored().trace()->about();
     about.clients = sim::World(*plan->protocol, plan->setup, plan->settings).about().clients;
     for (auto number = about.drawn->count(); auto& client : about.clients) {
         client = "c" + std::to_string(++number);
     }
     plan->about.clients = about.clients;
-    const scenario::PlanPtr shared = std::move(plan);
+    const scenario::parser::PlanPtr shared = std::move(plan);
     sim::World world(*shared->protocol, shared->setup, shared->settings, survivorsOf(frame->world),
                      frame->world.network(), at, frame->world.now());
     const auto origin = std::string(trace::continuedOrigin) + name;
@@ -136,12 +137,13 @@ Result<Source::Fork> LiveSource::fork(EventId at, const std::string& name,
     endWhatWasWatched(frame->world, world, *trace);
     auto monitor = monitorOf(frame->world, world, *trace);
     const auto begins = world.last();
-    auto run = std::make_unique<Runner>(shared, std::move(world), std::move(monitor));
-    auto simulation = std::make_unique<Simulation>(*trace, std::move(run), origin);
+    auto run = std::make_unique<session::Runner>(shared, std::move(world), std::move(monitor));
+    auto simulation = std::make_unique<session::Simulation>(*trace, std::move(run), origin);
     view.events = at.value;
     auto past = std::make_shared<const mirror::MirroredStates>(std::move(view));
-    const SimulatedSource::Inherited inherited{.prior = {std::move(past), begins}};
-    return Fork{std::make_unique<SimulatedSource>(std::move(simulation), inherited), asked};
+    const session::SimulatedSource::Inherited inherited{.prior = {std::move(past), begins}};
+    return Fork{std::make_unique<session::SimulatedSource>(std::move(simulation), inherited),
+                asked};
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::cluster

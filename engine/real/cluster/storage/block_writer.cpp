@@ -5,7 +5,7 @@
 #include <cstring>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 BlockWriter::BlockWriter(std::unique_ptr<File> file)
     : m_file(std::move(file))
@@ -50,4 +50,4 @@ Result<void> BlockWriter::append(BytesView bytes)
     return {};
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -8,7 +8,7 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Writes a file from its start to its end in whole blocks, so that the writes can bypass the
 /// system's cache. Each write repeats the unfinished block of the one before it, and fills its own
@@ -37,4 +37,4 @@ private:
     std::uint64_t m_end = 0;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

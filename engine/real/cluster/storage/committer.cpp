@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -630,4 +630,4 @@ std::uint64_t Committer::reserve() const
     return m_work->reserve();
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -13,7 +13,7 @@
 #include <functional>
 #include <memory>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// An injected disk fault. A sync takes `factor` times as long, plus `latency`. On a full disk the
 /// next sync fails and the node stops.
@@ -90,4 +90,4 @@ private:
     std::shared_ptr<Work> m_work;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -59,4 +59,4 @@ Result<std::string> keepDiscarded(Filesystem& files, const std::string& director
     return {boost::system::in_place_value, directory + "/" + name};
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -8,7 +8,7 @@
 #include <vector>
 
 /// Text files in a data directory with the writes that its node has removed from its log.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A directory keeps this many of them: those of the highest indexes.
 constexpr std::size_t maxDiscardedFiles = 100;
@@ -21,4 +21,4 @@ Result<std::string> keepDiscarded(Filesystem&, const std::string& directory,
 /// The names of the files, by the index of their first write.
 std::vector<std::string> discardedFiles(Filesystem&, const std::string& directory);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -5,7 +5,7 @@
 #include <chrono>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 Discarder::~Discarder()
 {
@@ -53,4 +53,4 @@ void Discarder::pause()
     m_changed.wait_for(lock, betweenFrees, [this] { return m_stopping || !m_objects.empty(); });
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

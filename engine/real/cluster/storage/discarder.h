@@ -6,7 +6,7 @@
 #include <mutex>
 #include <thread>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Frees large objects on a thread of its own, in small portions (see FreePacer).
 class Discarder
@@ -33,4 +33,4 @@ private:
     std::thread m_thread;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -11,7 +11,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -375,4 +375,4 @@ Result<bool> hasFile(Filesystem& files, const std::string& directory, const std:
     return std::ranges::find(*names, name) != names->end();
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

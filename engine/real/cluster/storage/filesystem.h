@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// An open file. Positions and sizes are bytes.
 class File
@@ -108,4 +108,4 @@ Result<void> replaceFile(Filesystem&, const std::string& directory, const std::s
 /// Whether the directory has an entry of that name.
 Result<bool> hasFile(Filesystem&, const std::string& directory, const std::string& name);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -261,4 +261,4 @@ Result<void> readmit(Filesystem& files, const std::string& directory, const Fold
     return kept ? keepIdentity(files, directory, next) : kept;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

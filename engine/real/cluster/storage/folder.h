@@ -18,7 +18,7 @@
 
 /// The identity of a data directory. It has its own file, because earlier builds compare the owner
 /// in their checkpoints as a whole.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 struct FolderIdentity
 {
@@ -107,7 +107,7 @@ Result<void> keepNews(Filesystem&, const std::string& directory, const FolderNew
 struct FolderAncestry
 {
     std::int64_t lineage = 0; ///< FolderFooting::lineage, when it learned that
-    ancestry::Knowledge known{};
+    faults::disk_guard::Knowledge known{};
 };
 BOOST_DESCRIBE_STRUCT(FolderAncestry, (), (lineage, known))
 
@@ -147,4 +147,4 @@ Result<void> beginAnew(Filesystem&, const std::string& directory);
 Result<void> readmit(Filesystem&, const std::string& directory, const FolderFooting&,
                      std::int64_t now);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

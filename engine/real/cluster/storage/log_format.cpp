@@ -12,7 +12,7 @@
 #include <limits>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -325,7 +325,7 @@ Bytes encodeFolderAncestry(const FolderAncestry& ancestry)
 Result<FolderAncestry> decodeFolderAncestry(BytesView file)
 {
     auto found = decodeFramed<FolderAncestry>(ancestryMagic, file);
-    if (found && !ancestry::isValid(found->known)) {
+    if (found && !faults::disk_guard::isValid(found->known)) {
         return fail("expected disks in order, each with a boot");
     }
     return found;
@@ -380,4 +380,4 @@ Result<StoreSnapshot> decodeSnapshot(BytesView file)
     return decodeFramed<StoreSnapshot>(snapshotMagic, file);
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

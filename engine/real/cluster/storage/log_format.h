@@ -14,7 +14,7 @@
 
 // The file formats of a data directory; the README here describes them. Decoders accept
 // any input.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The node that a file belongs to.
 struct Owner
@@ -172,4 +172,4 @@ std::string checkpointName(std::uint64_t number);
 /// The number in a file name; nothing when the name is of another kind.
 std::optional<std::uint64_t> numberInName(std::string_view name, std::string_view kind);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

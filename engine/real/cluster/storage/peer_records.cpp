@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -15,7 +15,7 @@ constexpr const char* recordsName = "peers";
 // A record fills a sector, which a disk writes completely or not at all.
 constexpr std::size_t recordBytes = 512;
 
-ancestry::Counts countsOf(std::uint64_t incarnation, const SenderIdentity& data)
+faults::disk_guard::Counts countsOf(std::uint64_t incarnation, const SenderIdentity& data)
 {
     return {data.folder, data.replaced, incarnation, data.boot, data.durable};
 }
@@ -64,8 +64,9 @@ std::string PeerRecords::whyNot(const std::string& name, const Hello& hello) con
     if (now.folder.empty() || found == m_records.end()) {
         return {};
     }
-    return ancestry::whyOutdated(name, countsOf(found->second.incarnation, found->second.data),
-                                 countsOf(hello.incarnation, now));
+    return faults::disk_guard::whyOutdated(name,
+                                           countsOf(found->second.incarnation, found->second.data),
+                                           countsOf(hello.incarnation, now));
 }
 
 std::vector<NodeId> PeerRecords::peers() const
@@ -122,4 +123,4 @@ Result<void> PeerRecords::write(const PeerRecord& record)
     return m_file->writeAt(record.peer.value * recordBytes, bytes);
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

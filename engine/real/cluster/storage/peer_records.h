@@ -17,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A number of durable records is confirmed to a peer, and stored there, at most this often ahead
 /// of the regular reports. Doing both for each commit costs a single client a fifth of its speed.
@@ -74,4 +74,4 @@ private:
     std::map<NodeId, Sector> m_sectors;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -462,4 +462,4 @@ StoredShapes shapesOf(const node::Protocol& protocol)
     return {protocol.makeDisk()->describe().shape(), protocol.card().write};
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

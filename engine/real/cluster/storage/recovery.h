@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The content of a data directory, from its newest checkpoint to the end of its log.
 struct Recovered
@@ -63,4 +63,4 @@ struct StoredShapes
 };
 StoredShapes shapesOf(const node::Protocol& protocol);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

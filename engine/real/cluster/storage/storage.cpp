@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <system_error>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -662,4 +662,4 @@ std::string Storage::path(const std::string& name) const
     return m_directory + "/" + name;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

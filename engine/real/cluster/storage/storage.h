@@ -20,7 +20,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The node whose data a directory contains. Storage refuses to open another node's directory.
 struct Identity
@@ -219,4 +219,4 @@ private:
     bool m_tight = false; ///< the disk is nearly full: small segments, early checkpoints
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

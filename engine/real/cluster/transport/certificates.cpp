@@ -10,7 +10,7 @@
 #include <openssl/rand.h>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -190,4 +190,4 @@ Result<Credentials> renew(const Credentials& authority, const Credentials& old,
     return Credentials{contents(text.get()), old.key};
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -8,7 +8,7 @@
 #include <vector>
 
 /// A private certificate authority for one cluster, and the certificates that it issues.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A certificate and its key, both PEM.
 struct Credentials
@@ -44,4 +44,4 @@ Result<Credentials> certify(const Credentials& authority, const Subject&, const 
 Result<Credentials> renew(const Credentials& authority, const Credentials& old,
                           const Validity& = {});
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

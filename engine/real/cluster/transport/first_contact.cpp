@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -80,4 +80,4 @@ void FirstContact::wait(Duration time)
     });
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Connects to whichever of several nodes accepts first, as in RFC 8305: each attempt gets a short
 /// head start, so a node that hangs delays nobody for long. Destroying it cancels all attempts.
@@ -46,4 +46,4 @@ private:
     bool m_over = false;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

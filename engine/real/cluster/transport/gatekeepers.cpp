@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Receives the messages of a peer. The gatekeeper lives as long as the host.
 class PeerGatekeeper::PeerReceiver final : public Receiver
@@ -480,4 +480,4 @@ ControlGatekeeper::onHello(const Hello& hello, const ConnectionPtr& connection)
     return Admission{std::move(welcome), std::move(receiver)};
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -13,7 +13,7 @@
 #include <vector>
 
 /// Which connections a node's two ports accept, and what may be sent on them.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// What a node says about itself in its Welcome.
 struct NodeIdentity
@@ -128,4 +128,4 @@ private:
     std::optional<NodeIdentity> m_identity;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -9,7 +9,7 @@
 #include <string>
 
 /// Owning pointers for OpenSSL's objects.
-namespace lightcone::cluster::openssl {
+namespace lightcone::real::cluster::openssl {
 
 template <auto Free>
 struct Deleter
@@ -32,4 +32,4 @@ std::string lastError();
 /// One field of a certificate's subject in UTF-8; empty if it is missing.
 std::string subjectField(const X509*, int nid);
 
-} // namespace lightcone::cluster::openssl
+} // namespace lightcone::real::cluster::openssl

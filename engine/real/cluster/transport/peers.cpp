@@ -6,7 +6,7 @@
 
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The connection to one peer.
 struct Peers::Outbound
@@ -342,4 +342,4 @@ void Peers::later(Outbound& outbound, bool wasRejected)
     outbound.dialing.reset();
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

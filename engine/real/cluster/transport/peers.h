@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A node's outgoing connections, one to each peer, for its messages. It connects, and reconnects
 /// when a connection ends. Messages to a peer that is not connected are lost.
@@ -105,4 +105,4 @@ private:
     std::shared_ptr<Peers*> m_self; ///< for late callbacks
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

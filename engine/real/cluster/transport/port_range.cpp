@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -87,4 +87,4 @@ Result<PortRange> PortRange::reserve(int count)
                 + " free ports beside each other");
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

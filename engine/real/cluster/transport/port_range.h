@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <memory>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Ports of this machine for a cluster's nodes: peers listen on base() + 1 and up, control ports a
 /// hundred above, as `lightcone-node init --base-port` wants them. While this object lives, no
@@ -32,4 +32,4 @@ private:
     std::unique_ptr<Claim> m_claim;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

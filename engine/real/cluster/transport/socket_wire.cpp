@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace asio = boost::asio;
 using boost::system::error_code;
@@ -553,4 +553,4 @@ std::string SocketWire::sentenceFor(const error_code& error)
     return error.message();
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

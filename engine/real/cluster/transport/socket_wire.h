@@ -18,7 +18,7 @@
 #include <set>
 #include <string>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Connects a Link to a socket: it reads, writes, does the TLS handshake and runs the timer, but
 /// decides nothing. Pending operations keep it alive.
@@ -135,4 +135,4 @@ private:
     bool m_closedByPeer = false;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -18,7 +18,7 @@
 #include <openssl/pem.h>
 #include <openssl/sslerr.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace openssl {
 
@@ -353,4 +353,4 @@ std::string whyHandshakeFailed(const boost::system::error_code& error, SSL* ssl)
     return "the TLS handshake failed: " + error.message();
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

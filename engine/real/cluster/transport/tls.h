@@ -16,7 +16,7 @@
 /// TLS 1.3 with certificates on both sides. Each cluster has its own authority. A certificate gives
 /// a name (CN), a role (OU: peer, client, observer or operator) and a cluster (O). Host names and
 /// addresses are not checked: the holder of the key is the node.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Files in PEM.
 struct TlsFiles
@@ -73,4 +73,4 @@ std::string whyHandshakeFailed(const boost::system::error_code&, SSL*);
 /// empty.
 std::string whyRefusedByTls(const boost::system::error_code&);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -12,7 +12,7 @@
 #include <poll.h>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace asio = boost::asio;
 using asio::ip::tcp;
@@ -490,4 +490,4 @@ std::unique_ptr<Dial> Dial::start(const asio::any_io_executor& executor, Plan pl
     return std::unique_ptr<Dial>(new Dial(std::move(attempt)));
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

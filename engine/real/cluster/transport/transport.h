@@ -17,7 +17,7 @@
 #include <string>
 
 /// Sockets: listening ports and outgoing connections. Runs on one io_context.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 struct TransportSettings
 {
@@ -102,4 +102,4 @@ private:
     std::shared_ptr<Attempt> m_attempt;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -5,7 +5,7 @@
 
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Tasks keep sockets alive, so they are released together with the io_context.
 class Turn::Service final : public boost::asio::execution_context::service
@@ -97,4 +97,4 @@ Turn::Finishing::~Finishing()
     m_turn.schedule();
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Work that follows the handlers which are ready now: writing to sockets, committing, and a node's
 /// messages to itself. So everything that has arrived together shares one write and one sync.
@@ -59,4 +59,4 @@ private:
     bool m_scheduled = false;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

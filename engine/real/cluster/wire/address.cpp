@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -71,4 +71,4 @@ bool isLoopback(const Address& address)
     return !failed && parsed.is_loopback();
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

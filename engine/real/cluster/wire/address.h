@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A host and a port: "127.0.0.1:7101", "[::1]:7101", "db1.example:7101". When listening, port 0
 /// lets the system choose a port.
@@ -22,4 +22,4 @@ Result<Address> parseAddress(std::string_view);
 /// Whether the address is reachable only from this machine: 127.0.0.0/8, ::1 or "localhost".
 bool isLoopback(const Address&);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -4,10 +4,10 @@
 
 namespace lightcone::describe {
 
-template struct CompiledCodec<cluster::Entry>;
-template struct CompiledCodec<cluster::PeerReport>;
-template struct CompiledCodec<cluster::MessageHeader>;
-template struct CompiledCodec<cluster::RequestHeader>;
-template struct CompiledCodec<cluster::ReplyHeader>;
+template struct CompiledCodec<real::cluster::Entry>;
+template struct CompiledCodec<real::cluster::PeerReport>;
+template struct CompiledCodec<real::cluster::MessageHeader>;
+template struct CompiledCodec<real::cluster::RequestHeader>;
+template struct CompiledCodec<real::cluster::ReplyHeader>;
 
 } // namespace lightcone::describe

@@ -13,7 +13,7 @@
 #include <variant>
 
 /// Connections as their users see them: without sockets, frame lengths or certificates.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// What a remote party may do, from the OU field of its certificate. A peer runs a member of the
 /// cluster. A client sends requests. An observer watches. An operator watches, sends requests and
@@ -113,4 +113,4 @@ public:
     virtual std::variant<Admission, Rejected> onHello(const Hello&, const ConnectionPtr&) = 0;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -7,7 +7,7 @@
 #include <utility>
 #include <variant>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace wire {
 
@@ -76,4 +76,4 @@ Result<NodeMessage> readNodeMessage(BytesView body)
     return readWhole<NodeMessage>(body, "a message of a node");
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -18,7 +18,7 @@
 
 /// The messages on the control port. After Hello and Welcome they are the bodies of Control frames.
 /// The node sends first: Terms.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 // Messages of an explorer
 
@@ -171,4 +171,4 @@ constexpr std::size_t mostPieceBytes = std::size_t{256} << 10;
 /// The largest checkpoint, all parts together.
 constexpr std::size_t mostCheckpointBytes = std::size_t{1} << 30;
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -9,7 +9,7 @@
 #include <optional>
 #include <variant>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Added to what the real network does. Each message takes `latency` plus up to `jitter`, and
 /// messages keep their order. Without ends it applies to all links. It replaces all earlier
@@ -48,9 +48,11 @@ BOOST_DESCRIBE_STRUCT(AdjustLink, (), (from, to, oneWay, latency, jitter, loss))
 /// The faults that can be injected into real nodes. The explorer sends a fault to every node that
 /// it affects, and each node applies its own part. Messages are dropped, held and duplicated at
 /// their sender.
-using Fault = std::variant<faults::Crash, faults::Pause, faults::Resume, faults::Cut, faults::Heal,
-                           faults::Partition, faults::Isolate, faults::Rejoin, faults::HealAll,
-                           ChangeLink, faults::AddRule, faults::RemoveRule, faults::ClearRules,
-                           faults::SetClock, faults::SetDisk, AdjustLink>;
+using Fault = std::variant<faults::network::Crash, faults::network::Pause, faults::network::Resume,
+                           faults::network::Cut, faults::network::Heal, faults::network::Partition,
+                           faults::network::Isolate, faults::network::Rejoin,
+                           faults::network::HealAll, ChangeLink, faults::network::AddRule,
+                           faults::network::RemoveRule, faults::network::ClearRules,
+                           faults::network::SetClock, faults::network::SetDisk, AdjustLink>;
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

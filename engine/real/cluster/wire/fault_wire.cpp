@@ -2,7 +2,7 @@
 
 #include <optional>
 
-namespace lightcone::cluster::wire {
+namespace lightcone::real::cluster::wire {
 
 namespace {
 
@@ -13,8 +13,8 @@ struct ToWire
     {
         return same;
     }
-    Fault operator()(const faults::HealAll&) const { return faults::Rejoin{}; }
-    Fault operator()(const faults::AddRule& add) const
+    Fault operator()(const faults::network::HealAll&) const { return faults::network::Rejoin{}; }
+    Fault operator()(const faults::network::AddRule& add) const
     {
         const auto& rule = add.rule;
         return AddRule{add.name,
@@ -26,14 +26,17 @@ struct ToWire
                        rule.delay,
                        rule.limit};
     }
-    Fault operator()(const faults::RemoveRule& remove) const { return RemoveRule{remove.rule}; }
-    Fault operator()(const faults::ClearRules&) const { return RemoveRule{}; }
-    Fault operator()(const faults::SetDisk& set) const
+    Fault operator()(const faults::network::RemoveRule& remove) const
+    {
+        return RemoveRule{remove.rule};
+    }
+    Fault operator()(const faults::network::ClearRules&) const { return RemoveRule{}; }
+    Fault operator()(const faults::network::SetDisk& set) const
     {
         const auto& condition = set.condition;
         SetDisk disk{set.node};
-        disk.full = condition.kind == faults::DiskKind::Full;
-        if (condition.kind == faults::DiskKind::Slow) {
+        disk.full = condition.kind == faults::network::DiskKind::Full;
+        if (condition.kind == faults::network::DiskKind::Slow) {
             disk.latency = condition.latency;
             disk.factor = condition.latency > Duration::zero() ? 1 : condition.factor;
         }
@@ -53,33 +56,33 @@ struct FromWire
     {
         return same;
     }
-    cluster::Fault operator()(const faults::Rejoin& rejoin) const
+    cluster::Fault operator()(const faults::network::Rejoin& rejoin) const
     {
-        return rejoin.node ? cluster::Fault(rejoin) : cluster::Fault(faults::HealAll{});
+        return rejoin.node ? cluster::Fault(rejoin) : cluster::Fault(faults::network::HealAll{});
     }
     cluster::Fault operator()(const AddRule& add) const
     {
-        const faults::Rule rule{
+        const faults::network::Rule rule{
             add.action, add.message, optionalNode(add.from), optionalNode(add.to), add.chance,
             add.delay,  add.limit};
-        return faults::AddRule{rule, add.name};
+        return faults::network::AddRule{rule, add.name};
     }
     cluster::Fault operator()(const RemoveRule& remove) const
     {
-        return remove.rule.empty() ? cluster::Fault(faults::ClearRules{})
-                                   : cluster::Fault(faults::RemoveRule{remove.rule});
+        return remove.rule.empty() ? cluster::Fault(faults::network::ClearRules{})
+                                   : cluster::Fault(faults::network::RemoveRule{remove.rule});
     }
     cluster::Fault operator()(const SetDisk& set) const
     {
-        faults::DiskCondition condition;
+        faults::network::DiskCondition condition;
         if (set.full) {
-            condition.kind = faults::DiskKind::Full;
+            condition.kind = faults::network::DiskKind::Full;
         } else if (set.factor != 1 || set.latency != Duration::zero()) {
-            condition.kind = faults::DiskKind::Slow;
+            condition.kind = faults::network::DiskKind::Slow;
             condition.factor = set.factor;
             condition.latency = set.latency;
         }
-        return faults::SetDisk{set.node, condition};
+        return faults::network::SetDisk{set.node, condition};
     }
 };
 
@@ -95,4 +98,4 @@ cluster::Fault fromWire(const Fault& fault)
     return std::visit(FromWire{}, fault);
 }
 
-} // namespace lightcone::cluster::wire
+} // namespace lightcone::real::cluster::wire

@@ -13,12 +13,12 @@
 
 /// How faults travel on the control port. The order of these types and of their fields is part of
 /// the wire format.
-namespace lightcone::cluster::wire {
+namespace lightcone::real::cluster::wire {
 
 struct AddRule
 {
     std::string name{};
-    faults::RuleAction action = faults::RuleAction::Hold;
+    faults::network::RuleAction action = faults::network::RuleAction::Hold;
     std::string message{};
     NodeId from{}; ///< none: any
     NodeId to{}; ///< none: any
@@ -44,12 +44,13 @@ struct SetDisk
 BOOST_DESCRIBE_STRUCT(SetDisk, (), (node, factor, latency, full))
 
 /// Rejoin without a node heals all links.
-using Fault = std::variant<faults::Crash, faults::Pause, faults::Resume, faults::Cut, faults::Heal,
-                           faults::Partition, faults::Isolate, faults::Rejoin, ChangeLink, AddRule,
-                           RemoveRule, faults::SetClock, SetDisk, AdjustLink>;
+using Fault = std::variant<faults::network::Crash, faults::network::Pause, faults::network::Resume,
+                           faults::network::Cut, faults::network::Heal, faults::network::Partition,
+                           faults::network::Isolate, faults::network::Rejoin, ChangeLink, AddRule,
+                           RemoveRule, faults::network::SetClock, SetDisk, AdjustLink>;
 
 Fault toWire(const cluster::Fault&);
 
 cluster::Fault fromWire(const Fault&);
 
-} // namespace lightcone::cluster::wire
+} // namespace lightcone::real::cluster::wire

@@ -6,7 +6,7 @@
 #include <cstring>
 #include <limits>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -127,4 +127,4 @@ Error FrameReader::tooLong(std::uint32_t length) const
     return fail(std::move(sentence));
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -12,7 +12,7 @@
 
 /// Frames on a byte stream: the length of the rest as four little-endian bytes, one byte for the
 /// kind, the body. Independent of sockets.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 constexpr std::size_t frameLengthBytes = 4;
 constexpr std::size_t frameHeadBytes = frameLengthBytes + 1;
@@ -65,4 +65,4 @@ private:
     std::size_t m_end = 0;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <limits>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Generates hybrid times (Kulkarni et al. 2014, Logical Physical Clocks, figure 5). They never
 /// decrease, even when the wall clock is set back, and a time after a received message is later
@@ -54,4 +54,4 @@ private:
     HybridTime m_last{};
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 const MessageDelivered* deliveryIn(const Input& input)
 {
@@ -61,4 +61,4 @@ std::optional<Dice> diceOf(const DiceState& state)
     return Dice::restored({state.a, state.b, state.c, state.d}, state.seed);
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -16,7 +16,7 @@
 #include <variant>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A time that respects causality even when the machines' clocks differ: nanoseconds since the Unix
 /// epoch, and a counter for events with the same nanoseconds (Kulkarni et al. 2014, Logical
@@ -221,4 +221,4 @@ BOOST_DESCRIBE_STRUCT(Checkpoint, (),
                       (incarnation, entry, time, state, disk, dice, alarms, synced, unsynced,
                        paused))
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -361,4 +361,4 @@ Duration Redial::failed(Dice& dice, bool wasRejected)
     return dice.between(wait / 2, wait);
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

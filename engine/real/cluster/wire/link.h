@@ -18,7 +18,7 @@
 
 /// The life of a connection as a state machine without a socket. The caller reports received bytes,
 /// written bytes and the time; the machine says what to write and what happened.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 struct LinkSettings
 {
@@ -182,4 +182,4 @@ private:
     std::uint32_t m_failures = 0;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

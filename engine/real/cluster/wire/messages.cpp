@@ -8,7 +8,7 @@
 #include <array>
 #include <iterator>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -287,4 +287,4 @@ RefusalCause causeOfRefusal(std::string_view text)
     return RefusalCause::Other;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

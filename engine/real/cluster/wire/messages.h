@@ -18,7 +18,7 @@
 
 /// The messages on the peer port, of peers and clients, and the greeting of every connection. The
 /// README beside this file documents the bytes.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The wire versions that this build speaks. A Hello offers a range; the newest common version is
 /// used.
@@ -103,8 +103,8 @@ struct Hello
     SenderIdentity belongs{};
     std::optional<Origin> origin{};
 
-    /// The newest boots of a peer's disk, an encoded ancestry::Ancestry. It follows the Origin.
-    /// Releases up to 0.5 neither send nor read it.
+    /// The newest boots of a peer's disk, an encoded faults::disk_guard::Ancestry. It follows the
+    /// Origin. Releases up to 0.5 neither send nor read it.
     Bytes ancestry{};
 };
 BOOST_DESCRIBE_STRUCT(Hello, (),
@@ -287,4 +287,4 @@ void append(const ReplyHeader&, Bytes& out);
 FrameKind append(const MessageHeader&, Bytes& out, std::uint32_t wire = newestWire);
 FrameKind append(const RequestHeader&, Bytes& out, std::uint32_t wire = newestWire);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

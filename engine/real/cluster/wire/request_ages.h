@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// A time in which a node read no requests, because it was paused or stood still.
 struct Interruption
@@ -44,4 +44,4 @@ private:
     Instant m_arrived; ///< of the previous request
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 namespace {
 
@@ -455,4 +455,4 @@ Result<std::vector<Run>> readEtcd(const Job& job)
     return readEtcdLines(log) ? log.finish("a log of etcd") : cancelled();
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -2,7 +2,7 @@
 
 #include "engine/real/logs/members/member_log.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// The logs of etcd members, and of other programs that use its Raft library.
 Fit recogniseEtcd(const Input&);
@@ -11,4 +11,4 @@ Result<std::vector<Run>> readEtcd(const Job&);
 /// False if the job was cancelled.
 bool readEtcdLines(MemberLog&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

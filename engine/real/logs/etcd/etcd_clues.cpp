@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// The beginning of a message of etcd 3.2 to 3.6. A peer is its last `%x`, or the value of `field`.
@@ -89,4 +89,4 @@ Clue readClueOfHost(std::string_view program, std::string_view text)
     return dies ? Clue::Fatal : Clue::None;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

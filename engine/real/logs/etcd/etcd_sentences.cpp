@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 namespace {
 
-using judge::raft::Action;
+using analysis::checkers::raft::Action;
 
 /// "MsgVote", "MsgPreVoteResp", or "vote" in old versions.
 bool isEtcdVote(std::string_view type)
@@ -266,4 +266,4 @@ std::string_view ourNameOfEtcdMessage(std::string_view type)
     return known != names.end() ? known->second : type;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

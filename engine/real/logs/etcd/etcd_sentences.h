@@ -5,7 +5,7 @@
 #include <optional>
 #include <string_view>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// A sentence of etcd's Raft library. Its nodes are still the ids as they are written.
 struct EtcdSentence
@@ -39,4 +39,4 @@ Clue readClueOfHost(std::string_view program, std::string_view text);
 /// The name that our own Raft has for a type of message: "MsgApp" is "AppendEntries".
 std::string_view ourNameOfEtcdMessage(std::string_view type);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 namespace {
 
@@ -58,7 +58,7 @@ public:
         }
         member.begun = true;
         if (mark
-            && (changed || facts.action != judge::raft::Action::None
+            && (changed || facts.action != analysis::checkers::raft::Action::None
                 || facts.leader != member.leader)) {
             member.leader = facts.leader;
             m_builder.set(mark, "voters", std::string_view(votersOf(event["conf"])));
@@ -140,11 +140,13 @@ private:
         const auto type = message["type"].raw();
         const auto term = message["term"].number();
         if (type == "MsgVote" && sends) {
-            facts.action = judge::raft::Action::Ask;
+            facts.action = analysis::checkers::raft::Action::Ask;
         } else if (type == "MsgVoteResp" && message["reject"].isTrue()) {
-            facts.action = sends ? judge::raft::Action::Refuse : judge::raft::Action::HearRefusal;
+            facts.action = sends ? analysis::checkers::raft::Action::Refuse
+                                 : analysis::checkers::raft::Action::HearRefusal;
         } else if (type == "MsgVoteResp") {
-            facts.action = sends ? judge::raft::Action::Grant : judge::raft::Action::HearGrant;
+            facts.action = sends ? analysis::checkers::raft::Action::Grant
+                                 : analysis::checkers::raft::Action::HearGrant;
         } else if (!sends && (type == "MsgApp" || type == "MsgHeartbeat") && term == facts.term) {
             facts.leader = peer;
         }
@@ -197,4 +199,4 @@ Result<std::vector<Run>> readEtcdTrace(const Job& job)
     return finishedAlone(builder, job);
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -11,7 +11,7 @@
 #include <deque>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 namespace {
 
@@ -260,4 +260,4 @@ Result<std::vector<Run>> readExported(const Job& job)
     return runs;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

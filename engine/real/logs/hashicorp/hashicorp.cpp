@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 namespace {
 
@@ -318,15 +318,15 @@ private:
             scan(text, "Vote granted from %s ") ? scan.word(0) : hashicorpField(text, "from");
         facts.preVote = hasPart(m_lower, "pre-vote");
         if (m_lower.starts_with("asking for ")) {
-            facts.action = judge::raft::Action::Ask;
+            facts.action = analysis::checkers::raft::Action::Ask;
             sentence.arrow = RaftSentence::Arrow::Asks;
         } else if (m_lower.starts_with("vote granted") || m_lower.starts_with("pre-vote granted")) {
             // "pre-vote denied" is also logged for a member that could not be reached.
-            facts.action = judge::raft::Action::HearGrant;
+            facts.action = analysis::checkers::raft::Action::HearGrant;
             sentence.arrow = RaftSentence::Arrow::HearsAnswer;
         } else if (hasPart(m_lower, "reached, starting election")
                    || hasPart(m_lower, "reached, restarting election")) {
-            facts.action = judge::raft::Action::Campaign;
+            facts.action = analysis::checkers::raft::Action::Campaign;
             if (m_lower.starts_with("heartbeat")) {
                 readTimeout(text, facts);
             }
@@ -358,7 +358,7 @@ private:
         from = from.empty() ? hashicorpField(text, "candidate") : from;
         from = scan(text, "Rejecting vote request from %s ") ? scan.word(0) : from;
         sentence.arrow = RaftSentence::Arrow::IsAsked;
-        sentence.facts.action = judge::raft::Action::Refuse;
+        sentence.facts.action = analysis::checkers::raft::Action::Refuse;
         sentence.facts.peer = m_log.member(from);
         sentence.facts.why = reason->second;
         return true;
@@ -438,4 +438,4 @@ Result<std::vector<Run>> readHashicorp(const Job& job)
     return readHashicorpLines(log) ? log.finish("a log of hashicorp/raft") : cancelled();
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

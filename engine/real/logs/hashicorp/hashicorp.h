@@ -2,7 +2,7 @@
 
 #include "engine/real/logs/members/member_log.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// The logs of programs that use hashicorp/raft: Consul, Nomad, Vault.
 Fit recogniseHashicorp(const Input&);
@@ -14,4 +14,4 @@ bool readHashicorpLines(MemberLog&);
 /// Whether the text begins with "[INFO]" or the like.
 bool isHashicorpLevel(std::string_view text);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

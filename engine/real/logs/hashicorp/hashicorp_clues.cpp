@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::array<std::pair<std::string_view, Clue>, 22> hashicorpMessages{{
@@ -87,4 +87,4 @@ HashicorpClue readHashicorpClue(std::string_view text, std::string_view lower)
     return {clue != Clue::Full || hasPart(lower, "no space left") ? clue : Clue::None};
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

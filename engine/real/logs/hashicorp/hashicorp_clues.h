@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// The value of ` name=`, which may stand in quotes.
 std::string_view hashicorpField(std::string_view text, std::string_view name);
@@ -20,4 +20,4 @@ struct HashicorpClue
 /// not their case.
 HashicorpClue readHashicorpClue(std::string_view text, std::string_view lower);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

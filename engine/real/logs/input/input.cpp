@@ -12,7 +12,7 @@
 #include <fstream>
 #include <zlib.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t bytesThatTell = 4096; ///< whether a file is text, and in which encoding
@@ -368,4 +368,4 @@ std::vector<std::string> filesBelow(const std::string& folder)
     return paths;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

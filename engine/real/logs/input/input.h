@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Each limit is refused in one sentence. resources/manual/reference/mapping.md states them.
 namespace limits {
@@ -56,4 +56,4 @@ Result<std::vector<Input>> readInputs(const std::vector<std::string>& paths, con
 /// The files that readInputs() would read for this folder; none if it would refuse it.
 std::vector<std::string> filesBelow(const std::string& folder);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 
 #include <boost/json/parse.hpp>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 class JsonLineWalker
@@ -163,4 +163,4 @@ std::size_t findJsonObject(std::string_view text, std::string_view key)
     return text.npos;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Gets the path of a value, "msg.entries.0", and the value as it is written.
 using JsonVisitor = std::function<void(std::string_view path, std::string_view written)>;
@@ -24,4 +24,4 @@ std::string_view compactJson(std::string_view text, std::string& room);
 /// Where the first object begins whose first key begins so, with its quote; npos if none does.
 std::size_t findJsonObject(std::string_view text, std::string_view key);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

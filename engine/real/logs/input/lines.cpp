@@ -8,7 +8,7 @@
 #include <charconv>
 #include <cstring>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr unsigned journalPrefix = 1; ///< Apr 29 10:17:50 HOST etcd[1224]:
@@ -344,4 +344,4 @@ bool continuesLine(std::string_view text)
         || word.ends_with("Exception") || (word.ends_with("Error") && word != "Error");
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string_view>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// A line that is not empty. The views point into the input.
 struct TextLine
@@ -77,4 +77,4 @@ bool isDyingLine(std::string_view text);
 /// Such a line belongs to the one before it.
 bool continuesLine(std::string_view text);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

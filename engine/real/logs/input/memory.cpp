@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <sys/resource.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 Error outOfMemory(const std::string& file)
 {
@@ -18,4 +18,4 @@ Error outOfMemory(const std::string& file)
                  file};
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 #include <new>
 #include <string>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Names the file, and the limit of this process or machine.
 Error outOfMemory(const std::string& file);
@@ -21,4 +21,4 @@ auto withinMemory(const std::string& file, const Work& work) -> decltype(work())
     }
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

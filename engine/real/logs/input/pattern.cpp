@@ -9,7 +9,7 @@
 #include <map>
 #include <pcre2.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::uint32_t mostPatternSteps = 200'000;
@@ -216,4 +216,4 @@ std::string Pattern::escape(std::string_view text)
     return pattern;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// A regular expression of PCRE2 whose time and memory for one search are bounded. It holds its
 /// last match, so each thread needs its own.
@@ -52,4 +52,4 @@ private:
     std::unique_ptr<Compiled> m_compiled;
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

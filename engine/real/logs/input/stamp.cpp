@@ -4,7 +4,7 @@
 #include <array>
 #include <chrono>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// Reads the parts of a stamp from the left. A part that is not there leaves the text as it was.
@@ -301,4 +301,4 @@ std::optional<Stamp> readStamp(std::string_view text, Duration unit)
         : std::nullopt;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

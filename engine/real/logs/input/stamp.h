@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// A time as a log writes it.
 struct Stamp
@@ -46,4 +46,4 @@ std::size_t stampBefore(std::string_view text, std::size_t end);
 /// are whole (ns from 13 digits on), and s if not. A number may bring its unit: "12.5ms".
 std::optional<Stamp> readStamp(std::string_view text, Duration unit = {});
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 
 #include <array>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using namespace std::string_view_literals;
@@ -109,4 +109,4 @@ bool mayBeHistory(const Input& input)
     return title == emptyTitle || title == jsonTitle || title == namelessTitle;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

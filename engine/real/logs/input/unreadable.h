@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// A format that is known, and is no log.
 struct Unreadable
@@ -22,4 +22,4 @@ Unreadable unreadableFormatOf(const Input&);
 /// Whether an unreadable input may also be a damaged history: it is empty, or any JSON or EDN.
 bool mayBeHistory(const Input&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Two loggers of one host may write its local time, one with the zone and one without. Where
 /// neighbours in a file show that, the rarer kind of stamp is read like the usual one.
@@ -46,4 +46,4 @@ void settleZones(const std::map<std::uint32_t, std::vector<Stamped*>>& files,
     }
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

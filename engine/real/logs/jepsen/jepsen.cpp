@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 namespace {
 
@@ -86,7 +86,7 @@ std::string nameOfJepsenRun(std::string_view path)
 /// The test's map in the log names the nodes, which the history does only in faults.
 void addJepsenNodes(std::string_view log, Builder& builder)
 {
-    history::edn::Reader reader(textAfter(log, "\n :nodes "));
+    analysis::history::edn::Reader reader(textAfter(log, "\n :nodes "));
     if (const auto nodes = reader.next(); nodes && *nodes) {
         for (const auto& node : (*nodes)->children) {
             builder.node(node.text);
@@ -134,4 +134,4 @@ Result<std::vector<Run>> readJepsenRuns(const Job& job)
     return runs;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -8,13 +8,13 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
-namespace edn = history::edn;
+namespace edn = analysis::history::edn;
 
 namespace {
 
-using EntryType = history::JepsenEntry::Type;
+using EntryType = analysis::history::JepsenEntry::Type;
 
 /// What is drawn of an entry. All are read before the first is drawn, so it is kept small.
 struct DrawnEntry
@@ -36,8 +36,8 @@ std::vector<DrawnEntry> drawnEntriesOf(std::string_view text, JepsenForm form,
                                        const Progress& progress)
 {
     std::vector<DrawnEntry> entries;
-    history::JepsenPairing pairing;
-    const auto take = [&](history::JepsenEntry& entry, std::size_t lastLine) {
+    analysis::history::JepsenPairing pairing;
+    const auto take = [&](analysis::history::JepsenEntry& entry, std::size_t lastLine) {
         const auto word = [&](std::string_view key) {
             const auto* value = entry.map.find(key);
             return value == nullptr       ? ""
@@ -65,7 +65,7 @@ std::vector<DrawnEntry> drawnEntriesOf(std::string_view text, JepsenForm form,
         return entries.size() < limits::events
             && (entries.size() % 4096 != 0 || !progress.cancelled());
     };
-    history::salvageEntries(text, form == JepsenForm::Maps, take);
+    analysis::history::salvageEntries(text, form == JepsenForm::Maps, take);
     return entries;
 }
 
@@ -242,15 +242,15 @@ void widenSpan(JepsenMarks& marks, const std::optional<Stamp>& stamp)
 JepsenForm jepsenFormOf(const Input& input)
 {
     const auto head = input.head();
-    if (const auto first = history::firstEntryOf(head);
+    if (const auto first = analysis::history::firstEntryOf(head);
         first && first->type != EntryType::Other && first->map.find("process") != nullptr) {
         return JepsenForm::Maps;
     }
-    if (history::JepsenLog::hasLoggerLine(head)
+    if (analysis::history::JepsenLog::hasLoggerLine(head)
         && (hasPart(head, "] jepsen.") || hasPart(head, " - jepsen."))) {
         return JepsenForm::Log;
     }
-    history::JepsenLog table(describe::TextSource::of(head));
+    analysis::history::JepsenLog table(describe::TextSource::of(head));
     const auto row = table.next();
     return row && *row && (*row)->find("f") != nullptr ? JepsenForm::Table : JepsenForm::None;
 }
@@ -311,4 +311,4 @@ std::optional<JepsenMarks> tellJepsenHistory(const Job& job, const JepsenFiles& 
     return marks;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// The files of one run of Jepsen, by their place among the job's inputs.
 struct JepsenFiles
@@ -28,7 +28,8 @@ JepsenForm jepsenFormOf(const Input&);
 struct JepsenMarks
 {
     std::string_view text; ///< the history, without a last line that is cut
-    std::map<std::uint64_t, Mark> events{}; ///< by their numbers in judge::JudgedHistory
+    std::map<std::uint64_t, Mark>
+        events{}; ///< by their numbers in analysis::checkers::JudgedHistory
     std::vector<std::pair<Mark, Mark>>
         operations{}; ///< beginning and end, in the order of the first
     std::optional<std::pair<Duration, Duration>>
@@ -54,14 +55,15 @@ public:
     }
 
     /// Returns the event of the line.
-    Mark tell(const history::edn::Value& operation, Line);
+    Mark tell(const analysis::history::edn::Value& operation, Line);
 
 private:
     using Link = std::pair<NodeId, NodeId>;
 
-    void cut(const history::edn::Value& grudge, const Line&);
+    void cut(const analysis::history::edn::Value& grudge, const Line&);
     void heal(const Line&);
-    void strike(std::string_view function, const history::edn::Value& outcome, const Line&);
+    void strike(std::string_view function, const analysis::history::edn::Value& outcome,
+                const Line&);
     void change(std::string_view node, trace::Kind, Line);
 
     Builder& m_builder;
@@ -69,4 +71,4 @@ private:
     std::map<NodeId, trace::Kind> m_down; ///< Crash or Pause
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -9,11 +9,11 @@
 #include <fmt/format.h>
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 namespace {
 
-using judge::Standing;
+using analysis::checkers::Standing;
 
 constexpr std::uint64_t mostStepsOfImport = 50'000'000;
 constexpr std::size_t mostMemoryOfImport = std::size_t{1} << 29U;
@@ -25,18 +25,20 @@ std::string withLineOf(const Error& error)
 }
 
 /// What could explain an impossible history, and is not in it; empty if nothing could.
-std::string doubtAbout(const history::History& history,
-                       const std::vector<history::WrittenTimes>& times,
-                       const judge::KeyJudgement& key, const judge::SearchLimits& limits)
+std::string doubtAbout(const analysis::history::History& history,
+                       const std::vector<analysis::history::WrittenTimes>& times,
+                       const analysis::checkers::KeyJudgement& key,
+                       const analysis::checkers::SearchLimits& limits)
 {
     if (!key.couldStart.empty()) {
         return fmt::format("all is explained if the value at the start was {}",
-                           history::shown(key.couldStart.front().second));
+                           analysis::history::shown(key.couldStart.front().second));
     }
-    const auto disagreement = history::disagreementOf(history, times);
-    if (disagreement && disagreement->kind == history::Disagreement::Kind::Opposite) {
-        const auto byTime = judge::checkLinearizability(history::inTimeOrder(history, times),
-                                                        judge::modelFor(history), limits);
+    const auto disagreement = analysis::history::disagreementOf(history, times);
+    if (disagreement && disagreement->kind == analysis::history::Disagreement::Kind::Opposite) {
+        const auto byTime =
+            analysis::checkers::checkLinearizability(analysis::history::inTimeOrder(history, times),
+                                                     analysis::checkers::modelFor(history), limits);
         if (byTime && byTime->standing == Standing::Holds) {
             return "lines and times disagree, and the order of the times explains all";
         }
@@ -47,28 +49,30 @@ std::string doubtAbout(const history::History& history,
 Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Builder& builder,
                                    std::uint16_t rule)
 {
-    std::vector<history::WrittenTimes> times;
-    const auto history = history::readJepsen(describe::TextSource::of(marks.text), &times);
+    std::vector<analysis::history::WrittenTimes> times;
+    const auto history =
+        analysis::history::readJepsen(describe::TextSource::of(marks.text), &times);
     if (!history) {
         return history.error();
     }
-    if (const auto why = judge::whyNothingToJudge(*history)) {
+    if (const auto why = analysis::checkers::whyNothingToJudge(*history)) {
         return fail(*why);
     }
-    const judge::SearchLimits limits{mostStepsOfImport, job.progress.cancelled, mostMemoryOfImport};
-    const auto model = judge::modelFor(*history);
-    auto judgement = judge::checkLinearizability(*history, model, limits);
+    const analysis::checkers::SearchLimits limits{mostStepsOfImport, job.progress.cancelled,
+                                                  mostMemoryOfImport};
+    const auto model = analysis::checkers::modelFor(*history);
+    auto judgement = analysis::checkers::checkLinearizability(*history, model, limits);
     if (!judgement) {
         return judgement.error();
     }
     if (judgement->standing == Standing::NotJudged) {
         return fail("the search for an order gave up; lightcone-cli check can search longer");
     }
-    if (judgement->standing == Standing::Holds && !judge::saysWhatItHeld(*history)) {
-        builder.notJudged({}, rule, judge::nothingWasRead);
+    if (judgement->standing == Standing::Holds && !analysis::checkers::saysWhatItHeld(*history)) {
+        builder.notJudged({}, rule, analysis::checkers::nothingWasRead);
         return Standing::NotJudged;
     }
-    judge::findStarts(*history, model, limits, *judgement);
+    analysis::checkers::findStarts(*history, model, limits, *judgement);
     std::size_t culprits = 0;
     for (const auto& key : judgement->keys) {
         if (!key.culprit || ++culprits > mostCulprits) {
@@ -79,9 +83,9 @@ Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Bui
             ? marks.operations[*key.culprit].second
             : byLine != marks.events.end() ? byLine->second
                                            : Mark();
-        const auto how = judge::sentence(*history, key);
+        const auto how = analysis::checkers::sentence(*history, key);
         if (const auto doubt = doubtAbout(*history, times, key, limits); !doubt.empty()) {
-            builder.record(mark, rule, judge::Verdict::doubted(how, doubt));
+            builder.record(mark, rule, analysis::checkers::Verdict::doubted(how, doubt));
         } else {
             builder.violation(mark, rule, how);
         }
@@ -89,7 +93,7 @@ Result<Standing> searchJepsenOrder(const Job& job, const JepsenMarks& marks, Bui
     return judgement->standing;
 }
 
-void tellModels(const judge::JudgedHistory& judged, Builder& builder)
+void tellModels(const analysis::checkers::JudgedHistory& judged, Builder& builder)
 {
     for (auto& sentence : judged.sentencesOnModels()) {
         builder.report().remarks.push_back(std::move(sentence));
@@ -97,7 +101,7 @@ void tellModels(const judge::JudgedHistory& judged, Builder& builder)
 }
 
 /// The broken rules trade places, so that the one with the simplest anomaly comes first.
-void addRulesOf(const judge::JudgedHistory& judged, Builder& builder)
+void addRulesOf(const analysis::checkers::JudgedHistory& judged, Builder& builder)
 {
     const auto verdicts = judged.verdicts();
     auto breach = judged.verdict.breaches.begin();
@@ -117,7 +121,7 @@ void addRulesOf(const judge::JudgedHistory& judged, Builder& builder)
     }
 }
 
-void tellJudgedHistory(const judge::JudgedHistory& judged, const JepsenMarks& marks,
+void tellJudgedHistory(const analysis::checkers::JudgedHistory& judged, const JepsenMarks& marks,
                        Builder& builder)
 {
     addRulesOf(judged, builder);
@@ -150,24 +154,24 @@ void tellJudgedHistory(const judge::JudgedHistory& judged, const JepsenMarks& ma
 /// The top `:valid?` may be false only because some kind of request never succeeded.
 void tellJepsensOwnVerdict(const Input& results, Builder& builder)
 {
-    history::edn::Reader reader(results.text);
+    analysis::history::edn::Reader reader(results.text);
     const auto read = reader.next();
     const auto* all = read && *read ? &**read : nullptr;
     const auto* workload = all != nullptr ? all->find("workload") : nullptr;
     for (const auto* part : {workload, all}) {
         if (const auto* valid = part != nullptr ? part->find("valid?") : nullptr) {
-            builder.report().remarks.push_back(
-                fmt::format("results.edn says :valid? {} of the {}.", history::edn::toText(*valid),
-                            part == all ? "whole test" : "workload"));
+            builder.report().remarks.push_back(fmt::format(
+                "results.edn says :valid? {} of the {}.", analysis::history::edn::toText(*valid),
+                part == all ? "whole test" : "workload"));
         }
     }
 }
 
 } // namespace
 
-judge::HistoryOptions askedOfMaelstrom(std::string_view log)
+analysis::checkers::HistoryOptions askedOfMaelstrom(std::string_view log)
 {
-    judge::HistoryOptions options;
+    analysis::checkers::HistoryOptions options;
     auto command = textAfter(log, "Command line:\n");
     command = command.substr(0, command.find('\n'));
     const auto wordAfter = [&](std::string_view option) {
@@ -175,10 +179,10 @@ judge::HistoryOptions askedOfMaelstrom(std::string_view log)
         return rest.substr(0, rest.find(' '));
     };
     const auto workload = wordAfter(hasPart(command, " -w ") ? " -w " : " --workload ");
-    if (hasPart(command, " --bin ") && judge::checkWorkloadName(workload)) {
+    if (hasPart(command, " --bin ") && analysis::checkers::checkWorkloadName(workload)) {
         options.workload = workload;
     }
-    if (const auto isolation = judge::isolationOf(wordAfter(" --consistency-models "));
+    if (const auto isolation = analysis::checkers::isolationOf(wordAfter(" --consistency-models "));
         isolation && hasPart(command, " --consistency-models ")) {
         options.isolation = *isolation;
     }
@@ -192,20 +196,23 @@ void judgeJepsenHistory(const Job& job, const JepsenFiles& files, const JepsenMa
         tellJepsensOwnVerdict(job.inputs[*files.results], builder);
     }
     auto options = askedOfMaelstrom(files.log ? job.inputs[*files.log].head() : "");
-    const auto workload = judge::workloadOf(describe::TextSource::of(marks.text), options);
-    if (workload && *workload == judge::linearizableWorkload) {
+    const auto workload =
+        analysis::checkers::workloadOf(describe::TextSource::of(marks.text), options);
+    if (workload && *workload == analysis::checkers::linearizableWorkload) {
         const auto rule = builder.rule({"Linearizability",
                                         "Each operation takes effect at one moment between its "
                                         "request and its answer.",
                                         "Herlihy and Wing 1990"});
         if (const auto searched = searchJepsenOrder(job, marks, builder, rule); !searched) {
             builder.notJudged({}, rule, withLineOf(searched.error()));
-        } else if (options.workload.empty() && judge::hasRegisterTransactions(marks.text)) {
-            tellModels(judge::modelsAfterSearch(marks.text, *searched), builder);
+        } else if (options.workload.empty()
+                   && analysis::checkers::hasRegisterTransactions(marks.text)) {
+            tellModels(analysis::checkers::modelsAfterSearch(marks.text, *searched), builder);
         }
         return;
     }
-    const auto judged = workload ? judge::judgeHistory(marks.text, options) : workload.error();
+    const auto judged =
+        workload ? analysis::checkers::judgeHistory(marks.text, options) : workload.error();
     if (judged) {
         tellJudgedHistory(*judged, marks, builder);
     } else {
@@ -216,4 +223,4 @@ void judgeJepsenHistory(const Job& job, const JepsenFiles& files, const JepsenMa
     }
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
-namespace edn = history::edn;
+namespace edn = analysis::history::edn;
 using trace::Kind;
 
 namespace {
@@ -129,4 +129,4 @@ void Nemesis::change(std::string_view node, Kind kind, Line line)
     }
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

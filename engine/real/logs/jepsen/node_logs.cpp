@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using namespace std::chrono_literals;
@@ -133,4 +133,4 @@ bool tellNodeLogs(const Job& job, const JepsenFiles& files, const JepsenMarks& m
     return true;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 namespace {
 
@@ -76,4 +76,4 @@ Result<std::vector<Run>> finishedAlone(Builder& builder, const Job& job)
     return std::vector{std::move(*run)};
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

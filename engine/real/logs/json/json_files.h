@@ -5,7 +5,7 @@
 
 #include <functional>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Gets a document, and adds to `unread` the parts of it that mean nothing.
 using JsonDocumentReader =
@@ -19,4 +19,4 @@ Result<void> readJsonDocuments(const Job&, Builder&, const JsonDocumentReader&);
 /// The one run of a builder.
 Result<std::vector<Run>> finishedAlone(Builder&, const Job&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -8,7 +8,7 @@
 #include <charconv>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 Json::Kind Json::kind() const
 {
@@ -237,4 +237,4 @@ bool JsonTree::readChildren(char close, std::size_t depth)
     return false;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

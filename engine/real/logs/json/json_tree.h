@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 class JsonTree;
 
@@ -107,4 +107,4 @@ private:
     std::string_view m_expected;
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

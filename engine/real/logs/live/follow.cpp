@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr const char* onlyReadsLogs = "this window only reads the logs of these nodes";
@@ -253,4 +253,4 @@ Result<std::unique_ptr<session::Session>> followLines(std::unique_ptr<LineSource
         std::make_unique<FollowedSource>(std::move(lines), options, loop), loop);
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Takes the lines of logs that grow. `log` is a log's Input::name, which also names its node if
 /// the lines do not: "logs/n1.log" or "n1". A log begins at any time, with the first call that
@@ -60,4 +60,4 @@ struct FollowOptions
 Result<std::unique_ptr<session::Session>> followLines(std::unique_ptr<LineSource>,
                                                       const FollowOptions&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

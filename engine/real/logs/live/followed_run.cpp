@@ -9,7 +9,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 struct ChangeListener final : trace::StateRecorder
@@ -40,7 +40,7 @@ auto lineRangesOf(const FollowedRun& run)
 }
 
 /// Whether the query holds at each event from `first` to `last`.
-Result<std::vector<bool>> answersOf(const query::Query& query, const FollowedRun& run,
+Result<std::vector<bool>> answersOf(const analysis::query::Query& query, const FollowedRun& run,
                                     EventId first, EventId last)
 {
     std::set changes{first};
@@ -57,7 +57,7 @@ Result<std::vector<bool>> answersOf(const query::Query& query, const FollowedRun
             state = run.states->at(event);
         }
         state.now = (*run.trace)[event].at;
-        const query::RecordedCluster cluster(state);
+        const analysis::query::RecordedCluster cluster(state);
         const auto holds = breakpoint.reached(event, &cluster);
         if (!holds) {
             return holds.error();
@@ -72,7 +72,7 @@ Result<std::vector<bool>> answersOf(const query::Query& query, const FollowedRun
 FollowedRun::FollowedRun(Run run, std::span<const Input> inputs)
     : trace(std::move(run.trace))
     , states(std::move(run.states))
-    , checks(judge::checksOf(*trace))
+    , checks(analysis::checkers::checksOf(*trace))
     , places(trace->size() + 1)
 {
     (void)states->at(last()); // builds their index before the window asks
@@ -163,8 +163,8 @@ OnsetFinder::OnsetFinder(std::string query, const FollowedRun& run, EventId seen
 Result<std::vector<EventId>> OnsetFinder::find(const FollowedRun& run, EventId last)
 {
     // Nodes and fields have other numbers in each import.
-    const auto query =
-        query::Query::parse(m_query, query::Context::of(run.trace->about(), query::Scope::Both));
+    const auto query = analysis::query::Query::parse(
+        m_query, analysis::query::Context::of(run.trace->about(), analysis::query::Scope::Both));
     std::vector<EventId> onsets;
     if (!query) {
         return onsets; // it names something that these lines no longer have
@@ -222,4 +222,4 @@ Result<std::vector<EventId>> OnsetFinder::find(const FollowedRun& run, EventId l
     return onsets;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// One import of logs that grow, with the line of each event.
 struct FollowedRun
@@ -37,7 +37,7 @@ struct FollowedRun
 
     trace::TracePtr trace;
     std::shared_ptr<const trace::StateSource> states;
-    std::vector<judge::Check> checks;
+    std::vector<analysis::checkers::Check> checks;
     std::vector<std::string> logs;
     std::vector<Place> places; ///< by event; line 0: it has none
 };
@@ -65,4 +65,4 @@ private:
     std::set<std::pair<std::uint32_t, std::string_view>> m_found; ///< lines, and keys of m_judged
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

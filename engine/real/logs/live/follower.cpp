@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// A history or a document would say something else without some of its lines.
@@ -134,4 +134,4 @@ bool LineInbox::isDrained() const
     return m_hasEnded && m_arrivals.empty();
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -9,7 +9,7 @@
 #include <optional>
 #include <thread>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// The lines at one moment, and their import.
 struct LogRevision
@@ -64,4 +64,4 @@ private:
     std::thread m_thread; ///< last, because it uses the members above
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// The events up to `last` without which the run would have other roles, episodes or verdicts, or
@@ -24,8 +24,9 @@ std::set<EventId> keyEventsOf(const FollowedRun& run, EventId last)
         if (event.kind != Kind::Note && event.kind != Kind::Send && event.kind != Kind::Deliver) {
             keys.insert(id);
         }
-        if (const auto told =
-                event.kind == Kind::Say ? episodes::storedEpisodeOf(trace, id) : std::nullopt) {
+        if (const auto told = event.kind == Kind::Say
+                ? explain::episodes::storedEpisodeOf(trace, id)
+                : std::nullopt) {
             keys.insert(told->evidence.begin(), told->evidence.end());
         }
     });
@@ -222,4 +223,4 @@ std::vector<Input> KeptLines::inputs() const
     return inputs;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

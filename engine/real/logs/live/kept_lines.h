@@ -2,7 +2,7 @@
 
 #include "engine/real/logs/live/followed_run.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// What has come from one log since the last import.
 struct LogArrival
@@ -54,4 +54,4 @@ private:
     bool m_hasDropped = false;
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 LogRecorder::LogRecorder(const FollowOptions& options)
     : m_options(options.import)
@@ -119,4 +119,4 @@ session::RecorderStatus LogRecorder::status() const
     return status;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -7,7 +7,7 @@
 #include <future>
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// The newest import of followed logs, their flight recording, and the stretches around triggers.
 /// For one thread.
@@ -49,4 +49,4 @@ private:
     session::Stretches m_stretches;
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

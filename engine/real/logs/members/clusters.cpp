@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 ClusterFinder::ClusterFinder(MemberLog& log)
     : m_log(log)
@@ -142,4 +142,4 @@ std::vector<LoggedCluster> ClusterFinder::find() &&
     return clusters;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

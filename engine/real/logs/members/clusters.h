@@ -2,7 +2,7 @@
 
 #include "engine/real/logs/members/member_log.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 using LinesOfMembers = std::map<NodeId, std::vector<MemberLine*>>;
 
@@ -51,4 +51,4 @@ std::vector<LoggedCluster> generationsOf(LoggedCluster);
 /// How far to move each member's times, if its log is of another time zone than most.
 std::map<NodeId, Duration> zoneShiftsOf(const LinesOfMembers&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

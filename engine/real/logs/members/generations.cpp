@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// More would make hostile input quadratic.
@@ -172,4 +172,4 @@ std::vector<LoggedCluster> generationsOf(LoggedCluster cluster)
     return all;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <numeric>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// "vault-0" for "vault-0.vault-internal.svc:8201", and the first part of a UUID.
@@ -404,4 +404,4 @@ void describeRaftMessages(node::Card& card)
     };
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// A format's own line is looked for this far into a line.
 constexpr std::size_t longestPrefix = 400;
@@ -52,7 +52,7 @@ struct MemberLine
     std::string_view trace{}; ///< the lines of a stack trace after it
     std::uint32_t lines = 1; ///< with those of `trace`
     bool stops = false; ///< the last line of a shutdown
-    judge::raft::Action seam = judge::raft::Action::None;
+    analysis::checkers::raft::Action seam = analysis::checkers::raft::Action::None;
 
     [[nodiscard]] Clue clue() const
     {
@@ -170,4 +170,4 @@ private:
 /// Gives the messages of Raft the words that they have in our own.
 void describeRaftMessages(node::Card&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 namespace {
 
@@ -169,7 +169,7 @@ void MemberWriter::order(std::vector<MemberLine*>& lines)
         reversed = turnIfReversed(excerpt.lines) || reversed;
         for (auto* line : excerpt.lines) {
             if (line->stamp && excerpt.last && stepsBack(*excerpt.last, *line->stamp)) {
-                line->seam = judge::raft::Action::Gap;
+                line->seam = analysis::checkers::raft::Action::Gap;
             }
             excerpt.first = excerpt.first ? excerpt.first : line->stamp;
             excerpt.last = line->stamp ? line->stamp : excerpt.last;
@@ -194,8 +194,8 @@ void MemberWriter::order(std::vector<MemberLine*>& lines)
         if (before != nullptr) {
             const bool follows = before->number < excerpt.number && before->last && excerpt.first
                 && before->last->time < excerpt.first->time;
-            excerpt.lines.front()->seam =
-                follows ? judge::raft::Action::Gap : judge::raft::Action::Overlap;
+            excerpt.lines.front()->seam = follows ? analysis::checkers::raft::Action::Gap
+                                                  : analysis::checkers::raft::Action::Overlap;
         }
         lines.insert(lines.end(), excerpt.lines.begin(), excerpt.lines.end());
         before = &excerpt;
@@ -302,10 +302,11 @@ Mark MemberWriter::tellArrows(const MemberLine& given, const Line& line, RaftFac
     }
     if (sentence.arrow == Arrow::HearsAnswer) {
         const auto key = facts.preVote ? turn.asks[pair] : facts.ballot.value_or(0);
-        return m_builder.receive(line,
-                                 {facts.peer,
-                                  answerOf(facts, facts.action == judge::raft::Action::HearGrant),
-                                  keyOfVote('a', facts.preVote, key)});
+        return m_builder.receive(
+            line,
+            {facts.peer,
+             answerOf(facts, facts.action == analysis::checkers::raft::Action::HearGrant),
+             keyOfVote('a', facts.preVote, key)});
     }
     const bool asked = sentence.arrow == Arrow::IsAsked;
     auto first = asked
@@ -314,7 +315,7 @@ Mark MemberWriter::tellArrows(const MemberLine& given, const Line& line, RaftFac
             line,
             {facts.peer,
              m_builder.content(sentence.message, {{"term", facts.ballot.value_or(0)}})});
-    if (sentence.ignored || facts.action == judge::raft::Action::Refuse) {
+    if (sentence.ignored || facts.action == analysis::checkers::raft::Action::Refuse) {
         using enum node::Reason::Kind;
         m_builder.explain(asked ? turn.request : first,
                           {sentence.ignored ? Ignores : Refuses, facts.why});
@@ -327,7 +328,7 @@ Mark MemberWriter::tellArrows(const MemberLine& given, const Line& line, RaftFac
             m_builder.cause(turn.request, first = sent);
         }
     }
-    if (asked && facts.action != judge::raft::Action::None) {
+    if (asked && facts.action != analysis::checkers::raft::Action::None) {
         turn.request = {};
     }
     return first;
@@ -374,16 +375,17 @@ void MemberWriter::tellLine(const MemberLine& given, Turn& turn)
     }
     // The library logs its configuration before its start.
     turn.begun = turn.begun || given.starts || facts.term || facts.role || facts.leader
-        || facts.clue != Clue::None || facts.action != judge::raft::Action::None;
+        || facts.clue != Clue::None || facts.action != analysis::checkers::raft::Action::None;
     turn.newest = given.stamp ? given.stamp->time : turn.newest;
     mark = mark ? mark : m_builder.note(line);
     if (!given.trace.empty()) {
         m_builder.extend(mark, given.trace);
     }
-    if (given.sentence != nullptr || facts.restarted || given.seam != judge::raft::Action::None) {
+    if (given.sentence != nullptr || facts.restarted
+        || given.seam != analysis::checkers::raft::Action::None) {
         m_builder.raft(mark, std::move(facts));
     }
     m_builder.understood(given.lines);
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 #include <set>
 #include <tuple>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Fills a builder with the lines of one cluster.
 class MemberWriter
@@ -65,4 +65,4 @@ private:
     std::set<std::pair<Pair, std::uint64_t>> m_answered; ///< by key
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 bool Scan::operator()(std::string_view text, std::string_view form)
 {
@@ -34,4 +34,4 @@ bool Scan::operator()(std::string_view text, std::string_view form)
     return true;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Matches the start of a text against a form like those that programs print with.
 /// `%d` is a number, `%x` a hexadecimal id, and `%s` any text up to the form's next character.
@@ -50,4 +50,4 @@ inline std::string_view textAfter(std::string_view text, std::string_view part)
     return at == std::string_view::npos ? std::string_view() : text.substr(at + part.size());
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using namespace std::chrono_literals;
@@ -67,4 +67,4 @@ std::map<NodeId, Duration> zoneShiftsOf(const LinesOfMembers& members)
     return shifts;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

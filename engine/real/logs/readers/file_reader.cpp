@@ -8,7 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// Follows a path, like `tail -F`.
@@ -67,7 +67,8 @@ private:
 
     Activity reopen()
     {
-        process::Descriptor file(::open(name().c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
+        support::process::Descriptor file(
+            ::open(name().c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
         FileStatus status{};
         if (!file.isOpen() || ::fstat(file.number(), &status) != 0) {
             setState(State::Unreachable, std::strerror(errno));
@@ -174,7 +175,7 @@ private:
 
     bool m_inFolder;
     std::deque<FileFingerprint>& m_known;
-    process::Descriptor m_file;
+    support::process::Descriptor m_file;
     std::pair<dev_t, ino_t> m_inode;
     off_t m_offset = 0;
     std::string m_tail; ///< the bytes before m_offset
@@ -189,4 +190,4 @@ std::unique_ptr<LogReader> fileReader(const std::string& path, bool inFolder,
     return std::make_unique<GrowingFileReader>(path, inFolder, known, sink);
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <fstream>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t maxLogCommands = 100;
@@ -40,11 +40,11 @@ Result<void> addLogCommand(FollowPlan& plan, std::string_view line,
     if (plan.commands.size() == maxLogCommands) {
         return fail(fmt::format("expected at most {} commands", maxLogCommands));
     }
-    const auto words = process::splitCommand(command);
+    const auto words = support::process::splitCommand(command);
     if (!words) {
         return words.error();
     }
-    const auto program = process::findProgram(*words, folder);
+    const auto program = support::process::findProgram(*words, folder);
     if (!program) {
         return program.error();
     }
@@ -115,4 +115,4 @@ Result<std::unique_ptr<session::Session>> followLogs(const FollowPlan& plan, Fol
     return followLines(lineSourceOf(plan), options);
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

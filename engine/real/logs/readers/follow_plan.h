@@ -9,13 +9,13 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// A program whose standard output is a node's log.
 struct LogCommand
 {
     std::string node;
-    process::Program program;
+    support::process::Program program;
 };
 
 /// The logs to follow. Making a plan starts nothing, so it can be shown first.
@@ -41,4 +41,4 @@ std::unique_ptr<LineSource> lineSourceOf(const FollowPlan&);
 /// A mapping or format in the options overrides the plan's mapping.
 Result<std::unique_ptr<session::Session>> followLogs(const FollowPlan&, FollowOptions);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -6,7 +6,7 @@
 #include <thread>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t maxFollowedLineBytes = 1 << 20;
@@ -85,7 +85,7 @@ private:
     }
 
     FollowPlan m_plan; ///< without the commands and pipes that have a reader
-    std::optional<process::Watchdog> m_watchdog;
+    std::optional<support::process::Watchdog> m_watchdog;
     std::deque<FileFingerprint> m_known;
     std::vector<std::unique_ptr<LogReader>> m_streams;
     std::map<std::string, std::unique_ptr<LogReader>> m_files;
@@ -175,4 +175,4 @@ std::unique_ptr<LineSource> lineSourceOf(const FollowPlan& plan)
     return std::make_unique<PlannedLineSource>(plan);
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -13,7 +13,7 @@
 #include <sys/types.h>
 #include <utility>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Reads one growing log without blocking, and passes on its whole lines and its state.
 class LogReader
@@ -87,6 +87,7 @@ std::unique_ptr<LogReader> fileReader(const std::string& path, bool inFolder,
 /// path: of a pipe, or "-".
 std::unique_ptr<LogReader> pipeReader(const std::string& path, LineSink&);
 
-std::unique_ptr<LogReader> commandReader(const LogCommand&, const process::Watchdog&, LineSink&);
+std::unique_ptr<LogReader> commandReader(const LogCommand&, const support::process::Watchdog&,
+                                         LineSink&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

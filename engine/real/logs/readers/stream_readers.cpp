@@ -11,7 +11,7 @@
 #include <unistd.h>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 class PipeLogReader final : public LogReader
@@ -44,7 +44,7 @@ private:
         return Activity::Busy;
     }
 
-    process::Descriptor m_pipe;
+    support::process::Descriptor m_pipe;
     std::string m_block;
 };
 
@@ -52,7 +52,8 @@ private:
 class CommandLogReader final : public LogReader
 {
 public:
-    CommandLogReader(const LogCommand& command, const process::Watchdog& watchdog, LineSink& sink)
+    CommandLogReader(const LogCommand& command, const support::process::Watchdog& watchdog,
+                     LineSink& sink)
         : LogReader(command.node, sink)
         , m_program(command.program)
         , m_watchdog(watchdog)
@@ -69,7 +70,7 @@ private:
         if (!m_process) {
             return Clock::now() < m_nextStart ? Activity::Idle : start();
         }
-        process::Process::wait(std::array{m_process.get()}, Duration::zero());
+        support::process::Process::wait(std::array{m_process.get()}, Duration::zero());
         const auto bytes = m_process->takeOutput();
         if (!bytes.empty() && state() != State::Connected) {
             setState(State::Connected, {});
@@ -104,7 +105,7 @@ private:
 
     Activity start()
     {
-        auto started = process::Process::start(m_program, &m_watchdog);
+        auto started = support::process::Process::start(m_program, &m_watchdog);
         if (!started) {
             return retry(started.error().message);
         }
@@ -146,9 +147,9 @@ private:
         return true;
     }
 
-    process::Program m_program;
-    const process::Watchdog& m_watchdog;
-    std::unique_ptr<process::Process> m_process;
+    support::process::Program m_program;
+    const support::process::Watchdog& m_watchdog;
+    std::unique_ptr<support::process::Process> m_process;
     std::string m_stderr; ///< its last line
     Clock::time_point m_nextStart;
     std::chrono::seconds m_backoff = minBackoff;
@@ -165,9 +166,9 @@ std::unique_ptr<LogReader> pipeReader(const std::string& path, LineSink& sink)
 }
 
 std::unique_ptr<LogReader> commandReader(const LogCommand& command,
-                                         const process::Watchdog& watchdog, LineSink& sink)
+                                         const support::process::Watchdog& watchdog, LineSink& sink)
 {
     return std::make_unique<CommandLogReader>(command, watchdog, sink);
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

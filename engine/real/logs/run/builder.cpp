@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using trace::Kind;
@@ -139,7 +139,7 @@ void countLines(Draft& draft)
     for (const auto& [mark, facts] : draft.facts) {
         hasFact[mark.value] = hasFact[mark.value] || facts.role || facts.term || facts.vote
             || facts.leader || facts.commit || facts.refused || facts.timedOut
-            || facts.clue != Clue::None || facts.action != judge::raft::Action::None;
+            || facts.clue != Clue::None || facts.action != analysis::checkers::raft::Action::None;
     }
     for (const auto& each : draft.settings) {
         hasFact[each.mark.value] = true;
@@ -407,7 +407,7 @@ void Builder::explain(Mark mark, node::Reason reason)
     }
 }
 
-void Builder::setPath(Mark request, analysis::StatedPath path)
+void Builder::setPath(Mark request, analysis::requests::StatedPath path)
 {
     m_draft->paths.emplace_back(request, std::move(path));
 }
@@ -441,12 +441,12 @@ void Builder::violation(Mark mark, std::uint16_t rule, std::string_view how)
     addAfterword(*m_draft, mark, {.node = node, .kind = Kind::Violation, .tag = rule}, how);
 }
 
-void Builder::record(Mark mark, std::uint16_t rule, const judge::Verdict& verdict)
+void Builder::record(Mark mark, std::uint16_t rule, const analysis::checkers::Verdict& verdict)
 {
     if (verdict.isBroken()) {
         violation(mark, rule, verdict.text);
-    } else if (verdict.standing() != judge::Standing::Holds) {
-        notJudged(mark, rule, judge::recordedText(verdict));
+    } else if (verdict.standing() != analysis::checkers::Standing::Holds) {
+        notJudged(mark, rule, analysis::checkers::recordedText(verdict));
     }
 }
 
@@ -461,7 +461,7 @@ void Builder::remark(Mark mark, std::string_view text, Kind kind)
     addAfterword(*m_draft, mark, {.node = node, .kind = kind, .inferred = true}, text);
 }
 
-void Builder::summarise(Mark mark, episodes::LoggedEpisode episode)
+void Builder::summarise(Mark mark, explain::episodes::LoggedEpisode episode)
 {
     remark(mark, {}, Kind::Say);
     if (!failed()) {
@@ -496,7 +496,7 @@ bool Builder::failed() const
     return m_draft->error.has_value();
 }
 
-std::vector<std::pair<Mark, episodes::LoggedEpisode>>& Builder::knownEpisodes()
+std::vector<std::pair<Mark, explain::episodes::LoggedEpisode>>& Builder::knownEpisodes()
 {
     return m_draft->knownEpisodes;
 }
@@ -580,4 +580,4 @@ bool Builder::hasTimes() const
     return m_draft->archive->hasTimes;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

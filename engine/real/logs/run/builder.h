@@ -21,7 +21,7 @@
 #include <string_view>
 #include <variant>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// An event that was added to a builder; numbered from 1 in the order of adding.
 using Mark = Id<struct MarkTag, std::uint32_t>;
@@ -99,7 +99,7 @@ struct RaftOptions
 
     /// On one leader a term, by lines that give no facts; its event is a mark. It counts where the
     /// facts say nothing. Unless it holds, it also counts where they hold.
-    std::optional<judge::Verdict> onLeaders{};
+    std::optional<analysis::checkers::Verdict> onLeaders{};
     std::size_t unreadLines = 0; ///< of unknown wording, so any of them could be a leader's
     bool hasClues = true; ///< the reader knows the words with which this program gives reasons
 };
@@ -177,7 +177,7 @@ public:
     void explain(Mark, node::Reason);
 
     /// Says where the time of a request went. The path's events are the numbers of marks.
-    void setPath(Mark request, analysis::StatedPath);
+    void setPath(Mark request, analysis::requests::StatedPath);
 
     /// A field of the state of the event's node, from that event on. A field with values of
     /// several types becomes a text.
@@ -196,13 +196,13 @@ public:
     void notJudged(Mark, std::uint16_t rule, std::string_view why);
 
     /// One of those two, unless the verdict holds.
-    void record(Mark, std::uint16_t rule, const judge::Verdict&);
+    void record(Mark, std::uint16_t rule, const analysis::checkers::Verdict&);
 
     /// A Note or a Say that no line has. A Note stands on the event's lane.
     void remark(Mark, std::string_view text, trace::Kind = trace::Kind::Note);
 
     /// A Say that holds the episode. Its evidence has the numbers of marks.
-    void summarise(Mark, episodes::LoggedEpisode);
+    void summarise(Mark, explain::episodes::LoggedEpisode);
 
     /// Call one of these for each line that is not empty.
     void understood(std::uint64_t lines = 1);
@@ -212,7 +212,7 @@ public:
     [[nodiscard]] bool failed() const; ///< a limit was passed
 
     /// Episodes that a reader has found itself. finish() quotes the line of each.
-    std::vector<std::pair<Mark, episodes::LoggedEpisode>>& knownEpisodes();
+    std::vector<std::pair<Mark, explain::episodes::LoggedEpisode>>& knownEpisodes();
 
     /// Pairs the messages, orders the events, judges and summarises the facts, and writes the
     /// trace. The builder is used up.
@@ -258,4 +258,4 @@ void judgeRaft(Builder&);
 /// Finds elections with their reasons, and the ends of members, in facts(). It calls summarise().
 void summariseLog(Builder&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

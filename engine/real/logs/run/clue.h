@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// What a line says that can explain an election. "Peer" is RaftFacts::peer.
 enum class Clue : std::uint8_t {
@@ -36,4 +36,4 @@ constexpr std::array<std::string_view, 17> clueNames{
     "lostLock", "slowDisk", "lateHeartbeats", "unreachable", "reached", "noHeartbeat",
     "added",    "removed",  "full",           "other",       "recovery"};
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

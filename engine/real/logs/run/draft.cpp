@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 std::uint32_t NameTable::add(std::string_view name)
 {
@@ -147,4 +147,4 @@ void Draft::set(Mark mark, std::string_view name, Scalar value, describe::Facet 
     settings.push_back({mark, field, value});
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

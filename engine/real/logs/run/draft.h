@@ -9,7 +9,7 @@
 #include <vector>
 
 /// The inside of Builder, and the steps of Builder::finish().
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Numbers texts in the order of their first use, from 0.
 class NameTable
@@ -153,7 +153,7 @@ struct Draft
     std::vector<VectorClock> clocks{};
     std::vector<Tick> ticks{};
     std::map<Mark, node::Reason> reasons{};
-    std::vector<std::pair<Mark, analysis::StatedPath>> paths{}; ///< with their requests
+    std::vector<std::pair<Mark, analysis::requests::StatedPath>> paths{}; ///< with their requests
 
     NameTable fieldNames;
     std::vector<describe::Facet> facets{};
@@ -163,8 +163,8 @@ struct Draft
     /// Verdicts and remarks, by the event that they follow. They are on no lane.
     std::multimap<Mark, Mark> afterwords{};
 
-    std::map<Mark, episodes::LoggedEpisode> summaries{}; ///< by their Say
-    std::vector<std::pair<Mark, episodes::LoggedEpisode>> knownEpisodes{};
+    std::map<Mark, explain::episodes::LoggedEpisode> summaries{}; ///< by their Say
+    std::vector<std::pair<Mark, explain::episodes::LoggedEpisode>> knownEpisodes{};
 
     Duration beginning{}; ///< the stamp that the run's time 0 would have
     Stamp::Since since = Stamp::Since::Anything; ///< of the fullest stamp
@@ -235,4 +235,4 @@ std::pair<std::string_view, std::uint32_t> fileAndLineOf(const trace::Event&);
 /// The shape of the payloads with these fields and a trace::Logged.
 describe::ShapePtr withLogged(const describe::Shape& record, bool inferred);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -7,31 +7,31 @@
 #include <map>
 #include <utility>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 namespace {
 
-using judge::raft::Action;
+using analysis::checkers::raft::Action;
 
-std::optional<judge::raft::Role> roleForRules(std::optional<RaftRole> role)
+std::optional<analysis::checkers::raft::Role> roleForRules(std::optional<RaftRole> role)
 {
     switch (role.value_or(RaftRole::Unknown)) {
     case RaftRole::Follower:
     case RaftRole::Learner:
-        return judge::raft::Role::Follower;
+        return analysis::checkers::raft::Role::Follower;
     case RaftRole::PreCandidate:
-        return judge::raft::Role::PreCandidate;
+        return analysis::checkers::raft::Role::PreCandidate;
     case RaftRole::Candidate:
-        return judge::raft::Role::Candidate;
+        return analysis::checkers::raft::Role::Candidate;
     case RaftRole::Leader:
-        return judge::raft::Role::Leader;
+        return analysis::checkers::raft::Role::Leader;
     case RaftRole::Unknown:
         break;
     }
     return std::nullopt;
 }
 
-void fillFact(judge::raft::Fact& fact, const RaftFacts& told)
+void fillFact(analysis::checkers::raft::Fact& fact, const RaftFacts& told)
 {
     fact.term = told.term;
     fact.role = roleForRules(told.role);
@@ -77,7 +77,8 @@ public:
     void listen()
     {
         for (const auto& [mark, told] : m_builder.facts()) {
-            const judge::raft::Fact plain{.node = m_builder.seen(mark).node, .place = ++m_places};
+            const analysis::checkers::raft::Fact plain{.node = m_builder.seen(mark).node,
+                                                       .place = ++m_places};
             if (isClient(plain.node)) {
                 continue;
             }
@@ -107,7 +108,8 @@ public:
             auto verdict = withDoubts(
                 verdicts.at(i),
                 i == 0 && (options.mayBeSeveralClusters || areOfTwoTimes(verdicts.at(i))));
-            const auto& card = judge::raft::cardOf(static_cast<judge::raft::Rule>(i));
+            const auto& card =
+                analysis::checkers::raft::cardOf(static_cast<analysis::checkers::raft::Rule>(i));
             const auto rule = m_builder.rule(
                 {std::string(card.name), std::string(card.sentence), std::string(card.section)});
             if (verdict.earlier) {
@@ -117,21 +119,23 @@ public:
             }
             auto mark = verdict.event ? toldAt(verdict.event).mark : Mark();
             if (i == 0 && options.onLeaders
-                && (verdict.isVacuous() || verdict.standing() == judge::Standing::Holds)) {
+                && (verdict.isVacuous()
+                    || verdict.standing() == analysis::checkers::Standing::Holds)) {
                 verdict = *options.onLeaders;
                 mark = Mark(static_cast<std::uint32_t>(verdict.event.value));
             }
-            if (options.mayHaveOldNodes && verdict.standing() > judge::Standing::Holds) {
-                verdict = judge::Verdict::notJudged(
+            if (options.mayHaveOldNodes
+                && verdict.standing() > analysis::checkers::Standing::Holds) {
+                verdict = analysis::checkers::Verdict::notJudged(
                     "nodes of the run before may still write, so it is not known whether "
                     + verdict.finding());
             }
             if (i > 0 && options.restartsNodes && !showsStarts(m_builder)
-                && verdict.standing() == judge::Standing::Suspect) {
-                verdict =
-                    judge::Verdict::notJudged("this test restarts nodes, and no line shows when");
+                && verdict.standing() == analysis::checkers::Standing::Suspect) {
+                verdict = analysis::checkers::Verdict::notJudged(
+                    "this test restarts nodes, and no line shows when");
             }
-            if (i == 0 && verdict.standing() == judge::Standing::Holds) {
+            if (i == 0 && verdict.standing() == analysis::checkers::Standing::Holds) {
                 tellScope(verdict.examined());
             }
             m_builder.record(mark, rule, verdict);
@@ -167,13 +171,13 @@ private:
     }
 
     /// A win gets the term of its campaign's first line. That may be one less, but is so for all.
-    void carryTerm(judge::raft::Fact& fact)
+    void carryTerm(analysis::checkers::raft::Fact& fact)
     {
         auto& term = m_members[fact.node].term;
         const auto own = std::exchange(fact.term, std::nullopt);
-        if (fact.role == judge::raft::Role::Leader) {
+        if (fact.role == analysis::checkers::raft::Role::Leader) {
             fact.term = std::exchange(term, std::nullopt);
-        } else if (own || fact.role == judge::raft::Role::Follower) {
+        } else if (own || fact.role == analysis::checkers::raft::Role::Follower) {
             term = own;
         }
     }
@@ -181,10 +185,10 @@ private:
     /// An inferred column may hold the term of a message, or one before a change. So it counts only
     /// in the first line of a lead that has it. Without the role, that line must agree with the
     /// last one before the win.
-    void weighTerm(judge::raft::Fact& fact, bool isGuess)
+    void weighTerm(analysis::checkers::raft::Fact& fact, bool isGuess)
     {
         auto& member = m_members[fact.node];
-        const bool saysLeader = fact.role == judge::raft::Role::Leader;
+        const bool saysLeader = fact.role == analysis::checkers::raft::Role::Leader;
         if (fact.role) {
             member.lacksTerm =
                 saysLeader && (member.lacksTerm || !member.leads || !member.hasOtherRoles);
@@ -197,7 +201,7 @@ private:
         const bool agrees = std::exchange(member.term, fact.term) == fact.term;
         const bool counts = std::exchange(member.lacksTerm, false) && (saysLeader || agrees);
         if (isGuess && counts) {
-            fact.role = judge::raft::Role::Leader;
+            fact.role = analysis::checkers::raft::Role::Leader;
         } else if (isGuess) {
             fact.term.reset();
         }
@@ -209,7 +213,7 @@ private:
     }
 
     /// A folder may still hold a node's file from an earlier run.
-    [[nodiscard]] bool areOfTwoTimes(const judge::Verdict& verdict) const
+    [[nodiscard]] bool areOfTwoTimes(const analysis::checkers::Verdict& verdict) const
     {
         if (!verdict.event || !verdict.earlier) {
             return false;
@@ -222,7 +226,8 @@ private:
         return end.place.input != begin.place.input && begin.at - end.at > std::chrono::minutes(1);
     }
 
-    [[nodiscard]] judge::Verdict withDoubts(const judge::Verdict& verdict, bool mayBeSeveral) const
+    [[nodiscard]] analysis::checkers::Verdict withDoubts(const analysis::checkers::Verdict& verdict,
+                                                         bool mayBeSeveral) const
     {
         const auto isGuess = [this](EventId place) {
             return place && (toldAt(place).facts.isGuess || toldAt(place).facts.termIsGuess);
@@ -231,17 +236,17 @@ private:
         if (!verdict.isBroken() || (!isInferred && !mayBeSeveral)) {
             return verdict;
         }
-        auto doubted =
-            judge::Verdict::doubted(verdict.text,
-                                    isInferred ? "the mapping of these lines is inferred"
-                                               : "no line shows that they are of one cluster",
-                                    verdict.event);
+        auto doubted = analysis::checkers::Verdict::doubted(
+            verdict.text,
+            isInferred ? "the mapping of these lines is inferred"
+                       : "no line shows that they are of one cluster",
+            verdict.event);
         doubted.earlier = verdict.earlier;
         return doubted;
     }
 
     Builder& m_builder;
-    judge::raft::Judge m_judge;
+    analysis::checkers::raft::Judge m_judge;
     bool m_onlyCampaignsHaveTerms;
     std::uint64_t m_places = 0; ///< Fact::place is the number in Builder::facts(), from 1
     std::map<NodeId, Member> m_members;
@@ -256,4 +261,4 @@ void judgeRaft(Builder& builder)
     checker.tellVerdicts();
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

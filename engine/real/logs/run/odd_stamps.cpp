@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// Threads and buffers bring lines out of order by less than this.
@@ -132,4 +132,4 @@ void mendOddStamps(Draft& draft)
     reportOddStamps(draft, odd, "Stamps that do not fit the lines around them are not used");
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

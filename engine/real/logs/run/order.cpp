@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using trace::Kind;
@@ -351,4 +351,4 @@ bool orderEvents(Draft& draft, const Progress& progress)
     return true;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

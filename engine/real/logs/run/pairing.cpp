@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using trace::Kind;
@@ -155,4 +155,4 @@ void pairMessages(Draft& draft)
     draft.looseEnds = {};
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 enum class RaftRole : std::uint8_t { Unknown, Follower, PreCandidate, Candidate, Leader, Learner };
 
@@ -34,12 +34,12 @@ struct RaftFacts
     bool restarted = false; ///< the node has started again, or may have
 
     // What an importer knows beyond a mapping's words. An action takes the place of the last three.
-    judge::raft::Action action = judge::raft::Action::None;
+    analysis::checkers::raft::Action action = analysis::checkers::raft::Action::None;
     NodeId peer{};
     std::optional<std::uint64_t> ballot{};
     bool preVote = false;
-    judge::raft::Action seam =
-        judge::raft::Action::None; ///< Gap or Overlap: the line begins another excerpt
+    analysis::checkers::raft::Action seam =
+        analysis::checkers::raft::Action::None; ///< Gap or Overlap: the line begins another excerpt
 
     Clue clue = Clue::None;
     NodeId lostLeader{}; ///< whom the node followed until this line
@@ -49,4 +49,4 @@ struct RaftFacts
     bool termIsGuess = false;
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

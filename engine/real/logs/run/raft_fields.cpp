@@ -1,7 +1,7 @@
 #include "engine/real/logs/run/draft.h"
 #include "engine/real/logs/run/states.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using describe::Facet;
@@ -59,4 +59,4 @@ void setRaftFields(Draft& draft)
     }
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

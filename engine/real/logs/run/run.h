@@ -6,7 +6,7 @@
 
 #include <memory>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// One imported run. session::Recording {run.trace, run.states} opens it.
 struct Run
@@ -16,4 +16,4 @@ struct Run
     trace::ImportReport report{}; ///< as trace::reportOf() gives it
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 #include <charconv>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 template <class Number>
@@ -94,4 +94,4 @@ Scalar scalarOfText(std::string_view text)
     return real ? Scalar(*real) : Scalar(text);
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -3,7 +3,7 @@
 #include "engine/describe/shape.h"
 #include "engine/real/logs/run/builder.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 describe::ShapeKind kindOf(const Scalar&);
 
@@ -16,4 +16,4 @@ void encodeScalar(const Scalar&, describe::ShapeKind, Bytes&);
 /// A number or a truth value, if the text is exactly how that is written; else the text.
 Scalar scalarOfText(std::string_view);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <map>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using describe::ShapeKind;
@@ -263,4 +263,4 @@ std::shared_ptr<const trace::StateSource> statesOf(Draft& draft, const describe:
     return std::make_shared<const trace::LoggedStates>(trace, log);
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 
 #include <array>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// By RaftRole.
 constexpr std::array<std::string_view, 6> raftRoleNames{"unknown",   "follower", "preCandidate",
@@ -20,4 +20,4 @@ std::shared_ptr<const trace::StateSource> statesOf(Draft&, const describe::Shape
                                                    std::span<const std::uint32_t> ids,
                                                    const std::shared_ptr<trace::Trace>&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -6,7 +6,7 @@
 #include <limits>
 #include <utility>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// A line with a role waits for the win of the term before its own.
@@ -97,4 +97,4 @@ std::vector<std::uint32_t> orderByTerms(Draft& draft)
     return delays;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

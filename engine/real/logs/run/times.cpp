@@ -4,7 +4,7 @@
 #include <chrono>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// The time that is nearest to `near`, of all that a stamp without a day or a year can mean.
@@ -180,4 +180,4 @@ std::string Builder::timeOf(Mark mark, bool withDate) const
     return text + (entry.zone.value_or(0) != 0 ? " UTC" : "");
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// Finds the messages in vector clocks. An entry that rises names an event of another node. The
@@ -182,4 +182,4 @@ void followVectorClocks(Draft& draft)
     }
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

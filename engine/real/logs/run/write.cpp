@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using trace::Kind;
@@ -256,11 +256,11 @@ public:
         std::ranges::sort(m_draft.paths, {},
                           [&](const auto& each) { return ids[each.first.value]; });
         for (auto& [request, path] : m_draft.paths) {
-            std::ranges::for_each(path.legs, renumber, &analysis::Leg::event);
+            std::ranges::for_each(path.legs, renumber, &analysis::requests::Leg::event);
             if (path.failure) {
                 renumber(path.failure->step);
             }
-            analysis::statePath(m_trace.marks(), EventId(ids[request.value]), path);
+            analysis::requests::statePath(m_trace.marks(), EventId(ids[request.value]), path);
         }
     }
 
@@ -278,10 +278,10 @@ private:
         for (auto& event : summary->second.evidence) {
             event = EventId(ids[event.value]);
         }
-        return episodes::payloadOf(summary->second, m_trace.about(),
-                                   {.file = m_draft.archive->files[entry.place.input],
-                                    .line = entry.place.line,
-                                    .inferred = true});
+        return explain::episodes::payloadOf(summary->second, m_trace.about(),
+                                            {.file = m_draft.archive->files[entry.place.input],
+                                             .line = entry.place.line,
+                                             .inferred = true});
     }
 
     std::uint32_t record(trace::Event event)
@@ -328,4 +328,4 @@ Result<Run> writeRun(Draft& draft, const Progress& progress)
     return Run{trace, std::move(states), std::move(draft.report)};
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -9,7 +9,7 @@
 #include <set>
 #include <tuple>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 namespace {
 
@@ -322,7 +322,7 @@ private:
             const auto [index, isNew] = indexes.try_emplace({node, m_spans[i].name}, known.size());
             if (isNew) {
                 known.push_back({m_links[i].begin,
-                                 {.kind = episodes::LoggedKind::FailedSpan,
+                                 {.kind = explain::episodes::LoggedKind::FailedSpan,
                                   .node = node,
                                   .span = m_spans[i].name}});
             }
@@ -448,4 +448,4 @@ void tellSpans(std::vector<TracedSpan> spans, Builder& builder)
     SpanWriter(std::move(spans), builder).tell();
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

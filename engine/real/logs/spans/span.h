@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// A piece of work of one service, in any of the three spellings.
 struct TracedSpan
@@ -30,4 +30,4 @@ struct TracedSpan
 /// Services become lanes, calls arrows, and traces operations.
 void tellSpans(std::vector<TracedSpan>, Builder&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// Lengths are true on any clock, but starts only within a service. A callee that cannot have run
@@ -45,7 +45,7 @@ SpanTree::SpanTree(std::vector<Span> spans, std::vector<node::WaitCard>& rows)
 {
 }
 
-analysis::StatedPath SpanTree::pathOf(std::size_t root)
+analysis::requests::StatedPath SpanTree::pathOf(std::size_t root)
 {
     return {legsOf(root),
             m_spans[root].traced->failed ? std::optional(failureOf(root)) : std::nullopt};
@@ -86,9 +86,9 @@ std::vector<SpanTree::Placed> SpanTree::childrenOf(const Span& parent) const
 }
 
 /// What a span did between two children on the path. Either may be missing.
-analysis::Leg SpanTree::ownLeg(const Visit& visit, const Placed* earlier) const
+analysis::requests::Leg SpanTree::ownLeg(const Visit& visit, const Placed* earlier) const
 {
-    using Is = analysis::Leg::Kind;
+    using Is = analysis::requests::Leg::Kind;
     const auto& span = m_spans[visit.span];
     const EventId begin(span.begin.value);
     if (earlier != nullptr && visit.later && earlier->nextTry == visit.later) {
@@ -105,8 +105,9 @@ analysis::Leg SpanTree::ownLeg(const Visit& visit, const Placed* earlier) const
         const auto& callee = m_spans[earlier->span];
         // If only the caller has failed, the answer may never have come.
         return span.traced->failed && !callee.traced->failed
-            ? analysis::Leg{Is::Silence, span.node, callee.node, begin}
-            : analysis::Leg{Is::Travel, callee.node, span.node, EventId(callee.end.value)};
+            ? analysis::requests::Leg{Is::Silence, span.node, callee.node, begin}
+            : analysis::requests::Leg{Is::Travel, callee.node, span.node,
+                                      EventId(callee.end.value)};
     }
     if (span.remote && !span.traced->failed) {
         return {Is::Work, span.remote, {}, begin};
@@ -116,9 +117,9 @@ analysis::Leg SpanTree::ownLeg(const Visit& visit, const Placed* earlier) const
 
 /// Back from a span's end into the child that ended last, and on from that child's start. A file
 /// may nest its spans to any depth, so this does not recurse.
-std::vector<analysis::Leg> SpanTree::legsOf(std::size_t root) const
+std::vector<analysis::requests::Leg> SpanTree::legsOf(std::size_t root) const
 {
-    std::vector<analysis::Leg> legs;
+    std::vector<analysis::requests::Leg> legs;
     auto reached = m_spans[root].length;
     std::vector<Visit> visits{{root, childrenOf(m_spans[root])}};
     while (!visits.empty()) {
@@ -159,7 +160,7 @@ std::vector<analysis::Leg> SpanTree::legsOf(std::size_t root) const
 
 /// The deepest failure that came up through failed spans. Of equally deep ones the first counts,
 /// because later ones may be its effects: a call that was cancelled, or one that was to undo.
-analysis::Wait SpanTree::failureOf(std::size_t root)
+analysis::requests::Wait SpanTree::failureOf(std::size_t root)
 {
     struct Failed
     {
@@ -213,4 +214,4 @@ std::uint32_t SpanTree::rowOf(const std::string& name, bool isCall)
     return row;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

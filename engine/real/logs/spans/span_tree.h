@@ -5,7 +5,7 @@
 
 #include <map>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Finds the critical path of a trace, and the call that made it fail.
 class SpanTree
@@ -29,7 +29,7 @@ public:
     SpanTree(std::vector<Span>, std::vector<node::WaitCard>& rows);
 
     /// Its events are the numbers of marks.
-    analysis::StatedPath pathOf(std::size_t root);
+    analysis::requests::StatedPath pathOf(std::size_t root);
 
 private:
     /// A child on its parent's clock, from the parent's start.
@@ -45,9 +45,9 @@ private:
     /// Those that overlap it, in the order of their ends.
     [[nodiscard]] std::vector<Placed> childrenOf(const Span&) const;
     [[nodiscard]] NodeId calleeOf(const Span&) const;
-    [[nodiscard]] analysis::Leg ownLeg(const Visit&, const Placed* earlier) const;
-    [[nodiscard]] std::vector<analysis::Leg> legsOf(std::size_t root) const;
-    analysis::Wait failureOf(std::size_t root);
+    [[nodiscard]] analysis::requests::Leg ownLeg(const Visit&, const Placed* earlier) const;
+    [[nodiscard]] std::vector<analysis::requests::Leg> legsOf(std::size_t root) const;
+    analysis::requests::Wait failureOf(std::size_t root);
     std::uint32_t rowOf(const std::string& name, bool isCall);
 
     std::vector<Span> m_spans;
@@ -55,4 +55,4 @@ private:
     std::map<std::pair<std::string, bool>, std::uint32_t> m_rowNumbers;
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

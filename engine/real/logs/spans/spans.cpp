@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <map>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 namespace {
 
@@ -287,4 +287,4 @@ Result<std::vector<Run>> readZipkin(const Job& job)
     return readSpans(job, "a Zipkin trace", harvestZipkin);
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

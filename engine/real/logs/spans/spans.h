@@ -2,7 +2,7 @@
 
 #include "engine/real/logs/importer.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Distributed traces in JSON: one model in three spellings.
 Fit recogniseOpenTelemetry(const Input&);
@@ -12,4 +12,4 @@ Result<std::vector<Run>> readOpenTelemetry(const Job&);
 Result<std::vector<Run>> readJaeger(const Job&);
 Result<std::vector<Run>> readZipkin(const Job&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using namespace std::chrono_literals;
-using judge::raft::Action;
+using analysis::checkers::raft::Action;
 
 /// Election timeouts are at most ten seconds, so campaigns further apart are of two elections.
 constexpr Duration gapOfCampaigns = 30s;
@@ -638,4 +638,4 @@ Leaderships leadershipsOf(const Builder& builder)
     return LeadershipFinder(builder).find();
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -7,7 +7,7 @@
 #include <vector>
 
 /// Who led and who campaigned by the lines of a log, with the lines that can explain it.
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// A line. Without a mark it is none.
 struct Cited
@@ -47,7 +47,7 @@ struct Campaign
     Cited yielded{}; ///< it became a follower
     std::vector<Unreached> unreached{}; ///< by the node of `line`
     std::vector<NodeId> voters{};
-    std::vector<episodes::RefusedVote> refusals{};
+    std::vector<explain::episodes::RefusedVote> refusals{};
 
     [[nodiscard]] bool isFirstHand() const { return line.node == node; }
 };
@@ -93,4 +93,4 @@ struct Leaderships
 
 Leaderships leadershipsOf(const Builder&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -2,7 +2,7 @@
 
 #include "engine/real/logs/input/pattern.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 Pattern plainWords(const std::string& source)
@@ -67,4 +67,4 @@ bool saysConnectionRefused(std::string_view text)
     return words.search(firstSentenceOf(text));
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

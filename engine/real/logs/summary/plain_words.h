@@ -4,7 +4,7 @@
 
 /// The usual words for a reason, in any program's log. Only the few lines around an election are
 /// searched for them.
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Whether the line says that the election timer ran out, and does not merely set or name it.
 /// isCampaign: the line begins a campaign, so it need not say which timer it means.
@@ -18,4 +18,4 @@ bool saysWhy(std::string_view text);
 
 bool saysConnectionRefused(std::string_view text);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -5,12 +5,12 @@
 
 #include <algorithm>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using namespace std::chrono_literals;
-using episodes::LogGap;
-using episodes::LoggedReason;
+using explain::episodes::LogGap;
+using explain::episodes::LoggedReason;
 
 /// How long before an election a line can be its reason, unless the leader's own order decides.
 constexpr Duration reachOfClues = 60s;
@@ -419,4 +419,4 @@ Explanation explanationOf(const Election& election, const Leaderships& found,
     return ReasonFinder(election, found, builder).find();
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -7,11 +7,11 @@
 #include <map>
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
-using episodes::LoggedEpisode;
-using episodes::LoggedKind;
+using explain::episodes::LoggedEpisode;
+using explain::episodes::LoggedKind;
 
 constexpr std::size_t longestQuote = 110;
 constexpr std::size_t mostRefusals = 4;
@@ -88,7 +88,7 @@ public:
     }
 
 private:
-    [[nodiscard]] episodes::Quote quoteOf(const Cited& line, bool withDate) const
+    [[nodiscard]] explain::episodes::Quote quoteOf(const Cited& line, bool withDate) const
     {
         const auto seen = m_builder.seen(line.mark);
         auto text = seen.text.substr(0, seen.text.find('\n'));
@@ -142,7 +142,7 @@ private:
         }
     }
 
-    static void addRefusal(const episodes::RefusedVote& refusal, LoggedEpisode& episode)
+    static void addRefusal(const explain::episodes::RefusedVote& refusal, LoggedEpisode& episode)
     {
         const auto known = std::ranges::find_if(episode.refusals, [&](const auto& each) {
             return each.voter == refusal.voter && each.candidate == refusal.candidate;
@@ -269,7 +269,8 @@ private:
             return m_found.campaigns[place].yielded && !m_found.campaigns[place].ballot;
         };
         if (winner == nullptr
-            && (explanation.reason == episodes::LoggedReason::Unknown || !explanation.namesFormer)
+            && (explanation.reason == explain::episodes::LoggedReason::Unknown
+                || !explanation.namesFormer)
             && election.former && std::ranges::all_of(election.campaigns, hasYielded)) {
             return; // It has found the leader again.
         }
@@ -306,4 +307,4 @@ void summariseLog(Builder& builder)
     SummaryWriter(builder).write();
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

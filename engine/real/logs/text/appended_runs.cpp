@@ -2,7 +2,7 @@
 
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// A Raft with a leader writes more often than this, if it logs its heartbeats at all.
@@ -123,4 +123,4 @@ AppendedRuns::Boundary AppendedRuns::before(const Reading& reading, const Lines&
     return boundary;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

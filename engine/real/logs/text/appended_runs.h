@@ -5,7 +5,7 @@
 
 #include <map>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Finds where the next run begins in a file that holds several runs of a whole cluster, with no
 /// line between them. A run that has had a leader is followed by an election for term 1.
@@ -40,4 +40,4 @@ private:
     std::size_t m_credit = 100; ///< events earn it, and a look ahead spends it
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 #include <charconv>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t reachOfVerb = 26;
@@ -94,4 +94,4 @@ std::string Hearsay::otherWinner(const Reading& reading, std::string_view writer
                        isPadded ? writer.size() - prefix.size() : 1);
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

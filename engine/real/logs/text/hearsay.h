@@ -4,7 +4,7 @@
 
 #include <map>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Tells a node's own win from one that it reports: "Node 2 became leader" in the file of node 1.
 class Hearsay
@@ -20,4 +20,4 @@ private:
     std::map<std::string, unsigned, std::less<>> m_ownNumbers;
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

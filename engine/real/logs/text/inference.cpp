@@ -14,7 +14,7 @@
 #include <fmt/ranges.h>
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t linesForInference = 3'000;
@@ -683,4 +683,4 @@ void inferColumns(Mapping& mapping, std::span<const Input> inputs)
     }
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// The usual keys for a meaning, the likeliest first.
@@ -155,4 +155,4 @@ std::vector<Assignment> JsonKeys::all(bool needsNode) const
     return fields;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 
 #include <map>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Finds what the keys of JSON lines mean, by their names and their values.
 class JsonKeys
@@ -39,4 +39,4 @@ private:
     bool m_speaksOfLeaders = false;
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -8,7 +8,7 @@
 #include <array>
 #include <map>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t numbersOfALine = 6;
@@ -149,4 +149,4 @@ std::vector<NumberLabel> labelsIn(const std::vector<std::string_view>& texts)
     return labels;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// A pattern that follows a number, and fails if that begins a date or a time of day.
 constexpr std::string_view beginsNoStamp = R"((?!:\d\d:\d\d(?!:)|[-/]\d\d[-/]\d\d))";
@@ -22,4 +22,4 @@ struct NumberLabel
 /// The labels that many of the texts have, the most frequent first.
 std::vector<NumberLabel> labelsIn(const std::vector<std::string_view>& texts);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 #include <charconv>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// A node's number, with any word before it that does not name another count.
@@ -155,7 +155,7 @@ void LeaderEvidence::addLeader(Claim claim, std::optional<std::uint64_t> term)
     }
 }
 
-std::optional<judge::Verdict> LeaderEvidence::contradiction() const
+std::optional<analysis::checkers::Verdict> LeaderEvidence::contradiction() const
 {
     for (const auto& [term, claims] : m_hasRole ? m_stated : m_claims) {
         if (claims.size() < 2) {
@@ -172,10 +172,11 @@ std::optional<judge::Verdict> LeaderEvidence::contradiction() const
         const bool isClear =
             (first.hasOwnTerm || first.isWin) && (second.hasOwnTerm || second.isWin);
         if (!m_hasRole && isClear && !m_campaigns.empty() && !mayBeSeveralRuns) {
-            return judge::Verdict::doubted(both, "their mapping is inferred", event);
+            return analysis::checkers::Verdict::doubted(both, "their mapping is inferred", event);
         }
         if (!m_hasRole || first.hasOwnTerm || second.hasOwnTerm) {
-            return judge::Verdict::notJudged(both + ", but they do not say it clearly", event);
+            return analysis::checkers::Verdict::notJudged(both + ", but they do not say it clearly",
+                                                          event);
         }
     }
     return std::nullopt;
@@ -201,14 +202,14 @@ void LeaderEvidence::tell(Builder& builder) const
     if (verdict || m_hasRole || m_claims.empty()) {
         return;
     }
-    verdict = judge::Verdict::holds(m_claims.size());
+    verdict = analysis::checkers::Verdict::holds(m_claims.size());
     for (const auto& [term, claims] : m_claims) {
         const auto& claim = claims.front();
         if (const auto name = m_names.find(claim.node);
             !m_hasLeaderRole && claim.mark && name != m_names.end()) {
             builder.knownEpisodes().push_back(
                 {claim.mark,
-                 {episodes::LoggedKind::Leads, builder.node(name->second),
+                 {explain::episodes::LoggedKind::Leads, builder.node(name->second),
                   claim.hasOwnTerm ? std::optional(term) : std::nullopt}});
         }
     }
@@ -222,4 +223,4 @@ void LeaderEvidence::tell(Builder& builder) const
                                      : "a leader; its campaign stands for its term"));
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

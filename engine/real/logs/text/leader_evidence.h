@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Guesses for lines that show a leader or a candidate in passing, often another node's: "heartbeat
 /// from 2, term 5". The first rule that matches a line gives its term.
@@ -40,7 +40,7 @@ private:
     };
 
     void addLeader(Claim, std::optional<std::uint64_t> term);
-    [[nodiscard]] std::optional<judge::Verdict> contradiction() const;
+    [[nodiscard]] std::optional<analysis::checkers::Verdict> contradiction() const;
 
     std::map<std::string, std::set<std::uint64_t>> m_campaigns; ///< the terms, by node
     std::set<std::string> m_unclaimed; ///< they have campaigned since they last led
@@ -53,4 +53,4 @@ private:
     bool m_followsRun = false;
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::uint32_t raftSlots =
@@ -317,7 +317,7 @@ void LineEvents::addRaft(const Reading& reading, Mark mark, Author author)
     if (author == Author::Either) {
         facts.vote.reset();
     } else if (author == Author::NodeAfterOld) {
-        facts.seam = judge::raft::Action::Overlap;
+        facts.seam = analysis::checkers::raft::Action::Overlap;
     }
     builder.raft(mark, std::move(facts));
 }
@@ -481,4 +481,4 @@ Mark LineEvents::addOwn(const Reading& reading, std::uint32_t input, std::string
     return mark;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

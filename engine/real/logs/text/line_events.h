@@ -7,7 +7,7 @@
 
 #include <map>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// The lane's name for what a line calls a node: "2" is "S2". `room` may hold it.
 std::string_view laneName(const Mapping&, std::string_view written, std::string& room);
@@ -113,4 +113,4 @@ private:
     std::vector<Life> m_lives; ///< by node
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <bit>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t mostFurtherLines = 31;
@@ -381,4 +381,4 @@ std::pair<std::size_t, std::string_view> LineReader::givenUp() const
     return {all, worst != nullptr ? worst->source : ""};
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 std::string inLowerCase(std::string_view);
 
@@ -124,4 +124,4 @@ private:
     std::uint32_t m_known = 0;
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

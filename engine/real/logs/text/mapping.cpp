@@ -13,7 +13,7 @@
 #include <fmt/ranges.h>
 #include <fstream>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t mostMappingBytes = 1 << 18;
@@ -316,4 +316,4 @@ Result<void> writeMapping(const Mapping& mapping, const std::string& path)
     return writeFile(path, mappingText(mapping));
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

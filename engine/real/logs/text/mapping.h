@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Gives a meaning a value. In Mapping::fields the value is a path in a JSON object.
 struct Assignment
@@ -72,4 +72,4 @@ Result<Mapping> readMapping(const std::string& path);
 std::string mappingText(const Mapping&);
 Result<void> writeMapping(const Mapping&, const std::string& path);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <unordered_map>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t linesForSamples = 4'000;
@@ -310,4 +310,4 @@ Result<Mapping> markWord(const Mapping& before, std::string_view line, const Mar
     return mapping;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

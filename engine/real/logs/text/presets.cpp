@@ -10,7 +10,7 @@
 #include <array>
 #include <fmt/format.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::string_view studentsName = "6.824";
@@ -454,4 +454,4 @@ std::string titleOf(const Mapping& mapping)
                                                : "a log of JSON lines";
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

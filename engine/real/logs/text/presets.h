@@ -5,7 +5,7 @@
 
 #include <span>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Finds the node in a sentence: "raft 3", "[node-3]", "S3".
 MappingRule nodeInSentence();
@@ -31,4 +31,4 @@ void fitToGoTests(Mapping&, const Input&);
 /// "node-" for node-1 and node-2; empty unless all are such.
 std::string prefixOfNodes(const std::vector<std::string>&);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

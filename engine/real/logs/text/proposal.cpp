@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t linesForProposal = 600;
@@ -336,4 +336,4 @@ Mapping proposeMapping(std::span<const Input> inputs)
     return mapping;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// The meanings that a mapping knows, in the order of meanings().
 enum class Slot : std::uint8_t {
@@ -70,4 +70,4 @@ constexpr bool isCount(Slot slot)
 /// Whether it can name a group: letters, digits and "_", at most 32, and no digit first.
 bool isMeaningName(std::string_view);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

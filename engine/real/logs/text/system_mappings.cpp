@@ -2,7 +2,7 @@
 
 #include <array>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// The layouts of its own distribution, of Kafka's and of Hadoop's. An epoch is the upper half of a
@@ -111,4 +111,4 @@ std::span<const SystemMapping> systemMappings()
     return all;
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

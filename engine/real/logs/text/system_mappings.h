@@ -4,7 +4,7 @@
 
 #include <span>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// The mapping for the logs of a well-known system.
 struct SystemMapping
@@ -17,4 +17,4 @@ struct SystemMapping
 
 std::span<const SystemMapping> systemMappings();
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -11,7 +11,7 @@
 #include <numeric>
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 constexpr std::size_t eventsOfSample = 300;
@@ -530,4 +530,4 @@ Result<std::vector<Run>> readTextLog(const Job& job)
     return reader ? TextLogReader(job, mapping, std::move(*reader)).read() : reader.error();
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 
 #include <optional>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// Likely if a preset reads the input, else Possible.
 Fit recogniseTextLog(const Input&);
@@ -29,4 +29,4 @@ std::vector<std::string> nodesOfFiles(std::span<const Input>);
 /// The nodes that the files or the prefixes of their lines tell apart; none unless several.
 std::vector<std::string> originsOf(std::span<const Input>);
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

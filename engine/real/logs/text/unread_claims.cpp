@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// Later letters are often those of a payload.
@@ -171,7 +171,7 @@ UnreadClaims::Weighed UnreadClaims::weigh(const LeadersByTerm& inferred) const
             if (led != leaders.end() && !led->second.contains(node) && couldClaim(unread, ofLeaders)
                 && (first == 0 || unread.line < first)) {
                 first = unread.line;
-                weighed.doubt = judge::Verdict::notJudged(
+                weighed.doubt = analysis::checkers::Verdict::notJudged(
                     fmt::format("node {} leads in term {}, and the unread line {} could be a "
                                 "claim of node {} to it",
                                 led->second.begin()->first, term, first, node),
@@ -186,11 +186,12 @@ void UnreadClaims::tell(Builder& builder, const LeadersByTerm& inferred) const
 {
     auto& options = builder.raftOptions();
     options.unreadLines = m_unreadLines;
-    if (!options.onLeaders || options.onLeaders->standing() == judge::Standing::Holds) {
+    if (!options.onLeaders
+        || options.onLeaders->standing() == analysis::checkers::Standing::Holds) {
         if (auto doubt = weigh(inferred).doubt) {
             options.onLeaders = std::move(doubt);
         }
     }
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// The value of `seenLeader` or `seenCandidate` for the line's own node.
 constexpr std::string_view ownNode = "self";
@@ -61,7 +61,7 @@ private:
     struct Weighed
     {
         std::set<Shape> harmless;
-        std::optional<judge::Verdict> doubt{};
+        std::optional<analysis::checkers::Verdict> doubt{};
     };
 
     [[nodiscard]] bool couldClaim(const Unread&, std::size_t leadersOfShape) const;
@@ -76,4 +76,4 @@ private:
     bool m_showsCampaigns = false;
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -22,7 +22,7 @@ public:
             return;
         }
         auto& read = (isProbe ? m_isolatedReads : m_lastReads)[operation.node];
-        read = {operation.reply, operation.ending == history::Ending::Ok};
+        read = {operation.reply, operation.ending == analysis::history::Ending::Ok};
         const auto* values = operation.answer.if_contains("messages");
         if (values != nullptr && values->is_array()) {
             for (const auto& value : values->get_array()) {
@@ -57,7 +57,7 @@ private:
         std::set<std::string> values{};
     };
 
-    [[nodiscard]] judge::Verdict verdict() const
+    [[nodiscard]] analysis::checkers::Verdict verdict() const
     {
         std::uint64_t examined = 0;
         for (const auto& [node, isolated] : m_isolatedReads) {
@@ -66,14 +66,14 @@ private:
                 continue;
             }
             if (!isolated.answered) {
-                return judge::Verdict::broken(
+                return analysis::checkers::Verdict::broken(
                     fmt::format("{} did not answer a read while it heard no other node",
                                 nameOf(node)),
                     isolated.reply);
             }
             for (const auto& value : last->second.values) {
                 if (!isolated.values.contains(value)) {
-                    return judge::Verdict::broken(
+                    return analysis::checkers::Verdict::broken(
                         fmt::format("{} returned {} only when it heard other nodes again",
                                     nameOf(node), describe::utf8Prefix(value, 60)),
                         isolated.reply);
@@ -81,7 +81,7 @@ private:
                 ++examined;
             }
         }
-        return judge::Verdict::holds(examined, "no last read has a value");
+        return analysis::checkers::Verdict::holds(examined, "no last read has a value");
     }
 
     std::map<NodeId, Read> m_isolatedReads;
@@ -96,4 +96,4 @@ std::unique_ptr<TargetChecker> broadcastChecker(const std::vector<NodeId>& nodes
     return std::make_unique<BroadcastChecker>(nodes, names);
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -149,4 +149,4 @@ Result<const Challenge*> findChallenge(std::string_view id)
     return fail(fmt::format("expected a challenge ({}), found '{}'", names, id));
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// What a challenge asks of a run.
 struct Target
@@ -57,7 +57,7 @@ struct Challenge
     std::string id; ///< "3c"
     std::string title;
     std::string text;
-    std::vector<scenario::Setting> settings; ///< of a cluster line
+    std::vector<scenario::parser::Setting> settings; ///< of a cluster line
     std::string flags; ///< the same for `test`
     std::vector<Target> targets;
 };
@@ -88,4 +88,4 @@ inline bool allMet(const std::vector<TargetOutcome>& outcomes)
     });
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

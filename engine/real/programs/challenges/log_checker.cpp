@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace json = boost::json;
 
@@ -44,7 +44,7 @@ public:
     void ended(const WorkloadOperation& operation, bool isProbe) override
     {
         const auto& type = operation.asked.at("type");
-        const bool answered = operation.ending == history::Ending::Ok;
+        const bool answered = operation.ending == analysis::history::Ending::Ok;
         if (isProbe) {
             probeEnded(operation);
         } else if (type == "commit_offsets") {
@@ -94,7 +94,7 @@ private:
         KafkaOffsets offsets;
         bool committed = false;
         std::set<std::string> listed{}; ///< the keys whose offset any list has shown
-        judge::Verdict failure{}; ///< of the newest attempt
+        analysis::checkers::Verdict failure{}; ///< of the newest attempt
     };
 
     void pollEnded(const WorkloadOperation& poll)
@@ -123,7 +123,7 @@ private:
             const auto committed = m_committed.find(key);
             if (!m_beyond && polled != m_polled.end() && committed != m_committed.end()
                 && isBeyondCommit(listed, std::max(polled->second, committed->second))) {
-                m_beyond = judge::Verdict::broken(
+                m_beyond = analysis::checkers::Verdict::broken(
                     fmt::format("{} listed {} for key {}, but no client had committed more than {}",
                                 nameOf(list.node), listed, quoteLine(key),
                                 std::max(polled->second, committed->second)),
@@ -158,10 +158,10 @@ private:
     {
         auto& probe = m_probes.at(operation.node);
         const auto fails = [&](std::string how) {
-            probe.failure = judge::Verdict::broken(std::move(how), operation.reply);
+            probe.failure = analysis::checkers::Verdict::broken(std::move(how), operation.reply);
         };
         const auto name = nameOf(operation.node);
-        if (operation.ending != history::Ending::Ok) {
+        if (operation.ending != analysis::history::Ending::Ok) {
             probe.committed = false; // another client may take over
             fails(fmt::format("{} did not answer {} with success after all faults had ended", name,
                               std::string_view(operation.asked.at("type").as_string())));
@@ -185,7 +185,7 @@ private:
         }
     }
 
-    [[nodiscard]] judge::Verdict commitVerdict() const
+    [[nodiscard]] analysis::checkers::Verdict commitVerdict() const
     {
         std::uint64_t examined = 0;
         for (const auto& each : m_probes) {
@@ -195,11 +195,12 @@ private:
             }
             examined += probe.listed.size();
         }
-        return m_beyond.value_or(judge::Verdict::holds(examined, "no message was polled"));
+        return m_beyond.value_or(
+            analysis::checkers::Verdict::holds(examined, "no message was polled"));
     }
 
     /// The last polls ask each node for all logs from their start.
-    [[nodiscard]] judge::Verdict replicationVerdict() const
+    [[nodiscard]] analysis::checkers::Verdict replicationVerdict() const
     {
         std::uint64_t examined = 0;
         for (const auto& [reader, reply] : m_lastPolls) {
@@ -208,7 +209,7 @@ private:
                     continue;
                 }
                 if (!m_replicated.contains({receiver, reader})) {
-                    return judge::Verdict::broken(
+                    return analysis::checkers::Verdict::broken(
                         fmt::format("{} never returned a message that was sent to {}",
                                     nameOf(reader), nameOf(receiver)),
                         reply);
@@ -216,7 +217,8 @@ private:
                 ++examined;
             }
         }
-        return judge::Verdict::holds(examined, "no node was polled for another's messages");
+        return analysis::checkers::Verdict::holds(examined,
+                                                  "no node was polled for another's messages");
     }
 
     std::map<std::pair<std::string, std::string>, NodeId> m_receivers; ///< by key and message
@@ -227,7 +229,7 @@ private:
     std::map<NodeId, KafkaOffsets> m_polledAt;
     KafkaOffsets m_committed; ///< the highest, also without an answer
     std::map<NodeId, CommitProbe> m_probes;
-    std::optional<judge::Verdict> m_beyond;
+    std::optional<analysis::checkers::Verdict> m_beyond;
 };
 
 } // namespace
@@ -237,4 +239,4 @@ std::unique_ptr<TargetChecker> logChecker(const std::vector<NodeId>& nodes, cons
     return std::make_unique<LogChecker>(nodes, names);
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

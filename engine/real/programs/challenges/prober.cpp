@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -57,4 +57,4 @@ bool Prober::advance()
     return false;
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -6,7 +6,7 @@
 
 #include <memory>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// Sends the probes of a checker in rounds, until it has none or the time is over.
 class Prober
@@ -36,4 +36,4 @@ private:
     bool m_over = false;
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

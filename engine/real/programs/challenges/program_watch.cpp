@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <set>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -36,9 +36,9 @@ void addSourcesIn(const std::filesystem::path& folder, std::set<std::filesystem:
 
 } // namespace
 
-std::string stampOf(const session::ProgramPlan& plan)
+std::string stampOf(const ProgramPlan& plan)
 {
-    const process::Program program{plan.file, plan.arguments, plan.folder};
+    const support::process::Program program{plan.file, plan.arguments, plan.folder};
     std::error_code error;
     if (!std::filesystem::exists(program.file, error)) {
         return {};
@@ -71,4 +71,4 @@ std::string stampOf(const session::ProgramPlan& plan)
     return stamp;
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

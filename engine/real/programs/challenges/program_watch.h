@@ -5,12 +5,12 @@
 #include <string>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// The sizes and times of the files that make up a program: its own file, the files that its
 /// arguments name, and the sources beside a script or in a folder that an argument names. Empty
 /// while the program's file is missing.
-std::string stampOf(const session::ProgramPlan&);
+std::string stampOf(const ProgramPlan&);
 
 /// Tells when a program has changed. Give it the program's stamp a few times a second.
 class ProgramWatch
@@ -39,4 +39,4 @@ private:
     std::string m_newest;
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

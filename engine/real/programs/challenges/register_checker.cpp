@@ -8,7 +8,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace json = boost::json;
 
@@ -38,9 +38,9 @@ public:
     void ended(const WorkloadOperation& operation, bool isProbe) override
     {
         const auto& asked = operation.asked.at("txn").as_array();
-        const bool answered = operation.ending == history::Ending::Ok;
+        const bool answered = operation.ending == analysis::history::Ending::Ok;
         const Transaction transaction{operation.node, operation.request, operation.reply,
-                                      operation.ending != history::Ending::Unknown};
+                                      operation.ending != analysis::history::Ending::Unknown};
         for (const auto& each : asked) {
             const auto& step = each.as_array();
             m_highestKey = isProbe ? m_highestKey : std::max(m_highestKey, step[1].as_int64());
@@ -110,7 +110,7 @@ public:
               {Of::OwnWrites, "no transaction read a key after writing it"}}) {
             const auto examined = m_examined.find(target);
             verdicts.emplace(target,
-                             judge::Verdict::holds(
+                             analysis::checkers::Verdict::holds(
                                  examined != m_examined.end() ? examined->second : 0, lacking));
         }
         verdicts.emplace(Of::Storage, visibilityVerdict(Of::Storage));
@@ -143,7 +143,7 @@ private:
 
     void fails(Target::Of target, EventId event, std::string how)
     {
-        m_failures.emplace(target, judge::Verdict::broken(std::move(how), event));
+        m_failures.emplace(target, analysis::checkers::Verdict::broken(std::move(how), event));
     }
 
     /// A read may end before the write that it shows, so they are judged later.
@@ -195,7 +195,7 @@ private:
     }
 
     /// Storage: each node shows its own writes to later transactions. Replication: those of others.
-    [[nodiscard]] judge::Verdict visibilityVerdict(Target::Of target) const
+    [[nodiscard]] analysis::checkers::Verdict visibilityVerdict(Target::Of target) const
     {
         const bool ofOthers = target == Target::Of::Replication;
         std::uint64_t examined = 0;
@@ -211,7 +211,7 @@ private:
                 } else if (probe == m_probeReads.end()) {
                     isComplete = false;
                 } else {
-                    return judge::Verdict::broken(
+                    return analysis::checkers::Verdict::broken(
                         fmt::format("{} never read what another transaction wrote at {}, not even "
                                     "key {} after all faults had ended",
                                     nameOf(reader), nameOf(writer), probeKeyOf(writer)),
@@ -219,8 +219,8 @@ private:
                 }
             }
         }
-        return judge::Verdict::holds(isComplete ? examined : 0,
-                                     "no write and later read of it were answered");
+        return analysis::checkers::Verdict::holds(isComplete ? examined : 0,
+                                                  "no write and later read of it were answered");
     }
 
     std::map<std::pair<std::string, std::string>, Transaction> m_writers; ///< by key and value
@@ -241,4 +241,4 @@ std::unique_ptr<TargetChecker> registerChecker(const std::vector<NodeId>& nodes,
     return std::make_unique<RegisterChecker>(nodes, names);
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 
 // Recordings hold the result of a run as texts. Only this file writes and reads them.
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -151,4 +151,4 @@ RunResult resultIn(const trace::Trace& trace, EventId last)
     return result;
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// What a run that is over has recorded about itself. Recordings have it too.
 struct RunResult
@@ -23,4 +23,4 @@ RunResult resultIn(const trace::Trace&, EventId last);
 /// has only the targets that the challenge had then.
 std::vector<TargetOutcome> targetsIn(const Challenge&, const trace::Trace&, EventId last);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -10,9 +10,9 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
-using TargetVerdicts = std::map<Target::Of, judge::Verdict>;
+using TargetVerdicts = std::map<Target::Of, analysis::checkers::Verdict>;
 
 /// Judges what the text of a challenge asks for, and Maelstrom does not check. Where the workload's
 /// operations do not show enough, it sends probes: requests at the end of the run, after all
@@ -62,4 +62,4 @@ std::unique_ptr<TargetChecker> broadcastChecker(const std::vector<NodeId>&, cons
 std::unique_ptr<TargetChecker> logChecker(const std::vector<NodeId>&, const Names&);
 std::unique_ptr<TargetChecker> registerChecker(const std::vector<NodeId>&, const Names&);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -14,7 +14,7 @@ TargetOutcome outcomeOfFurtherTarget(const Target& target, const TargetVerdicts&
     const auto verdict = found != verdicts.end()
         ? found->second
         : Verdict::notJudged("the run has another workload");
-    if (verdict.standing() == judge::Standing::Holds) {
+    if (verdict.standing() == analysis::checkers::Standing::Holds) {
         return {target.text, Is::Met, fmt::format("{} examined", verdict.examined())};
     }
     return {target.text, verdict.isBroken() ? Is::Missed : Is::NotJudged, verdict.text,
@@ -74,7 +74,8 @@ TargetOutcome outcomeOfTarget(const Target& target, const Finished& run,
 std::unique_ptr<TargetChecker> checkerOf(const Challenge& challenge, std::string_view workload,
                                          const std::vector<NodeId>& nodes, const Names& names)
 {
-    const auto own = std::ranges::find(challenge.settings, "workload", &scenario::Setting::key);
+    const auto own =
+        std::ranges::find(challenge.settings, "workload", &scenario::parser::Setting::key);
     if (own->value != workload || std::ranges::none_of(challenge.targets, &Target::isFurther)) {
         return nullptr;
     }
@@ -93,10 +94,11 @@ void recordTargets(const Challenge& challenge, const TargetVerdicts& further, Fi
         const auto event = recordOutcome(outcome, ++number, journal);
         if (outcome.is == Is::Missed && (target.below != 0 || target.isFurther())
             && run.problem.empty()) {
-            run.lines.push_back({0, target.text, true, script::LineReport::Is::Failed, event,
+            run.lines.push_back({0, target.text, true,
+                                 scenario::interpreter::LineReport::Is::Failed, event,
                                  Verdict::broken(target.text + ": " + outcome.measured, event)});
         }
     }
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -4,7 +4,7 @@
 #include "engine/real/programs/run.h"
 #include "engine/real/programs/vocabulary.h"
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// Messages per operation, rounded down: what is shown is under a limit whenever the figure is.
 std::string messagesText(const Figures&);
@@ -18,4 +18,4 @@ EventId recordOutcome(const TargetOutcome&, std::uint16_t number, Journal&);
 /// makes the run fail like a line of its scenario, with the number 0.
 void recordTargets(const Challenge&, const TargetVerdicts& further, Finished&, Journal&);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

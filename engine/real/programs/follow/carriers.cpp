@@ -10,7 +10,7 @@
 #include <cmath>
 #include <unordered_map>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 using describe::ShapeKind;
 using trace::Kind;
@@ -352,4 +352,4 @@ Carriers::Carriers(const trace::Trace& trace, EventId last, const Holdings& hold
     reader.finish();
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

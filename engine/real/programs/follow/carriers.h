@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// The whole number in a field; nothing if there is none.
 std::optional<std::int64_t> wholeNumberIn(const describe::Value& body, std::string_view field);
@@ -81,4 +81,4 @@ struct Carriers
     std::map<NodeId, std::vector<EventId>> crashes;
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

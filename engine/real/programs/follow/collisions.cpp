@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 using trace::Kind;
 
@@ -328,4 +328,4 @@ CounterFindings counterFindingsOf(const trace::Trace& trace, EventId last)
     return std::move(reader.findings);
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -5,10 +5,10 @@
 
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// Adds to the breaches of a set or a counter where their value stopped or which writes collided,
 /// and lets them lead to that event.
 void explainBreaches(const trace::Trace&, std::vector<Verdict>&);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

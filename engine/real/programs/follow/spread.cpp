@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <tuple>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -471,4 +471,4 @@ Explained spreadOf(const trace::Trace& trace, const Holdings& holdings, const Ca
     return told;
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -3,7 +3,7 @@
 #include "engine/real/programs/follow/carriers.h"
 #include "engine/real/programs/follow/story.h"
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// A story, and its cause as the end of a verdict's sentence: "it stopped between n1 and n2".
 struct Explained
@@ -24,4 +24,4 @@ struct CounterFindings
 
 CounterFindings counterFindingsOf(const trace::Trace&, EventId last);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -102,7 +102,7 @@ std::optional<std::int64_t> valueAt(const trace::Trace& trace, EventId id)
         return std::nullopt;
     }
     if (trace[id].kind == trace::Kind::Violation) {
-        return judge::lostValueIn(trace::textOf(trace[id]));
+        return analysis::checkers::lostValueIn(trace::textOf(trace[id]));
     }
     const auto body = trace[id].payload->describe();
     for (const auto* field : {"message", "element", "value"}) {
@@ -143,4 +143,4 @@ void explainBreaches(const trace::Trace& trace, std::vector<Verdict>& breaches)
     }
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// A box of a story's tree, with the line that leads to it.
 struct StoryStep
@@ -81,6 +81,6 @@ struct StoryLook
 
 /// The tree, with a legend. It is larger than the look asks for if the boxes need that. The count
 /// of an item's subject is the place of its step.
-picture::Drawing drawStory(const Story&, const StoryLook&, const picture::TextMeasure&);
+render::Drawing drawStory(const Story&, const StoryLook&, const render::TextMeasure&);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -11,7 +11,7 @@ namespace {
 class StoryPainter
 {
 public:
-    StoryPainter(const Story& story, const StoryLook& look, const picture::TextMeasure& measure)
+    StoryPainter(const Story& story, const StoryLook& look, const render::TextMeasure& measure)
         : m_story(&story)
         , m_look(&look)
         , m_measure(&measure)
@@ -42,7 +42,7 @@ public:
                     margin + (room.y - rows * m_cell.y) / 2};
     }
 
-    picture::Drawing draw()
+    render::Drawing draw()
     {
         for (std::size_t i = 1; i < m_story->steps.size(); ++i) {
             drawWay(i);
@@ -55,8 +55,8 @@ public:
     }
 
 private:
-    using Ink = picture::Ink;
-    using Point = picture::Point;
+    using Ink = render::Ink;
+    using Point = render::Point;
     using Is = StoryStep::Is;
     using Way = StoryStep::Way;
 
@@ -110,11 +110,11 @@ private:
     [[nodiscard]] double widthOf(const StoryStep& step, double scale) const
     {
         return scale
-            * (m_measure->width(m_look->translate(step.label), picture::Typeface::UiBold, type)
+            * (m_measure->width(m_look->translate(step.label), render::Typeface::UiBold, type)
                + 12);
     }
 
-    [[nodiscard]] picture::Rect boxOf(std::size_t place) const
+    [[nodiscard]] render::Rect boxOf(std::size_t place) const
     {
         const auto& step = m_story->steps[place];
         const auto depth = static_cast<double>(step.depth);
@@ -126,10 +126,10 @@ private:
                 m_corner.y + (at.y + 0.5) * m_cell.y - height / 2, width, height};
     }
 
-    [[nodiscard]] picture::Subject subjectOf(std::size_t place) const
+    [[nodiscard]] render::Subject subjectOf(std::size_t place) const
     {
         const auto& step = m_story->steps[place];
-        return {picture::Subject::Kind::Event, step.event, step.node, {}, place};
+        return {render::Subject::Kind::Event, step.event, step.node, {}, place};
     }
 
     static Ink inkOf(Is is)
@@ -140,13 +140,13 @@ private:
                               : Ink::Muted;
     }
 
-    static picture::Stroke strokeOf(Way way, bool guess)
+    static render::Stroke strokeOf(Way way, bool guess)
     {
-        using picture::Dash;
+        using render::Dash;
         const auto dash = guess ? Dash::Dashed : Dash::Solid;
-        return way == Way::Never ? picture::Stroke{Ink::Muted, 1.2, Dash::Dotted}
-            : way == Way::Lost   ? picture::Stroke{Ink::Bad, 1.6, dash}
-                                 : picture::Stroke{Ink::Calm, 1.6, dash};
+        return way == Way::Never ? render::Stroke{Ink::Muted, 1.2, Dash::Dotted}
+            : way == Way::Lost   ? render::Stroke{Ink::Bad, 1.6, dash}
+                                 : render::Stroke{Ink::Calm, 1.6, dash};
     }
 
     /// A line with right angles; what happened on it stands on its last part.
@@ -163,20 +163,20 @@ private:
         const Point turn = m_downwards ? Point{to.x, fork.y} : Point{fork.x, to.y};
         const auto stroke = strokeOf(step.way, step.guess);
         // Steps with one parent share this part, so it shows only whether anything was sent.
-        m_drawing.add(picture::PathItem{
+        m_drawing.add(render::PathItem{
             {from, fork, turn}, step.way == Way::Never ? stroke : strokeOf(Way::Came, step.guess)});
-        m_drawing.add(picture::LineItem{turn, to, stroke, step.way == Way::Came}, subjectOf(place));
+        m_drawing.add(render::LineItem{turn, to, stroke, step.way == Way::Came}, subjectOf(place));
         const Point middle{(turn.x + to.x) / 2, (turn.y + to.y) / 2};
         if (step.way == Way::Lost) {
-            m_drawing.add(picture::MarkItem{picture::Mark::Death, middle, 12 * m_scale, Ink::Bad},
+            m_drawing.add(render::MarkItem{render::Mark::Death, middle, 12 * m_scale, Ink::Bad},
                           subjectOf(place));
         }
         if (step.guess) {
-            m_drawing.add(picture::TextItem{{middle.x + 4, middle.y + (m_downwards ? 4 : -4)},
-                                            "?",
-                                            Ink::Cursor,
-                                            type,
-                                            picture::Typeface::UiBold});
+            m_drawing.add(render::TextItem{{middle.x + 4, middle.y + (m_downwards ? 4 : -4)},
+                                           "?",
+                                           Ink::Cursor,
+                                           type,
+                                           render::Typeface::UiBold});
         }
     }
 
@@ -187,31 +187,31 @@ private:
         const auto ink = inkOf(step.is);
         const bool behind = step.way == Way::Never && !step.stop;
         if (m_look->chosen == place) {
-            m_drawing.add(picture::RectItem{box.grown(3), 8, {}, false, {Ink::Cursor, 2}, true});
+            m_drawing.add(render::RectItem{box.grown(3), 8, {}, false, {Ink::Cursor, 2}, true});
         }
-        m_drawing.add(picture::RectItem{box,
-                                        5,
-                                        {ink, behind ? 0.05 : 0.2},
-                                        true,
-                                        {ink, 1.3, picture::Dash::Solid, behind ? 0.5 : 1},
-                                        true},
+        m_drawing.add(render::RectItem{box,
+                                       5,
+                                       {ink, behind ? 0.05 : 0.2},
+                                       true,
+                                       {ink, 1.3, render::Dash::Solid, behind ? 0.5 : 1},
+                                       true},
                       subjectOf(place));
         const auto size = type * m_scale;
-        m_drawing.add(picture::TextItem{{box.centre().x, box.centre().y + size * 0.36},
-                                        m_look->translate(step.label),
-                                        behind ? Ink::Muted : Ink::Text,
-                                        size,
-                                        picture::Typeface::UiBold,
-                                        picture::Align::Centre},
+        m_drawing.add(render::TextItem{{box.centre().x, box.centre().y + size * 0.36},
+                                       m_look->translate(step.label),
+                                       behind ? Ink::Muted : Ink::Text,
+                                       size,
+                                       render::Typeface::UiBold,
+                                       render::Align::Centre},
                       subjectOf(place));
-        const auto asideWidth = m_measure->width(step.aside, picture::Typeface::Ui, type);
+        const auto asideWidth = m_measure->width(step.aside, render::Typeface::Ui, type);
         if (!m_downwards && m_cell.y >= box.height + 18 && m_cell.x >= asideWidth + 8) {
-            m_drawing.add(picture::TextItem{{box.centre().x, box.y + box.height + 14},
-                                            step.aside,
-                                            Ink::Muted,
-                                            type,
-                                            picture::Typeface::Ui,
-                                            picture::Align::Centre});
+            m_drawing.add(render::TextItem{{box.centre().x, box.y + box.height + 14},
+                                           step.aside,
+                                           Ink::Muted,
+                                           type,
+                                           render::Typeface::Ui,
+                                           render::Align::Centre});
         }
     }
 
@@ -225,26 +225,26 @@ private:
             }
             sample();
             const auto words = m_look->translate(text);
-            m_drawing.add(picture::TextItem{{at.x + 26, at.y + 4}, words, Ink::Muted, type});
-            at.x += 42 + m_measure->width(words, picture::Typeface::Ui, type);
+            m_drawing.add(render::TextItem{{at.x + 26, at.y + 4}, words, Ink::Muted, type});
+            at.x += 42 + m_measure->width(words, render::Typeface::Ui, type);
         };
         const auto box = [&](Is is, const std::string& text) {
             entry([is](const StoryStep& step) { return step.is == is; }, text,
                   [&] {
-                      m_drawing.add(picture::RectItem{{at.x + 4, at.y - 5, 16, 10},
-                                                      3,
-                                                      {inkOf(is), 0.2},
-                                                      true,
-                                                      {inkOf(is)},
-                                                      true});
+                      m_drawing.add(render::RectItem{{at.x + 4, at.y - 5, 16, 10},
+                                                     3,
+                                                     {inkOf(is), 0.2},
+                                                     true,
+                                                     {inkOf(is)},
+                                                     true});
                   });
         };
         const auto line = [&](Way way, bool guess, const std::string& text) {
             entry([=](const StoryStep& step) { return guess ? step.guess : step.way == way; }, text,
                   [&] {
-                      m_drawing.add(picture::LineItem{at, {at.x + 20, at.y}, strokeOf(way, guess)});
+                      m_drawing.add(render::LineItem{at, {at.x + 20, at.y}, strokeOf(way, guess)});
                       if (way == Way::Lost) {
-                          m_drawing.add(picture::MarkItem{picture::Mark::Death, {at.x + 10, at.y}});
+                          m_drawing.add(render::MarkItem{render::Mark::Death, {at.x + 10, at.y}});
                       }
                   });
         };
@@ -260,7 +260,7 @@ private:
 
     const Story* m_story;
     const StoryLook* m_look;
-    const picture::TextMeasure* m_measure;
+    const render::TextMeasure* m_measure;
     std::vector<double> m_across; ///< by step, in leaves
     double m_leaves = 0;
     double m_levels = 1;
@@ -269,16 +269,16 @@ private:
     double m_scale = 1;
     Point m_cell{};
     Point m_corner{};
-    picture::Drawing m_drawing;
+    render::Drawing m_drawing;
 };
 
 } // namespace
 
-picture::Drawing drawStory(const Story& story, const StoryLook& look,
-                           const picture::TextMeasure& measure)
+render::Drawing drawStory(const Story& story, const StoryLook& look,
+                          const render::TextMeasure& measure)
 {
-    return story.steps.empty() ? picture::Drawing{look.width, look.height, {}}
+    return story.steps.empty() ? render::Drawing{look.width, look.height, {}}
                                : StoryPainter(story, look, measure).draw();
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

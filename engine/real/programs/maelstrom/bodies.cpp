@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -78,4 +78,4 @@ describe::ShapePtr Bodies::typesOf(trace::Channel channel) const
     return std::make_shared<const describe::Shape>(std::move(all));
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// Describes the bodies of messages as payloads, and remembers which types there were.
 class Bodies
@@ -48,4 +48,4 @@ private:
     std::array<std::vector<Type>, 3> m_types; ///< by channel
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace json = boost::json;
 
@@ -95,4 +95,4 @@ std::string whyNoAnswer(const Message& message, std::int64_t request)
                        request);
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// A message of Maelstrom's protocol: {"src": "c1", "dest": "n2", "body": {"type": "read", …}}.
 struct Message
@@ -42,4 +42,4 @@ void seal(Message&, std::uint64_t id);
 /// Why a message does not count as the answer to the request with that msg_id.
 std::string whyNoAnswer(const Message&, std::int64_t request);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace json = boost::json;
 
@@ -94,4 +94,4 @@ void SchemaChecker::checkAnswer(const Message& answer, std::string_view readFiel
     }
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

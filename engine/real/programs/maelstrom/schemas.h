@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// Collects what Maelstrom's schemas refuse, although the judges of the workloads can read it.
 class SchemaChecker
@@ -32,4 +32,4 @@ private:
     std::vector<Remark> m_refusals;
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

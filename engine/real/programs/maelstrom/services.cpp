@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <optional>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace json = boost::json;
 
@@ -180,4 +180,4 @@ json::object Services::eventual(const std::string& key, json::object request)
     return std::move(served.reply);
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// The nodes that Maelstrom provides: programs build on them.
 class Services
@@ -70,4 +70,4 @@ private:
     std::int64_t m_timestamp = 0;
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

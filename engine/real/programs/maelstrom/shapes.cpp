@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace json = boost::json;
 using describe::Facet;
@@ -82,8 +82,8 @@ double realOf(const json::value& value)
 
 std::string stringOf(const json::value& value)
 {
-    if (judge::isWideNumber(value)) {
-        return judge::jsonText(value);
+    if (analysis::checkers::isWideNumber(value)) {
+        return analysis::checkers::jsonText(value);
     }
     const auto* text = value.if_string();
     return text != nullptr ? std::string(text->data(), text->size()) : std::string();
@@ -293,7 +293,7 @@ Value Shapes::value(const json::object& members, const ShapePtr& shape) const
         if (member != nullptr) {
             fields.push_back(value(*member, field.shape));
         } else if (field.shape == m_json) {
-            fields.push_back(Value::text(m_json, judge::jsonText(members)));
+            fields.push_back(Value::text(m_json, analysis::checkers::jsonText(members)));
         } else {
             fields.push_back(describe::zero(field.shape));
         }
@@ -304,7 +304,7 @@ Value Shapes::value(const json::object& members, const ShapePtr& shape) const
 Value Shapes::value(const json::value& from, const ShapePtr& shape) const
 {
     if (shape == m_json) {
-        return Value::text(shape, judge::jsonText(from));
+        return Value::text(shape, analysis::checkers::jsonText(from));
     }
     Value::List children;
     switch (shape->kind) {
@@ -342,4 +342,4 @@ Value Shapes::value(const json::value& from, const ShapePtr& shape) const
     return members != nullptr ? value(*members, shape) : describe::zero(shape);
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

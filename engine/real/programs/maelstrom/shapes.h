@@ -11,7 +11,7 @@
 #include <string_view>
 #include <unordered_map>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// Infers shapes for JSON values, which have no declared types. Equal types have the same shape.
 /// The number and size of shapes are limited; values beyond the limits are shown as JSON text.
@@ -59,4 +59,4 @@ private:
     describe::ShapePtr m_empty; ///< {}
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

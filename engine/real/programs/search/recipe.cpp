@@ -12,7 +12,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 using trace::Kind;
 
@@ -85,14 +85,15 @@ std::optional<std::string> wordsOfRequest(const Workload& workload, const trace:
                                                        : std::nullopt;
 }
 
-bool isFault(const std::optional<scenario::Act>& act)
+bool isFault(const std::optional<scenario::parser::Act>& act)
 {
-    return act && !std::holds_alternative<scenario::Request>(*act)
-        && !std::holds_alternative<scenario::Load>(*act)
-        && !std::holds_alternative<scenario::MessageAction>(*act);
+    return act && !std::holds_alternative<scenario::parser::Request>(*act)
+        && !std::holds_alternative<scenario::parser::Load>(*act)
+        && !std::holds_alternative<scenario::parser::MessageAction>(*act);
 }
 
-void addNetworkSettings(const sim::LinkModel& network, std::vector<scenario::Setting>& settings)
+void addNetworkSettings(const sim::LinkModel& network,
+                        std::vector<scenario::parser::Setting>& settings)
 {
     if (network.latency != sim::LatencyModel{}) {
         settings.push_back({"latency", toText(network.latency)});
@@ -109,11 +110,11 @@ void addNetworkSettings(const sim::LinkModel& network, std::vector<scenario::Set
     }
 }
 
-scenario::Cluster clusterLineOf(const Settings& settings, const Recipe& recipe)
+scenario::parser::Cluster clusterLineOf(const Settings& settings, const Recipe& recipe)
 {
     const Settings usual;
     const auto& terms = settings.terms;
-    scenario::Cluster cluster{"program"};
+    scenario::parser::Cluster cluster{"program"};
     const auto add = [&](bool needed, const char* key, const auto& value) {
         if (needed) {
             cluster.settings.push_back({key, fmt::format("{}", value)});
@@ -200,11 +201,11 @@ std::string quotedWord(const std::string& word)
     return "'" + quoted + "'";
 }
 
-std::string commandOf(const process::Program& program)
+std::string commandOf(const support::process::Program& program)
 {
     auto words = program.arguments;
     const auto name = program.file.filename().string();
-    const auto inPath = process::findProgram({name}, program.folder);
+    const auto inPath = support::process::findProgram({name}, program.folder);
     const auto relative = program.file.lexically_normal().lexically_relative(program.folder);
     words.insert(words.begin(),
                  inPath && inPath->file == program.file               ? name
@@ -245,16 +246,17 @@ std::optional<Symptom> failureIn(const Settings& settings, const trace::Trace& t
     return std::nullopt;
 }
 
-std::optional<scenario::Act> Recipe::Line::fault() const
+std::optional<scenario::parser::Act> Recipe::Line::fault() const
 {
-    return to ? std::nullopt : acts::parseAct(words);
+    return to ? std::nullopt : faults::actions::parseAct(words);
 }
 
 bool Recipe::Line::mends() const
 {
     const auto act = fault();
-    const auto verb = act ? acts::verbOf(*act) : acts::Verb::Other;
-    return verb == acts::Verb::Restart || verb == acts::Verb::Resume || verb == acts::Verb::Heal;
+    const auto verb = act ? faults::actions::verbOf(*act) : faults::actions::Verb::Other;
+    return verb == faults::actions::Verb::Restart || verb == faults::actions::Verb::Resume
+        || verb == faults::actions::Verb::Heal;
 }
 
 RunSize Recipe::size() const
@@ -280,7 +282,7 @@ Recipe recipeOf(const Settings& settings, const trace::Trace& trace, bool spelle
         const auto at = inWholeMilliseconds(event.at - ready);
         if (event.kind == Kind::Act) {
             Recipe::Line line{at, trace::textOf(event)};
-            recipe.end = line.words == toText(scenario::Statement(scenario::Stop{}))
+            recipe.end = line.words == toText(scenario::parser::Statement(scenario::parser::Stop{}))
                 ? at
                 : std::max(recipe.end, at);
             if (isFault(line.fault())) {
@@ -320,4 +322,4 @@ std::string scenarioOf(const Settings& settings, const Recipe& recipe)
     return text;
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

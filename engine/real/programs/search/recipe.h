@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// What a smaller run must show again: a rule that is broken, and what is part of that.
 struct Symptom
@@ -37,7 +37,7 @@ struct Recipe
         NodeId to{}; ///< of a request; none for a fault
 
         /// Nothing for a request.
-        [[nodiscard]] std::optional<scenario::Act> fault() const;
+        [[nodiscard]] std::optional<scenario::parser::Act> fault() const;
 
         /// Whether it ends a fault.
         [[nodiscard]] bool mends() const;
@@ -61,7 +61,7 @@ struct Recipe
 Recipe recipeOf(const Settings&, const trace::Trace&, bool spelled);
 
 /// The command that starts the program in its folder, as short as it can be.
-std::string commandOf(const process::Program&);
+std::string commandOf(const support::process::Program&);
 
 /// One word of a command, in quotes if it has blanks or quotes.
 std::string quotedWord(const std::string&);
@@ -80,4 +80,4 @@ std::vector<Recipe> withFewerLines(const Recipe&);
 std::vector<Recipe> withCalmerNetwork(const Recipe&, const Symptom&);
 std::vector<Recipe> withLessTime(const Recipe&);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

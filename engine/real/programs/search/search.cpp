@@ -10,7 +10,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 using namespace std::chrono_literals;
 
@@ -138,15 +138,16 @@ private:
     /// Nothing if the run does not fail in the same way, or is not the one that was written.
     [[nodiscard]] std::optional<FailedRun> attempt(const std::string& text) const
     {
-        auto parsed = scenario::parseScenario(text);
+        auto parsed = scenario::parser::parseScenario(text);
         const auto settings = parsed ? settingsOf(std::move(*parsed)) : parsed.error();
         if (!settings) {
             return std::nullopt;
         }
         auto kept = runAndKeep(std::make_shared<const Settings>(*settings), m_progress->cancelled);
         const auto& finished = kept->result;
-        const bool whole = std::ranges::count(finished.lines, script::LineReport::Is::Failed,
-                                              &script::LineReport::is)
+        const bool whole =
+            std::ranges::count(finished.lines, scenario::interpreter::LineReport::Is::Failed,
+                               &scenario::interpreter::LineReport::is)
             == 0;
         auto symptom = whole ? failureIn(*settings, *finished.trace, &m_first) : std::nullopt;
         return symptom ? std::optional(FailedRun{std::move(*symptom), std::move(kept)})
@@ -332,4 +333,4 @@ Result<SeedsTried> searchSeeds(const Settings& settings, const SearchOptions& op
     return seeds;
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 struct KeptRun;
 struct Settings;
@@ -99,4 +99,4 @@ Result<SeedsTried> searchSeeds(const Settings&, const SearchOptions&, const Prog
 Result<Shrunk> shrinkFailure(const Settings&, const trace::Trace&, const SearchOptions&,
                              const Progress&);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

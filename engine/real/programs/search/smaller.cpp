@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 using namespace std::chrono_literals;
 
@@ -20,10 +20,10 @@ Duration breathOf(const Recipe& recipe)
 }
 
 /// Whether `heal` alone undoes it.
-bool changesCuts(const scenario::Act& act)
+bool changesCuts(const scenario::parser::Act& act)
 {
-    using enum acts::Verb;
-    const auto verb = acts::verbOf(act);
+    using enum faults::actions::Verb;
+    const auto verb = faults::actions::verbOf(act);
     return verb == Cut || verb == Heal || verb == Partition || verb == Isolate;
 }
 
@@ -33,13 +33,14 @@ void dropMendedFaults(std::vector<Recipe::Line>& faults)
     std::vector<Recipe::Line> left;
     for (auto& line : faults) {
         const auto act = line.fault().value();
-        const auto* onNode = std::get_if<scenario::NodeAction>(&act);
-        if (act == scenario::Act(acts::LinkAction{acts::Verb::Heal})) {
+        const auto* onNode = std::get_if<scenario::parser::NodeAction>(&act);
+        if (act
+            == scenario::parser::Act(faults::actions::LinkAction{faults::actions::Verb::Heal})) {
             std::erase_if(left, [](const auto& each) { return changesCuts(each.fault().value()); });
         } else if (onNode != nullptr && line.mends()) {
-            using enum acts::Verb;
-            const scenario::Act ended =
-                scenario::NodeAction{onNode->verb == Restart ? Crash : Pause, onNode->node};
+            using enum faults::actions::Verb;
+            const scenario::parser::Act ended =
+                scenario::parser::NodeAction{onNode->verb == Restart ? Crash : Pause, onNode->node};
             std::erase_if(left, [&](const auto& each) { return each.fault() == ended; });
         } else {
             left.push_back(std::move(line));
@@ -76,7 +77,8 @@ std::optional<std::string> faultAmong(const Recipe::Line& fault, std::uint32_t n
                                       const std::map<NodeId, NodeId>& kept, const Names& names)
 {
     const auto& words = fault.words;
-    const bool isPartition = std::holds_alternative<scenario::Partition>(fault.fault().value());
+    const bool isPartition =
+        std::holds_alternative<scenario::parser::Partition>(fault.fault().value());
     const auto isWord = ascii::isAlnum;
     std::string renamed;
     for (auto at = words.begin(); at != words.end();) {
@@ -276,4 +278,4 @@ std::vector<Recipe> withLessTime(const Recipe& whole)
     return recipes;
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::real::programs {
 namespace {
 
 /// How long the programs of a paused run may answer a step or an act.
@@ -13,21 +13,20 @@ constexpr std::chrono::milliseconds timeToAnswer{100};
 
 void ProgramSource::Programs::renew()
 {
-    host =
-        std::make_unique<programs::Host>(*settings, watchdog, std::make_shared<programs::Tape>());
+    host = std::make_unique<Host>(*settings, watchdog, std::make_shared<Tape>());
 }
 
-ProgramSource::ProgramSource(std::shared_ptr<const programs::Settings> settings)
+ProgramSource::ProgramSource(std::shared_ptr<const Settings> settings)
     : ProgramSource(std::make_shared<Programs>(), {})
 {
     m_programs->settings = std::move(settings);
     m_programs->renew();
-    Playback stopped;
+    session::Playback stopped;
     remember(stopped);
 }
 
 ProgramSource::ProgramSource(std::shared_ptr<Programs> programs, Past past)
-    : Source(programAbilities)
+    : session::Source(session::programAbilities)
     , m_programs(std::move(programs))
     , m_past(std::move(past))
 {
@@ -39,25 +38,25 @@ bool ProgramSource::hasPrograms() const
     return m_programs->host && host().tape() == m_past.tape && m_past.tape->size() == m_past.inputs;
 }
 
-bool ProgramSource::isBusy(const Playback& playback) const
+bool ProgramSource::isBusy(const session::Playback& playback) const
 {
     return !m_past.result
         && (playback.running() || !m_acts.empty()
             || (hasPrograms() && (m_programs->byHand || Clock::now() < m_listensUntil)));
 }
 
-void ProgramSource::start(Playback& playback)
+void ProgramSource::start(session::Playback& playback)
 {
-    m_programs->byHand = m_programs->byHand && playback.goal().kind != Goal::Kind::Play;
+    m_programs->byHand = m_programs->byHand && playback.goal().kind != session::Goal::Kind::Play;
     if (m_past.result) {
-        playback.stop(Status::Kind::Paused);
+        playback.stop(session::Status::Kind::Paused);
     }
 }
 
-Duration ProgramSource::advance(Playback& playback)
+Duration ProgramSource::advance(session::Playback& playback)
 {
     if (m_past.inputs == 0) {
-        (void)host().give({programs::Input::Kind::Start});
+        (void)host().give({Input::Kind::Start});
         m_listensUntil = Clock::now() + timeToAnswer;
         remember(playback);
     } else if (isBusy(playback) && hasPrograms()) {
@@ -69,12 +68,12 @@ Duration ProgramSource::advance(Playback& playback)
         return {};
     }
     if (m_programs->host) {
-        host().setMode(programs::Host::Mode::Frozen);
+        host().setMode(Host::Mode::Frozen);
     }
-    return untilWoken;
+    return session::untilWoken;
 }
 
-void ProgramSource::halt(const Playback&, Halt why)
+void ProgramSource::halt(const session::Playback&, Halt why)
 {
     if (why != Halt::OtherBranch) {
         m_programs->byHand = why == Halt::ByHand;
@@ -104,21 +103,19 @@ void ProgramSource::close()
     m_programs->host.reset();
 }
 
-void ProgramSource::turn(Playback& playback)
+void ProgramSource::turn(session::Playback& playback)
 {
-    using Mode = programs::Host::Mode;
+    using Mode = Host::Mode;
     auto& world = host().world();
     host().setMode(playback.running() ? Mode::Playing : Mode::Listening);
-    const programs::Host::Enough enough = [&](programs::Input::Kind kind) {
-        return reached(playback, kind);
-    };
-    for (const auto end = Clock::now() + sliceTime; Clock::now() < end;) {
-        if (host().turn(sliceTime, enough)) {
+    const Host::Enough enough = [&](Input::Kind kind) { return reached(playback, kind); };
+    for (const auto end = Clock::now() + session::sliceTime; Clock::now() < end;) {
+        if (host().turn(session::sliceTime, enough)) {
             break;
         }
         if (world.over()
             || (playback.running() && host().now() >= playback.until().value_or(Instant::max()))) {
-            playback.stop(Status::Kind::Paused);
+            playback.stop(session::Status::Kind::Paused);
             break;
         }
     }
@@ -133,7 +130,7 @@ void ProgramSource::turn(Playback& playback)
 }
 
 /// Shows an input to the playback, and returns whether that has stopped it.
-bool ProgramSource::reached(Playback& playback, programs::Input::Kind kind)
+bool ProgramSource::reached(session::Playback& playback, Input::Kind kind)
 {
     if (!playback.running()) {
         return false;
@@ -142,9 +139,9 @@ bool ProgramSource::reached(Playback& playback, programs::Input::Kind kind)
         const auto states = host().world().states();
         const EventId last(states->trace()->size());
         const auto state = playback.asksStates() ? states->at(last) : trace::ClusterState{};
-        const query::RecordedCluster nodes(state);
+        const analysis::query::RecordedCluster nodes(state);
         playback.judge(states->trace(), last, &nodes);
-    } else if (kind == programs::Input::Kind::Arrival) {
+    } else if (kind == Input::Kind::Arrival) {
         playback.countStep();
         if (!playback.running()) {
             m_listensUntil = Clock::now() + timeToAnswer;
@@ -154,7 +151,7 @@ bool ProgramSource::reached(Playback& playback, programs::Input::Kind kind)
 }
 
 /// Starts new programs for this branch, and brings them a slice closer to its end.
-void ProgramSource::revive(Playback& playback)
+void ProgramSource::revive(session::Playback& playback)
 {
     auto& repetition = m_programs->repetition;
     if (!repetition) {
@@ -162,11 +159,11 @@ void ProgramSource::revive(Playback& playback)
         repetition.emplace(host(), m_past.tape, m_past.inputs, m_programs->settings->patience);
         news().problem = "";
     }
-    const auto done = repetition->advance(sliceTime);
+    const auto done = repetition->advance(session::sliceTime);
     invalidate();
     if (!done) {
         giveUp();
-        playback.stop(Status::Kind::Paused);
+        playback.stop(session::Status::Kind::Paused);
         news().problem = "the run cannot be repeated: " + done.error().message;
     } else if (*done) {
         news().problem = repetition->differences();
@@ -179,13 +176,13 @@ void ProgramSource::revive(Playback& playback)
     }
 }
 
-void ProgramSource::act(const UserAct& act, Playback& playback)
+void ProgramSource::act(const session::UserAct& act, session::Playback& playback)
 {
     m_acts.push_back(act.name);
     doActs(playback);
 }
 
-void ProgramSource::doActs(Playback& playback)
+void ProgramSource::doActs(session::Playback& playback)
 {
     if (m_past.result && !m_acts.empty()) {
         m_acts.clear();
@@ -197,8 +194,8 @@ void ProgramSource::doActs(Playback& playback)
         return;
     }
     for (auto& line : std::exchange(m_acts, {})) {
-        host().setMode(programs::Host::Mode::Listening);
-        if (const auto done = host().give({programs::Input::Kind::Act, {}, std::move(line)})) {
+        host().setMode(Host::Mode::Listening);
+        if (const auto done = host().give({Input::Kind::Act, {}, std::move(line)})) {
             m_past.acts.push_back(host().tape()->size() - 1);
             news().acted = true;
             m_listensUntil = Clock::now() + timeToAnswer;
@@ -210,7 +207,7 @@ void ProgramSource::doActs(Playback& playback)
 }
 
 /// Makes what the host has done the past of this branch.
-void ProgramSource::remember(Playback& playback)
+void ProgramSource::remember(session::Playback& playback)
 {
     auto& world = host().world();
     m_past.states = world.states();
@@ -225,15 +222,15 @@ void ProgramSource::remember(Playback& playback)
     m_past.lines = world.script().lines();
     m_past.remarks = world.script().remarks();
     if (world.over() && !m_past.result) {
-        m_past.result = std::make_shared<const programs::Finished>(world.result());
+        m_past.result = std::make_shared<const Finished>(world.result());
         const auto& breaches = m_past.result->verdict.breaches;
         news().problem = breaches.empty() ? m_past.result->problem : breaches.front().text;
-        playback.stop(Status::Kind::Paused);
+        playback.stop(session::Status::Kind::Paused);
     }
     invalidate();
 }
 
-SourcePtr ProgramSource::shortened(std::size_t inputs) const
+session::SourcePtr ProgramSource::shortened(std::size_t inputs) const
 {
     auto past = m_past;
     const auto& input = (*past.tape)[inputs - 1];
@@ -243,9 +240,8 @@ SourcePtr ProgramSource::shortened(std::size_t inputs) const
     past.now = input.at;
     past.states = std::make_shared<const trace::LoggedStates>(trace.fork(past.last, trace.about()),
                                                               m_past.states->log());
-    std::erase_if(past.performed, [&](const programs::PerformedAct& performed) {
-        return performed.event > past.last;
-    });
+    std::erase_if(past.performed,
+                  [&](const PerformedAct& performed) { return performed.event > past.last; });
     std::erase_if(past.acts, [&](std::size_t place) { return place >= inputs; });
 
     if (inputs < m_past.inputs) {
@@ -255,20 +251,20 @@ SourcePtr ProgramSource::shortened(std::size_t inputs) const
 }
 
 /// The fork begins after the input that made the event.
-Result<Source::Fork> ProgramSource::fork(EventId event, const std::string& /*name*/,
-                                         const std::string& /*parent*/) const
+Result<session::Source::Fork> ProgramSource::fork(EventId event, const std::string& /*name*/,
+                                                  const std::string& /*parent*/) const
 {
     const auto begin = m_past.tape->begin();
     const auto last = begin + static_cast<std::ptrdiff_t>(m_past.inputs - 1);
     const auto made = event >= m_past.last
         ? last
-        : std::ranges::lower_bound(begin, last, event, {}, &programs::Input::last);
+        : std::ranges::lower_bound(begin, last, event, {}, &Input::last);
     return Fork{shortened(static_cast<std::size_t>(made - begin) + 1), made->last};
 }
 
-SourcePtr ProgramSource::beforeLastAct() const
+session::SourcePtr ProgramSource::beforeLastAct() const
 {
     return shortened(m_past.acts.back());
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::programs

@@ -6,37 +6,37 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::real::programs {
 namespace {
 
 /// The workload is judged at the end. Until then, only the programs' lines are.
-std::vector<judge::Check> checksOfPrograms(const trace::Trace& trace, EventId last, bool over)
+std::vector<analysis::checkers::Check> checksOfPrograms(const trace::Trace& trace, EventId last,
+                                                        bool over)
 {
     if (over) {
-        return judge::checksOf(trace);
+        return analysis::checkers::checksOf(trace);
     }
-    std::vector<judge::Check> checks;
+    std::vector<analysis::checkers::Check> checks;
     for (const auto& card : trace.about().card.invariants) {
-        const auto verdict =
-            judge::Verdict::holds(card.name == programs::programRule ? last.value : 0,
-                                  "it is judged at the end of the run");
+        const auto verdict = analysis::checkers::Verdict::holds(
+            card.name == programRule ? last.value : 0, "it is judged at the end of the run");
         checks.push_back({card, verdict, {}, verdict.isVacuous()});
     }
     return checks;
 }
 
-struct ProgramView final : SourceView
+struct ProgramView final : session::SourceView
 {
-    std::shared_ptr<const programs::Settings> settings;
+    std::shared_ptr<const Settings> settings;
     std::shared_ptr<const trace::LoggedStates> ownStates;
-    std::vector<programs::PerformedAct> acts;
+    std::vector<PerformedAct> acts;
     bool hasActs = false;
     bool over = false;
     std::vector<trace::Life> lives; ///< empty while the branch has no processes
 
-    [[nodiscard]] Result<programs::Order> orderOf(std::string_view line) const
+    [[nodiscard]] Result<Order> orderOf(std::string_view line) const
     {
-        const auto statement = hosting::readOrder(line);
+        const auto statement = support::hosting::readOrder(line);
         return statement ? programs::orderOf(*statement, *settings, trace->about())
                          : statement.error();
     }
@@ -46,7 +46,7 @@ struct ProgramView final : SourceView
         if (const auto order = orderOf(line); !order) {
             return order.error();
         }
-        return {boost::system::in_place_value, toText(*hosting::readOrder(line))};
+        return {boost::system::in_place_value, toText(*support::hosting::readOrder(line))};
     }
 
     [[nodiscard]] std::optional<std::string> whyNot(std::string_view line) const override
@@ -61,7 +61,7 @@ struct ProgramView final : SourceView
         }
         bool known = true; // not if a query selects the node
         const auto nameOf = [this](NodeId node) { return settings->terms.names.of(node); };
-        const auto why = hosting::whyNotInLife(*action, nameOf, [&](NodeId node) {
+        const auto why = support::hosting::whyNotInLife(*action, nameOf, [&](NodeId node) {
             known = node && node.value <= lives.size();
             return known ? lives[node.value - 1] : trace::Life::Up;
         });
@@ -73,7 +73,7 @@ struct ProgramView final : SourceView
     {
         auto scenario = settings->scenario;
         std::erase_if(scenario.cluster.settings,
-                      [](const scenario::Setting& each) { return each.key == "folder"; });
+                      [](const scenario::parser::Setting& each) { return each.key == "folder"; });
         scenario.cluster.settings.push_back({"folder", settings->program.folder.string()});
         if (!hasActs && !scenario.text.empty()) {
             return Result<std::string>(boost::system::in_place_value, textOf(scenario, true));
@@ -82,8 +82,8 @@ struct ProgramView final : SourceView
             fmt::format("# {}\n{}\n", scenario.title.empty() ? "My own nodes" : scenario.title,
                         toText(scenario.cluster));
         for (const auto& performed : acts) {
-            const auto* act = std::get_if<scenario::Act>(&performed.statement);
-            if (act != nullptr && std::holds_alternative<scenario::MessageAction>(*act)) {
+            const auto* act = std::get_if<scenario::parser::Act>(&performed.statement);
+            if (act != nullptr && std::holds_alternative<scenario::parser::MessageAction>(*act)) {
                 return fail("a scenario cannot repeat '" + toText(*act)
                             + "', because the messages of programs have other numbers in each run: "
                               "save the recorded run instead");
@@ -103,15 +103,16 @@ struct ProgramView final : SourceView
     [[nodiscard]] Result<void> save(const std::string& path,
                                     const Progress& progress) const override
     {
-        return hosting::save(
-            *ownStates, last, path,
-            over ? std::vector<judge::Check>() : checksOfPrograms(*trace, last, false), progress);
+        return support::hosting::save(*ownStates, last, path,
+                                      over ? std::vector<analysis::checkers::Check>()
+                                           : checksOfPrograms(*trace, last, false),
+                                      progress);
     }
 };
 
 } // namespace
 
-SourceViewPtr ProgramSource::view(const Playback*)
+session::SourceViewPtr ProgramSource::view(const session::Playback*)
 {
     auto view = std::make_shared<ProgramView>();
     view->trace = m_past.states->trace();
@@ -132,10 +133,10 @@ SourceViewPtr ProgramSource::view(const Playback*)
 }
 
 /// snapshot: with what the playback says.
-Status ProgramSource::status(const Snapshot& snapshot) const
+session::Status ProgramSource::status(const session::Snapshot& snapshot) const
 {
-    using Kind = Status::Kind;
-    using Phase = programs::World::Phase;
+    using Kind = session::Status::Kind;
+    using Phase = World::Phase;
     if (const auto& result = m_past.result) {
         return {result->good()                ? Kind::JudgedGood
                     : m_past.differed         ? Kind::JudgedBadAfterRepeating
@@ -157,14 +158,15 @@ Status ProgramSource::status(const Snapshot& snapshot) const
                                          : Kind::WaitingForAgreement};
 }
 
-void ProgramSource::describe(Snapshot& snapshot) const
+void ProgramSource::describe(session::Snapshot& snapshot) const
 {
     snapshot.status = status(snapshot);
     snapshot.running = snapshot.running || m_programs->repetition;
     snapshot.finished = m_past.result != nullptr;
-    snapshot.pace.kind = m_programs->byHand ? Pace::Kind::ByHand : Pace::Kind::Scaled;
+    snapshot.pace.kind =
+        m_programs->byHand ? session::Pace::Kind::ByHand : session::Pace::Kind::Scaled;
     snapshot.checks = checksOfPrograms(*m_past.states->trace(), m_past.last, snapshot.finished);
-    describeLines(m_past.lines, m_past.remarks, m_past.last, snapshot);
+    session::describeLines(m_past.lines, m_past.remarks, m_past.last, snapshot);
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::programs

@@ -4,36 +4,36 @@
 #include "engine/scenario/parser/plan.h"
 #include "engine/session/native/branching_session.h"
 
-namespace lightcone::session {
+namespace lightcone::real::programs {
 
 std::vector<WorkloadCard> workloadCards()
 {
     std::vector<WorkloadCard> cards;
-    for (const auto& each : programs::workloads()) {
+    for (const auto& each : workloads()) {
         cards.push_back({std::string(each.name), std::string(each.text)});
     }
     return cards;
 }
 
-Result<ProgramPlan> planPrograms(scenario::Scenario scenario)
+Result<ProgramPlan> planPrograms(scenario::parser::Scenario scenario)
 {
-    auto read = programs::settingsOf(std::move(scenario));
+    auto read = settingsOf(std::move(scenario));
     if (!read) {
         return read.error();
     }
-    const auto settings = std::make_shared<const programs::Settings>(std::move(*read));
+    const auto settings = std::make_shared<const Settings>(std::move(*read));
     const auto& program = settings->program;
     return ProgramPlan{program.file.string(), program.arguments, program.folder.string(),
                        settings->nodes,       settings,          settings->repeats};
 }
 
-std::unique_ptr<Session> startPrograms(const ProgramPlan& plan)
+std::unique_ptr<session::Session> startPrograms(const ProgramPlan& plan)
 {
-    return std::make_unique<BranchingSession>(
-        Opening::of("main", std::make_unique<ProgramSource>(plan.settings)));
+    return std::make_unique<session::BranchingSession>(
+        session::Opening::of("main", std::make_unique<ProgramSource>(plan.settings)));
 }
 
-std::unique_ptr<Session> openKeptRun(const ProgramPlan& plan, const programs::KeptRun& run)
+std::unique_ptr<session::Session> openKeptRun(const ProgramPlan& plan, const KeptRun& run)
 {
     auto shared = std::make_shared<ProgramSource::Programs>();
     shared->settings = plan.settings;
@@ -46,9 +46,9 @@ std::unique_ptr<Session> openKeptRun(const ProgramPlan& plan, const programs::Ke
     past.performed = run.acts;
     past.lines = run.result.lines;
     past.remarks = run.result.remarks;
-    past.result = std::make_shared<const programs::Finished>(run.result);
-    return std::make_unique<BranchingSession>(
-        Opening::of("main", std::make_unique<ProgramSource>(std::move(shared), std::move(past))));
+    past.result = std::make_shared<const Finished>(run.result);
+    return std::make_unique<session::BranchingSession>(session::Opening::of(
+        "main", std::make_unique<ProgramSource>(std::move(shared), std::move(past))));
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::programs

@@ -9,12 +9,12 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 struct KeptRun;
 struct Settings;
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs
 
-namespace lightcone::session {
+namespace lightcone::real::programs {
 
 /// A run of a person's own program that has been checked, but not started.
 struct ProgramPlan
@@ -23,7 +23,7 @@ struct ProgramPlan
     std::vector<std::string> arguments;
     std::string folder;
     std::uint32_t nodes = 0;
-    std::shared_ptr<const programs::Settings> settings;
+    std::shared_ptr<const Settings> settings;
     std::uint32_t repeats = 1; ///< so many runs must pass
 };
 
@@ -36,13 +36,13 @@ struct WorkloadCard
 std::vector<WorkloadCard> workloadCards();
 
 /// Starts nothing.
-Result<ProgramPlan> planPrograms(scenario::Scenario);
+Result<ProgramPlan> planPrograms(scenario::parser::Scenario);
 
 /// Starts the programs. Call it only for a plan that the person has seen or typed.
-std::unique_ptr<Session> startPrograms(const ProgramPlan&);
+std::unique_ptr<session::Session> startPrograms(const ProgramPlan&);
 
 /// Shows a run of the plan that is over. It starts the programs only to go on from an earlier
 /// event.
-std::unique_ptr<Session> openKeptRun(const ProgramPlan&, const programs::KeptRun&);
+std::unique_ptr<session::Session> openKeptRun(const ProgramPlan&, const KeptRun&);
 
-} // namespace lightcone::session
+} // namespace lightcone::real::programs

@@ -5,10 +5,10 @@
 #include <cmath>
 #include <fmt/format.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace json = boost::json;
-using history::Ending;
+using analysis::history::Ending;
 using trace::Event;
 using trace::Kind;
 
@@ -452,4 +452,4 @@ WorkloadResult Clients::verdict() const
     return verdict;
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

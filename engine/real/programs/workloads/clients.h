@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// How many requests ended in which way.
 struct Counts
@@ -130,8 +130,8 @@ private:
     void judgeAnswers(WorkloadResult&) const;
     void judgeFigures(WorkloadResult&) const;
     void logClients();
-    void end(Client&, history::Ending, node::Answer, EventId heard);
-    void count(const WorkloadOperation&, history::Ending);
+    void end(Client&, analysis::history::Ending, node::Answer, EventId heard);
+    void count(const WorkloadOperation&, analysis::history::Ending);
     void renew(Client&);
 
     const Workload* m_workload;
@@ -165,4 +165,4 @@ private:
     std::vector<Verdict> m_breaches;
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

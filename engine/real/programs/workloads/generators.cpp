@@ -8,7 +8,7 @@
 #include <map>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace json = boost::json;
 
@@ -137,7 +137,7 @@ public:
         const auto& type = ended.asked.at("type");
         auto& consumer = m_consumers[ended.client];
         consumer.fruitless += ended.last && type == "poll" ? 1 : 0;
-        if (ended.ending != history::Ending::Ok) {
+        if (ended.ending != analysis::history::Ending::Ok) {
             return std::nullopt;
         }
         if (const auto* offset = ended.answer.if_contains("offset");
@@ -309,4 +309,4 @@ void shapeKafkaRequest(json::object& body)
     }
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

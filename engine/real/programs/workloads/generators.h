@@ -9,7 +9,7 @@
 #include <vector>
 
 /// What the clients of Kafka and of transactions ask.
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 std::unique_ptr<Generator> kafkaGenerator(const WorkloadSettings&);
 std::unique_ptr<Generator> listAppendGenerator(const WorkloadSettings&);
@@ -40,4 +40,4 @@ std::vector<PolledEntry> polledEntriesOf(const boost::json::object& answer);
 /// Turns the numbers `key` and `offset` of a person's request into the fields that Kafka has.
 void shapeKafkaRequest(boost::json::object& body);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -2,7 +2,7 @@
 
 #include <cmath>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -55,4 +55,4 @@ std::vector<std::vector<std::uint32_t>> neighboursOf(std::string_view topology, 
     return neighbours;
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 
 // Another workload is one more row here, with its generator, and one in the table of judges.
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace json = boost::json;
 
@@ -194,7 +194,7 @@ Result<json::object> fillIn(const RequestForm& form, std::vector<std::string> wo
 
 std::unique_ptr<WorkloadJudge> Workload::judge(const WorkloadSettings& terms) const
 {
-    return judge::judgedWorkload(name).value()->judge(terms);
+    return analysis::checkers::judgedWorkload(name).value()->judge(terms);
 }
 
 std::span<const Workload> workloads()
@@ -226,7 +226,7 @@ std::vector<node::RequestCard> requestsOf(const Workload& workload)
 Result<json::object> readRequest(const Workload& workload, std::string_view words,
                                  std::int64_t fresh)
 {
-    const auto split = process::splitCommand(words);
+    const auto split = support::process::splitCommand(words);
     const auto type = split ? split->front() : std::string(words);
     std::vector<std::string> known;
     for (const auto& form : theForms) {
@@ -244,7 +244,7 @@ Result<json::object> readRequest(const Workload& workload, std::string_view word
         known.emplace_back(form.type());
     }
     return fail(fmt::format("'{}' is not a request of {}: {}", type, workload.name,
-                            scenario::suggestion(type, known)));
+                            scenario::parser::suggestion(type, known)));
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -19,7 +19,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// The client that is about to ask. Its process changes after a request with an unknown end.
 struct Requester
@@ -84,4 +84,4 @@ std::vector<node::RequestCard> requestsOf(const Workload&);
 Result<boost::json::object> readRequest(const Workload&, std::string_view words,
                                         std::int64_t fresh);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace json = boost::json;
 using trace::Channel;
@@ -34,16 +34,16 @@ std::optional<std::uint32_t> placeIn(std::string_view name, char letter)
 
 } // namespace
 
-Cluster::Cluster(process::Program program, std::uint32_t nodes, Names names,
+Cluster::Cluster(support::process::Program program, std::uint32_t nodes, Names names,
                  const sim::LinkModel& conditions, const Dice& dice, bool asMaelstrom,
-                 const process::Watchdog& watchdog, Journal& journal, ToClient toClient)
+                 const support::process::Watchdog& watchdog, Journal& journal, ToClient toClient)
     : m_program(std::move(program))
     , m_names(names)
     , m_journal(&journal)
     , m_toClient(std::move(toClient))
     , m_watchdog(&watchdog)
     , m_nodes(nodes)
-    , m_network({}, conditions, dice.fork(1), faults::Network::Kind::Open)
+    , m_network({}, conditions, dice.fork(1), faults::network::Network::Kind::Open)
     , m_services(dice.fork(2), asMaelstrom)
 {
     for (std::uint32_t i = 0; i < nodes; ++i) {
@@ -135,7 +135,7 @@ void Cluster::close()
 
 void Cluster::boot(Node& node, EventId cause)
 {
-    auto process = process::Process::start(m_program, m_watchdog);
+    auto process = support::process::Process::start(m_program, m_watchdog);
     if (!process) {
         fail(process.error().message, cause);
         return;
@@ -442,4 +442,4 @@ void Cluster::ended(NodeId id, const std::string& how)
     fail(std::move(text), m_journal->add(std::move(event)));
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -24,7 +24,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// The client that prepares the nodes. Its messages take no time and meet no fault.
 constexpr NodeId setupClient = clientId(1);
@@ -45,8 +45,8 @@ public:
     /// A client has received a message.
     using ToClient = std::function<void(NodeId client, NodeId from, const Message&, EventId)>;
 
-    Cluster(process::Program, std::uint32_t nodes, Names, const sim::LinkModel&, const Dice&,
-            bool asMaelstrom, const process::Watchdog&, Journal&, ToClient);
+    Cluster(support::process::Program, std::uint32_t nodes, Names, const sim::LinkModel&,
+            const Dice&, bool asMaelstrom, const support::process::Watchdog&, Journal&, ToClient);
 
     void listen(Listener listener) { m_listener = std::move(listener); }
 
@@ -99,7 +99,7 @@ public:
     /// How much later than due messages between nodes have arrived, on average.
     [[nodiscard]] Duration lateness() const;
 
-    [[nodiscard]] const process::Program& program() const { return m_program; }
+    [[nodiscard]] const support::process::Program& program() const { return m_program; }
     [[nodiscard]] const Names& names() const { return m_names; }
     [[nodiscard]] const std::vector<NodeId>& nodes() const { return m_ids; }
     [[nodiscard]] std::string nameOf(NodeId) const;
@@ -107,13 +107,13 @@ public:
     [[nodiscard]] SchemaChecker& schemas() { return m_schemas; }
     [[nodiscard]] const ShownStates& states() const { return m_states; }
     [[nodiscard]] const std::shared_ptr<trace::StateLog>& log() const { return m_states.log(); }
-    [[nodiscard]] const faults::Network& network() const { return m_network; }
+    [[nodiscard]] const faults::network::Network& network() const { return m_network; }
     [[nodiscard]] trace::Life lifeOf(NodeId id) const { return m_nodes[id.value - 1].life; }
     [[nodiscard]] EventId startOf(NodeId id) const { return m_nodes[id.value - 1].start; }
     [[nodiscard]] EventId stepOf(NodeId id) const { return m_nodes[id.value - 1].step; }
 
     /// nullptr while the node is down.
-    [[nodiscard]] process::Process* processOf(NodeId id) const
+    [[nodiscard]] support::process::Process* processOf(NodeId id) const
     {
         return m_nodes[id.value - 1].process.get();
     }
@@ -148,13 +148,13 @@ private:
     struct Node
     {
         NodeId id;
-        std::unique_ptr<process::Process> process{};
+        std::unique_ptr<support::process::Process> process{};
         trace::Life life = trace::Life::NotStarted;
         EventId step{};
         std::map<std::pair<NodeId, std::int64_t>, OpenRequest> asked{};
         EventId start{}; ///< its newest Start or Restart
         bool starting = false; ///< restarted, and not admitted yet
-        hosting::StderrTail stderrTail{};
+        support::hosting::StderrTail stderrTail{};
         std::uint64_t notes = 0;
     };
 
@@ -179,15 +179,15 @@ private:
         return !isClient(id) && id.value > m_nodes.size();
     }
 
-    process::Program m_program;
+    support::process::Program m_program;
     Names m_names;
     Listener m_listener;
     Journal* m_journal;
     ToClient m_toClient;
-    const process::Watchdog* m_watchdog;
+    const support::process::Watchdog* m_watchdog;
     std::vector<Node> m_nodes;
     std::vector<NodeId> m_ids;
-    faults::Network m_network;
+    faults::network::Network m_network;
     Services m_services;
     std::array<EventId, Services::names.size()> m_serviceSteps{}; ///< none: not used yet
     Bodies m_bodies;
@@ -207,4 +207,4 @@ private:
     std::optional<std::string> m_problem;
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

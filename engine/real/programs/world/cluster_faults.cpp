@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <variant>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 using trace::Kind;
 using trace::Life;
@@ -44,7 +44,7 @@ struct Cluster::Faults
         live(node, Life::Up, Kind::Resume);
     }
 
-    template <std::convertible_to<faults::NetworkFault> Fault>
+    template <std::convertible_to<faults::network::NetworkFault> Fault>
     void operator()(const Fault& fault) const
     {
         for (const auto& change : cluster.m_network.apply(fault)) {
@@ -107,7 +107,7 @@ struct Cluster::Faults
     {
         const describe::NodeNames names{[this](NodeId id) { return cluster.nameOf(id); }, {}};
         cluster.log()->network(cluster.m_journal->last(), cluster.m_network.links(),
-                               hosting::ruleLinesOf(cluster.m_network, names));
+                               support::hosting::ruleLinesOf(cluster.m_network, names));
     }
 };
 
@@ -128,7 +128,7 @@ std::optional<std::string> Cluster::whyNot(const sim::Action& action) const
         remove != nullptr && !m_network.findRule(remove->rule)) {
         return fmt::format("there is no rule '{}'", remove->rule);
     }
-    return hosting::whyNotInLife(
+    return support::hosting::whyNotInLife(
         action, [this](NodeId id) { return m_names.of(id); },
         [this](NodeId id) { return lifeOf(id); });
 }
@@ -139,4 +139,4 @@ void Cluster::apply(const sim::Action& action, EventId act)
     std::visit(Faults{*this, act}, action);
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace json = boost::json;
 
@@ -64,4 +64,4 @@ std::optional<json::object> lastReadOf(const Message& answer)
     return json::object{{"lastRead", briefly(jsonText(*read), longestLastRead)}};
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

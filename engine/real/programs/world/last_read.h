@@ -4,10 +4,10 @@
 
 #include <optional>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// What a node's card shows after this answer to a client: {"lastRead": "0-4, 7", "count": 6}.
 /// Nothing if it answers no read.
 std::optional<boost::json::object> lastReadOf(const Message&);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -6,7 +6,7 @@
 #include <array>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -17,7 +17,7 @@ std::vector<NodeId> drawVictims(const std::vector<NodeId>& nodes, Dice& dice)
     const std::array<std::size_t, 6> counts{1 + dice.below(all), 1,           (all - 1) / 3,
                                             (all - 1) / 2,       all / 2 + 1, all};
     const auto count = std::max<std::size_t>(counts[dice.below(counts.size())], 1);
-    return hosting::splitAtRandom(nodes, count, dice).front();
+    return support::hosting::splitAtRandom(nodes, count, dice).front();
 }
 
 } // namespace
@@ -93,7 +93,7 @@ void Nemesis::end()
 void Nemesis::mend(Schedule& schedule)
 {
     if (schedule.fault == NemesisFault::Partition && m_cluster->network().hasCuts()) {
-        m_cause(faults::HealAll{});
+        m_cause(faults::network::HealAll{});
     }
     for (const auto& action : std::exchange(schedule.mends, {})) {
         if (!m_cluster->whyNot(action)) { // another schedule may have done it
@@ -109,7 +109,8 @@ void Nemesis::strike(Schedule& schedule)
             strike(schedule, fault);
         }
     } else if (schedule.fault == NemesisFault::Partition) {
-        for (const auto& fault : hosting::drawPartition(m_cluster->nodes(), schedule.dice)) {
+        for (const auto& fault :
+             support::hosting::drawPartition(m_cluster->nodes(), schedule.dice)) {
             m_cause(fault);
         }
     } else {
@@ -124,13 +125,13 @@ void Nemesis::strike(Schedule& schedule, const PeriodicFault& fault)
     auto nodes = m_cluster->nodes();
     if (fault.kind == PeriodicFault::Kind::Partition) {
         auto groups = fault.groups.empty()
-            ? hosting::splitAtRandom(nodes, nodes.size() / 2, schedule.dice)
+            ? support::hosting::splitAtRandom(nodes, nodes.size() / 2, schedule.dice)
             : fault.groups;
         for (auto& group : groups) {
             std::ranges::sort(group);
         }
-        m_cause(faults::Partition{groups});
-        schedule.mends.emplace_back(faults::HealAll{});
+        m_cause(faults::network::Partition{groups});
+        schedule.mends.emplace_back(faults::network::HealAll{});
         return;
     }
     std::erase_if(nodes, [&](NodeId node) {
@@ -152,4 +153,4 @@ void Nemesis::stopNode(Schedule& schedule, NodeId node, bool kills)
     }
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

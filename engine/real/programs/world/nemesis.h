@@ -11,7 +11,7 @@
 #include <set>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 enum class NemesisFault : std::uint8_t { Partition, Kill, Pause };
 
@@ -63,4 +63,4 @@ private:
     Instant m_askingEnd{};
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

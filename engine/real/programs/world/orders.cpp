@@ -4,16 +4,16 @@
 #include "engine/scenario/parser/binding.h"
 #include "engine/scenario/parser/suggestion.h"
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
-using scenario::Expect;
+using scenario::parser::Expect;
 
 /// A plan with the names of all nodes and services, also of those that have not been used.
-scenario::Plan namesFor(const Settings& settings, const trace::About& about)
+scenario::parser::Plan namesFor(const Settings& settings, const trace::About& about)
 {
-    scenario::Plan plan;
+    scenario::parser::Plan plan;
     plan.about = about;
     auto& members = plan.about.members;
     members.clear();
@@ -26,8 +26,8 @@ scenario::Plan namesFor(const Settings& settings, const trace::About& about)
     return plan;
 }
 
-Result<Order> requestOrder(const scenario::Request& request, const Settings& settings,
-                           const scenario::BindingContext& context, std::int64_t fresh)
+Result<Order> requestOrder(const scenario::parser::Request& request, const Settings& settings,
+                           const scenario::parser::BindingContext& context, std::int64_t fresh)
 {
     if (request.from) {
         return fail("each node has its own clients: expected a request without 'from'");
@@ -36,7 +36,8 @@ Result<Order> requestOrder(const scenario::Request& request, const Settings& set
     if (!body) {
         return failAt(request.words.place(), body.error().message);
     }
-    const auto to = request.to ? scenario::nodeOf(*request.to, context) : Result<NodeId>(NodeId{});
+    const auto to =
+        request.to ? scenario::parser::nodeOf(*request.to, context) : Result<NodeId>(NodeId{});
     if (!to) {
         return to.error();
     }
@@ -46,7 +47,7 @@ Result<Order> requestOrder(const scenario::Request& request, const Settings& set
     return Order(SendRequest{std::move(*body), *to});
 }
 
-Result<Order> loadOrder(const scenario::Load& load)
+Result<Order> loadOrder(const scenario::parser::Load& load)
 {
     if (load.stop) {
         return Order(SetRate{});
@@ -67,8 +68,8 @@ template <class Fault>
 const char* whyNever(const Fault& fault, const Settings& settings)
 {
     Duration time{};
-    if constexpr (sim::plainVerb<Fault> != acts::Verb::Other) {
-        if (const auto* why = acts::cardOf(sim::plainVerb<Fault>).notInPrograms) {
+    if constexpr (sim::plainVerb<Fault> != faults::actions::Verb::Other) {
+        if (const auto* why = faults::actions::cardOf(sim::plainVerb<Fault>).notInPrograms) {
             return why;
         }
     }
@@ -96,16 +97,16 @@ const char* whyNever(const Fault& fault, const Settings& settings)
                                                          : nullptr;
 }
 
-Result<void> checkLine(const scenario::Line& line, const Settings& settings,
+Result<void> checkLine(const scenario::parser::Line& line, const Settings& settings,
                        const trace::About& about)
 {
-    const auto* act = std::get_if<scenario::Act>(&line.statement);
-    if ((line.when && line.when->kind == scenario::When::Kind::Event)
-        || (act != nullptr && std::holds_alternative<scenario::MessageAction>(*act))) {
+    const auto* act = std::get_if<scenario::parser::Act>(&line.statement);
+    if ((line.when && line.when->kind == scenario::parser::When::Kind::Event)
+        || (act != nullptr && std::holds_alternative<scenario::parser::MessageAction>(*act))) {
         return fail(
             "the events of programs have other numbers in each run: expected a time or a rule");
     }
-    if (std::holds_alternative<scenario::Ask>(line.statement)) {
+    if (std::holds_alternative<scenario::parser::Ask>(line.statement)) {
         return fail("programs do not wait for an answer: expected say instead of ask");
     }
     if (const auto* expect = std::get_if<Expect>(&line.statement); expect != nullptr
@@ -132,7 +133,7 @@ Result<void> checkLine(const scenario::Line& line, const Settings& settings,
             && (about.card.id == "broadcast" || about.card.id == "g-set");
         if (!remarked && std::ranges::find(names, name) == names.end()) {
             return fail("'" + name + "' is not a check of " + about.card.id + ": "
-                        + scenario::suggestion(name, names));
+                        + scenario::parser::suggestion(name, names));
         }
     }
     return {};
@@ -154,37 +155,38 @@ Result<void> checkLines(const Settings& settings)
     return {};
 }
 
-Result<Order> orderOf(const scenario::Statement& statement, const Settings& settings,
-                      const trace::About& about, const query::Cluster* nodes, std::int64_t fresh)
+Result<Order> orderOf(const scenario::parser::Statement& statement, const Settings& settings,
+                      const trace::About& about, const analysis::query::Cluster* nodes,
+                      std::int64_t fresh)
 {
-    if (std::holds_alternative<scenario::Stop>(statement)) {
+    if (std::holds_alternative<scenario::parser::Stop>(statement)) {
         return Order(JudgeNow{});
     }
-    const auto* act = std::get_if<scenario::Act>(&statement);
+    const auto* act = std::get_if<scenario::parser::Act>(&statement);
     if (act == nullptr) {
         return fail("only actions on the cluster can be done by hand, not '" + toText(statement)
                     + "'");
     }
-    if (std::holds_alternative<acts::SetCpu>(*act)) {
+    if (std::holds_alternative<faults::actions::SetCpu>(*act)) {
         return fail("only a simulation can slow a processor");
     }
-    if (std::holds_alternative<acts::Reseed>(*act)) {
+    if (std::holds_alternative<faults::actions::Reseed>(*act)) {
         return fail("only a simulation can be reseeded");
     }
-    if (std::holds_alternative<scenario::Fire>(*act)
-        || std::holds_alternative<scenario::SetClock>(*act)
-        || std::holds_alternative<scenario::SetDisk>(*act)) {
+    if (std::holds_alternative<scenario::parser::Fire>(*act)
+        || std::holds_alternative<scenario::parser::SetClock>(*act)
+        || std::holds_alternative<scenario::parser::SetDisk>(*act)) {
         return fail("a program has its own timers, clock and disk, which cannot be changed");
     }
-    if (const auto* load = std::get_if<scenario::Load>(act)) {
+    if (const auto* load = std::get_if<scenario::parser::Load>(act)) {
         return loadOrder(*load);
     }
     const auto plan = namesFor(settings, about);
-    const scenario::BindingContext context{&plan, nodes};
-    if (const auto* request = std::get_if<scenario::Request>(act)) {
+    const scenario::parser::BindingContext context{&plan, nodes};
+    if (const auto* request = std::get_if<scenario::parser::Request>(act)) {
         return requestOrder(*request, settings, context, fresh);
     }
-    auto action = scenario::actionOf(*act, context);
+    auto action = scenario::parser::actionOf(*act, context);
     if (!action) {
         return action.error();
     }
@@ -195,4 +197,4 @@ Result<Order> orderOf(const scenario::Statement& statement, const Settings& sett
     return Order(std::move(*action));
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

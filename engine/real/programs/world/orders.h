@@ -8,7 +8,7 @@
 
 #include <variant>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// A request that a person or a scenario sends.
 struct SendRequest
@@ -33,10 +33,10 @@ using Order = std::variant<sim::Action, SendRequest, SetRate, JudgeNow>;
 
 /// Without `nodes`, names are only checked, and a query selects no node. `fresh`: see
 /// readRequest().
-Result<Order> orderOf(const scenario::Statement&, const Settings&, const trace::About&,
-                      const query::Cluster* nodes = nullptr, std::int64_t fresh = 0);
+Result<Order> orderOf(const scenario::parser::Statement&, const Settings&, const trace::About&,
+                      const analysis::query::Cluster* nodes = nullptr, std::int64_t fresh = 0);
 
 /// Checks what can be known of a scenario's lines before the programs have shown their types.
 Result<void> checkLines(const Settings&);
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -77,4 +77,4 @@ Result<PeriodicFault> readNodeFault(PeriodicFault::Kind kind, std::string_view t
     return fault;
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

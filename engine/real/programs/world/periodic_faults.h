@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// A fault that comes and goes during a run.
 struct PeriodicFault
@@ -27,4 +27,4 @@ Result<PeriodicFault> readPartition(std::string_view text, std::uint32_t nodes, 
 Result<PeriodicFault> readNodeFault(PeriodicFault::Kind, std::string_view text, std::uint32_t nodes,
                                     const Names& = {});
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

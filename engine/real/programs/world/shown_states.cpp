@@ -4,13 +4,13 @@
 
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 ShownStates::ShownStates()
     : m_log(std::make_shared<trace::StateLog>(
         [shapes = m_shapes](BytesView text, const describe::ShapePtr& shape) {
             boost::system::error_code ignored; // it was read before
-            return shapes->value(judge::parseExactly(text, ignored), shape);
+            return shapes->value(analysis::checkers::parseExactly(text, ignored), shape);
         }))
 {
 }
@@ -18,7 +18,7 @@ ShownStates::ShownStates()
 bool ShownStates::state(EventId step, NodeId node, std::string_view text)
 {
     boost::system::error_code error;
-    const auto state = judge::parseExactly(text, error);
+    const auto state = analysis::checkers::parseExactly(text, error);
     if (error || !state.is_object()) {
         return false;
     }
@@ -34,7 +34,7 @@ bool ShownStates::state(EventId step, NodeId node, std::string_view text)
 void ShownStates::lastRead(EventId step, NodeId node, const boost::json::object& read)
 {
     if (!m_shown) {
-        keep(step, node, read, judge::jsonText(read));
+        keep(step, node, read, analysis::checkers::jsonText(read));
     }
 }
 
@@ -54,4 +54,4 @@ void ShownStates::keep(EventId step, NodeId node, const boost::json::object& sta
     }
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -6,7 +6,7 @@
 #include <memory>
 #include <string_view>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// Keeps the states that programs show as JSON, and finds the shape that fits them all.
 class ShownStates
@@ -36,4 +36,4 @@ private:
     std::uint64_t m_changes = 0;
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

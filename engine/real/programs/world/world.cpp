@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace json = boost::json;
 using trace::Kind;
@@ -23,7 +23,7 @@ constexpr std::size_t mostViolations = 100; ///< the trace records at most this 
 
 } // namespace
 
-World::World(const Settings& settings, const process::Watchdog& watchdog)
+World::World(const Settings& settings, const support::process::Watchdog& watchdog)
     : m_settings(settings)
     , m_dice(settings.seed)
     , m_journal(aboutOf(settings))
@@ -101,7 +101,7 @@ Result<void> World::take(const Input& input)
         m_cluster.ended(input.node, input.text);
         break;
     case Input::Kind::Act: {
-        const auto statement = hosting::readOrder(input.text);
+        const auto statement = support::hosting::readOrder(input.text);
         if (const auto done = statement ? perform(*statement) : statement.error(); !done) {
             return done.error();
         }
@@ -256,11 +256,11 @@ std::optional<std::string> World::whyNot(const Order& order) const
     return std::nullopt;
 }
 
-Result<void> World::perform(const scenario::Statement& statement)
+Result<void> World::perform(const scenario::parser::Statement& statement)
 {
     const auto known = states();
     const auto state = known->at(last());
-    const query::RecordedCluster nodes(state);
+    const analysis::query::RecordedCluster nodes(state);
     const auto order = orderOf(statement, m_settings, known->trace()->about(), &nodes, m_fresh);
     if (!order) {
         return order.error();
@@ -372,9 +372,9 @@ void World::record(const Verdict& verdict)
 }
 
 /// Asked after the run was judged. A line may also expect what is only a remark.
-bool World::Lines::isBroken(const scenario::PlannedLine& line)
+bool World::Lines::isBroken(const scenario::parser::PlannedLine& line)
 {
-    const auto& name = std::get<scenario::Expect>(line.line.statement).query.text;
+    const auto& name = std::get<scenario::parser::Expect>(line.line.statement).query.text;
     const auto& found = m_world.m_result.verdict;
     return name.empty() ? !found.breaches.empty()
                         : std::ranges::count(found.breaches, name, &Verdict::rule)
@@ -412,10 +412,10 @@ void World::judge()
     }
     recordFigures(m_result.figures, m_journal);
     explainBreaches(*states()->trace(), verdict.breaches);
-    const judge::JudgedHistory judged{
+    const analysis::checkers::JudgedHistory judged{
         .workload = {}, .rules = m_clients.rules(), .verdict = verdict};
     for (const auto& each : judged.verdicts()) {
-        if (each.standing() == judge::Standing::NotJudged) {
+        if (each.standing() == analysis::checkers::Standing::NotJudged) {
             record(each);
         }
     }
@@ -466,4 +466,4 @@ void World::finish()
     m_result.trace = m_journal.trace();
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// Something that happens to a World from outside.
 struct Input
@@ -47,7 +47,7 @@ struct PerformedAct
 {
     EventId event;
     Duration at; ///< since the nodes were ready
-    scenario::Statement statement;
+    scenario::parser::Statement statement;
 };
 
 /// A run of programs from their start to the verdict. It writes to the programs, but reads neither
@@ -66,7 +66,7 @@ public:
     };
 
     /// Both must outlive it.
-    World(const Settings&, const process::Watchdog&);
+    World(const Settings&, const support::process::Watchdog&);
     World(const World&) = delete;
     World& operator=(const World&) = delete;
     ~World() = default;
@@ -77,7 +77,7 @@ public:
     Result<void> take(const Input&);
 
     /// Does a line of a person or of the scenario, while an input is being taken.
-    Result<void> perform(const scenario::Statement&);
+    Result<void> perform(const scenario::parser::Statement&);
 
     /// The played time at which an Alarm is wanted.
     [[nodiscard]] Instant due() const;
@@ -87,7 +87,7 @@ public:
     [[nodiscard]] EventId last() const { return m_journal.last(); }
     [[nodiscard]] const Cluster& cluster() const { return m_cluster; }
     [[nodiscard]] const Clients& clients() const { return m_clients; }
-    [[nodiscard]] const hosting::RealTimeScript& script() const { return m_script; }
+    [[nodiscard]] const support::hosting::RealTimeScript& script() const { return m_script; }
     [[nodiscard]] const std::vector<PerformedAct>& acts() const { return m_acts; }
 
     /// The trace and its states. A trace's description cannot change, so there is a new one with
@@ -101,26 +101,27 @@ public:
     [[nodiscard]] const Finished& result() const { return m_result; }
 
 private:
-    class Lines final : public hosting::RealTimeScript
+    class Lines final : public support::hosting::RealTimeScript
     {
     public:
         explicit Lines(World& world)
-            : RealTimeScript(script::unboundLines(world.m_settings.scenario.lines), world.m_journal)
+            : RealTimeScript(scenario::interpreter::unboundLines(world.m_settings.scenario.lines),
+                             world.m_journal)
             , m_world(world)
         {
         }
 
         [[nodiscard]] std::size_t openRequests() const override { return m_world.m_clients.open(); }
-        [[nodiscard]] const faults::Network* network() const override
+        [[nodiscard]] const faults::network::Network* network() const override
         {
             return &m_world.m_cluster.network();
         }
-        Result<void> perform(const scenario::PlannedLine& line) override
+        Result<void> perform(const scenario::parser::PlannedLine& line) override
         {
             return m_world.perform(line.line.statement);
         }
-        void stop() override { std::ignore = m_world.perform(scenario::Stop{}); }
-        bool isBroken(const scenario::PlannedLine&) override;
+        void stop() override { std::ignore = m_world.perform(scenario::parser::Stop{}); }
+        bool isBroken(const scenario::parser::PlannedLine&) override;
 
     private:
         const trace::LoggedStates& states() override { return *m_world.states(); }
@@ -174,4 +175,4 @@ private:
     Finished m_result;
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -4,13 +4,13 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::hosting {
+namespace lightcone::real::support::hosting {
 
 using trace::Life;
 
-Result<scenario::Statement> readOrder(std::string_view line)
+Result<scenario::parser::Statement> readOrder(std::string_view line)
 {
-    auto read = scenario::parseLine(line);
+    auto read = scenario::parser::parseLine(line);
     if (!read) {
         return read.error();
     }
@@ -23,7 +23,7 @@ Result<scenario::Statement> readOrder(std::string_view line)
     return std::move(read->statement);
 }
 
-std::vector<std::string> ruleLinesOf(const faults::Network& network,
+std::vector<std::string> ruleLinesOf(const faults::network::Network& network,
                                      const describe::NodeNames& names)
 {
     std::vector<std::string> rules;
@@ -59,4 +59,4 @@ std::optional<std::string> whyNotInLife(const sim::Action& action,
     return std::nullopt;
 }
 
-} // namespace lightcone::hosting
+} // namespace lightcone::real::support::hosting

@@ -10,13 +10,13 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::hosting {
+namespace lightcone::real::support::hosting {
 
 /// No time of a run is longer, so that sums of times cannot overflow.
 constexpr Duration longestTime = std::chrono::hours(24);
 
 /// Reads a line that a person gives while the programs run.
-Result<scenario::Statement> readOrder(std::string_view line);
+Result<scenario::parser::Statement> readOrder(std::string_view line);
 
 /// Why a node with this life cannot be crashed, restarted, paused or resumed; nothing if it can,
 /// and for other actions.
@@ -25,6 +25,6 @@ std::optional<std::string> whyNotInLife(const sim::Action&,
                                         const std::function<trace::Life(NodeId)>& lifeOf);
 
 /// The network's rules as a scenario writes them.
-std::vector<std::string> ruleLinesOf(const faults::Network&, const describe::NodeNames&);
+std::vector<std::string> ruleLinesOf(const faults::network::Network&, const describe::NodeNames&);
 
-} // namespace lightcone::hosting
+} // namespace lightcone::real::support::hosting

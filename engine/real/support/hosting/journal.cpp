@@ -7,7 +7,7 @@
 
 #include <utility>
 
-namespace lightcone::hosting {
+namespace lightcone::real::support::hosting {
 
 Journal::Journal(trace::About about)
     : m_trace(std::make_shared<trace::Trace>(std::move(about)))
@@ -32,9 +32,9 @@ EventId Journal::add(trace::Event event)
     return id;
 }
 
-EventId Journal::record(const judge::Verdict& verdict, std::size_t rule)
+EventId Journal::record(const analysis::checkers::Verdict& verdict, std::size_t rule)
 {
-    auto event = judge::recordOf(verdict, static_cast<std::uint16_t>(rule));
+    auto event = analysis::checkers::recordOf(verdict, static_cast<std::uint16_t>(rule));
     event.node = verdict.isBroken() && verdict.event ? (*m_trace)[verdict.event].node : NodeId{};
     return add(std::move(event));
 }
@@ -49,4 +49,4 @@ EventId Journal::say(trace::Kind kind, NodeId node, EventId cause, std::string t
     return add(std::move(event));
 }
 
-} // namespace lightcone::hosting
+} // namespace lightcone::real::support::hosting

@@ -10,7 +10,7 @@
 #include <memory>
 #include <string>
 
-namespace lightcone::hosting {
+namespace lightcone::real::support::hosting {
 
 /// Records the events of a run with their numbers and times.
 class Journal
@@ -44,7 +44,7 @@ public:
     }
 
     /// Records a verdict that does not hold. rule: its place on the card.
-    EventId record(const judge::Verdict&, std::size_t rule);
+    EventId record(const analysis::checkers::Verdict&, std::size_t rule);
 
     /// An event whose payload is a text.
     EventId say(trace::Kind, NodeId, EventId cause, std::string text, std::uint16_t tag = 0,
@@ -61,4 +61,4 @@ private:
     trace::LaneRecorder m_lanes;
 };
 
-} // namespace lightcone::hosting
+} // namespace lightcone::real::support::hosting

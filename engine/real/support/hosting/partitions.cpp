@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-namespace lightcone::hosting {
+namespace lightcone::real::support::hosting {
 namespace {
 
 using Reachability = std::map<NodeId, std::set<NodeId>>; ///< whom each node hears
@@ -59,7 +59,7 @@ std::vector<sim::Action> cutsFor(const Reachability& hears)
         for (const auto& [from, back] : hears) {
             const bool both = !back.contains(to);
             if (!heard.contains(from) && (!both || from < to)) {
-                cuts.emplace_back(faults::Cut{
+                cuts.emplace_back(faults::network::Cut{
                     from, to, both ? trace::Direction::Both : trace::Direction::OneWay});
             }
         }
@@ -91,9 +91,9 @@ std::vector<sim::Action> drawPartition(const std::vector<NodeId>& nodes, Dice& d
     }
     const auto shape = dice.below(sizes.size() + (count > 2 ? 1 : 0));
     if (shape < sizes.size()) {
-        return {faults::Partition{splitAtRandom(nodes, sizes[shape], dice)}};
+        return {faults::network::Partition{splitAtRandom(nodes, sizes[shape], dice)}};
     }
     return cutsFor(count <= 5 ? ringOfMajorities(nodes, dice) : webOfMajorities(nodes, dice));
 }
 
-} // namespace lightcone::hosting
+} // namespace lightcone::real::support::hosting

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace lightcone::hosting {
+namespace lightcone::real::support::hosting {
 
 /// Splits the nodes into two groups at random. The first group gets `first` nodes.
 std::vector<std::vector<NodeId>> splitAtRandom(std::vector<NodeId>, std::size_t first, Dice&);
@@ -14,4 +14,4 @@ std::vector<std::vector<NodeId>> splitAtRandom(std::vector<NodeId>, std::size_t 
 /// cut off, or each node hears a majority of its own. A shape that would cut nothing is not drawn.
 std::vector<sim::Action> drawPartition(const std::vector<NodeId>&, Dice&);
 
-} // namespace lightcone::hosting
+} // namespace lightcone::real::support::hosting

@@ -1,8 +1,8 @@
 #include "engine/real/support/hosting/real_time_script.h"
 
-namespace lightcone::hosting {
+namespace lightcone::real::support::hosting {
 
-RealTimeScript::RealTimeScript(std::vector<scenario::PlannedLine> lines, Journal& journal)
+RealTimeScript::RealTimeScript(std::vector<scenario::parser::PlannedLine> lines, Journal& journal)
     : m_lines(std::move(lines))
     , m_script(m_lines, {.longestWait = std::chrono::minutes(1), .realTime = true})
     , m_journal(&journal)
@@ -38,12 +38,12 @@ void RealTimeScript::finish()
     m_finished = true;
 }
 
-std::vector<script::Remark> RealTimeScript::remarks() const
+std::vector<scenario::interpreter::Remark> RealTimeScript::remarks() const
 {
     return m_script.remarks(m_finished, network(), last());
 }
 
-const query::Cluster& RealTimeScript::nodes()
+const analysis::query::Cluster& RealTimeScript::nodes()
 {
     if (!m_nodes || m_state.event != last()) {
         m_state = states().at(last());
@@ -58,4 +58,4 @@ EventId RealTimeScript::record(trace::Kind kind, std::string text, std::uint8_t 
     return m_journal->say(kind, {}, cause, std::move(text), 0, detail);
 }
 
-} // namespace lightcone::hosting
+} // namespace lightcone::real::support::hosting

@@ -8,14 +8,14 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::hosting {
+namespace lightcone::real::support::hosting {
 
 /// Runs the lines of a scenario on processes. Programs and real systems complete the port.
-class RealTimeScript : public script::Port
+class RealTimeScript : public scenario::interpreter::Port
 {
 public:
     /// The journal must outlive it.
-    RealTimeScript(std::vector<scenario::PlannedLine>, Journal&);
+    RealTimeScript(std::vector<scenario::parser::PlannedLine>, Journal&);
 
     /// The nodes are ready: times count from now.
     void begin() { m_begin = m_journal->played(); }
@@ -33,13 +33,13 @@ public:
     /// Judges what is still open.
     void finish();
 
-    [[nodiscard]] std::vector<script::LineReport> lines() const
+    [[nodiscard]] std::vector<scenario::interpreter::LineReport> lines() const
     {
         return m_script.report(m_finished);
     }
-    [[nodiscard]] std::vector<script::Remark> remarks() const;
-    [[nodiscard]] script::Script& script() { return m_script; }
-    [[nodiscard]] const script::Script& script() const { return m_script; }
+    [[nodiscard]] std::vector<scenario::interpreter::Remark> remarks() const;
+    [[nodiscard]] scenario::interpreter::Script& script() { return m_script; }
+    [[nodiscard]] const scenario::interpreter::Script& script() const { return m_script; }
 
     [[nodiscard]] Instant now() const final
     {
@@ -47,20 +47,20 @@ public:
     }
     [[nodiscard]] EventId last() const final { return m_journal->last(); }
     trace::TracePtr trace() final { return states().trace(); }
-    const query::Cluster& nodes() final;
+    const analysis::query::Cluster& nodes() final;
     EventId record(trace::Kind, std::string text, std::uint8_t detail, EventId cause) final;
 
 protected:
     virtual const trace::LoggedStates& states() = 0;
 
 private:
-    std::vector<scenario::PlannedLine> m_lines;
-    script::Script m_script;
+    std::vector<scenario::parser::PlannedLine> m_lines;
+    scenario::interpreter::Script m_script;
     Journal* m_journal;
     std::optional<Instant> m_begin;
     bool m_finished = false;
     trace::ClusterState m_state;
-    std::optional<query::RecordedCluster> m_nodes; ///< of m_state
+    std::optional<analysis::query::RecordedCluster> m_nodes; ///< of m_state
 };
 
-} // namespace lightcone::hosting
+} // namespace lightcone::real::support::hosting

@@ -2,18 +2,19 @@
 
 #include "engine/trace/formats/lightcone_file.h"
 
-namespace lightcone::hosting {
+namespace lightcone::real::support::hosting {
 
 Result<void> save(const trace::LoggedStates& states, EventId last, const std::string& path,
-                  const std::vector<judge::Check>& checks, const Progress& progress)
+                  const std::vector<analysis::checkers::Check>& checks, const Progress& progress)
 {
     const auto trace = states.trace()->fork(last, states.trace()->about());
     const auto end = last ? (*trace)[last].at : Instant{};
     for (std::size_t i = 0; i < checks.size(); ++i) {
-        if (!checks[i].recorded && checks[i].verdict.standing() != judge::Standing::Holds) {
-            auto event =
-                judge::recordOf(judge::Verdict::notJudged("the run was saved before it was judged"),
-                                static_cast<std::uint16_t>(i));
+        if (!checks[i].recorded
+            && checks[i].verdict.standing() != analysis::checkers::Standing::Holds) {
+            auto event = analysis::checkers::recordOf(
+                analysis::checkers::Verdict::notJudged("the run was saved before it was judged"),
+                static_cast<std::uint16_t>(i));
             event.at = end;
             trace->record(EventId(trace->size() + 1), std::move(event));
         }
@@ -23,4 +24,4 @@ Result<void> save(const trace::LoggedStates& states, EventId last, const std::st
                                          {&saved, {}, progress});
 }
 
-} // namespace lightcone::hosting
+} // namespace lightcone::real::support::hosting

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-namespace lightcone::hosting {
+namespace lightcone::real::support::hosting {
 
 namespace {
 
@@ -74,4 +74,4 @@ std::vector<std::string> StderrTail::lines(Instant now) const
     return lines;
 }
 
-} // namespace lightcone::hosting
+} // namespace lightcone::real::support::hosting

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::hosting {
+namespace lightcone::real::support::hosting {
 
 /// What a program wrote to stderr before it ended. Most languages write the reason of a crash first
 /// and then a long stack, so the last lines alone would not tell it.
@@ -29,4 +29,4 @@ private:
     bool m_certain = false; ///< only a crash writes such a line
 };
 
-} // namespace lightcone::hosting
+} // namespace lightcone::real::support::hosting

@@ -14,7 +14,7 @@
 #include <sys/shm.h>
 #include <unistd.h>
 
-namespace lightcone::process {
+namespace lightcone::real::support::process {
 
 namespace {
 
@@ -165,4 +165,4 @@ std::vector<int> familyOf(int leader)
     return {members.all().begin(), members.all().end()};
 }
 
-} // namespace lightcone::process
+} // namespace lightcone::real::support::process

@@ -5,7 +5,7 @@
 
 /// The family of a program that leads a session is all that it has started: in any process group,
 /// and also in sessions of their own, as long as their parents live.
-namespace lightcone::process {
+namespace lightcone::real::support::process {
 
 /// It allocates no memory, so a forked process may call it.
 void signalFamily(int leader, int signal);
@@ -20,4 +20,4 @@ std::vector<int> familyOf(int leader);
 /// Sends SIGSTOP to every thread, and returns the processes.
 std::vector<int> stopFamily(int leader);
 
-} // namespace lightcone::process
+} // namespace lightcone::real::support::process

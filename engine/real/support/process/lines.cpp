@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace lightcone::process {
+namespace lightcone::real::support::process {
 
 std::optional<std::string> Lines::next()
 {
@@ -31,4 +31,4 @@ std::string Lines::takeRest()
     return rest;
 }
 
-} // namespace lightcone::process
+} // namespace lightcone::real::support::process

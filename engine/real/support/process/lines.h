@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::process {
+namespace lightcone::real::support::process {
 
 /// Splits what a program writes into lines.
 class Lines
@@ -34,4 +34,4 @@ private:
     std::size_t m_longest;
 };
 
-} // namespace lightcone::process
+} // namespace lightcone::real::support::process

@@ -18,7 +18,7 @@
 #include <unistd.h>
 #include <vector>
 
-namespace lightcone::process {
+namespace lightcone::real::support::process {
 
 namespace {
 
@@ -438,4 +438,4 @@ void Process::wait(std::span<Process* const> processes, Duration most)
     }
 }
 
-} // namespace lightcone::process
+} // namespace lightcone::real::support::process

@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::process {
+namespace lightcone::real::support::process {
 
 /// An open file descriptor.
 class Descriptor
@@ -140,4 +140,4 @@ private:
     std::optional<Ending> m_ending;
 };
 
-} // namespace lightcone::process
+} // namespace lightcone::real::support::process

@@ -9,7 +9,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace lightcone::process {
+namespace lightcone::real::support::process {
 
 namespace {
 
@@ -117,4 +117,4 @@ Result<std::vector<std::string>> splitCommand(std::string_view command)
     return words;
 }
 
-} // namespace lightcone::process
+} // namespace lightcone::real::support::process

@@ -9,7 +9,7 @@
 #include <sys/types.h>
 #include <vector>
 
-namespace lightcone::process {
+namespace lightcone::real::support::process {
 
 struct User
 {
@@ -37,4 +37,4 @@ Result<Program> findProgram(const std::vector<std::string>& words,
 /// has a meaning.
 Result<std::vector<std::string>> splitCommand(std::string_view command);
 
-} // namespace lightcone::process
+} // namespace lightcone::real::support::process

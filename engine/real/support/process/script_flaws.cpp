@@ -6,7 +6,7 @@
 #include <fstream>
 #include <system_error>
 
-namespace lightcone::process {
+namespace lightcone::real::support::process {
 
 namespace {
 
@@ -69,4 +69,4 @@ std::optional<std::string> flawOfEndedScript(const Program& program, int status)
         : std::nullopt;
 }
 
-} // namespace lightcone::process
+} // namespace lightcone::real::support::process

@@ -3,7 +3,7 @@
 
 #include <chrono>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
 std::vector<node::ParameterCard> etcdParameters()
@@ -76,8 +76,9 @@ node::Card makeCard()
         {"learner", "Receives the log without a vote."},
     };
     card.parameters = etcdParameters();
-    for (std::size_t i = 0; i < judge::raft::ruleCount; ++i) {
-        const auto& rule = judge::raft::cardOf(static_cast<judge::raft::Rule>(i));
+    for (std::size_t i = 0; i < analysis::checkers::raft::ruleCount; ++i) {
+        const auto& rule =
+            analysis::checkers::raft::cardOf(static_cast<analysis::checkers::raft::Rule>(i));
         card.invariants.push_back(
             {std::string(rule.name), std::string(rule.sentence), std::string(rule.section)});
     }
@@ -98,4 +99,4 @@ node::Card makeCard()
     return card;
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

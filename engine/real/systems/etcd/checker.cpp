@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <map>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
-using judge::raft::Action;
-using judge::raft::Fact;
+using analysis::checkers::raft::Action;
+using analysis::checkers::raft::Fact;
 
 /// Streams that have ended are not announced, so only a member's newest ones are kept.
 constexpr std::size_t mostStreams = 256;
@@ -23,7 +23,7 @@ struct SenderFacts
     void leads(Term term) const
     {
         fact.term = term;
-        fact.role = judge::raft::Role::Leader;
+        fact.role = analysis::checkers::raft::Role::Leader;
     }
 
     /// It asks for the next term, and has not begun it.
@@ -39,7 +39,7 @@ struct SenderFacts
     void operator()(const RequestVote& request) const
     {
         fact.term = fact.ballot = request.term;
-        fact.role = judge::raft::Role::Candidate;
+        fact.role = analysis::checkers::raft::Role::Candidate;
         fact.vote = fact.node;
         fact.action = Action::Ask;
         fact.peer = receiver;
@@ -91,7 +91,7 @@ public:
         }
     }
 
-    [[nodiscard]] std::vector<judge::Verdict> verdicts() const override
+    [[nodiscard]] std::vector<analysis::checkers::Verdict> verdicts() const override
     {
         const auto all = m_judge.verdicts();
         return {all.begin(), all.end()};
@@ -102,7 +102,7 @@ private:
     struct KnownLog
     {
         Term term = 0;
-        judge::raft::LogEnd end{};
+        analysis::checkers::raft::LogEnd end{};
     };
 
     struct Sender
@@ -181,10 +181,10 @@ private:
         }
     }
 
-    judge::raft::Judge m_judge;
+    analysis::checkers::raft::Judge m_judge;
     std::map<NodeId, Sender> m_members;
     std::map<Term, Index> m_firstOfTerm; ///< from here on, its leader's entries have this term
-    std::map<std::pair<NodeId, Term>, judge::raft::LogEnd> m_candidates;
+    std::map<std::pair<NodeId, Term>, analysis::checkers::raft::LogEnd> m_candidates;
 };
 
 } // namespace
@@ -194,4 +194,4 @@ std::unique_ptr<Checker> makeChecker(const Layout& layout)
     return std::make_unique<RaftChecker>(layout);
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
 /// The call of the gateway for a request. Base64 needs no escapes.
@@ -139,4 +139,4 @@ std::unique_ptr<Client> makeClient(Loop& loop, const Contact& contact)
     return std::make_unique<GatewayClient>(loop, contact);
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -2,9 +2,9 @@
 
 #include "engine/real/systems/system.h"
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 
 /// etcd 3.4 or later.
 const System& etcdSystem();
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <charconv>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
 constexpr std::string_view base64Digits =
@@ -103,4 +103,4 @@ std::optional<Bytes> fromBase64(std::string_view text)
     return bytes;
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -11,7 +11,7 @@
 
 /// The JSON of etcd's gateway to its gRPC calls. It leaves out what is zero or empty, writes large
 /// numbers as texts, and bytes in base64. All of it may be hostile.
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 
 /// null if the text is no JSON.
 boost::json::value jsonIn(std::string_view);
@@ -31,4 +31,4 @@ std::string complaintIn(unsigned status, std::string_view body);
 std::string toBase64(BytesView);
 std::optional<Bytes> fromBase64(std::string_view);
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -15,7 +15,7 @@
 
 /// What the members of etcd say to each other. Where Lightcone's Raft has the same message, names
 /// and fields are the same, so one query fits both. The comments give etcd's own names.
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 
 using Term = std::uint64_t;
 using Index = std::uint64_t;
@@ -242,4 +242,4 @@ constexpr auto facets(describe::Tag<Heartbeat>)
     return std::array{FieldFacet{"term", Facet::Epoch}, FieldFacet{"leaderCommit", Facet::Detail}};
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <deque>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
 /// A longer log or a higher commit index is recorded at once this often in a row, and then once in
@@ -409,4 +409,4 @@ std::unique_ptr<Observer> makeObserver(const Layout& layout)
     return std::make_unique<WireObserver>(layout);
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

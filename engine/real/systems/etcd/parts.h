@@ -6,7 +6,7 @@
 #include <memory>
 
 /// The parts that system.cpp joins. Each has a source of its name.
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 
 /// The log and the store in a state are cut to these sizes, because each state is recorded.
 constexpr std::size_t mostShownEntries = 32;
@@ -18,4 +18,4 @@ std::unique_ptr<Probe> makeProbe(Loop&, const Contact&, Resolve);
 std::unique_ptr<Checker> makeChecker(const Layout&);
 std::unique_ptr<Observer> makeObserver(const Layout&);
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

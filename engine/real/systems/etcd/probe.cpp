@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
 namespace json = boost::json;
@@ -370,4 +370,4 @@ std::unique_ptr<Probe> makeProbe(Loop& loop, const Contact& contact, Resolve res
     return std::make_unique<StatusProbe>(loop, contact, std::move(resolve));
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

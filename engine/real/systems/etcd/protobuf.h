@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 
 /// One field of a Protocol Buffers message: a number or bytes.
 struct ProtoField
@@ -62,4 +62,4 @@ inline void writeProto(Bytes& out, std::uint64_t tag, BytesView bytes)
     writer.text(bytes);
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

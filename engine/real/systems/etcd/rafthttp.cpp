@@ -8,7 +8,7 @@
 #include <charconv>
 #include <utility>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
 using Part = HttpFramer::Part;
@@ -302,4 +302,4 @@ std::unique_ptr<Decoder> rafthttpDecoder()
     return std::make_unique<Rafthttp>();
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

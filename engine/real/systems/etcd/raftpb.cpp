@@ -7,7 +7,7 @@
 #include <array>
 #include <utility>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
 constexpr std::string_view transactionChore = "transaction";
@@ -268,4 +268,4 @@ Message messageOf(const RaftPb& message)
     }
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -7,7 +7,7 @@
 #include <vector>
 
 /// etcd's encoding of Raft's messages and of the commands in its log.
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 
 /// Keys and values are shown up to this length, and then end in "…".
 constexpr std::size_t longestShownText = 256;
@@ -69,4 +69,4 @@ bool mayChangeKeys(const Chore&);
 /// The bytes, shortened if they are too long to show.
 std::string shownText(BytesView);
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

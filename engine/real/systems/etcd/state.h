@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 
 /// The settings of the cluster line.
 struct Parameters
@@ -94,4 +94,4 @@ constexpr auto facets(describe::Tag<State>)
                       FieldFacet{"version", Facet::Detail}};
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 
 /// For the oldest keys, etcd reads and sorts all. So once there are enough, they are asked for by
 /// name, until one of them is gone.
@@ -48,4 +48,4 @@ void StoreReader::take(const boost::json::value& answer)
     }
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -4,7 +4,7 @@
 
 #include <boost/json/value.hpp>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 
 /// Reads the oldest keys of a member's own copy, whoever has written them. Its questions are
 /// serializable, so they need no leader and cause no message.
@@ -28,4 +28,4 @@ private:
     std::uint64_t m_revision = 0;
 };
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -11,7 +11,7 @@
 #include <fmt/format.h>
 #include <openssl/sha.h>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
 /// With this variable, etcdctl uses TLS also without a scheme and without any file.
@@ -195,4 +195,4 @@ const System& etcdSystem()
     return one;
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

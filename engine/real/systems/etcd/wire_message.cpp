@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
 /// Whether a message passes this command on.
@@ -224,4 +224,4 @@ bool mayCauseMessage(const node::Payload& received, const node::Payload& sent, b
     return request != nullptr && std::visit(follows, *request);
 }
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -6,7 +6,7 @@
 
 #include <cstdint>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 
 /// A message as the decoder has read it.
 class WireMessage final : public node::Payload
@@ -42,4 +42,4 @@ std::vector<LoggedWrite> writesInPayload(const node::Payload&);
 /// See System::mayCause().
 bool mayCauseMessage(const node::Payload& received, const node::Payload& sent, bool back);
 
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -6,7 +6,7 @@
 #include <deque>
 #include <fmt/format.h>
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 namespace {
 
@@ -239,4 +239,4 @@ Result<std::unique_ptr<Service>> backendOf(ServiceHost& host)
     return std::unique_ptr<Service>(std::move(backend));
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

@@ -1,6 +1,6 @@
 #include "engine/real/systems/haproxy/parts.h"
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 namespace {
 
@@ -246,4 +246,4 @@ void adaptCardToWatching(node::Card& card)
     }
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

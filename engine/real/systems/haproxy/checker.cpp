@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 namespace {
 
@@ -31,7 +31,7 @@ public:
             return;
         }
         const auto& earlier = first->second;
-        m_breach = judge::Verdict::broken(
+        m_breach = analysis::checkers::Verdict::broken(
             fmt::format("c{} asked once to increment {}; {} executed it at {}, and {} again at {}",
                         done.request.client.value - firstClient, done.key,
                         m_layout->of(earlier.node).member.name, toText(earlier.at),
@@ -41,10 +41,11 @@ public:
         m_breach->nodes = {earlier.node, event.node};
     }
 
-    [[nodiscard]] std::vector<judge::Verdict> verdicts() const override
+    [[nodiscard]] std::vector<analysis::checkers::Verdict> verdicts() const override
     {
         return {m_breach ? *m_breach
-                         : judge::Verdict::holds(m_executions.size(), "no write was executed")};
+                         : analysis::checkers::Verdict::holds(m_executions.size(),
+                                                              "no write was executed")};
     }
 
 private:
@@ -57,7 +58,7 @@ private:
 
     const Layout* m_layout;
     std::map<RequestId, Execution> m_executions;
-    std::optional<judge::Verdict> m_breach;
+    std::optional<analysis::checkers::Verdict> m_breach;
 };
 
 } // namespace
@@ -67,4 +68,4 @@ std::unique_ptr<Checker> checkerOf(const Layout& layout)
     return std::make_unique<ExecutionChecker>(layout);
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 namespace {
 
@@ -246,4 +246,4 @@ std::unique_ptr<Client> clientOf(Loop& loop, const Contact& contact, const Layou
     return std::make_unique<BalancerClient>(loop, contact, layout);
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

@@ -4,7 +4,7 @@
 
 #include <array>
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 namespace {
 
@@ -67,4 +67,4 @@ std::unique_ptr<Decoder> decoderOf()
     return std::make_unique<ExchangeDecoder>();
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <sstream>
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 namespace {
 
@@ -129,4 +129,4 @@ std::string configurationOf(const Layout& layout, const Parameters& parameters)
     return frontOf(layout.of(balancerId), parameters) + backendsOf(layout, parameters);
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

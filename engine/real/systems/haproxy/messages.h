@@ -5,7 +5,7 @@
 #include <variant>
 
 /// What HAProxy and our backends say to each other, what clients ask, and what backends write.
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 /// HAProxy passes a request on. A retry is the same message again.
 struct Forward
@@ -190,4 +190,4 @@ constexpr auto facets(describe::Tag<Increment>)
     return std::array{describe::FieldFacet{"key", describe::Facet::Key}};
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

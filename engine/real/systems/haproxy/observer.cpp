@@ -2,7 +2,7 @@
 
 #include <deque>
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 namespace {
 
@@ -118,4 +118,4 @@ std::unique_ptr<Observer> observerOf(const Layout& layout)
     return std::make_unique<RequestObserver>(layout);
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

@@ -4,7 +4,7 @@
 #include "engine/real/systems/system.h"
 
 /// What the system is made of.
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 /// HAProxy is the first member, and the backends follow.
 constexpr NodeId balancerId{1};
@@ -48,4 +48,4 @@ inline Contact socketOf(const Layout& layout, std::string_view name = socketName
     return {.address = {layout.of(balancerId).folder / name}, .isOurs = true};
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

@@ -8,7 +8,7 @@
 #include <openssl/evp.h>
 #include <utility>
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 namespace {
 
@@ -159,4 +159,4 @@ std::unique_ptr<Probe> probeOf(Loop& loop, const Contact& contact, Resolve resol
     return std::make_unique<StatisticsProbe>(loop, contact, std::move(resolve));
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

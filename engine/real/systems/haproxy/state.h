@@ -15,7 +15,7 @@
 
 /// The settings of a cluster, and the states of its members. Where our own load balancer has a word
 /// for the same thing, it is used here too.
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 enum class Algorithm : std::uint8_t {
     RoundRobin,
@@ -184,4 +184,4 @@ constexpr auto facets(describe::Tag<State>)
                                                 {"check", Facet::Badge}});
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 namespace {
 
@@ -306,4 +306,4 @@ State serverState(std::string identity, std::span<const Upstream> views)
     return state;
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

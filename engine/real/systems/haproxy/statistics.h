@@ -9,7 +9,7 @@
 #include <string_view>
 
 /// HAProxy's statistics as CSV, from `show stat` or from its stats page. They are hostile.
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 struct Server
 {
@@ -81,4 +81,4 @@ private:
 /// health checks count.
 State serverState(std::string identity, std::span<const Upstream> views);
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

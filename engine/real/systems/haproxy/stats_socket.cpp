@@ -4,7 +4,7 @@
 
 #include <utility>
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 StatsSocket::StatsSocket(Loop& loop, Contact contact)
     : m_loop(&loop)
@@ -36,4 +36,4 @@ void StatsSocket::finish(const Error& why)
     std::exchange(m_done, {})(answer);
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

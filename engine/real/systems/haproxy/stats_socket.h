@@ -2,7 +2,7 @@
 
 #include "engine/real/systems/connection.h"
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 /// HAProxy's stats socket. It takes one line of commands on each connection, and then closes it.
 class StatsSocket
@@ -32,4 +32,4 @@ private:
     Done m_done;
 };
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

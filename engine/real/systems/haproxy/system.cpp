@@ -1,7 +1,7 @@
 #include "engine/real/systems/haproxy/parts.h"
 #include "engine/real/systems/haproxy/statistics.h"
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 namespace {
 
@@ -132,4 +132,4 @@ const System& haproxySystem()
     return system;
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

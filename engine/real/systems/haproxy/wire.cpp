@@ -6,7 +6,7 @@
 #include <charconv>
 #include <fmt/format.h>
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 namespace {
 
@@ -113,4 +113,4 @@ bool isFromBackend(std::string_view head)
     return !headerIn(head, "x-value").empty();
 }
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

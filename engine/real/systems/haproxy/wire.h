@@ -6,7 +6,7 @@
 #include <string_view>
 
 /// The HTTP of our clients and backends. All that they say is in a message's head.
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 
 /// Of a target, without its slash. A backend reads no more of it.
 constexpr std::size_t longestKey = 200;
@@ -44,4 +44,4 @@ std::optional<Routing> routingIn(std::string_view head);
 /// Whether one of our backends has written this head, and not HAProxy.
 bool isFromBackend(std::string_view head);
 
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

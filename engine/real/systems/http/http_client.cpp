@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 namespace http = boost::beast::http;
 
@@ -115,4 +115,4 @@ void HttpClient::finish(const Answer& answer, bool keepsConnection)
     exchange->done(answer);
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

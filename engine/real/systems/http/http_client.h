@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// HTTP/1.1 to one server, one request at a time. It keeps its connection, and opens a new one
 /// after a failure. Only http_client.cpp includes Boost.Beast.
@@ -61,4 +61,4 @@ private:
     std::unique_ptr<Exchange> m_exchange; ///< nullptr between two requests
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <optional>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 namespace {
 
 constexpr std::string_view httpLineEnd = "\r\n";
@@ -151,4 +151,4 @@ void HttpFramer::giveUp(const See& see)
     m_lines = {};
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// Finds the parts of HTTP/1.1 in one direction of a connection. Each byte belongs to exactly one
 /// part, so a proxy can pass on what it got, which a parser would not allow.
@@ -49,4 +49,4 @@ std::string_view headerIn(std::string_view head, std::string_view name);
 /// The bytes as one chunk.
 Bytes chunkOf(BytesView);
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -260,4 +260,4 @@ Result<void> checkShownValues(const Keywords& words)
     return {};
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -4,7 +4,7 @@
 #include "engine/real/systems/watch/watch.h"
 
 /// The text that names connections. libpq reads each one; no error repeats a part of it.
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 constexpr std::uint16_t usualServerPort = 5432;
 
@@ -21,4 +21,4 @@ std::vector<std::string> itemsOf(const Keywords&, const std::string& keyword);
 /// Refuses values that a slip has filled with a password, because errors and titles show them.
 Result<void> checkShownValues(const Keywords&);
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

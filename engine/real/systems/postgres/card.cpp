@@ -1,6 +1,6 @@
 #include "engine/real/systems/postgres/card.h"
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -260,4 +260,4 @@ void adaptCardToWatching(node::Card& card)
     }
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

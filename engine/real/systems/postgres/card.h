@@ -2,11 +2,11 @@
 
 #include "engine/node/card.h"
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 node::Card postgresCard();
 
 /// See System::adaptToWatching().
 void adaptCardToWatching(node::Card&);
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

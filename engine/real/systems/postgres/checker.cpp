@@ -10,11 +10,11 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
-using judge::Verdict;
+using analysis::checkers::Verdict;
 
 std::string nameIn(const Layout& layout, NodeId id)
 {
@@ -328,4 +328,4 @@ std::unique_ptr<Checker> tableChecker(const Layout& layout)
     return std::make_unique<TableChecker>(layout);
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -2,9 +2,9 @@
 
 #include "engine/real/systems/system.h"
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 /// Judges lost writes, atomicity and the sum of the money, by what the servers' tables hold.
 std::unique_ptr<Checker> tableChecker(const Layout&);
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -9,7 +9,7 @@
 #include <random>
 #include <utility>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -228,4 +228,4 @@ std::unique_ptr<Client> memberClient(Loop& loop, const Layout& layout, NodeId id
     return std::make_unique<MemberClient>(loop, layout, id);
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -2,7 +2,7 @@
 
 #include "engine/real/systems/system.h"
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 /// What the checker gets for an acknowledged write. The server keeps the number of each session's
 /// newest write, and commits a session's writes in their order.
@@ -19,4 +19,4 @@ std::unique_ptr<Client> dataClient(Loop&, const Contact&);
 /// Also for an operator's requests.
 std::unique_ptr<Client> memberClient(Loop&, const Layout&, NodeId);
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -16,7 +16,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -26,7 +26,7 @@ using node::Answer;
 class Coordinator final : public Service
 {
 public:
-    Coordinator(ServiceHost& host, const std::string& log, process::Descriptor appender)
+    Coordinator(ServiceHost& host, const std::string& log, support::process::Descriptor appender)
         : m_host(host)
         , m_set(parametersOf(host.layout()))
         , m_log(std::move(appender))
@@ -424,7 +424,7 @@ private:
 
     ServiceHost& m_host;
     Parameters m_set;
-    process::Descriptor m_log;
+    support::process::Descriptor m_log;
     TransactionId m_newest = 0;
     std::map<TransactionId, Transaction> m_transactions;
     std::map<NodeId, std::vector<std::unique_ptr<SqlConnection>>> m_idle;
@@ -437,7 +437,7 @@ private:
 Result<std::unique_ptr<Service>> startCoordinator(ServiceHost& host)
 {
     const auto log = host.site().folder / "decisions.log";
-    process::Descriptor appender(
+    support::process::Descriptor appender(
         ::open(log.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600));
     if (!appender.isOpen()) {
         return fail("'" + log.string() + "' cannot be written");
@@ -452,4 +452,4 @@ Result<std::unique_ptr<Service>> startCoordinator(ServiceHost& host)
         std::make_unique<Coordinator>(host, text.str(), std::move(appender)));
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -4,10 +4,10 @@
 
 #include <memory>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 /// Two-phase commit with presumed abort (Mohan, Lindsay, Obermarck 1986). It recovers from the log
 /// in its folder.
 Result<std::unique_ptr<Service>> startCoordinator(ServiceHost&);
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -7,7 +7,7 @@
 #include <array>
 #include <utility>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -297,4 +297,4 @@ bool follows(const node::Payload& received, const node::Payload& sent, bool back
         && isOneOf<Login, Query, AskSnapshot, AskStream, AskPrepared>(*before);
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

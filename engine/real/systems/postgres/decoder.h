@@ -4,7 +4,7 @@
 
 #include <memory>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 /// For a connection of protocol version 3. All bytes pass at once and unchanged.
 std::unique_ptr<Decoder> wireDecoder();
@@ -12,4 +12,4 @@ std::unique_ptr<Decoder> wireDecoder();
 /// See System::mayCause().
 bool follows(const node::Payload& received, const node::Payload& sent, bool back);
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -125,4 +125,4 @@ std::unique_ptr<Procedure> failoverProcedure(const Layout& layout)
     return std::make_unique<FailoverProcedure>(layout);
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -183,4 +183,4 @@ Keywords keywordsOf(const Contact& contact)
     return words;
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

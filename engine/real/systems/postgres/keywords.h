@@ -5,7 +5,7 @@
 #include "engine/real/systems/watch/watch.h"
 
 /// The parameters with which each server is dialled.
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 /// Replaces what readConnections() has returned by an endpoint for each server. Its options come
 /// from the text, then the plan, the service file and the variables. The plan loses its
@@ -17,4 +17,4 @@ bool mayFollow(const Contact& from, const Address& named);
 
 Keywords keywordsOf(const Contact&);
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -221,4 +221,4 @@ Contact contactAt(const Layout& layout, std::uint16_t port, std::string_view use
             .isOurs = true};
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

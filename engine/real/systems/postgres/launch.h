@@ -3,7 +3,7 @@
 #include "engine/real/systems/postgres/state.h"
 #include "engine/real/systems/system.h"
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 /// The roles that log in: one for data, and a superuser.
 constexpr std::string_view dataUser = "app";
@@ -27,4 +27,4 @@ std::string conninfoOf(const Layout&, NodeId standby, NodeId primary);
 
 Contact contactAt(const Layout&, std::uint16_t port, std::string_view user);
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

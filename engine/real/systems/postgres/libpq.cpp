@@ -6,7 +6,7 @@
 #include <memory>
 #include <utility>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -140,4 +140,4 @@ void* startSession(const Keywords& words)
     return pq().connect.call(text.c_str());
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

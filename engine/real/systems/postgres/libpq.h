@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 /// The part of libpq's interface that is used. Each libpq from version 10 on has it.
 struct Libpq
@@ -113,4 +113,4 @@ std::string defaultHost(Keywords);
 /// A PGconn that begins to connect; nullptr without memory.
 void* startSession(const Keywords&);
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

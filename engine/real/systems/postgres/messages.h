@@ -7,7 +7,7 @@
 
 /// What servers and the coordinator say to each other, and what clients ask. Where our own
 /// replication or two-phase commit has a name for the same thing, it is used here too.
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 /// The start-up packet, without its fields. Passwords are no messages.
 struct Login
@@ -316,4 +316,4 @@ constexpr auto tone(describe::Tag<Abort>)
     return describe::Tone::Bad;
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -2,8 +2,8 @@
 
 #include "engine/real/systems/system.h"
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 const System& postgresSystem();
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -11,7 +11,7 @@
 #include <sstream>
 #include <utility>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -552,4 +552,4 @@ void complete(State& own, std::span<const describe::Value> newest)
     }
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -7,7 +7,7 @@
 #include <set>
 #include <span>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 /// Reading::evidence of our own primary.
 struct PrimaryEvidence
@@ -36,4 +36,4 @@ std::string unwatchedStreams(NodeId, std::span<const describe::Value> newest);
 /// System::among().
 void complete(State&, std::span<const describe::Value> newest);
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

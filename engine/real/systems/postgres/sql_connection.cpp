@@ -7,7 +7,7 @@
 #include <charconv>
 #include <utility>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -237,4 +237,4 @@ std::int64_t integerIn(std::string_view text)
     return number;
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

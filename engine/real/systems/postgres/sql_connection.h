@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 /// The result of a statement. NULL is an empty text.
 using Row = std::vector<std::string>;
@@ -81,4 +81,4 @@ std::string literalOf(std::string_view);
 /// 0 if the text is no whole number.
 std::int64_t integerIn(std::string_view);
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -16,7 +16,7 @@
 
 /// The settings of a cluster, and what a member says of itself. A position in the WAL is a number
 /// of bytes, as `lsn - '0/0'` gives it.
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 enum class SynchronousCommit : std::uint8_t { Off, Local, RemoteWrite, On, RemoteApply };
 BOOST_DESCRIBE_ENUM(SynchronousCommit, Off, Local, RemoteWrite, On, RemoteApply)
@@ -191,4 +191,4 @@ constexpr auto facets(describe::Tag<State>)
         FieldFacet{"sources", Facet::Detail}};
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -6,7 +6,7 @@
 #include <cstdlib>
 #include <fmt/format.h>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -141,4 +141,4 @@ std::string reasonOf(std::string_view code)
     return !known.empty() ? known : code.empty() ? "no answer" : fmt::format("error {}", code);
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -6,7 +6,7 @@
 
 /// The coordinator's statements. The decoder reads them on the wire, and the probe in
 /// pg_stat_activity.
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 std::string sqlOf(const Work&);
 std::string sqlOf(Prepare);
@@ -35,4 +35,4 @@ std::string reasonOf(std::string_view code);
 /// The SQLSTATE for a prepared transaction that does not exist.
 constexpr std::string_view undefinedObject = "42704";
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -5,7 +5,7 @@
 #include <array>
 #include <fmt/format.h>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 namespace {
 
 constexpr std::string_view onlyReading =
@@ -117,4 +117,4 @@ bool mayRead(const Denied& denied, std::string_view view)
     });
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

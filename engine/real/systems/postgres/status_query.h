@@ -8,7 +8,7 @@
 #include <set>
 
 /// All that a foreign server is asked. pg_monitor may read it, from version 12 on.
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 /// The functions and views of the status that a role may not use.
 using Denied = std::set<std::string, std::less<>>;
@@ -57,4 +57,4 @@ private:
     const Row& m_row;
 };
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -11,7 +11,7 @@
 #include "engine/real/systems/postgres/postgres.h"
 #include "engine/real/systems/postgres/probe.h"
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -189,4 +189,4 @@ const System& postgresSystem()
     return system;
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

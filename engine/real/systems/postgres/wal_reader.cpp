@@ -8,7 +8,7 @@
 #include <cstring>
 #include <utility>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 namespace {
 
@@ -213,4 +213,4 @@ void WalReader::readRecords(BytesView bytes, Ship& ship)
     }
 }
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

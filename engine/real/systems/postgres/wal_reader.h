@@ -3,7 +3,7 @@
 #include "engine/core/bytes.h"
 #include "engine/real/systems/postgres/messages.h"
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 
 /// Finds the records in a stream of WAL. Where it loses its way, it goes on at the next page.
 class WalReader
@@ -25,4 +25,4 @@ private:
     bool m_skips = false; ///< the record began before the stream
 };
 
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 using node::Answer;
 using trace::Kind;
@@ -93,7 +93,7 @@ void ClientPool::arrive()
     }
     m_arrival += m_load.loop == node::Loop::Even
         ? m_load.interval
-        : faults::LatencyModel::exponential(m_load.interval).draw(m_load.dice);
+        : faults::network::LatencyModel::exponential(m_load.interval).draw(m_load.dice);
     m_arrivals.set(m_arrival - m_recorder->now(), [this] { arrive(); });
 }
 
@@ -234,4 +234,4 @@ std::size_t ClientPool::open() const
     return count;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

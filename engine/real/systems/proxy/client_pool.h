@@ -10,7 +10,7 @@
 #include <map>
 #include <memory>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 struct RequestCounts
 {
@@ -98,4 +98,4 @@ private:
     Alarm m_arrivals;
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 OutsideWriteDetector::OutsideWriteDetector(const System& system)
     : m_system(&system)
@@ -132,4 +132,4 @@ std::optional<OutsideWriteDetector::Found> OutsideWriteDetector::once(Found foun
     return found;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

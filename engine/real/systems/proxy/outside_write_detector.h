@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// Finds writes of clients that are not ours, such as etcdctl: an entry that none of our requests
 /// explains, or more changes than they can have made. Doubt hides one, and never invents one.
@@ -71,4 +71,4 @@ private:
     bool m_toldAnyKey = false;
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

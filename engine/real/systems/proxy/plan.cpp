@@ -12,7 +12,7 @@
 #include <sstream>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 namespace {
 
@@ -38,7 +38,7 @@ struct Impossibility
         return from && from == to ? "a link has two ends: expected two different nodes" : "";
     }
 
-    [[nodiscard]] std::string ofChange(const faults::LinkChange& change) const
+    [[nodiscard]] std::string ofChange(const faults::network::LinkChange& change) const
     {
         if (change.duplicate || change.reorder || change.reorderBy || change.bandwidth) {
             return "a real link is a TCP connection: expected latency or loss";
@@ -67,14 +67,14 @@ struct Impossibility
     std::string operator()(const sim::AddRule& fault) const
     {
         const auto& rule = fault.rule;
-        if (rule.action == faults::RuleAction::Duplicate) {
+        if (rule.action == faults::network::RuleAction::Duplicate) {
             return "a real link is a TCP connection: expected drop, delay or hold";
         }
         if (!rule.message.empty() && !system.card().message->fieldIndex(rule.message)) {
             return "clients reach a real system without a proxy: expected a message between nodes";
         }
         auto why = ofEnds(rule.from.value_or(NodeId{}), rule.to.value_or(NodeId{}));
-        return why.empty() && rule.action == faults::RuleAction::Drop ? ofLoss() : why;
+        return why.empty() && rule.action == faults::network::RuleAction::Drop ? ofLoss() : why;
     }
 
     std::string operator()(const sim::StartNode&) const
@@ -123,13 +123,13 @@ Result<void> readRandomKinds(std::string text, Plan& plan)
     return {};
 }
 
-Result<void> readOwnSetting(Plan& plan, const scenario::Setting& setting)
+Result<void> readOwnSetting(Plan& plan, const scenario::parser::Setting& setting)
 {
     if (setting.key == "faults") {
         return readRandomKinds(setting.value, plan);
     }
     if (setting.key == "interval" || setting.key == "faultsFor") {
-        const auto time = faults::readTime(setting.value);
+        const auto time = faults::network::readTime(setting.value);
         if (!time || *time < std::chrono::milliseconds(100)) {
             return time ? fail("expected at least 100ms") : time.error();
         }
@@ -151,12 +151,12 @@ Result<void> checkRealLines(Plan& plan)
         }
     }
     for (const auto& line : scenario.lines) {
-        if (line.when && line.when->kind == scenario::When::Kind::Event) {
+        if (line.when && line.when->kind == scenario::parser::When::Kind::Event) {
             return failAt(line.place,
                           "the events of a real system have other numbers in each run: expected a "
                           "time, or until");
         }
-        if (const auto* act = std::get_if<scenario::Act>(&line.statement)) {
+        if (const auto* act = std::get_if<scenario::parser::Act>(&line.statement)) {
             if (const auto action = actionOf(*act, plan); !action) {
                 return failAt(line.place, action.error().message);
             }
@@ -199,7 +199,7 @@ std::optional<std::filesystem::path> fileFor(const Need& need, const System& sys
         }
     }
     for (const auto& name : names) {
-        if (const auto program = process::findProgram({name}, "/")) {
+        if (const auto program = support::process::findProgram({name}, "/")) {
             return program->file;
         }
     }
@@ -233,7 +233,8 @@ std::vector<std::string> missingPackages(const System& system)
     return packages.empty() ? system.missingLibraries() : packages;
 }
 
-Result<PlanPtr> planOf(scenario::Scenario scenario, const std::vector<scenario::Setting>& overrides,
+Result<PlanPtr> planOf(scenario::parser::Scenario scenario,
+                       const std::vector<scenario::parser::Setting>& overrides,
                        const System* system)
 {
     auto plan = std::make_shared<Plan>();
@@ -266,24 +267,24 @@ Result<PlanPtr> planOf(scenario::Scenario scenario, const std::vector<scenario::
     return PlanPtr(std::move(plan));
 }
 
-Result<sim::Action> actionOf(const scenario::Act& act, const Plan& plan,
-                             const query::Cluster* nodes)
+Result<sim::Action> actionOf(const scenario::parser::Act& act, const Plan& plan,
+                             const analysis::query::Cluster* nodes)
 {
-    if (std::holds_alternative<acts::SetCpu>(act)) {
+    if (std::holds_alternative<faults::actions::SetCpu>(act)) {
         return fail("only a simulation can slow a processor");
     }
-    if (std::holds_alternative<acts::Reseed>(act)) {
+    if (std::holds_alternative<faults::actions::Reseed>(act)) {
         return fail("only a simulation can be reseeded");
     }
-    if (std::holds_alternative<scenario::Fire>(act)
-        || std::holds_alternative<scenario::SetClock>(act)
-        || std::holds_alternative<scenario::SetDisk>(act)) {
+    if (std::holds_alternative<scenario::parser::Fire>(act)
+        || std::holds_alternative<scenario::parser::SetClock>(act)
+        || std::holds_alternative<scenario::parser::SetDisk>(act)) {
         return fail("a program has its own timers, clock and disk, which cannot be changed");
     }
-    if (std::holds_alternative<scenario::MessageAction>(act)) {
+    if (std::holds_alternative<scenario::parser::MessageAction>(act)) {
         return fail("the messages of a real system do not wait to be picked: expected a rule");
     }
-    auto action = scenario::actionOf(act, {plan.bound.get(), nodes});
+    auto action = scenario::parser::actionOf(act, {plan.bound.get(), nodes});
     auto why = action ? std::visit(Impossibility{*plan.system}, *action) : std::string();
     if (!why.empty()) {
         return fail(std::move(why));
@@ -291,4 +292,4 @@ Result<sim::Action> actionOf(const scenario::Act& act, const Plan& plan,
     return action;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// The faults that a run draws at random.
 struct RandomFaults
@@ -27,7 +27,7 @@ struct RandomFaults
 struct Plan
 {
     const System* system = nullptr;
-    scenario::PlanPtr bound{};
+    scenario::parser::PlanPtr bound{};
     std::map<std::string, std::filesystem::path> files{}; ///< by the names in Traits::programs
     RandomFaults faults{};
 };
@@ -36,7 +36,8 @@ using PlanPtr = std::shared_ptr<const Plan>;
 
 /// Starts nothing. Overrides replace settings of the cluster line. system: nullptr for the one that
 /// this line names.
-Result<PlanPtr> planOf(scenario::Scenario, const std::vector<scenario::Setting>& overrides = {},
+Result<PlanPtr> planOf(scenario::parser::Scenario,
+                       const std::vector<scenario::parser::Setting>& overrides = {},
                        const System* system = nullptr);
 
 /// The Debian packages whose programs or libraries are not found.
@@ -44,7 +45,7 @@ std::vector<std::string> missingPackages(const System&);
 
 /// What an act means to the system. The error says why it can never be done, or whom it does not
 /// find. Without `nodes`, roles and queries select no node.
-Result<sim::Action> actionOf(const scenario::Act&, const Plan&,
-                             const query::Cluster* nodes = nullptr);
+Result<sim::Action> actionOf(const scenario::parser::Act&, const Plan&,
+                             const analysis::query::Cluster* nodes = nullptr);
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -22,7 +22,7 @@
 #include <unistd.h>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 namespace {
 
@@ -34,9 +34,9 @@ std::string wordsOfErrno()
 }
 
 /// Not open if the folder is in use.
-process::Descriptor lockClusterFolder(const std::filesystem::path& folder)
+support::process::Descriptor lockClusterFolder(const std::filesystem::path& folder)
 {
-    process::Descriptor lock(
+    support::process::Descriptor lock(
         ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC));
     if (lock.isOpen() && ::flock(lock.number(), LOCK_EX | LOCK_NB) != 0) {
         lock.close();
@@ -79,7 +79,7 @@ std::string randomSecret()
 class FileUser
 {
 public:
-    explicit FileUser(const std::optional<process::User>& user)
+    explicit FileUser(const std::optional<support::process::User>& user)
         : m_changed(user.has_value())
     {
         if (user) {
@@ -183,7 +183,8 @@ Result<void> Processes::chooseUser()
     m_user = {entry.pw_uid, entry.pw_gid};
     ::chmod(m_folder.c_str(), S_IRWXU | S_IXGRP | S_IXOTH);
     const FileUser other(m_user);
-    if (!process::Descriptor(::open((m_folder + "/.").c_str(), O_PATH | O_CLOEXEC)).isOpen()) {
+    if (!support::process::Descriptor(::open((m_folder + "/.").c_str(), O_PATH | O_CLOEXEC))
+             .isOpen()) {
         return fail("the user 'nobody' cannot reach '" + m_folder
                     + "': expected a TMPDIR that all users may enter");
     }
@@ -224,7 +225,7 @@ Result<void> Processes::addSite(const node::Member& member, std::uint16_t proxyP
 /// while the member is down. A server that sets SO_REUSEADDR too can listen on it.
 Result<std::uint16_t> Processes::reservePort()
 {
-    process::Descriptor socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    support::process::Descriptor socket(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
@@ -260,7 +261,7 @@ Result<void> Processes::start(NodeId id)
     if (file.find('=') != std::string::npos) {
         return fail("'" + file + "' cannot be started: expected a path without '='");
     }
-    process::Program program{"/usr/bin/env", {"-i"}, m_layout.of(id).folder, m_user};
+    support::process::Program program{"/usr/bin/env", {"-i"}, m_layout.of(id).folder, m_user};
     std::string path = "PATH=";
     const auto& before = member.launch.before;
     for (const auto& [name, each] : before.empty() ? decltype(Plan::files)() : m_plan->files) {
@@ -273,7 +274,7 @@ Result<void> Processes::start(NodeId id)
     }
     program.arguments.push_back(file);
     program.arguments.insert(program.arguments.end(), words.begin() + 1, words.end());
-    auto started = process::Process::start(program, &m_watchdog);
+    auto started = support::process::Process::start(program, &m_watchdog);
     if (!started) {
         return started.error();
     }
@@ -312,8 +313,9 @@ void Processes::readOutput(NodeId id, Instant now, session::ProgramOutput& outpu
     if (process == nullptr) {
         return;
     }
-    process::Process::wait({&process, 1}, {});
-    for (const auto next : {&process::Process::nextLine, &process::Process::nextNote}) {
+    support::process::Process::wait({&process, 1}, {});
+    for (const auto next :
+         {&support::process::Process::nextLine, &support::process::Process::nextNote}) {
         while (const auto line = (process->*next)()) {
             member.stderrTail.add(*line, now);
             output.add(id, now, *line);
@@ -343,4 +345,4 @@ std::vector<Processes::Exit> Processes::tend(Instant now, session::ProgramOutput
     return exits;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// The processes of a cluster, their ports and their folders. All go with this object, with the
 /// thread that has started them, and when our process is killed.
@@ -64,8 +64,8 @@ private:
     struct Member
     {
         Launch launch;
-        std::unique_ptr<process::Process> process{};
-        hosting::StderrTail stderrTail{};
+        std::unique_ptr<support::process::Process> process{};
+        support::hosting::StderrTail stderrTail{};
     };
 
     Processes(const Plan&, std::string folder);
@@ -76,12 +76,12 @@ private:
 
     const Plan* m_plan;
     std::string m_folder;
-    process::Watchdog m_watchdog; ///< before the processes, so that it ends after them
-    process::Descriptor m_lock; ///< on the folder: it is in use
-    std::vector<process::Descriptor> m_ports;
-    std::optional<process::User> m_user; ///< of the programs, if that is not ours
+    support::process::Watchdog m_watchdog; ///< before the processes, so that it ends after them
+    support::process::Descriptor m_lock; ///< on the folder: it is in use
+    std::vector<support::process::Descriptor> m_ports;
+    std::optional<support::process::User> m_user; ///< of the programs, if that is not ours
     Layout m_layout;
     std::vector<Member> m_members;
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

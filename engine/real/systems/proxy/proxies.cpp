@@ -4,7 +4,7 @@
 #include <array>
 #include <deque>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 using trace::DropReason;
 using trace::Life;
@@ -306,7 +306,8 @@ private:
     bool m_over = false;
 };
 
-Proxies::Proxies(Loop& loop, const System& system, faults::Network& network, Recorder& recorder)
+Proxies::Proxies(Loop& loop, const System& system, faults::network::Network& network,
+                 Recorder& recorder)
     : m_loop(&loop)
     , m_system(&system)
     , m_network(&network)
@@ -413,4 +414,4 @@ void Proxies::sweepSoon()
                 [this] { m_tunnels.remove_if([](const Tunnel& each) { return each.isOver(); }); });
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 struct Traffic
 {
@@ -31,7 +31,7 @@ public:
     using DiallerOf = std::function<std::optional<NodeId>(std::uint16_t from, std::uint16_t to)>;
 
     /// All must outlive it.
-    Proxies(Loop&, const System&, faults::Network&, Recorder&);
+    Proxies(Loop&, const System&, faults::network::Network&, Recorder&);
     Proxies(const Proxies&) = delete;
     Proxies& operator=(const Proxies&) = delete;
     ~Proxies();
@@ -64,7 +64,7 @@ private:
 
     Loop* m_loop;
     const System* m_system;
-    faults::Network* m_network;
+    faults::network::Network* m_network;
     Recorder* m_recorder;
     const Layout* m_layout = nullptr;
     DiallerOf m_diallerOf;
@@ -76,4 +76,4 @@ private:
     std::set<std::pair<NodeId, NodeId>> m_noted; ///< the links with unknown bytes
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

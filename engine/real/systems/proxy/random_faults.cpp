@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 FaultDrawer::FaultDrawer(Loop& loop, RandomFaults plan, std::vector<NodeId> nodes, const Dice& dice,
                          std::function<bool(const sim::Action&)> cause,
@@ -76,7 +76,7 @@ void FaultDrawer::strike(RandomFaults::Kind kind)
     } else if (kind == Kind::Pause) {
         cause(sim::Pause{node}, sim::Resume{node});
     } else if (kind == Kind::Partition) {
-        for (const auto& fault : hosting::drawPartition(m_nodes, m_dice)) {
+        for (const auto& fault : support::hosting::drawPartition(m_nodes, m_dice)) {
             cause(fault, sim::HealAll{});
         }
     } else if (kind == Kind::Cut && m_nodes.size() > 1) {
@@ -85,7 +85,8 @@ void FaultDrawer::strike(RandomFaults::Kind kind)
         cause(sim::Cut{node, other, ways}, sim::Heal{node, other, ways});
     } else if (kind == Kind::Delay) {
         const milliseconds most(static_cast<std::int64_t>(50 + m_dice.below(451)));
-        cause(sim::ChangeNetwork{{.latency = faults::LatencyModel::uniform(milliseconds(1), most)}},
+        cause(sim::ChangeNetwork{{.latency = faults::network::LatencyModel::uniform(milliseconds(1),
+                                                                                    most)}},
               sim::ResetNetwork{});
     } else if (kind == Kind::Loss) {
         cause(sim::ChangeNetwork{{.loss = static_cast<double>(1 + m_dice.below(5)) / 10}},
@@ -101,4 +102,4 @@ void FaultDrawer::mend()
     }
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

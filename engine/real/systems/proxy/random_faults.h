@@ -6,7 +6,7 @@
 #include <functional>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// Begins and ends faults in turn. The seed decides their kinds, places and times.
 class FaultDrawer
@@ -42,4 +42,4 @@ private:
     std::vector<sim::Action> m_remedies;
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 using describe::Facet;
 using trace::Kind;
@@ -86,7 +86,7 @@ void Recorder::dismiss()
     m_observer.reset();
 }
 
-hosting::Journal& Recorder::journal()
+support::hosting::Journal& Recorder::journal()
 {
     const auto time = now();
     m_journal.setTime(time, time);
@@ -129,7 +129,7 @@ EventId Recorder::add(trace::Event event)
 void Recorder::note(const OutsideWriteDetector::Found& found)
 {
     m_lastOutsideWrite =
-        journal().add(judge::outsideWriteNote(found.member, found.key, found.after));
+        journal().add(analysis::checkers::outsideWriteNote(found.member, found.key, found.after));
     if (m_checker) {
         m_checker->see(m_lastOutsideWrite, (*trace())[m_lastOutsideWrite]);
     }
@@ -308,12 +308,12 @@ std::vector<describe::Value> Recorder::freshStates() const
     return states;
 }
 
-std::vector<judge::Verdict> Recorder::verdicts() const
+std::vector<analysis::checkers::Verdict> Recorder::verdicts() const
 {
-    auto found = m_checker ? m_checker->verdicts() : std::vector<judge::Verdict>();
+    auto found = m_checker ? m_checker->verdicts() : std::vector<analysis::checkers::Verdict>();
     found.resize(m_system->card().invariants.size(),
-                 judge::Verdict::holds(0, "no message bears on it"));
+                 analysis::checkers::Verdict::holds(0, "no message bears on it"));
     return found;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

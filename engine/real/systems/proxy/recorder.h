@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// How often each member is polled.
 constexpr Duration betweenPolls = std::chrono::milliseconds(100);
@@ -85,10 +85,10 @@ public:
     [[nodiscard]] std::vector<describe::Value> freshStates() const;
 
     /// One for each invariant of the card.
-    [[nodiscard]] std::vector<judge::Verdict> verdicts() const;
+    [[nodiscard]] std::vector<analysis::checkers::Verdict> verdicts() const;
 
     /// With the present time.
-    hosting::Journal& journal();
+    support::hosting::Journal& journal();
     [[nodiscard]] EventId last() const { return m_journal.last(); }
     [[nodiscard]] Instant now() const { return m_clock(); }
     [[nodiscard]] const std::shared_ptr<trace::Trace>& trace() const { return m_journal.trace(); }
@@ -114,7 +114,7 @@ private:
 
     const System* m_system;
     std::function<Instant()> m_clock;
-    hosting::Journal m_journal;
+    support::hosting::Journal m_journal;
     std::shared_ptr<trace::StateLog> m_log = std::make_shared<trace::StateLog>();
     std::vector<Member> m_members;
     std::unique_ptr<Checker> m_checker;
@@ -123,4 +123,4 @@ private:
     EventId m_lastOutsideWrite{};
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -9,9 +9,9 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
-using judge::Standing;
+using analysis::checkers::Standing;
 using trace::Kind;
 using trace::Life;
 
@@ -63,7 +63,7 @@ struct Run::Effects
         run.m_proxies->review();
     }
 
-    template <std::convertible_to<faults::NetworkFault> Fault>
+    template <std::convertible_to<faults::network::NetworkFault> Fault>
     void operator()(const Fault& fault) const
     {
         const auto changes = run.m_network.apply(fault);
@@ -90,7 +90,9 @@ struct Run::Effects
 bool Report::good() const
 {
     return began && problem.empty() && !unexpected
-        && std::ranges::count(lines, script::LineReport::Is::Failed, &script::LineReport::is) == 0;
+        && std::ranges::count(lines, scenario::interpreter::LineReport::Is::Failed,
+                              &scenario::interpreter::LineReport::is)
+        == 0;
 }
 
 Run::Run(PlanPtr plan)
@@ -295,7 +297,7 @@ void Run::stepProcedure()
         return;
     }
     for (const auto& line : *lines) {
-        (void)perform(hosting::readOrder(line).value()); // a person may have been faster
+        (void)perform(support::hosting::readOrder(line).value()); // a person may have been faster
     }
 }
 
@@ -365,7 +367,8 @@ void Run::judge()
         } else {
             // The doubt may pass, so this is no record of a verdict.
             const auto node = verdict.event ? (*m_recorder.trace())[verdict.event].node : NodeId{};
-            m_recorder.say(Kind::Note, node, verdict.event, judge::recordedText(verdict));
+            m_recorder.say(Kind::Note, node, verdict.event,
+                           analysis::checkers::recordedText(verdict));
         }
     }
 }
@@ -428,12 +431,12 @@ Report Run::report() const
     return report;
 }
 
-Result<void> Run::perform(const scenario::Statement& statement)
+Result<void> Run::perform(const scenario::parser::Statement& statement)
 {
     if (isOver() || m_stops) {
         return fail("the cluster has ended");
     }
-    if (std::holds_alternative<scenario::Stop>(statement)) {
+    if (std::holds_alternative<scenario::parser::Stop>(statement)) {
         m_script.skip();
         m_stops = true;
         return {};
@@ -441,14 +444,14 @@ Result<void> Run::perform(const scenario::Statement& statement)
     if (!m_report.began) {
         return fail("the cluster is not ready yet");
     }
-    const auto& act = std::get<scenario::Act>(statement);
+    const auto& act = std::get<scenario::parser::Act>(statement);
     const auto state = m_queried->at(m_recorder.last());
-    const query::RecordedCluster nodes(state);
+    const analysis::query::RecordedCluster nodes(state);
     const auto action = actionOf(act, *m_plan, &nodes);
     if (!action) {
         return action.error();
     }
-    return cause(*action, std::holds_alternative<scenario::Load>(act) ? toText(act) : "");
+    return cause(*action, std::holds_alternative<scenario::parser::Load>(act) ? toText(act) : "");
 }
 
 /// line: empty if it follows from the action.
@@ -457,7 +460,7 @@ Result<void> Run::cause(const sim::Action& action, std::string line)
     if (isOver()) {
         return fail("the cluster has ended");
     }
-    if (auto why = hosting::whyNotInLife(
+    if (auto why = support::hosting::whyNotInLife(
             action, [this](NodeId id) { return about().nameOf(id); },
             [this](NodeId id) { return m_recorder.lifeOf(id); })) {
         return fail(std::move(*why));
@@ -486,7 +489,7 @@ void Run::logNetwork()
         }
     }
     m_recorder.log()->network(EventId(m_recorder.last().value + 1), links,
-                              hosting::ruleLinesOf(m_network, about().names()));
+                              support::hosting::ruleLinesOf(m_network, about().names()));
 }
 
 bool Run::knowsWritesUpTo(Instant time) const
@@ -498,7 +501,7 @@ bool Run::knowsWritesUpTo(Instant time) const
 }
 
 /// Another thread judges, because the proxies cannot wait.
-std::optional<judge::Verdict> Run::judgeHistory(EventId last)
+std::optional<analysis::checkers::Verdict> Run::judgeHistory(EventId last)
 {
     if (!m_checker) {
         if (last && !knowsWritesUpTo((*m_recorder.trace())[last].at)) {
@@ -514,7 +517,7 @@ std::optional<judge::Verdict> Run::judgeHistory(EventId last)
     return m_report.history->verdict;
 }
 
-bool Run::Lines::isBroken(const scenario::PlannedLine& line)
+bool Run::Lines::isBroken(const scenario::parser::PlannedLine& line)
 {
     const auto& recorded = m_run.m_recorded;
     return line.invariant ? recorded[*line.invariant] == Standing::Broken
@@ -551,4 +554,4 @@ Report runToEnd(const PlanPtr& plan, const std::function<bool()>& stopped)
     return report;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

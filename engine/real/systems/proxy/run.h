@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// What is known of a run besides its events.
 struct Report
@@ -41,11 +41,11 @@ struct Report
     bool over = false; ///< the processes are gone
     std::string problem{}; ///< why it did not begin or has ended early; a member that has died
     std::vector<Member> members{};
-    std::vector<script::LineReport> lines{};
-    std::vector<script::Remark> remarks{};
+    std::vector<scenario::interpreter::LineReport> lines{};
+    std::vector<scenario::interpreter::Remark> remarks{};
     std::vector<PerformedAct> acts{}; ///< all acts, with the nodes that they have met
     EventId scriptEnd{}; ///< the last event when the lines had ended
-    std::vector<judge::Verdict> verdicts{}; ///< by the card's invariants
+    std::vector<analysis::checkers::Verdict> verdicts{}; ///< by the card's invariants
     bool unexpected = false; ///< an invariant is broken, and no line expects that
     RequestCounts requests{};
     Traffic traffic{};
@@ -83,7 +83,7 @@ public:
     [[nodiscard]] Report report() const;
     [[nodiscard]] Loop& loop() { return m_loop; }
 
-    Result<void> perform(const scenario::Statement&);
+    Result<void> perform(const scenario::parser::Statement&);
     [[nodiscard]] const std::shared_ptr<const trace::LoggedStates>& states() const
     {
         return m_queried;
@@ -94,7 +94,7 @@ public:
     [[nodiscard]] bool knowsWritesUpTo(Instant) const;
 
     /// Nothing while the operations up to that event are being judged.
-    std::optional<judge::Verdict> judgeHistory(EventId);
+    std::optional<analysis::checkers::Verdict> judgeHistory(EventId);
 
 private:
     struct Poller
@@ -105,7 +105,7 @@ private:
     };
     struct Effects;
 
-    class Lines final : public hosting::RealTimeScript
+    class Lines final : public support::hosting::RealTimeScript
     {
     public:
         explicit Lines(Run& run)
@@ -118,14 +118,17 @@ private:
         {
             return m_run.m_clients ? m_run.m_clients->open() : 0;
         }
-        [[nodiscard]] const faults::Network* network() const override { return &m_run.m_network; }
-        Result<void> perform(const scenario::PlannedLine& line) override
+        [[nodiscard]] const faults::network::Network* network() const override
+        {
+            return &m_run.m_network;
+        }
+        Result<void> perform(const scenario::parser::PlannedLine& line) override
         {
             return m_run.perform(line.line.statement);
         }
         void stop() override { m_run.m_stops = true; }
-        bool isBroken(const scenario::PlannedLine&) override;
-        std::optional<judge::Verdict> judgeHistory(EventId end) override
+        bool isBroken(const scenario::parser::PlannedLine&) override;
+        std::optional<analysis::checkers::Verdict> judgeHistory(EventId end) override
         {
             return m_run.judgeHistory(end);
         }
@@ -157,7 +160,7 @@ private:
     Loop m_loop;
     std::unique_ptr<Processes> m_processes; ///< its layout outlives those who read it
     Recorder m_recorder;
-    faults::Network m_network;
+    faults::network::Network m_network;
     std::optional<Proxies> m_proxies;
     std::any m_shared; ///< by the services
     std::map<NodeId, ServiceRunner> m_services;
@@ -171,7 +174,7 @@ private:
     std::shared_ptr<const trace::LoggedStates>
         m_queried; ///< our own, so that it never waits for a reader
     std::unique_ptr<session::LinearizabilityChecker> m_checker;
-    std::vector<judge::Standing> m_recorded; ///< by invariant
+    std::vector<analysis::checkers::Standing> m_recorded; ///< by invariant
     Instant m_begin{};
     EventId m_served{}; ///< the newest event that the script has seen
     EventId m_ticked{};
@@ -185,4 +188,4 @@ std::string unknownBytesText(std::uint64_t bytes);
 /// early when stopped() says so.
 Report runToEnd(const PlanPtr&, const std::function<bool()>& stopped);
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

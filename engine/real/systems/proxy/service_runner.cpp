@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 class ServiceRunner::Caller final : public Client
 {
@@ -158,4 +158,4 @@ void ServiceRunner::log(std::string_view line)
     m_around.output.add(m_id, loop().now(), line);
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -7,7 +7,7 @@
 #include <memory>
 #include <set>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// Runs one member that is a Service, through all its crashes and restarts.
 class ServiceRunner final : public ServiceHost
@@ -63,4 +63,4 @@ private:
     std::unique_ptr<Service> m_service;
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -16,14 +16,14 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 namespace {
 
 /// Asks the kernel for this one socket. Nothing if it does not say.
 std::optional<std::uint64_t> inodeByNetlink(std::uint16_t from, std::uint16_t to)
 {
-    const process::Descriptor link(
+    const support::process::Descriptor link(
         ::socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG));
     struct
     {
@@ -113,10 +113,10 @@ int ownerOfSocket(std::uint64_t inode, std::span<const int> leaders)
         }
     }
     const auto found = std::ranges::find_if(leaders, [&](int leader) {
-        return std::ranges::any_of(process::familyOf(leader),
+        return std::ranges::any_of(support::process::familyOf(leader),
                                    [&](int id) { return processHasSocket(id, target); });
     });
     return found != leaders.end() ? *found : 0;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

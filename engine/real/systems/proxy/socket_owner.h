@@ -4,7 +4,7 @@
 #include <optional>
 #include <span>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// The inode of the TCP socket on 127.0.0.1 that is connected from one port to another. Nothing if
 /// its process has closed it.
@@ -14,4 +14,4 @@ std::optional<std::uint64_t> inodeOfSocket(std::uint16_t from, std::uint16_t to)
 /// none.
 int ownerOfSocket(std::uint64_t inode, std::span<const int> leaders);
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -1,6 +1,6 @@
 #include "engine/real/systems/redis/card.h"
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 namespace {
 
@@ -145,4 +145,4 @@ node::Card redisCard()
     return card;
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -2,8 +2,8 @@
 
 #include "engine/node/card.h"
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 node::Card redisCard();
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -5,7 +5,7 @@
 
 #include <utility>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 namespace {
 
@@ -108,4 +108,4 @@ std::unique_ptr<Client> clientOf(Loop& loop, const Contact& contact)
     return std::make_unique<KeyValueClient>(loop, contact);
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -4,9 +4,9 @@
 
 #include <memory>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 /// put is SET, get is GET, delete is DEL, and cas is a script.
 std::unique_ptr<Client> clientOf(Loop&, const Contact&);
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 CommandConnection::CommandConnection(Loop& loop, Contact contact)
     : m_loop(loop)
@@ -83,4 +83,4 @@ void CommandConnection::finish(Result<Answers> result)
     }
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -7,7 +7,7 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 /// Sends commands to one server and collects their answers. It keeps its connection, logs in on
 /// each new one, and never repeats a command.
@@ -46,4 +46,4 @@ private:
     Done m_done;
 };
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -9,7 +9,7 @@
 #include <deque>
 #include <utility>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 namespace {
 
@@ -315,4 +315,4 @@ bool follows(const node::Payload& received, const node::Payload& sent, bool back
     return back ? isAnswerTo(*before, *after) : is<Follow>(*before) && is<AskSync>(*after);
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

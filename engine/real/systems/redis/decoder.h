@@ -4,7 +4,7 @@
 
 #include <memory>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 /// Reads any connection between servers and Sentinels. It holds no byte back: a message is in the
 /// frame with its last byte.
@@ -13,4 +13,4 @@ std::unique_ptr<Decoder> decoderOf(const Layout&, NodeId dialler, NodeId listene
 /// See System::mayCause.
 bool follows(const node::Payload& received, const node::Payload& sent, bool back);
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

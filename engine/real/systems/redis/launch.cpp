@@ -8,7 +8,7 @@
 
 // Members learn of each other only what they announce, and each announces its proxy. So a failover
 // leads through proxies too. Redis writes what it learns into its file, and a restart reads that.
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 namespace {
 
@@ -116,4 +116,4 @@ NodeId sentinelWithId(const Layout& layout, std::string_view runId)
     return found != layout.sites.end() ? found->member.id : NodeId{};
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

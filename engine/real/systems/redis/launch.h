@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 constexpr std::string_view sentinelRole = "monitor";
 constexpr std::string_view serverProgram = "redis-server";
@@ -25,4 +25,4 @@ NodeId memberAtPort(const Layout&, std::string_view port);
 /// The Sentinel that we gave this run id; none if there is none.
 NodeId sentinelWithId(const Layout&, std::string_view runId);
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -17,7 +17,7 @@
 
 /// What Redis servers and Sentinels say to each other. A *history* is a replication id, and an
 /// *offset* counts the bytes of that history's stream.
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 /// A command that has no type here. Its arguments may be secret, so only its name is kept.
 struct Command
@@ -269,4 +269,4 @@ constexpr auto facets(describe::Tag<Ack>)
     return std::array{describe::FieldFacet{"news", describe::Facet::Detail}};
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

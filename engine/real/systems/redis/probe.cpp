@@ -8,7 +8,7 @@
 
 #include <utility>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 namespace {
 
@@ -190,4 +190,4 @@ std::unique_ptr<Probe> probeOf(Loop& loop, const Contact& contact, Resolve resol
     return std::make_unique<StatusProbe>(loop, contact, std::move(resolve));
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -4,10 +4,10 @@
 
 #include <memory>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 /// Asks a server or a Sentinel for INFO, and a Sentinel also about its group. Only a server of our
 /// own is asked for its data.
 std::unique_ptr<Probe> probeOf(Loop&, const Contact&, Resolve);
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

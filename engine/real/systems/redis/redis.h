@@ -2,8 +2,8 @@
 
 #include "engine/real/systems/system.h"
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 const System& redisSystem();
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

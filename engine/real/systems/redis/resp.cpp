@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 namespace {
 
@@ -198,4 +198,4 @@ std::string_view infoPart(std::string_view value, std::string_view name)
     return namedPiece(value, ',', name, '=');
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

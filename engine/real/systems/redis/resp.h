@@ -10,7 +10,7 @@
 #include <vector>
 
 /// RESP2, in which Redis' clients, replicas and Sentinels all speak.
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 struct Resp
 {
@@ -98,4 +98,4 @@ std::string_view infoValue(std::string_view info, std::string_view name);
 /// The value of `name=value` in a value of INFO that has several, between commas.
 std::string_view infoPart(std::string_view value, std::string_view name);
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

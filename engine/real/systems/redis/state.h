@@ -16,7 +16,7 @@
 
 /// The settings of a cluster, and what a member says of itself. Where our own replication has a
 /// word for the same thing, it is used here too.
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 struct Parameters
 {
@@ -127,4 +127,4 @@ constexpr auto facets(describe::Tag<State>)
         FieldFacet{"branchedAt", Facet::Detail},   FieldFacet{"group", Facet::Detail}};
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -9,7 +9,7 @@
 #include <limits>
 #include <utility>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 namespace {
 
@@ -334,4 +334,4 @@ void complete(State& state, NodeId self, std::span<const std::optional<State>> n
     }
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -10,7 +10,7 @@
 #include <vector>
 
 /// From a member's answers to its state, without a socket. The answers are hostile.
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 struct Status
 {
@@ -43,4 +43,4 @@ Status sentinelStatus(std::string_view info, std::span<const Resp> answers, cons
 /// place for each member, and in that of `self` its state before.
 void complete(State&, NodeId self, std::span<const std::optional<State>> newest);
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

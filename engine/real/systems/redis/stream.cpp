@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 namespace {
 
@@ -126,4 +126,4 @@ bool Stream::add(const Resp& command, Ship& ship)
     return true;
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

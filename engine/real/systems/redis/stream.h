@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 /// The command's name if it looks like one; otherwise "?".
 std::string commandNameOf(const Resp& command);
@@ -50,4 +50,4 @@ private:
     std::uint64_t m_received = 0;
 };
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -7,7 +7,7 @@
 #include "engine/real/systems/redis/status.h"
 #include "engine/real/systems/redis/write_tracker.h"
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 namespace {
 
@@ -130,4 +130,4 @@ const System& redisSystem()
     return system;
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 namespace {
 
@@ -43,7 +43,7 @@ void WriteTracker::see(EventId id, const trace::Event& event)
         if (found && event.kind == Kind::Deliver) {
             delivered(event, node::payloadAs<Message>(*found.mapped()));
         }
-    } else if (judge::isOutsideWrite(event)) {
+    } else if (analysis::checkers::isOutsideWrite(event)) {
         m_othersWrite = true;
     } else if (event.kind == Kind::Crash) {
         m_copies.erase(event.node);
@@ -254,7 +254,7 @@ void WriteTracker::lose(EventId id, std::size_t writes, std::string how)
     if (m_lost > writes) {
         how += fmt::format("; lost in this run: {}", m_lost);
     }
-    m_loss = judge::Verdict::broken(std::move(how), id);
+    m_loss = analysis::checkers::Verdict::broken(std::move(how), id);
 }
 
 std::string WriteTracker::storyOf(const Write& write) const
@@ -280,16 +280,16 @@ std::string WriteTracker::nameOf(NodeId id) const
     return isClient(id) ? fmt::format("c{}", id.value - firstClient) : m_layout.of(id).member.name;
 }
 
-std::vector<judge::Verdict> WriteTracker::verdicts() const
+std::vector<analysis::checkers::Verdict> WriteTracker::verdicts() const
 {
     if (m_lost > 0) {
         return {m_loss};
     }
     if (!m_doubts.empty()) {
         const auto& [index, since] = *m_doubts.begin();
-        return {judge::Verdict::suspect(storyOf(m_writes[index]), since)};
+        return {analysis::checkers::Verdict::suspect(storyOf(m_writes[index]), since)};
     }
-    return {judge::Verdict::holds(m_acknowledged, "no write was acknowledged")};
+    return {analysis::checkers::Verdict::holds(m_acknowledged, "no write was acknowledged")};
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 /// Follows each client's write to the servers that may have it, and tells how one got lost.
 ///
@@ -22,7 +22,7 @@ public:
     explicit WriteTracker(const Layout&);
 
     void see(EventId, const trace::Event&) override;
-    [[nodiscard]] std::vector<judge::Verdict> verdicts() const override;
+    [[nodiscard]] std::vector<analysis::checkers::Verdict> verdicts() const override;
 
 private:
     using Servers = std::bitset<32>;
@@ -81,10 +81,10 @@ private:
     std::map<NodeId, Copy> m_copies; ///< by replica
     std::vector<Promotion> m_promotions;
     std::map<std::size_t, EventId> m_doubts; ///< acknowledged writes that were passed over
-    judge::Verdict m_loss; ///< the newest
+    analysis::checkers::Verdict m_loss; ///< the newest
     bool m_othersWrite = false;
     std::size_t m_lost = 0; ///< writes
     std::uint64_t m_acknowledged = 0; ///< writes
 };
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

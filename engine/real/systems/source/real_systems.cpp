@@ -7,12 +7,12 @@
 
 #include <algorithm>
 
-namespace lightcone::session {
+namespace lightcone::real::systems {
 
 namespace {
 
 /// The whole numbers for which the end of their range gives another number of members.
-std::vector<std::string> countsOf(const systems::System& system)
+std::vector<std::string> countsOf(const System& system)
 {
     const auto defaults = node::Parameters(system.card()).value();
     const auto usual = system.members(defaults).value().size();
@@ -40,16 +40,16 @@ std::vector<std::string> countsOf(const systems::System& system)
 std::vector<SystemOffer> offeredSystems()
 {
     std::vector<SystemOffer> offers;
-    for (const auto* system : systems::all()) {
+    for (const auto* system : all()) {
         offers.push_back({&system->card(), missingPackages(*system),
-                          system->traits().cuts == systems::Cuts::Lose, countsOf(*system)});
+                          system->traits().cuts == Cuts::Lose, countsOf(*system)});
     }
     return offers;
 }
 
-Result<SystemPlan> planSystem(scenario::Scenario scenario)
+Result<SystemPlan> planSystem(scenario::parser::Scenario scenario)
 {
-    const auto plan = systems::planOf(std::move(scenario));
+    const auto plan = planOf(std::move(scenario));
     if (!plan) {
         return plan.error();
     }
@@ -61,21 +61,23 @@ Result<SystemPlan> planSystem(scenario::Scenario scenario)
     return shown;
 }
 
-std::unique_ptr<Session> startSystem(const SystemPlan& plan)
+std::unique_ptr<session::Session> startSystem(const SystemPlan& plan)
 {
-    return std::make_unique<BranchingSession>(
-        Opening::of("live", std::make_unique<SystemSource>(plan.plan)));
+    return std::make_unique<session::BranchingSession>(
+        session::Opening::of("live", std::make_unique<SystemSource>(plan.plan)));
 }
 
-Result<std::unique_ptr<Session>> recordSystem(const SystemPlan& plan, const Progress& progress)
+Result<std::unique_ptr<session::Session>> recordSystem(const SystemPlan& plan,
+                                                       const Progress& progress)
 {
-    using Is = script::LineReport::Is;
-    systems::Run run(plan.plan);
+    using Is = scenario::interpreter::LineReport::Is;
+    Run run(plan.plan);
     run.start();
     while (!run.isOver() && !run.scriptIsOver() && !progress.cancelled()) {
         run.turn(std::chrono::milliseconds(20));
         const auto lines = run.report().lines;
-        const auto ahead = std::ranges::count(lines, Is::Ahead, &script::LineReport::is);
+        const auto ahead =
+            std::ranges::count(lines, Is::Ahead, &scenario::interpreter::LineReport::is);
         progress.report(1 - static_cast<double>(ahead) / static_cast<double>(lines.size() + 1));
     }
     run.stop();
@@ -83,7 +85,7 @@ Result<std::unique_ptr<Session>> recordSystem(const SystemPlan& plan, const Prog
     if (!report.began || progress.cancelled()) {
         return fail(progress.cancelled() ? "cancelled" : report.problem);
     }
-    return recordedSession({report.states->trace(), report.states});
+    return session::recordedSession({report.states->trace(), report.states});
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::systems

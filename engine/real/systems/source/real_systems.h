@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 struct Plan;
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems
 
-namespace lightcone::session {
+namespace lightcone::real::systems {
 
 /// A real system that this build can start.
 struct SystemOffer
@@ -32,18 +32,18 @@ struct SystemPlan
     std::string title; ///< "etcd"
     std::vector<std::string> files; ///< the programs, as they were found
     std::uint32_t nodes = 0;
-    std::shared_ptr<const systems::Plan> plan;
+    std::shared_ptr<const Plan> plan;
 };
 
-/// For a scenario for which scenario::isRealSystem() holds. Starts nothing. If a program is
+/// For a scenario for which scenario::parser::isRealSystem() holds. Starts nothing. If a program is
 /// missing, the error names its package.
-Result<SystemPlan> planSystem(scenario::Scenario);
+Result<SystemPlan> planSystem(scenario::parser::Scenario);
 
 /// Starts the programs. Call it only for a plan that the person has seen or typed.
-std::unique_ptr<Session> startSystem(const SystemPlan&);
+std::unique_ptr<session::Session> startSystem(const SystemPlan&);
 
 /// Likewise, but it returns when the last line has run and the programs have ended. The session is
 /// a recording.
-Result<std::unique_ptr<Session>> recordSystem(const SystemPlan&, const Progress&);
+Result<std::unique_ptr<session::Session>> recordSystem(const SystemPlan&, const Progress&);
 
-} // namespace lightcone::session
+} // namespace lightcone::real::systems

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::real::systems {
 namespace {
 
 /// How often the run's thread publishes, and the session's thread looks.
@@ -13,15 +13,15 @@ constexpr std::chrono::milliseconds systemMoment{40};
 
 } // namespace
 
-SystemSource::SystemSource(systems::PlanPtr plan)
-    : Source({.changePace = false,
-              .fork = false,
-              .endProcesses = true,
-              .simulate = false,
-              .repeat = false})
+SystemSource::SystemSource(PlanPtr plan)
+    : session::Source({.changePace = false,
+                       .fork = false,
+                       .endProcesses = true,
+                       .simulate = false,
+                       .repeat = false})
     , m_plan(std::move(plan))
     , m_run(m_plan)
-    , m_published{std::make_shared<const systems::Report>(m_run.report())}
+    , m_published{std::make_shared<const Report>(m_run.report())}
     , m_known(m_published)
     , m_checks(m_plan->bound->about)
 {
@@ -58,7 +58,7 @@ void SystemSource::work()
 
 void SystemSource::publish()
 {
-    auto report = std::make_shared<const systems::Report>(m_run.report());
+    auto report = std::make_shared<const Report>(m_run.report());
     const EventId last(report->states->trace()->size());
     const std::lock_guard lock(m_mutex);
     m_published = {std::move(report), last};
@@ -100,25 +100,25 @@ void SystemSource::show(EventId head)
     invalidate();
 }
 
-void SystemSource::start(Playback& playback)
+void SystemSource::start(session::Playback& playback)
 {
-    m_follows = playback.goal().kind == Goal::Kind::Play;
+    m_follows = playback.goal().kind == session::Goal::Kind::Play;
     if (auto* breakpoint = playback.needsPastStates(trace())) {
         for (EventId id(1); id <= m_head; ++id.value) {
             const auto state = m_known.report->states->at(id);
-            const query::RecordedCluster nodes(state);
+            const analysis::query::RecordedCluster nodes(state);
             breakpoint->pass(id, &nodes);
         }
     }
 }
 
 /// A real system does not wait for a hand, so the head follows it then.
-void SystemSource::halt(const Playback&, Halt why)
+void SystemSource::halt(const session::Playback&, Halt why)
 {
     m_follows = why == Halt::ByHand;
 }
 
-Duration SystemSource::advance(Playback& playback)
+Duration SystemSource::advance(session::Playback& playback)
 {
     listen();
     Duration rest = systemMoment;
@@ -138,14 +138,14 @@ Duration SystemSource::advance(Playback& playback)
     }
     if (m_known.report->over && m_head == m_known.last && (m_follows || playback.running())) {
         m_follows = false;
-        playback.stop(Status::Kind::NothingLeft);
+        playback.stop(session::Status::Kind::NothingLeft);
         invalidate();
     }
-    return m_known.report->over && !playback.running() ? untilWoken : rest;
+    return m_known.report->over && !playback.running() ? session::untilWoken : rest;
 }
 
 /// Moves the head towards a step, a time or a breakpoint. Returns how long no event is due.
-Duration SystemSource::walk(Playback& playback)
+Duration SystemSource::walk(session::Playback& playback)
 {
     constexpr int eventsAtOnce = 32;
     for (int count = 0; count < eventsAtOnce && playback.running(); ++count) {
@@ -156,14 +156,14 @@ Duration SystemSource::walk(Playback& playback)
         const auto& event = (*trace())[next];
         if (const auto until = playback.until(); until && event.at > *until) {
             m_now = *until;
-            playback.stop(Status::Kind::Paused);
+            playback.stop(session::Status::Kind::Paused);
             break;
         }
         show(next);
         if (playback.goal().query) {
             const auto state =
                 playback.asksStates() ? m_known.report->states->at(next) : trace::ClusterState{};
-            const query::RecordedCluster nodes(state);
+            const analysis::query::RecordedCluster nodes(state);
             playback.judge(trace(), next, &nodes);
         } else if (trace::isStep(event) || event.kind == trace::Kind::Act) {
             playback.countStep();
@@ -173,14 +173,14 @@ Duration SystemSource::walk(Playback& playback)
 }
 
 /// The act meets the cluster as it is now, so the head goes there.
-void SystemSource::act(const UserAct& act, Playback&)
+void SystemSource::act(const session::UserAct& act, session::Playback&)
 {
     if (m_known.report->over) {
         news().problem = "Cannot " + act.name + ": the cluster has ended";
         return;
     }
     m_run.loop().post([this, name = act.name] {
-        const auto statement = hosting::readOrder(name);
+        const auto statement = support::hosting::readOrder(name);
         const auto done = statement ? m_run.perform(*statement) : statement.error();
         publish();
         const std::lock_guard lock(m_mutex);
@@ -188,14 +188,15 @@ void SystemSource::act(const UserAct& act, Playback&)
     });
 }
 
-std::optional<std::string> SystemSource::whyNotAt(const UserAct& act, EventId) const
+std::optional<std::string> SystemSource::whyNotAt(const session::UserAct& act, EventId) const
 {
     return "Cannot " + act.name + " there: a real system cannot go back; go to the end of the run";
 }
 
-Result<Source::Fork> SystemSource::fork(EventId, const std::string&, const std::string&) const
+Result<session::Source::Fork> SystemSource::fork(EventId, const std::string&,
+                                                 const std::string&) const
 {
     return fail("a real system cannot go back, so its run cannot be forked");
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::systems

@@ -9,14 +9,14 @@
 #include <mutex>
 #include <thread>
 
-namespace lightcone::session {
+namespace lightcone::real::systems {
 
 /// A real system that we have started. It runs on a thread of its own and never waits, so playback
 /// only moves the end that is shown.
-class SystemSource final : public Source
+class SystemSource final : public session::Source
 {
 public:
-    explicit SystemSource(systems::PlanPtr);
+    explicit SystemSource(PlanPtr);
     SystemSource(const SystemSource&) = delete;
     SystemSource& operator=(const SystemSource&) = delete;
     ~SystemSource() override;
@@ -24,22 +24,23 @@ public:
     [[nodiscard]] EventId last() const override { return m_head; }
     [[nodiscard]] Instant now() const override { return m_now; }
 
-    void start(Playback&) override;
-    Duration advance(Playback&) override;
-    void halt(const Playback&, Halt) override;
+    void start(session::Playback&) override;
+    Duration advance(session::Playback&) override;
+    void halt(const session::Playback&, Halt) override;
     void close() override;
 
-    void act(const UserAct&, Playback&) override;
-    [[nodiscard]] std::optional<std::string> whyNotAt(const UserAct&, EventId) const override;
+    void act(const session::UserAct&, session::Playback&) override;
+    [[nodiscard]] std::optional<std::string> whyNotAt(const session::UserAct&,
+                                                      EventId) const override;
     [[nodiscard]] Result<Fork> fork(EventId, const std::string& name,
                                     const std::string& parent) const override;
 
     // system_view.cpp
-    [[nodiscard]] SourceViewPtr view(const Playback*) override;
-    void describe(Snapshot&) const override;
+    [[nodiscard]] session::SourceViewPtr view(const session::Playback*) override;
+    void describe(session::Snapshot&) const override;
 
 private:
-    using ReportPtr = std::shared_ptr<const systems::Report>;
+    using ReportPtr = std::shared_ptr<const Report>;
 
     /// What the run's thread has published.
     struct Published
@@ -52,13 +53,13 @@ private:
     void publish();
     void listen();
     void show(EventId);
-    Duration walk(Playback&);
+    Duration walk(session::Playback&);
     [[nodiscard]] const trace::TracePtr& trace() const { return m_known.report->states->trace(); }
-    [[nodiscard]] std::vector<judge::Check> checks() const;
-    [[nodiscard]] Status status(const Snapshot&) const;
+    [[nodiscard]] std::vector<analysis::checkers::Check> checks() const;
+    [[nodiscard]] session::Status status(const session::Snapshot&) const;
 
-    systems::PlanPtr m_plan;
-    systems::Run m_run; ///< only for its thread, but for its loop
+    PlanPtr m_plan;
+    Run m_run; ///< only for its thread, but for its loop
 
     std::mutex m_mutex;
     Published m_published;
@@ -70,9 +71,9 @@ private:
     Instant m_now{};
     bool m_follows = true;
     bool m_acted = false; ///< by hand
-    judge::RecordedChecks m_checks; ///< up to the head
+    analysis::checkers::RecordedChecks m_checks; ///< up to the head
 
     std::thread m_thread; ///< last, because it uses the members above
 };
 
-} // namespace lightcone::session
+} // namespace lightcone::real::systems

@@ -7,25 +7,25 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::session {
+namespace lightcone::real::systems {
 namespace {
 
-struct SystemView final : SourceView
+struct SystemView final : session::SourceView
 {
-    systems::PlanPtr real;
-    std::shared_ptr<const systems::Report> report;
+    PlanPtr real;
+    std::shared_ptr<const Report> report;
 
     [[nodiscard]] Result<std::string> read(std::string_view line) const override
     {
-        const auto statement = hosting::readOrder(line);
+        const auto statement = support::hosting::readOrder(line);
         if (!statement) {
             return statement.error();
         }
-        if (const auto* act = std::get_if<scenario::Act>(&*statement)) {
-            if (const auto action = systems::actionOf(*act, *real); !action) {
+        if (const auto* act = std::get_if<scenario::parser::Act>(&*statement)) {
+            if (const auto action = actionOf(*act, *real); !action) {
                 return action.error();
             }
-        } else if (!std::holds_alternative<scenario::Stop>(*statement)) {
+        } else if (!std::holds_alternative<scenario::parser::Stop>(*statement)) {
             return fail("only actions on the cluster can be done by hand, not '"
                         + toText(*statement) + "'");
         }
@@ -37,8 +37,8 @@ struct SystemView final : SourceView
         if (const auto name = read(line); !name || report->over) {
             return name ? "the cluster has ended" : name.error().message;
         }
-        const auto statement = hosting::readOrder(line);
-        const auto* act = std::get_if<scenario::Act>(&*statement);
+        const auto statement = support::hosting::readOrder(line);
+        const auto* act = std::get_if<scenario::parser::Act>(&*statement);
         if (act == nullptr) {
             return std::nullopt;
         }
@@ -46,9 +46,8 @@ struct SystemView final : SourceView
             return "the cluster is not ready yet";
         }
         bool known = true; // not if a role or a query selects the node
-        const auto why = hosting::whyNotInLife(
-            *systems::actionOf(*act, *real),
-            [this](NodeId node) { return trace->about().nameOf(node); },
+        const auto why = support::hosting::whyNotInLife(
+            *actionOf(*act, *real), [this](NodeId node) { return trace->about().nameOf(node); },
             [&](NodeId node) {
                 known = static_cast<bool>(node);
                 return known ? report->members[node.value - 1].life : trace::Life::Up;
@@ -63,8 +62,9 @@ struct SystemView final : SourceView
         if (!acted && !opened.text.empty()) {
             return {boost::system::in_place_value, textOf(opened, true)};
         }
-        std::erase_if(opened.cluster.settings,
-                      [&](const scenario::Setting& each) { return acted && each.key == "faults"; });
+        std::erase_if(opened.cluster.settings, [&](const scenario::parser::Setting& each) {
+            return acted && each.key == "faults";
+        });
         auto text = fmt::format("# {}\n{}\n",
                                 opened.title.empty() ? trace->about().card.title : opened.title,
                                 toText(opened.cluster));
@@ -78,18 +78,19 @@ struct SystemView final : SourceView
     [[nodiscard]] Result<void> save(const std::string& path,
                                     const Progress& progress) const override
     {
-        return hosting::save(*report->states, last, path, checks, progress);
+        return support::hosting::save(*report->states, last, path, checks, progress);
     }
 
     bool acted = false;
-    std::vector<judge::Check> checks;
+    std::vector<analysis::checkers::Check> checks;
 };
 
-LiveNode liveNodeOfSystem(const node::Member& member, const systems::Report& report)
+session::LiveNode liveNodeOfSystem(const node::Member& member, const Report& report)
 {
-    using State = LiveNode::State;
+    using State = session::LiveNode::State;
     const auto& known = report.members[member.id.value - 1];
-    LiveNode node{member.id, member.name, known.address.port != 0 ? known.address.text() : ""};
+    session::LiveNode node{member.id, member.name,
+                           known.address.port != 0 ? known.address.text() : ""};
     if (report.over || known.life == trace::Life::Crashed) {
         node.state = State::Ended;
         node.why = "its process has ended";
@@ -102,7 +103,7 @@ LiveNode liveNodeOfSystem(const node::Member& member, const systems::Report& rep
 
 } // namespace
 
-SourceViewPtr SystemSource::view(const Playback*)
+session::SourceViewPtr SystemSource::view(const session::Playback*)
 {
     auto view = std::make_shared<SystemView>();
     view->trace = trace();
@@ -121,39 +122,42 @@ SourceViewPtr SystemSource::view(const Playback*)
 
 /// What is not recorded up to the head is as the system's checker says, but a breach ahead is not
 /// shown yet.
-std::vector<judge::Check> SystemSource::checks() const
+std::vector<analysis::checkers::Check> SystemSource::checks() const
 {
     const auto& report = *m_known.report;
     auto checks = m_checks.checks();
     for (std::size_t i = 0; i < checks.size(); ++i) {
         if (!checks[i].recorded) {
             const auto& verdict = report.verdicts[i];
-            checks[i].verdict =
-                verdict.isBroken() || verdict.event > m_head ? judge::Verdict() : verdict;
-            checks[i].pending = checks[i].verdict.standing() == judge::Standing::NotJudged;
+            checks[i].verdict = verdict.isBroken() || verdict.event > m_head
+                ? analysis::checkers::Verdict()
+                : verdict;
+            checks[i].pending =
+                checks[i].verdict.standing() == analysis::checkers::Standing::NotJudged;
         }
     }
     return checks;
 }
 
 /// snapshot: with what the playback says.
-Status SystemSource::status(const Snapshot& snapshot) const
+session::Status SystemSource::status(const session::Snapshot& snapshot) const
 {
-    using Kind = Status::Kind;
+    using Kind = session::Status::Kind;
     const auto& report = *m_known.report;
     if (snapshot.finished) {
-        return report.problem.empty() ? Status{report.good() ? Kind::Over : Kind::OverWithFailure}
-                                      : Status{Kind::Stopped, report.problem};
+        return report.problem.empty()
+            ? session::Status{report.good() ? Kind::Over : Kind::OverWithFailure}
+            : session::Status{Kind::Stopped, report.problem};
     }
     if (m_follows) {
         return {Kind::Following};
     }
     const auto kind = snapshot.status.kind;
     const bool stands = !report.over && (kind == Kind::Paused || kind == Kind::Ready);
-    return stands ? Status{Kind::PausedWhileRecording} : snapshot.status;
+    return stands ? session::Status{Kind::PausedWhileRecording} : snapshot.status;
 }
 
-void SystemSource::describe(Snapshot& snapshot) const
+void SystemSource::describe(session::Snapshot& snapshot) const
 {
     const auto& report = *m_known.report;
     snapshot.finished = report.over && m_head == m_known.last;
@@ -161,10 +165,10 @@ void SystemSource::describe(Snapshot& snapshot) const
     snapshot.status = status(snapshot);
     snapshot.checks = checks();
     snapshot.output = report.output;
-    describeLines(report.lines, report.remarks, m_head, snapshot);
+    session::describeLines(report.lines, report.remarks, m_head, snapshot);
     if (const auto unknown = report.traffic.unknownBytes; unknown > 0) {
-        snapshot.remarks.push_back({0, {}, systems::unknownBytesText(unknown)});
+        snapshot.remarks.push_back({0, {}, unknownBytesText(unknown)});
     }
 }
 
-} // namespace lightcone::session
+} // namespace lightcone::real::systems

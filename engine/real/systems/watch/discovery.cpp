@@ -8,7 +8,7 @@
 #include <tuple>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 namespace {
 
@@ -519,4 +519,4 @@ std::vector<session::LiveNode> Discovery::nodes() const
     return nodes;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -8,7 +8,7 @@
 #include <map>
 #include <set>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// What was learned of a member at one instant.
 struct PollResult
@@ -134,4 +134,4 @@ private:
     Alarm m_sweep;
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

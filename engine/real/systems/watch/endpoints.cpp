@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 namespace {
 
@@ -263,4 +263,4 @@ Result<std::vector<Endpoint>> readEndpoints(std::string_view system, std::string
     return endpoints;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

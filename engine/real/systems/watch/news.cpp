@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 namespace {
 
@@ -67,4 +67,4 @@ std::vector<std::string> newsBetween(const trace::About& about, const describe::
     return notes;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

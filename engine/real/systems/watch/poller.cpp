@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 std::string withoutSecrets(std::string text, const std::vector<Credentials>& all)
 {
@@ -101,4 +101,4 @@ void Poller::take(Result<Reading> reading, Instant asked)
     }
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

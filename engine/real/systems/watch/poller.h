@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// The text without the passwords. A server may repeat one in its error, whole or cut off.
 std::string withoutSecrets(std::string text, const std::vector<Credentials>&);
@@ -61,4 +61,4 @@ private:
     Alarm m_retry;
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -15,7 +15,7 @@
 #include <vector>
 
 /// Watching a cluster that runs elsewhere. It is only asked for its status.
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 struct Credentials
 {
@@ -95,4 +95,4 @@ Result<std::vector<Endpoint>> readEndpoints(std::string_view system, std::string
 /// session is also a LiveWatch.
 Result<std::unique_ptr<session::Session>> watchSystem(const WatchPlan&, const Progress&);
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -12,7 +12,7 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 namespace {
 
@@ -276,4 +276,4 @@ Result<std::unique_ptr<session::Session>> watchSystem(const WatchPlan& given,
         std::make_unique<WatchSource>(system, loop, std::move(discovery), plan), loop);
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

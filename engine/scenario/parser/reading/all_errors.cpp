@@ -5,16 +5,16 @@
 
 #include <algorithm>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 constexpr std::size_t mostErrorsTold = 20;
 
 /// Empties the statement at that line, and returns its words. Nothing for the cluster line, and if
 /// the statements cannot be told apart.
-std::optional<acts::LogicalLine> takeStatementAt(std::size_t line, std::string& text)
+std::optional<faults::actions::LogicalLine> takeStatementAt(std::size_t line, std::string& text)
 {
-    const auto read = acts::readText(text);
+    const auto read = faults::actions::readText(text);
     for (std::size_t i = 1; read && i < read->sentences.size(); ++i) {
         const auto first = read->sentences[i].piece.place().line;
         const auto last = read->sentences[i].piece.marks.back().place.line;
@@ -34,7 +34,7 @@ std::optional<acts::LogicalLine> takeStatementAt(std::size_t line, std::string& 
     return std::nullopt;
 }
 
-bool givesNames(const acts::LogicalLine& sentence)
+bool givesNames(const faults::actions::LogicalLine& sentence)
 {
     for (std::size_t i = 0; i < sentence.words.size(); ++i) {
         if (sentence.word(i) == "let" || sentence.word(i) == "regions") {
@@ -100,4 +100,4 @@ std::vector<Error> allErrorsIn(std::string text, const std::string& file,
     return errors;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 /// What other tools call our verbs.
@@ -40,15 +40,16 @@ struct Rewording
     std::size_t replaced = 0;
 };
 
-std::vector<Rewording> rewordingsOf(std::string_view verb, const acts::WordReader& words)
+std::vector<Rewording> rewordingsOf(std::string_view verb, const faults::actions::WordReader& words)
 {
     const auto& verbs = allVerbs();
     const auto isVerb = [&](std::string_view word) { return std::ranges::count(verbs, word) > 0; };
     std::vector<Rewording> all;
     if (verb == "wait" && (words.peek() == "until" || words.peek() == "for")) {
-        all.push_back(
-            {acts::isDigit(words.peek(1).empty() ? ' ' : words.peek(1).front()) ? "run" : "until",
-             1});
+        all.push_back({faults::actions::isDigit(words.peek(1).empty() ? ' ' : words.peek(1).front())
+                           ? "run"
+                           : "until",
+                       1});
     }
     for (const auto& [theirs, ours] : verbsElsewhere) {
         if (verb == theirs) {
@@ -60,14 +61,15 @@ std::vector<Rewording> rewordingsOf(std::string_view verb, const acts::WordReade
     }
     // "latency n1 n2 80ms", "loss 5%"
     if (const auto last = words.left() - 1; last == 0 || last == 2) {
-        const acts::Setting setting{std::string(verb), std::string(words.peek(last))};
-        if (acts::changeOf({.settings = {setting}})) {
+        const faults::actions::Setting setting{std::string(verb), std::string(words.peek(last))};
+        if (faults::actions::changeOf({.settings = {setting}})) {
             const auto ends =
                 last == 0 ? "network" : fmt::format("link {} {}", words.peek(), words.peek(1));
-            all.push_back({ends + " " + acts::toText(std::vector{setting}), words.left()});
+            all.push_back(
+                {ends + " " + faults::actions::toText(std::vector{setting}), words.left()});
         }
     }
-    if (const auto* nearest = acts::nearestTo(verb, verbs)) {
+    if (const auto* nearest = faults::actions::nearestTo(verb, verbs)) {
         all.push_back({*nearest});
     }
     return all;
@@ -89,14 +91,14 @@ const std::vector<std::string>& allVerbs()
         std::vector<std::string> all{"say",  "ask",   "until", "run",   "at",     "expect",
                                      "stop", "let",   "stage", "show",  "hide",   "rename",
                                      "draw", "erase", "vary",  "seeds", "measure"};
-        std::ranges::copy(acts::verbWords(), std::back_inserter(all));
+        std::ranges::copy(faults::actions::verbWords(), std::back_inserter(all));
         std::ranges::sort(all);
         return all;
     }();
     return verbs;
 }
 
-std::string verbSuggestion(const acts::WordReader& words)
+std::string verbSuggestion(const faults::actions::WordReader& words)
 {
     const auto& sentence = words.sentence();
     const std::string_view text = sentence.piece.text;
@@ -111,7 +113,7 @@ std::string verbSuggestion(const acts::WordReader& words)
     return fmt::format("expected one of: {}", fmt::join(allVerbs(), ", "));
 }
 
-std::string settingSuggestion(const acts::Setting& setting, const node::Card& card,
+std::string settingSuggestion(const faults::actions::Setting& setting, const node::Card& card,
                               const std::vector<std::string>& known)
 {
     std::vector<std::string> fitting;
@@ -127,7 +129,7 @@ std::string settingSuggestion(const acts::Setting& setting, const node::Card& ca
         }
     }
     // A word that the card itself uses is no typo: "shards" does not mean "spares".
-    const auto* nearest = acts::nearestTo(setting.key, known);
+    const auto* nearest = faults::actions::nearestTo(setting.key, known);
     const auto mentions = [word = " " + setting.key + " "](const node::ParameterCard& each) {
         return each.text.find(word) != std::string::npos;
     };
@@ -135,8 +137,9 @@ std::string settingSuggestion(const acts::Setting& setting, const node::Card& ca
         && !setting.key.starts_with(*nearest) && std::ranges::any_of(card.parameters, mentions)) {
         return fmt::format("expected one of: {}", fmt::join(known, ", "));
     }
-    return fitting.size() == 1 && nearest == nullptr ? "did you mean '" + fitting.front() + "'?"
-                                                     : acts::suggestion(setting.key, known);
+    return fitting.size() == 1 && nearest == nullptr
+        ? "did you mean '" + fitting.front() + "'?"
+        : faults::actions::suggestion(setting.key, known);
 }
 
 std::string fullProtocolName(std::string_view word)
@@ -144,4 +147,4 @@ std::string fullProtocolName(std::string_view word)
     return std::string(ascii::lowerCase(word) == "2pc" ? "two_phase_commit" : word);
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

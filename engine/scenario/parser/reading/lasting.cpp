@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 struct RepairOfForm
 {
     using Repair = std::optional<Act>;
-    using Verb = acts::Verb;
+    using Verb = faults::actions::Verb;
 
     Repair operator()(const auto&) const { return std::nullopt; }
 
@@ -49,9 +49,9 @@ struct RepairOfForm
         return SetClock{act.node, Duration::zero(), 1.0};
     }
 
-    Repair operator()(const acts::SetCpu& act) const
+    Repair operator()(const faults::actions::SetCpu& act) const
     {
-        const acts::SetCpu repair{act.node};
+        const faults::actions::SetCpu repair{act.node};
         return act == repair ? std::nullopt : Repair(repair);
     }
 
@@ -87,4 +87,4 @@ std::string withoutLength(std::string_view text, Line line)
     return changed;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <set>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 using Candidates = std::set<std::string>;
@@ -64,16 +64,16 @@ void addNodeCandidates(const trace::About& about, Candidates& words)
 }
 
 /// `statement` begins with the verb. `words` has the names of the nodes.
-Candidates actCandidates(acts::Verb verb, std::string_view statement, std::size_t arguments,
-                         const node::Card& card, Candidates words)
+Candidates actCandidates(faults::actions::Verb verb, std::string_view statement,
+                         std::size_t arguments, const node::Card& card, Candidates words)
 {
-    using acts::Verb;
+    using faults::actions::Verb;
     if (verb == Verb::Load || verb == Verb::ChangeNetwork
         || (verb == Verb::Request && arguments == 0)) {
         words.clear();
     }
     if (verb == Verb::Load) {
-        for (const auto& key : acts::forms::loadSettings()) {
+        for (const auto& key : faults::actions::forms::loadSettings()) {
             words.insert(key + "=");
         }
     } else if (verb == Verb::Request && arguments == 0) {
@@ -88,11 +88,11 @@ Candidates actCandidates(acts::Verb verb, std::string_view statement, std::size_
         }
     }
     for (const auto& entry :
-         acts::cardOf(verb == Verb::ChangeNetwork ? Verb::ChangeLink : verb).entries) {
+         faults::actions::cardOf(verb == Verb::ChangeNetwork ? Verb::ChangeLink : verb).entries) {
         const auto sign = entry.arguments.find('=');
         words.emplace(entry.arguments.substr(0, sign == std::string_view::npos ? sign : sign + 1));
     }
-    if (const auto act = acts::parseAct(statement); act && repairOf(*act)) {
+    if (const auto act = faults::actions::parseAct(statement); act && repairOf(*act)) {
         if (std::holds_alternative<NodeAction>(*act)) {
             words.clear();
         }
@@ -107,7 +107,7 @@ Candidates candidatesAfter(std::string_view text, const std::vector<Token>& toke
 {
     const auto verb = std::ranges::find_if(tokens, [](const Token& each) {
         return each.text != "at" && each.kind != Token::Kind::Number
-            && !acts::isTimeUnit(each.text);
+            && !faults::actions::isTimeUnit(each.text);
     });
     if (verb == tokens.end()) {
         return {allVerbs().begin(), allVerbs().end()};
@@ -123,13 +123,14 @@ Candidates candidatesAfter(std::string_view text, const std::vector<Token>& toke
     addNodeCandidates(about, names);
     const auto statement = text.substr(static_cast<std::size_t>(verb->text.data() - text.data()));
     const bool isInQuery = std::ranges::count(statement, '(') > std::ranges::count(statement, ')');
-    if (const auto* card = acts::findVerb(verb->text); card != nullptr && !isInQuery) {
+    if (const auto* card = faults::actions::findVerb(verb->text); card != nullptr && !isInQuery) {
         return key.empty()
             ? actCandidates(card->verb, statement, arguments, about.card, std::move(names))
             : Candidates();
     }
     if (isInQuery || verb->text == "until" || verb->text == "expect" || verb->text == "ask") {
-        const auto words = query::vocabulary(query::Context::of(about, query::Scope::Both));
+        const auto words = analysis::query::vocabulary(
+            analysis::query::Context::of(about, analysis::query::Scope::Both));
         names.insert(words.begin(), words.end());
     }
     if (verb->text == "until") {
@@ -144,14 +145,15 @@ Candidates candidatesAfter(std::string_view text, const std::vector<Token>& toke
 Token::Kind kindOfTypedWord(std::string_view word, bool awaitsVerb)
 {
     const auto digits = word.substr(word.starts_with('+') || word.starts_with('#') ? 1 : 0);
-    if (!digits.empty() && acts::isDigit(digits.front())) {
+    if (!digits.empty() && faults::actions::isDigit(digits.front())) {
         return Token::Kind::Number;
     }
     if (!awaitsVerb) {
         return word == "for" || word == "within" ? Token::Kind::Keyword : Token::Kind::Word;
     }
-    const auto* card = acts::findVerb(word);
-    if (card != nullptr && card->verb != acts::Verb::Load && card->verb != acts::Verb::Request) {
+    const auto* card = faults::actions::findVerb(word);
+    if (card != nullptr && card->verb != faults::actions::Verb::Load
+        && card->verb != faults::actions::Verb::Request) {
         return Token::Kind::Act;
     }
     return word == "cluster" || word == "regions" || std::ranges::count(allVerbs(), word) > 0
@@ -180,7 +182,7 @@ std::vector<Token> tokensOf(std::string_view line, bool& inText)
             inText = length >= line.size();
             tokens.push_back({Token::Kind::Text, line.substr(0, ++length)});
         } else if (line.front() == '#'
-                   && (tokens.empty() || line.size() == 1 || !acts::isDigit(line[1]))) {
+                   && (tokens.empty() || line.size() == 1 || !faults::actions::isDigit(line[1]))) {
             tokens.push_back({Token::Kind::Comment, line});
             break;
         } else if (length > 0) {
@@ -188,7 +190,7 @@ std::vector<Token> tokensOf(std::string_view line, bool& inText)
             tokens.push_back({kindOfTypedWord(word, awaitsVerb), word});
             awaitsVerb = awaitsVerb
                 && (word == "at" || tokens.back().kind == Token::Kind::Number
-                    || acts::isTimeUnit(word));
+                    || faults::actions::isTimeUnit(word));
         }
         line.remove_prefix(std::clamp<std::size_t>(length, 1, line.size()));
     }
@@ -239,4 +241,4 @@ Completions completionsAfter(std::string_view text, const trace::About& about)
     return result;
 }
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

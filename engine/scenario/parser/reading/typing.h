@@ -7,7 +7,7 @@
 #include <vector>
 
 /// What an editor needs to know of a text that is being typed. Any input is safe.
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 
 struct Token
 {
@@ -29,4 +29,4 @@ struct Completions
 /// The words that can continue a scenario's text. Nodes and fields are those of `about`.
 Completions completionsAfter(std::string_view text, const trace::About& about);
 
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -6,7 +6,7 @@
 #include <chrono>
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using namespace std::chrono_literals;
@@ -48,7 +48,7 @@ HeldElection::Move HeldElection::deliveryOf(EventId message, const sim::World& w
     return {sim::DeliverMessage{message}, "deliver " + nameInScenario(*packet, world), pause};
 }
 
-bool HeldElection::isPossible(const scenario::Plan& plan, const Budget& budget)
+bool HeldElection::isPossible(const scenario::parser::Plan& plan, const Budget& budget)
 {
     const auto* roles = rolesOf(plan.protocol->card());
     const auto isLeading = [](const auto& role) { return role.tone == describe::Tone::Strong; };
@@ -57,7 +57,7 @@ bool HeldElection::isPossible(const scenario::Plan& plan, const Budget& budget)
         && std::ranges::count(plan.setup->members, std::string(), &node::Member::role) >= 2;
 }
 
-HeldElection::HeldElection(const scenario::Plan& plan, const Requests& requests)
+HeldElection::HeldElection(const scenario::parser::Plan& plan, const Requests& requests)
     : m_requests(&requests)
     , m_roles(rolesOf(plan.protocol->card()))
     , m_roleField(plan.protocol->card().state->fieldWith(describe::Facet::Role).value())
@@ -281,4 +281,4 @@ HeldElection::Move HeldElection::ask(NodeId node, bool reads, const sim::World& 
     return move;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

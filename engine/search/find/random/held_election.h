@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// Holds messages across an election. It cuts off the leader, holds back a few messages of the
 /// election that follows, may let the old leader return, and delivers them in a random order. Then
@@ -25,9 +25,9 @@ class HeldElection
 {
 public:
     /// Whether the cluster has members that can replace a leader, and the budget allows it.
-    static bool isPossible(const scenario::Plan&, const Budget&);
+    static bool isPossible(const scenario::parser::Plan&, const Budget&);
 
-    HeldElection(const scenario::Plan&, const Requests&);
+    HeldElection(const scenario::parser::Plan&, const Requests&);
 
     /// Whether it has waited for this step. Then next() is due at once.
     bool awaits(const node::Observation&);
@@ -88,4 +88,4 @@ private:
     EventId m_old{}; ///< a message from before the election, which arrives after it
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -5,17 +5,17 @@
 #include <algorithm>
 #include <chrono>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 using namespace std::chrono_literals;
 
-bool LostVote::isPossible(const scenario::Plan& plan, const Budget& budget)
+bool LostVote::isPossible(const scenario::parser::Plan& plan, const Budget& budget)
 {
     return budget.replaced > 0 && budget.pauses > 0 && HeldElection::isPossible(plan, budget)
         && plan.protocol->card().state->fieldWith(describe::Facet::Votes);
 }
 
-LostVote::LostVote(const scenario::Plan& plan, const Requests& requests)
+LostVote::LostVote(const scenario::parser::Plan& plan, const Requests& requests)
     : m_requests(&requests)
     , m_rescue(&node::rescueOf(*plan.protocol))
 {
@@ -155,4 +155,4 @@ std::vector<NodeId> LostVote::votesOf(const sim::World& world, NodeId node) cons
     return votes;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

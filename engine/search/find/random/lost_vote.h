@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// Replaces a voter's disk during an election. It cuts off the leader with a minority, and pauses
 /// a candidate that lacks one vote. A node that has voted gets a new disk and joins the old leader,
@@ -18,9 +18,9 @@ class LostVote
 public:
     using Move = HeldElection::Move;
 
-    static bool isPossible(const scenario::Plan&, const Budget&);
+    static bool isPossible(const scenario::parser::Plan&, const Budget&);
 
-    LostVote(const scenario::Plan&, const Requests&);
+    LostVote(const scenario::parser::Plan&, const Requests&);
 
     /// Charges the move to the budget.
     Move next(const sim::World&, Budget& left, Dice&);
@@ -61,4 +61,4 @@ private:
     EventId m_held{};
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

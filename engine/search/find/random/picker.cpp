@@ -6,7 +6,7 @@
 #include <array>
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using namespace std::chrono_literals;
@@ -474,4 +474,4 @@ std::vector<sim::Action> repairsFor(const sim::World& world, Repairs which)
     return repairs;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

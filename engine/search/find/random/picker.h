@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// The random preferences of one run. A run that omits some kinds of faults and requests reaches
 /// states that a run with all kinds misses.
@@ -61,4 +61,4 @@ private:
 /// What ends all faults: links, rules, disks, clocks, and nodes that are paused or down.
 std::vector<sim::Action> repairsFor(const sim::World&, Repairs = Repairs::All);
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

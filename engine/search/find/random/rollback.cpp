@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 namespace {
 
@@ -109,4 +109,4 @@ Rollback::Move Rollback::next(const sim::World& world, Budget& left, Dice& dice)
     return move;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

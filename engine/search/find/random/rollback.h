@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// Lets some members return from older copies of their disks while others are away. They take
 /// writes and may restart, and then all meet again. Who does what is drawn for each run.
@@ -40,4 +40,4 @@ private:
     Duration m_share{};
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

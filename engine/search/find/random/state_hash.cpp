@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using describe::ShapeKind;
@@ -37,7 +37,7 @@ std::int64_t rankOf(std::int64_t value, const Values& values, std::int64_t least
 
 } // namespace
 
-StateHash::StateHash(const scenario::Plan& plan)
+StateHash::StateHash(const scenario::parser::Plan& plan)
 {
     const auto& fields = plan.protocol->card().state->fields;
     const auto sample = plan.protocol->makeNode(plan.setup->members.front().id, plan.setup);
@@ -84,4 +84,4 @@ std::uint64_t StateHash::operator()(const sim::World& world) const
     return all;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

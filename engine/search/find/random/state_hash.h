@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// A coarse fingerprint of a cluster: roles, flags, and which node is ahead of which. Two states in
 /// which the nodes have only swapped their places are equal, and so are two that differ only in how
@@ -16,7 +16,7 @@ namespace lightcone::find {
 class StateHash
 {
 public:
-    explicit StateHash(const scenario::Plan&);
+    explicit StateHash(const scenario::parser::Plan&);
 
     [[nodiscard]] std::uint64_t operator()(const sim::World&) const;
 
@@ -30,4 +30,4 @@ private:
     std::vector<std::uint64_t> m_members; ///< equal for members of the same kind
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

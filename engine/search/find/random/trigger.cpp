@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 Trigger::Trigger(const node::Card& card, Dice& dice)
     : m_state(card.state.get())
@@ -60,4 +60,4 @@ bool Trigger::fires(const node::Observation& step, Dice& dice)
     return true;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// Notices the steps in which a node takes a leading role or changes a number of its state. A fault
 /// right after such a step meets a decision that no other node knows yet. Random times rarely do.
@@ -35,4 +35,4 @@ private:
     std::vector<std::optional<std::int64_t>> m_seen; ///< the field's value in each member
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

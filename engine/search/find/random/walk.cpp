@@ -10,25 +10,26 @@
 #include <fmt/format.h>
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using namespace std::chrono_literals;
 
-std::optional<sim::Action> boundLoad(const scenario::PlannedLine& line, const scenario::Plan& plan)
+std::optional<sim::Action> boundLoad(const scenario::parser::PlannedLine& line,
+                                     const scenario::parser::Plan& plan)
 {
-    const auto& act = std::get<scenario::Act>(line.line.statement);
-    if (!std::holds_alternative<scenario::Load>(act)) {
+    const auto& act = std::get<scenario::parser::Act>(line.line.statement);
+    if (!std::holds_alternative<scenario::parser::Load>(act)) {
         return std::nullopt;
     }
-    auto action = scenario::actionOf(act, {&plan, nullptr});
+    auto action = scenario::parser::actionOf(act, {&plan, nullptr});
     return action ? std::optional(std::move(*action)) : std::nullopt;
 }
 
-std::vector<scenario::PlannedLine> loadsFor(const scenario::Plan& plan)
+std::vector<scenario::parser::PlannedLine> loadsFor(const scenario::parser::Plan& plan)
 {
     const auto mix = mixFor(plan);
-    std::vector<scenario::PlannedLine> loads;
+    std::vector<scenario::parser::PlannedLine> loads;
     for (const auto* rate : {"50/s", "300/s"}) {
         if (auto load = readAct(plan, fmt::format("load rate={} keys=2 mix=\"{}\"", rate, mix))) {
             loads.push_back(std::move(*load));
@@ -37,17 +38,18 @@ std::vector<scenario::PlannedLine> loadsFor(const scenario::Plan& plan)
     return loads;
 }
 
-std::string lineOf(const sim::Action& action, const scenario::Plan& plan)
+std::string lineOf(const sim::Action& action, const scenario::parser::Plan& plan)
 {
     return sim::toLine(action, plan.about.names(), plan.protocol->card().timers);
 }
 
 /// The scenario's acts with another seed; nothing if it does not do the same acts in time.
-std::optional<Past> pastWith(const scenario::PlanPtr& seeded, const SearchContext& context)
+std::optional<Past> pastWith(const scenario::parser::PlanPtr& seeded, const SearchContext& context)
 {
-    const bool waits = std::ranges::any_of(seeded->lines, [](const scenario::PlannedLine& line) {
-        return std::holds_alternative<scenario::Until>(line.line.statement);
-    });
+    const bool waits =
+        std::ranges::any_of(seeded->lines, [](const scenario::parser::PlannedLine& line) {
+            return std::holds_alternative<scenario::parser::Until>(line.line.statement);
+        });
     if (!waits || !seeded->interventions.empty() || context.past.acts.empty()
         || seeded->settings.seed == context.plan->settings.seed) {
         return context.past;
@@ -65,15 +67,15 @@ bool needsTrace(Anomaly anomaly)
     return anomaly == Anomaly::NotLinearizable || anomaly == Anomaly::ErasedWrite;
 }
 
-bool savesADisk(const scenario::PlannedLine& line)
+bool savesADisk(const scenario::parser::PlannedLine& line)
 {
-    const auto* act = actOfKind<acts::SetDisk>(line.line);
-    return act != nullptr && act->state == acts::DiskState::Saved;
+    const auto* act = actOfKind<faults::actions::SetDisk>(line.line);
+    return act != nullptr && act->state == faults::actions::DiskState::Saved;
 }
 
 } // namespace
 
-Result<SearchContext> contextOf(const scenario::PlanPtr& plan, const Search& goal)
+Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const Search& goal)
 {
     auto past = pastOf(plan);
     if (!past) {
@@ -101,10 +103,10 @@ Result<SearchContext> contextOf(const scenario::PlanPtr& plan, const Search& goa
     }
     // A load has more requests than a person who limits them has allowed.
     const bool mayLoad = std::ranges::count(goal.chosen, "requests") == 0;
-    std::optional<query::Query> question;
+    std::optional<analysis::query::Query> question;
     if (!goal.question.empty()) {
-        auto read =
-            query::Query::parse(goal.question, query::Context::of(plan->about, query::Scope::Both));
+        auto read = analysis::query::Query::parse(
+            goal.question, analysis::query::Context::of(plan->about, analysis::query::Scope::Both));
         if (!read) {
             return read.error();
         }
@@ -113,7 +115,7 @@ Result<SearchContext> contextOf(const scenario::PlanPtr& plan, const Search& goa
     SearchContext context{plan,
                           std::move(*past),
                           {},
-                          mayLoad ? loadsFor(*plan) : std::vector<scenario::PlannedLine>(),
+                          mayLoad ? loadsFor(*plan) : std::vector<scenario::parser::PlannedLine>(),
                           std::move(question),
                           Picker(std::move(*requests)),
                           StateHash(*plan),
@@ -138,7 +140,7 @@ Result<SearchContext> contextOf(const scenario::PlanPtr& plan, const Search& goa
 
 Origin::Origin(const SearchContext& context, std::uint64_t seed)
 {
-    auto seeded = std::make_shared<scenario::Plan>(*context.plan);
+    auto seeded = std::make_shared<scenario::parser::Plan>(*context.plan);
     seeded->settings.seed = seed;
     const auto past = pastWith(seeded, context);
     plan = past ? std::move(seeded) : context.plan;
@@ -160,7 +162,7 @@ Moment::Moment(const SearchContext& context, std::shared_ptr<const Origin> begin
     , paused(origin->plan->setup->members.size(), false)
 {
     if (!context.question && !needsTrace(context.anomaly)) {
-        monitor = judge::Monitor(*origin->plan->protocol, origin->plan->setup);
+        monitor = analysis::checkers::Monitor(*origin->plan->protocol, origin->plan->setup);
     }
 }
 
@@ -400,8 +402,8 @@ Result<sim::Action> Walk::ownAction(std::size_t place)
     if (const auto& load = m_at.origin->own[place]) {
         return *load;
     }
-    const auto& act = std::get<scenario::Act>(m_context.own[place].line.statement);
-    return scenario::actionOf(act, {m_context.plan.get(), &cluster({}), &m_at.world});
+    const auto& act = std::get<scenario::parser::Act>(m_context.own[place].line.statement);
+    return scenario::parser::actionOf(act, {m_context.plan.get(), &cluster({}), &m_at.world});
 }
 
 void Walk::beginLoad()
@@ -519,7 +521,7 @@ bool Walk::ask(NodeId stepped)
     return holds || !m_result.problem.empty();
 }
 
-const query::Cluster& Walk::cluster(NodeId stepped)
+const analysis::query::Cluster& Walk::cluster(NodeId stepped)
 {
     m_cluster.update(m_at.world.sights(), {m_at.paused.data(), m_at.paused.size()},
                      m_at.world.instant(), stepped);
@@ -540,4 +542,4 @@ void Walk::noteState()
     }
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -29,16 +29,16 @@
 #include <variant>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// What all runs of a search share.
 struct SearchContext
 {
-    scenario::PlanPtr plan;
+    scenario::parser::PlanPtr plan;
     Past past;
-    std::vector<scenario::PlannedLine> own; ///< the scenario's own acts, from `past`
-    std::vector<scenario::PlannedLine> loads; ///< loads that a run can begin with
-    std::optional<query::Query> question; ///< without one, the invariants are judged
+    std::vector<scenario::parser::PlannedLine> own; ///< the scenario's own acts, from `past`
+    std::vector<scenario::parser::PlannedLine> loads; ///< loads that a run can begin with
+    std::optional<analysis::query::Query> question; ///< without one, the invariants are judged
     Picker picker;
     StateHash hash;
     Budget budget;
@@ -52,7 +52,7 @@ struct SearchContext
 struct Search;
 
 /// The error says what is wrong with the question or the requests.
-Result<SearchContext> contextOf(const scenario::PlanPtr&, const Search&);
+Result<SearchContext> contextOf(const scenario::parser::PlanPtr&, const Search&);
 
 /// What all runs with one seed share. Loads are made once, because that takes long.
 struct Origin
@@ -60,7 +60,7 @@ struct Origin
     /// If the scenario does not get through its acts with this seed, it keeps its own.
     Origin(const SearchContext&, std::uint64_t seed);
 
-    scenario::PlanPtr plan;
+    scenario::parser::PlanPtr plan;
     std::vector<Instant> times; ///< of the scenario's acts, which may wait longer with this seed
     std::vector<std::optional<sim::Action>> own;
     std::vector<std::optional<sim::Action>> loads;
@@ -83,7 +83,7 @@ struct Moment
 
     std::shared_ptr<const Origin> origin;
     sim::World world;
-    judge::Monitor monitor;
+    analysis::checkers::Monitor monitor;
     kv::Log<DoneAct> acts{};
     std::size_t next = 0; ///< the index of the next act in SearchContext::past
     Budget left;
@@ -147,7 +147,7 @@ private:
     void beginLoad();
     void noteState();
     [[nodiscard]] Instant later(Duration gap);
-    const query::Cluster& cluster(NodeId stepped);
+    const analysis::query::Cluster& cluster(NodeId stepped);
 
     const SearchContext& m_context;
     Moment m_at;
@@ -161,9 +161,9 @@ private:
     std::optional<Rollback> m_rollback;
     NodeId m_target{}; ///< the next act is aimed at this node
     bool m_repaired = false;
-    query::RunningCluster m_cluster;
+    analysis::query::RunningCluster m_cluster;
     std::shared_ptr<trace::Trace> m_trace; ///< only for a question about events, or for the history
-    std::optional<query::EventFilter> m_filter;
+    std::optional<analysis::query::EventFilter> m_filter;
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

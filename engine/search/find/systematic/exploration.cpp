@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 namespace {
 
@@ -22,7 +22,7 @@ constexpr std::size_t partsBetweenSweeps = 100'000;
 } // namespace
 
 Exploration::Exploration(const Space& space, std::optional<std::uint32_t> deviations,
-                         session::ThreadPool& pool)
+                         support::ThreadPool& pool)
     : m_space(space)
     , m_pool(pool)
     , m_deviations(deviations)
@@ -175,4 +175,4 @@ void Exploration::sweep()
     m_keptParts = parts();
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

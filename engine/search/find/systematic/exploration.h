@@ -12,14 +12,14 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// Visits each state of a space once. The result does not depend on the number of threads.
 class Exploration
 {
 public:
     /// With `deviations`, moves are reduced, and a run has at most so many that deviate.
-    Exploration(const Space&, std::optional<std::uint32_t> deviations, session::ThreadPool&);
+    Exploration(const Space&, std::optional<std::uint32_t> deviations, support::ThreadPool&);
 
     /// Visits some thousand states. Returns the runs to breaches that it had not met before.
     std::vector<WalkResult> advance();
@@ -77,7 +77,7 @@ private:
     void sweep();
 
     const Space& m_space;
-    session::ThreadPool& m_pool;
+    support::ThreadPool& m_pool;
     std::optional<std::uint32_t> m_deviations;
     std::vector<std::unique_ptr<Worker>> m_workers;
     std::deque<std::unique_ptr<Visit>> m_waiting;
@@ -89,4 +89,4 @@ private:
     bool m_bounded = false;
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 namespace {
 
@@ -124,4 +124,4 @@ void reduceMoves(const Space& space, const State& state, std::vector<Move>& move
     }
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

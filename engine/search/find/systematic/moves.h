@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// One way from a state to the next.
 struct Move
@@ -51,4 +51,4 @@ std::optional<Instant> nextInstant(const Space&, const State&);
 /// Whether the message is late if time passes now.
 bool becomesLate(const State&, const Flight&);
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

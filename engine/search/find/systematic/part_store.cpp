@@ -4,7 +4,7 @@
 
 #include <utility>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 template <class Kind, class Value>
 const Kind* PartStore::keepOnce(std::uint64_t hash, Value&& value)
@@ -83,4 +83,4 @@ void PartStore::sweep()
     }
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

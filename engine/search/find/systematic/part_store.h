@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// What a site does with an input.
 struct SiteStep
@@ -57,4 +57,4 @@ private:
     boost::unordered_flat_map<std::uint64_t, SiteStep> m_steps;
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

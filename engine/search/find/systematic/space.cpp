@@ -4,7 +4,7 @@
 #include <chrono>
 #include <fmt/format.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 namespace {
 
@@ -20,17 +20,17 @@ std::optional<SpaceAct> spaceActOf(const sim::Action& action, const sim::World& 
     }
     const auto everyone = world.everyone();
     const auto members = world.sights().size();
-    const faults::Ends ends{std::span(everyone).first(members),
-                            std::span(everyone).subspan(members)};
+    const faults::network::Ends ends{std::span(everyone).first(members),
+                                     std::span(everyone).subspan(members)};
     const auto placeOf = [&](NodeId id) {
         return static_cast<sim::Slot>(std::ranges::find(everyone, id) - everyone.begin());
     };
     SpaceAct act{action};
-    std::optional<std::vector<faults::LinkCut>> links;
+    std::optional<std::vector<faults::network::LinkCut>> links;
     std::visit(
         [&]<class Kind>(const Kind& each) {
-            if constexpr (requires { faults::linksOf(each, ends); }) {
-                links = faults::linksOf(each, ends);
+            if constexpr (requires { faults::network::linksOf(each, ends); }) {
+                links = faults::network::linksOf(each, ends);
             } else if constexpr (requires { each.node; }) {
                 act.place = placeOf(each.node);
             } else if constexpr (std::same_as<Kind, sim::Request>) {
@@ -141,7 +141,8 @@ std::string needOfChance(const sim::World& world)
         }
     }
     for (const auto& member : world.setup()->members) {
-        if (world.settings().hasLimits() || world.cpuOf(member.id) != faults::CpuCondition{}) {
+        if (world.settings().hasLimits()
+            || world.cpuOf(member.id) != faults::network::CpuCondition{}) {
             return "a node with limits";
         }
         if (world.isRejoining(member.id)) {
@@ -214,4 +215,4 @@ Result<Space> spaceOf(const SearchContext& context, const Search& goal)
     return space;
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

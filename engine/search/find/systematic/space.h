@@ -8,7 +8,7 @@
 #include <optional>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// A fault, a repair or a request.
 struct SpaceAct
@@ -35,4 +35,4 @@ struct Space
 /// The error says what only a random search can do.
 Result<Space> spaceOf(const SearchContext&, const Search&);
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 void State::add(const Flight& flight)
 {
@@ -49,4 +49,4 @@ void State::markUsed() const
     }
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -6,7 +6,7 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// An immutable part that many states share. Parts with the same hash are interchangeable.
 struct Part
@@ -100,4 +100,4 @@ struct State
     void markUsed() const;
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

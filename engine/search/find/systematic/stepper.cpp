@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 namespace {
 
@@ -231,4 +231,4 @@ void Stepper::ask(const State& state)
     }
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 /// Makes moves and judges their results. Each thread of a search has one.
 class Stepper
@@ -47,7 +47,7 @@ private:
     EventId m_event; ///< each observation gets a new number
     std::vector<Observer> m_observers;
     std::vector<node::Sight> m_sights;
-    query::RunningCluster m_cluster;
+    analysis::query::RunningCluster m_cluster;
 };
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -38,17 +38,18 @@ std::optional<LineResult> lessonOf(EventId number, const trace::Event& event)
 }
 
 /// The error says why the run cannot continue.
-Result<scenario::PlanPtr> planOfRecorded(const std::string& text, scenario::Protocols known)
+Result<scenario::parser::PlanPtr> planOfRecorded(const std::string& text,
+                                                 scenario::parser::Protocols known)
 {
     if (text.empty()) {
         return fail("this recorded run was not simulated, so it cannot continue");
     }
-    auto parsed = scenario::parseScenario(text);
+    auto parsed = scenario::parser::parseScenario(text);
     if (!parsed) {
         return fail("this is a recorded run whose scenario cannot be read: "
                     + parsed.error().text());
     }
-    if (scenario::isRealSystem(*parsed)
+    if (scenario::parser::isRealSystem(*parsed)
         && node::findProtocol(parsed->cluster.protocol) == nullptr) {
         return fail("this run was recorded from a real system, so it cannot continue");
     }
@@ -61,7 +62,7 @@ Result<scenario::PlanPtr> planOfRecorded(const std::string& text, scenario::Prot
 
 /// Simulates a recorded run again. The error says where it differs.
 Result<std::unique_ptr<Simulation>> repeatWithPlan(const trace::Trace& recorded,
-                                                   const scenario::PlanPtr& plan,
+                                                   const scenario::parser::PlanPtr& plan,
                                                    const Progress& progress)
 {
     auto simulation = std::make_unique<Simulation>(plan);
@@ -100,7 +101,7 @@ Result<std::unique_ptr<Simulation>> repeatWithPlan(const trace::Trace& recorded,
 
 /// A recording does not name its release, so each one is tried. The error is that of today's steps.
 Result<std::unique_ptr<Simulation>> repeatRecorded(const trace::Trace& recorded,
-                                                   const scenario::PlanPtr& plan,
+                                                   const scenario::parser::PlanPtr& plan,
                                                    const Progress& progress)
 {
     auto today = repeatWithPlan(recorded, plan, progress);
@@ -147,7 +148,8 @@ struct RecordedView final : SourceView
             return fail("this run was not simulated, so it has no scenario");
         }
         const auto marks = marksOf(
-            *trace, plan ? plan->interventions : std::vector<scenario::PlannedLine>(), last);
+            *trace, plan ? plan->interventions : std::vector<scenario::parser::PlannedLine>(),
+            last);
         return {boost::system::in_place_value, withMarks(trace->about().scenario, marks)};
     }
 };
@@ -156,7 +158,7 @@ struct RecordedView final : SourceView
 class RecordedSource final : public Source
 {
 public:
-    RecordedSource(const Recording& recording, scenario::Protocols known)
+    RecordedSource(const Recording& recording, scenario::parser::Protocols known)
         : Source(recordingAbilities(!recording.trace->about().scenario.empty()))
         , m_damage(recording.damage.value_or(""))
     {
@@ -177,7 +179,7 @@ public:
                 m_lessons.push_back(std::move(*lesson));
             }
         }
-        m_checks = judge::checksOf(trace);
+        m_checks = analysis::checkers::checksOf(trace);
         if (const auto scenario = realScenarioOf(recording)) {
             std::erase_if(m_lessons,
                           [](const auto& each) { return each.kind != LineResult::Kind::Expect; });
@@ -195,7 +197,7 @@ public:
     Result<SourcePtr> prepare(const Progress& progress) override
     {
         const auto& trace = *m_view->trace;
-        const auto plan = m_view->plan  ? Result<scenario::PlanPtr>(m_view->plan)
+        const auto plan = m_view->plan  ? Result<scenario::parser::PlanPtr>(m_view->plan)
             : m_view->hasLateProtocol() ? planOfRecorded(trace.about().scenario, node::catalog())
                                         : fail(m_view->whyNoPlan);
         auto simulation = plan ? repeatRecorded(trace, *plan, progress) : plan.error();
@@ -219,7 +221,7 @@ public:
 private:
     std::shared_ptr<RecordedView> m_view = std::make_shared<RecordedView>();
     std::string m_damage;
-    std::vector<judge::Check> m_checks;
+    std::vector<analysis::checkers::Check> m_checks;
     std::vector<LineResult> m_lessons;
 };
 
@@ -232,7 +234,8 @@ Result<std::unique_ptr<Simulation>> repeatRecording(const trace::Trace& trace,
     return plan ? repeatRecorded(trace, *plan, progress) : plan.error();
 }
 
-std::unique_ptr<Session> recordedSession(const Recording& recording, scenario::Protocols known)
+std::unique_ptr<Session> recordedSession(const Recording& recording,
+                                         scenario::parser::Protocols known)
 {
 
     auto opening = Opening::of("recorded", std::make_unique<RecordedSource>(recording, known));

@@ -46,7 +46,7 @@ std::optional<Question> SimulatedSource::question() const
         return std::nullopt;
     }
     const auto& line = run().plan().lines[*asked].line;
-    const auto& ask = std::get<scenario::Ask>(line.statement);
+    const auto& ask = std::get<scenario::parser::Ask>(line.statement);
     return Question{line.place.line, ask.text, ask.choices};
 }
 

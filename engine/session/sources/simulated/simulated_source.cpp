@@ -12,11 +12,13 @@ namespace lightcone::session {
 namespace {
 
 /// Such a scenario is over before its first request, so playing does not stop at its end.
-bool onlyStartsLoads(const scenario::Plan& plan)
+bool onlyStartsLoads(const scenario::parser::Plan& plan)
 {
     return !plan.lines.empty() && std::ranges::all_of(plan.lines, [](const auto& line) {
         return !line.line.when
-            && std::get_if<scenario::Load>(script::statementOf<scenario::Act>(line)) != nullptr;
+            && std::get_if<scenario::parser::Load>(
+                   scenario::interpreter::statementOf<scenario::parser::Act>(line))
+            != nullptr;
     });
 }
 

@@ -14,7 +14,7 @@
 namespace lightcone::session {
 
 /// A session that runs a scenario.
-std::unique_ptr<Session> simulatedSession(const scenario::PlanPtr&);
+std::unique_ptr<Session> simulatedSession(const scenario::parser::PlanPtr&);
 
 /// Continues a saved session.
 std::unique_ptr<Session> restoredSession(std::vector<RestoredBranch>);
@@ -78,7 +78,7 @@ private:
 
     std::unique_ptr<Simulation> m_simulation;
     Inherited m_inherited;
-    mutable judge::Evidence m_evidence;
+    mutable analysis::checkers::Evidence m_evidence;
     std::shared_ptr<const Runner> m_moment; ///< a slightly older copy of the run, for the view
     std::chrono::steady_clock::time_point m_momentAt{};
 };

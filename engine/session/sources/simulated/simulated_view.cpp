@@ -50,7 +50,7 @@ struct SimulatedView final : SourceView
 
     [[nodiscard]] SourcePtr sibling(const std::string& text) const override
     {
-        auto parsed = scenario::parseScenario(text);
+        auto parsed = scenario::parser::parseScenario(text);
         const std::array known{plan->protocol};
         const auto other = parsed ? prepare(std::move(*parsed), {}, known) : parsed.error();
         if (!other) {

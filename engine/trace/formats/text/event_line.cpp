@@ -37,7 +37,7 @@ std::string evidenceOf(const Trace& trace, const Event& event)
     return fmt::format("{}{}  [{}{}:{}{}]", says ? ": " : "", says ? logged->text : "",
                        logged->inferred ? "inferred from " : "",
                        logged->file.substr(logged->file.rfind('/') + 1), logged->line,
-                       moved ? ", moved by " + toText(logged->moved) : "");
+                       moved ? ", moved by " + lightcone::toText(logged->moved) : "");
 }
 
 } // namespace

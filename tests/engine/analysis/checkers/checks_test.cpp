@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 Check checkAfter(std::string_view origin, const std::vector<trace::Event>& events)
@@ -92,4 +92,4 @@ TEST(RecordedChecks, KeepTheFirstOfTheWorstRecords)
 }
 
 } // namespace
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 using testing::ElementsAre;
@@ -562,4 +562,4 @@ TEST(Linearizability, UnreadWritesDoNotSlowTheSearch)
 }
 
 } // namespace
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

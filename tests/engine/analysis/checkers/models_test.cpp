@@ -17,7 +17,7 @@
 #include <vector>
 
 /// Texts, mutexes and transactions, compared with a search of all orders.
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 using testing::HasSubstr;
@@ -506,4 +506,4 @@ TEST(InitialValues, AreFoundWhereTheyExplainAll)
 }
 
 } // namespace
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

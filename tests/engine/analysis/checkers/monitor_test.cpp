@@ -7,7 +7,7 @@
 #include <memory>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 /// Holds for a number of steps, then fails at each.
@@ -151,4 +151,4 @@ TEST(Monitor, CopyContinuesIndependently)
 }
 
 } // namespace
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

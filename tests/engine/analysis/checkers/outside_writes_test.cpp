@@ -5,7 +5,7 @@
 
 #include <thread>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 std::string verdictOnStore(const StoreRun& run)
@@ -101,4 +101,4 @@ TEST(OutsideWrites, ThatAreFoundLateCorrectTheVerdictOfAGrowingRun)
 }
 
 } // namespace
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -5,7 +5,7 @@
 #include "engine/node/effects.h"
 #include "engine/trace/origins.h"
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 struct StoreRunIncrement
 {
@@ -79,4 +79,4 @@ private:
     std::uint32_t m_sequence = 0;
 };
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

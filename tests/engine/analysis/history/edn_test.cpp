@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::history::edn {
+namespace lightcone::analysis::history::edn {
 namespace {
 
 using testing::ElementsAre;
@@ -125,4 +125,4 @@ TEST(Edn, DepthIsBounded)
 }
 
 } // namespace
-} // namespace lightcone::history::edn
+} // namespace lightcone::analysis::history::edn

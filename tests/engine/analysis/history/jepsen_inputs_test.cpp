@@ -8,7 +8,7 @@
 #include <string>
 
 /// Histories in the forms that people have.
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 namespace {
 
 using testing::ElementsAre;
@@ -119,8 +119,8 @@ TEST(JepsenInputs, OperationsThatSayNothingNeedNoKey)
     const auto history = readJepsen(keyed + silent);
     ASSERT_TRUE(history) << history.error().text();
     EXPECT_TRUE(history->keyed());
-    const auto judgement = judge::checkLinearizability(*history, judge::modelFor(*history));
-    EXPECT_EQ(judgement->standing, judge::Standing::Holds);
+    const auto judgement = checkers::checkLinearizability(*history, checkers::modelFor(*history));
+    EXPECT_EQ(judgement->standing, checkers::Standing::Holds);
     EXPECT_EQ(judgement->keys.size(), 2U);
     std::ostringstream out;
     writeJepsen(out, *history);
@@ -158,7 +158,7 @@ TEST(JepsenInputs, PairsMayBeValues)
 TEST(JepsenInputs, AVerdictNeedsAnAnswer)
 {
     const auto whyNot = [](const std::string& text) {
-        return judge::whyNothingToJudge(*readJepsen(text)).value_or("it can be judged");
+        return checkers::whyNothingToJudge(*readJepsen(text)).value_or("it can be judged");
     };
     const std::string write = "{:process 0 :type :invoke :f :write :value 1}\n";
     EXPECT_EQ(whyNot(""), "expected operations of clients, found none");
@@ -170,8 +170,8 @@ TEST(JepsenInputs, AVerdictNeedsAnAnswer)
     EXPECT_THAT(whyNot(write + "{:process 0 :type :fail :f :write :value 1}"),
                 HasSubstr("there is nothing to judge"));
     const auto written = readJepsen(write + "{:process 0 :type :ok :f :write :value 1}");
-    EXPECT_FALSE(judge::whyNothingToJudge(*written));
-    EXPECT_FALSE(judge::saysWhatItHeld(*written));
+    EXPECT_FALSE(checkers::whyNothingToJudge(*written));
+    EXPECT_FALSE(checkers::saysWhatItHeld(*written));
 }
 
 /// The error for one operation with this question and this answer; empty if there is none.
@@ -264,8 +264,9 @@ TEST(JepsenInputs, ValuesThatDifferLookDifferent)
     const auto why = [](const std::string& written, const std::string& read) {
         const auto history = *readJepsen("0 :invoke :write " + written + "\n0 :ok :write " + written
                                          + "\n0 :invoke :read nil\n0 :ok :read " + read);
-        return judge::sentence(
-            history, judge::checkLinearizability(history, judge::Model::Register)->keys.at(0));
+        return checkers::sentence(
+            history,
+            checkers::checkLinearizability(history, checkers::Model::Register)->keys.at(0));
     };
     EXPECT_EQ(why("12", "\"12\""), "read gave \"12\", where the register could only have held 12");
     EXPECT_EQ(why("\":a\"", ":a"), "read gave :a, where the register could only have held \":a\"");
@@ -279,4 +280,4 @@ TEST(JepsenInputs, ValuesThatDifferLookDifferent)
 }
 
 } // namespace
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

@@ -9,7 +9,7 @@
 #include <string>
 #include <tuple>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 namespace {
 
 using testing::HasSubstr;
@@ -23,10 +23,10 @@ std::string fileText(const std::string& name)
     return text.str();
 }
 
-judge::Judgement judgementOf(const History& history)
+checkers::Judgement judgementOf(const History& history)
 {
     auto judgement =
-        judge::checkLinearizability(history, judge::modelFor(history), {.steps = 1'000'000});
+        checkers::checkLinearizability(history, checkers::modelFor(history), {.steps = 1'000'000});
     EXPECT_TRUE(judgement);
     return *judgement;
 }
@@ -61,7 +61,7 @@ TEST(Jepsen, ReadsOneOperationALine)
     EXPECT_EQ(operations[3].ending, Ending::Failed);
     ASSERT_EQ(history->marks().size(), 1U);
     EXPECT_THAT(history->marks()[0].text, HasSubstr(":f :kill"));
-    EXPECT_EQ(judgementOf(*history).standing, judge::Standing::Holds);
+    EXPECT_EQ(judgementOf(*history).standing, checkers::Standing::Holds);
 }
 
 TEST(Jepsen, ReadsRecordsVectorsAndKeys)
@@ -180,14 +180,15 @@ TEST(Jepsen, MissesSurviveWriting)
 TEST(Jepsen, JudgesTheShippedHistories)
 {
     for (const auto* name : {"etcd_like.edn", "one_vector.edn", "many_unknown.edn"}) {
-        EXPECT_EQ(judgementOf(*readJepsen(fileText(name))).standing, judge::Standing::Holds)
+        EXPECT_EQ(judgementOf(*readJepsen(fileText(name))).standing, checkers::Standing::Holds)
             << name;
     }
     const auto stale = *readJepsen(fileText("stale_read.edn"));
     const auto judgement = judgementOf(stale);
     const auto* worst = judgement.worst(stale);
     ASSERT_NE(worst, nullptr);
-    EXPECT_EQ(judge::sentence(stale, *worst), "read x gave 1, where x could only have held 2 or 3");
+    EXPECT_EQ(checkers::sentence(stale, *worst),
+              "read x gave 1, where x could only have held 2 or 3");
     EXPECT_EQ(stale.operations()[*worst->culprit].lineEnded, 11U);
     const auto lost = *readJepsen(fileText("lost_update.edn"));
     const auto lostJudgement = judgementOf(lost);
@@ -196,4 +197,4 @@ TEST(Jepsen, JudgesTheShippedHistories)
 }
 
 } // namespace
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

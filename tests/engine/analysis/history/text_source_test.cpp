@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 namespace {
 
 using describe::TextSource;
@@ -146,4 +146,4 @@ TEST(TextSource, AnErrorBehindTheFirstBlockHasItsPlace)
 }
 
 } // namespace
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

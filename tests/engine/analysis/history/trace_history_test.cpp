@@ -10,7 +10,7 @@
 #include <utility>
 #include <variant>
 
-namespace lightcone::history {
+namespace lightcone::analysis::history {
 namespace {
 
 using testing::ElementsAre;
@@ -133,8 +133,8 @@ TEST_F(TraceHistoryTest, TellsWhatClientsAskedAndWereAnswered)
     EXPECT_EQ(get.at, (*trace)[get.request].at);
     EXPECT_EQ(get.until, (*trace)[get.reply].at);
     EXPECT_TRUE(gathered.operations()[6].deleted);
-    EXPECT_EQ(judge::checkLinearizability(gathered, judge::Model::Kv)->standing,
-              judge::Standing::Holds);
+    EXPECT_EQ(checkers::checkLinearizability(gathered, checkers::Model::Kv)->standing,
+              checkers::Standing::Holds);
     EXPECT_TRUE(hasHistory(trace->about()));
     EXPECT_FALSE(hasHistory(trace::About{}));
 }
@@ -161,12 +161,12 @@ TEST_F(TraceHistoryTest, ValuesWithoutAWriterWereThereBefore)
     start();
     done(ask(1, kv::Get{"x"}), kv::Outcome::NotFound);
     done(ask(1, kv::Get{"x"}), kv::Outcome::Found, "old");
-    EXPECT_EQ(judge::checkLinearizability(history(), judge::Model::Kv)->standing,
-              judge::Standing::Holds);
+    EXPECT_EQ(checkers::checkLinearizability(history(), checkers::Model::Kv)->standing,
+              checkers::Standing::Holds);
     done(ask(1, kv::Put{"x", "new"}), kv::Outcome::Done);
     done(ask(1, kv::Get{"x"}), kv::Outcome::Found, "old");
-    EXPECT_EQ(judge::checkLinearizability(history(), judge::Model::Kv)->standing,
-              judge::Standing::Broken);
+    EXPECT_EQ(checkers::checkLinearizability(history(), checkers::Model::Kv)->standing,
+              checkers::Standing::Broken);
 }
 
 TEST_F(TraceHistoryTest, ALiveRunBeganBeforeAndMayHaveLostEvents)
@@ -197,4 +197,4 @@ TEST_F(TraceHistoryTest, GrowsWithTheTrace)
 }
 
 } // namespace
-} // namespace lightcone::history
+} // namespace lightcone::analysis::history

@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 namespace {
 
 std::vector<ComparedRow> compared(const HandMade& left, const HandMade& right)
@@ -108,4 +108,4 @@ TEST(Comparison, FailuresAreDoneButCountedApart)
 }
 
 } // namespace
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -14,7 +14,7 @@
 #include <map>
 #include <set>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 struct Queue
 {
@@ -302,4 +302,4 @@ TEST(Gauges, WhatProtocolsMeasureCanBeCharted)
 }
 
 } // namespace
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

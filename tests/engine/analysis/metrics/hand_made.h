@@ -10,7 +10,7 @@
 #include <string>
 
 /// Traces written event by event, so that tests know their numbers.
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 using namespace std::chrono_literals;
 
@@ -102,4 +102,4 @@ private:
     std::shared_ptr<trace::Trace> m_trace;
 };
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 namespace {
 
 using node::Answer;
@@ -235,4 +235,4 @@ TEST(Meter, CountsMessagesBytesWritesAndWork)
 }
 
 } // namespace
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -7,14 +7,15 @@
 
 #include <thread>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 namespace {
 
-using analysis::Model;
+using requests::Model;
 
 session::Recording recordingOf(const std::string& text)
 {
-    return session::recordScenario(prepare(scenario::parseScenario(text).value()).value()).value();
+    return session::recordScenario(prepare(scenario::parser::parseScenario(text).value()).value())
+        .value();
 }
 
 /// With aborts, requests that are given up or wait in line, and an outage that stays open.
@@ -33,7 +34,7 @@ TEST(Model, IsReadOnceForAllItsUsersAndAnewForAFork)
     const Model one(*run.trace());
     EXPECT_EQ(Model(*run.trace()).ended().data(), one.ended().data());
     EXPECT_EQ(one.actAt(act).nodes, std::vector{n2});
-    EXPECT_EQ(one.actAt(EventId(1)).verb, acts::Verb::Other);
+    EXPECT_EQ(one.actAt(EventId(1)).verb, faults::actions::Verb::Other);
     const auto fork = run.trace()->fork(EventId(1), "fork");
     EXPECT_TRUE(Model(*fork).ended().empty());
     EXPECT_EQ(Model(*fork).open().size(), 1U);
@@ -43,7 +44,7 @@ TEST(Model, KnowsNoRequestBeyondItsEvent)
 {
     const auto run = troubledRun();
     const Model whole(*run.trace);
-    analysis::Requests expected(*run.trace);
+    requests::Requests expected(*run.trace);
     for (EventId last(1); last <= whole.size(); last.value += 37) {
         expected.grow(last);
         const Model part(*run.trace, last);
@@ -83,7 +84,7 @@ TEST(Measures, OfAnyRangeEqualTheTally)
 {
     const auto run = troubledRun();
     const auto end = run.run->now();
-    analysis::Requests requests(*run.trace);
+    requests::Requests requests(*run.trace);
     requests.grow(run.run->last());
     const auto whole = tallyOf(requests, {}, end, end);
     ASSERT_GT(std::min({whole.succeeded, whole.failed, whole.unanswered}), 0U);
@@ -144,4 +145,4 @@ TEST(Measures, EachHasOneRowAndItsOwnTranslatedLabel)
 }
 
 } // namespace
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

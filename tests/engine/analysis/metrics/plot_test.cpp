@@ -8,7 +8,7 @@
 #include <cmath>
 #include <numeric>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 namespace {
 
 using trace::Kind;
@@ -183,4 +183,4 @@ TEST(Shares, AreOfTheWindowAndAddUp)
 }
 
 } // namespace
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::measure {
+namespace lightcone::analysis::metrics {
 
 namespace {
 
@@ -176,8 +176,8 @@ TEST_F(SpentTest, TheQueueOfABackendIsTimeOfOtherNodes)
 
 TEST_F(SpentTest, OnlyTheTryBeforeAPauseOfTheReceivingNodeIsLost)
 {
-    using Is = analysis::Leg::Kind;
-    analysis::Path path{.home = n1};
+    using Is = requests::Leg::Kind;
+    requests::Path path{.home = n1};
     Instant now{};
     const auto add = [&](Duration time, Is kind, NodeId node, NodeId peer = {}) {
         path.legs.push_back({kind, node, peer, {}, {}, now, now + time});
@@ -200,4 +200,4 @@ TEST_F(SpentTest, OnlyTheTryBeforeAPauseOfTheReceivingNodeIsLost)
 
 } // namespace
 
-} // namespace lightcone::measure
+} // namespace lightcone::analysis::metrics

@@ -6,7 +6,7 @@
 #include <memory>
 #include <optional>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -116,4 +116,4 @@ TEST_F(MomentTest, ARunWithoutStatesSaysSo)
 
 } // namespace
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

@@ -8,7 +8,7 @@
 #include <optional>
 #include <set>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -511,4 +511,4 @@ TEST_F(QueryTest, VocabularyNamesFieldsMessagesAndAttributes)
 
 } // namespace
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

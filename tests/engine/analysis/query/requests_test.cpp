@@ -8,7 +8,7 @@
 #include <array>
 #include <memory>
 
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -184,4 +184,4 @@ TEST_F(RequestsTest, WhatIsNoRequestIsNamed)
 
 } // namespace
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

@@ -13,7 +13,7 @@
 #include <vector>
 
 /// The result of each operator and function for each type of value.
-namespace lightcone::query {
+namespace lightcone::analysis::query {
 
 namespace {
 
@@ -407,4 +407,4 @@ TEST_F(ValuesTest, AFilterGoesOnPastWhatItCannotJudge)
 
 } // namespace
 
-} // namespace lightcone::query
+} // namespace lightcone::analysis::query

@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::analysis {
+namespace lightcone::analysis::requests {
 namespace {
 
 using namespace std::chrono_literals;
@@ -96,4 +96,4 @@ TEST(Conditions, ThePresentOnesKeepTheFaultsThatMadeThem)
 }
 
 } // namespace
-} // namespace lightcone::analysis
+} // namespace lightcone::analysis::requests

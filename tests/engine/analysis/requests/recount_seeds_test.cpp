@@ -8,8 +8,9 @@
 namespace lightcone::test {
 namespace {
 
-void recountRequest(const analysis::Analysis& facts, const analysis::Request& request,
-                    const Asked& asked, const Trial& trial)
+void recountRequest(const analysis::requests::Analysis& facts,
+                    const analysis::requests::Request& request, const Asked& asked,
+                    const Trial& trial)
 {
     SCOPED_TRACE(fmt::format("the request of event {}", asked.first));
     const auto harm = facts.harmOf(request, Trial::end);
@@ -37,7 +38,7 @@ void recountRequest(const analysis::Analysis& facts, const analysis::Request& re
 void recountTrial(const Trial& trial)
 {
     const auto recording = recorded(trial.text(trial.all()));
-    analysis::Analysis facts(*recording.trace);
+    analysis::requests::Analysis facts(*recording.trace);
     facts.grow(EventId(recording.trace->size()));
     const auto all = askedIn(*recording.trace, Trial::end);
     ASSERT_EQ(all.size(), facts.requests().all().size());
@@ -54,7 +55,7 @@ void recountTrial(const Trial& trial)
     EXPECT_EQ(spansOf(facts.requests().outages(Trial::end)), spansOf(outagesOf(all)));
     // The check does not judge a quorum store.
     if (facts.staleReads() > 0 && trial.opening.find("strategy=quorum") == std::string::npos) {
-        history::TraceHistory history(recording.trace);
+        analysis::history::TraceHistory history(recording.trace);
         history.grow(facts.size());
         EXPECT_TRUE(whyNotLinearizable(history.history()).value_or("").starts_with("not linear"));
     }

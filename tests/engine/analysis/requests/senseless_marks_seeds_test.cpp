@@ -48,7 +48,7 @@ TEST(SenselessMarks, LeavePathsWholeAndOutagesAsTheyAre)
         const auto real = recorded(trial.text(trial.all()));
         const auto trace = withSenselessMarks(*real.trace, Dice(seed));
         const EventId last(trace->size());
-        analysis::Analysis analysis(*trace);
+        analysis::requests::Analysis analysis(*trace);
         analysis.grow(last);
         for (const auto& request : analysis.requests().all()) {
             auto reached = request.wanted;
@@ -59,11 +59,11 @@ TEST(SenselessMarks, LeavePathsWholeAndOutagesAsTheyAre)
             }
             ASSERT_EQ(reached - request.wanted, request.latency(Trial::end));
         }
-        const auto story = episodes::storyOf(trace, real.states, last, Trial::end);
+        const auto story = explain::episodes::storyOf(trace, real.states, last, Trial::end);
         EXPECT_EQ(story.outages,
-                  episodes::storyOf(real.trace, real.states, last, Trial::end).outages);
+                  explain::episodes::storyOf(real.trace, real.states, last, Trial::end).outages);
         for (const auto& episode : story.episodes) {
-            EXPECT_NE(episodes::wordingOf(episode, trace->about(), {}).title, "");
+            EXPECT_NE(explain::episodes::wordingOf(episode, trace->about(), {}).title, "");
         }
     }
 }

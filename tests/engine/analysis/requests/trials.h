@@ -11,10 +11,10 @@
 /// Random scenarios with up to three overlapping faults, any of which can be left out.
 namespace lightcone::test {
 
-inline scenario::PlanPtr planOfText(const std::string& text)
+inline scenario::parser::PlanPtr planOfText(const std::string& text)
 {
-    auto parsed = scenario::parseScenario(text);
-    auto plan = parsed ? scenario::prepare(std::move(*parsed)) : parsed.error();
+    auto parsed = scenario::parser::parseScenario(text);
+    auto plan = parsed ? scenario::parser::prepare(std::move(*parsed)) : parsed.error();
     if (!plan) {
         throw std::runtime_error(plan.error().text() + "\n" + text);
     }

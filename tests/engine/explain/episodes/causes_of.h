@@ -4,7 +4,7 @@
 
 #include <set>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// The names of the faults that the episodes of that name lead to. There must be such an episode.
 inline std::set<std::string> faultNamesBehind(const ExplainedRun& run, std::string_view name)
@@ -36,4 +36,4 @@ inline std::set<std::string> namesAbove(const ExplainedRun& run, std::string_vie
     return names;
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

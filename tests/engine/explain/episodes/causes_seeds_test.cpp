@@ -6,7 +6,7 @@
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/support/seeds.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using namespace std::chrono_literals;
@@ -297,4 +297,4 @@ TEST_P(SeededCauses, DoNotDependOnThePortionsThatAreRead)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

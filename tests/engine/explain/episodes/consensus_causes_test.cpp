@@ -2,7 +2,7 @@
 
 #include <set>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using testing::ElementsAre;
@@ -123,4 +123,4 @@ TEST(PaxosCauses, ASingleDecreeWaitsForPromises)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

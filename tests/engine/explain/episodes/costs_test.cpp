@@ -5,7 +5,7 @@
 #include "tests/engine/analysis/requests/plain_count.h"
 #include "tests/engine/explain/episodes/explained_run.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using testing::ContainsRegex;
@@ -24,7 +24,7 @@ ExplainedRun overlapping(const std::string& protocol, const std::string& first,
                                                 : verb + fault.substr(fault.find(' '));
     };
     const auto proposal =
-        proposalFor(scenario::parseScenario("cluster " + protocol).value().cluster);
+        proposalFor(scenario::parser::parseScenario("cluster " + protocol).value().cluster);
     return ExplainedRun(fmt::format("cluster {} {} {} clients={}\n{}\nrun 1600ms\n{}\nrun "
                                     "1100ms\n{}\nrun 2100ms\n{}\nrun 1s\n{}\nrun 3s\n",
                                     protocol, toText(proposal.parameters), toText(proposal.world),
@@ -53,7 +53,7 @@ TEST(Costs, AFaultCountsTheRequestsThatMetItAndThoseThatMetAnotherToo)
                                                  {"partitioning", "pause s1", "isolate r2"},
                                                  {"load_balancer", "cut lb1 b4", "crash b1"}}) {
         const auto run = overlapping(protocol, first, second);
-        analysis::Analysis facts(run.trace());
+        analysis::requests::Analysis facts(run.trace());
         facts.grow(run.last());
         for (const auto& fault : run.story.episodes) {
             std::array<std::uint64_t, 2> met{};
@@ -148,4 +148,4 @@ TEST(Costs, ANodeReturnsToTheViewUnderItsRecovery)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

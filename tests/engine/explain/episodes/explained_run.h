@@ -10,15 +10,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 /// A scenario that has run, with its story.
 struct ExplainedRun
 {
     explicit ExplainedRun(const std::string& text)
     {
-        auto parsed = scenario::parseScenario(text);
-        auto plan = parsed ? scenario::prepare(std::move(*parsed)) : parsed.error();
+        auto parsed = scenario::parser::parseScenario(text);
+        auto plan = parsed ? scenario::parser::prepare(std::move(*parsed)) : parsed.error();
         if (!plan) {
             throw std::runtime_error(plan.error().text() + "\n" + text);
         }
@@ -53,7 +53,7 @@ inline std::vector<std::string> namesOf(const std::vector<Episode>& episodes)
 
 /// What a reader sees.
 inline std::string textOf(const Story& story, const trace::About& about,
-                          const picture::Words& words = {})
+                          const render::Words& words = {})
 {
     std::string text;
     for (const auto& episode : story.episodes) {
@@ -130,4 +130,4 @@ inline std::vector<Subject> subjects()
     };
 }
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

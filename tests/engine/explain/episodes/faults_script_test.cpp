@@ -1,7 +1,7 @@
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/support/golden.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using testing::ElementsAre;
@@ -69,4 +69,4 @@ TEST_P(SingleFaults, EachIsToldWithWhatFollowed)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

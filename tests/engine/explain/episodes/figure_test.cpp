@@ -4,23 +4,23 @@
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/support/flaws.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
-Figures figuresOfRun(const ExplainedRun& run, const picture::Words& words = {})
+Figures figuresOfRun(const ExplainedRun& run, const render::Words& words = {})
 {
     return {run.recording.trace, run.recording.states, run.last(), run.story.now, words};
 }
 
 /// Returns its texts.
-std::vector<std::string> expectReadableFigure(const picture::Drawing& drawing)
+std::vector<std::string> expectReadableFigure(const render::Drawing& drawing)
 {
     EXPECT_EQ(drawing.width, 900);
-    std::vector<picture::Rect> boxes;
+    std::vector<render::Rect> boxes;
     std::vector<std::string> texts;
     for (const auto& item : drawing.items) {
-        if (const auto* text = std::get_if<picture::TextItem>(&item.shape)) {
-            const auto box = picture::boxOf(picture::SvgMeasure(), *text).grown(-1);
+        if (const auto* text = std::get_if<render::TextItem>(&item.shape)) {
+            const auto box = render::boxOf(render::SvgMeasure(), *text).grown(-1);
             EXPECT_GE(text->size, 9.4) << text->text;
             EXPECT_TRUE(box.x >= 0 && box.x + box.width <= drawing.width
                         && box.y + box.height <= drawing.height)
@@ -36,10 +36,10 @@ std::vector<std::string> expectReadableFigure(const picture::Drawing& drawing)
 }
 
 /// The simulator's own links are the oracle for each bar and each message that a cut has lost.
-void expectCutsOfTheStates(const picture::Strand& strand, const ExplainedRun& run)
+void expectCutsOfTheStates(const render::Strand& strand, const ExplainedRun& run)
 {
     for (const auto& row : strand.rows) {
-        if (row.kind != picture::Strand::Row::Kind::Message) {
+        if (row.kind != render::Strand::Row::Kind::Message) {
             continue;
         }
         const auto links = run.recording.states->at(row.event).links;
@@ -84,21 +84,21 @@ TEST_P(FiguresOfEach, FitAPageInBothLanguages)
     const auto slowest =
         finder.requestStory({.to = Instant::max(), .prefersFailed = true}, run.story.now);
     std::vector<Error> errors;
-    const auto chinese = picture::Words::in(std::make_shared<const language::Phrases>(
+    const auto chinese = render::Words::in(std::make_shared<const language::Phrases>(
         language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios",
                             run.trace().about().card.id, "zh_CN", errors)));
-    for (const auto& words : {picture::Words(), chinese}) {
+    for (const auto& words : {render::Words(), chinese}) {
         auto all = figuresOfRun(run, words).named("", "all").value();
         all.push_back(figureOf(*slowest, run.trace(), words));
         EXPECT_TRUE(all.at(1).hasMessages() && all.back().hasMessages());
         for (const auto& figure : all) {
             const auto mermaid = mermaidOf({&figure, 1}, {});
             SCOPED_TRACE(mermaid);
-            const auto drawing = drawFigures({&figure, 1}, {}, picture::SvgMeasure());
+            const auto drawing = drawFigures({&figure, 1}, {}, render::SvgMeasure());
             expectReadableFigure(drawing);
             EXPECT_LE(drawing.height, 1300);
-            const auto inWindow = drawStrand(figure.strand, {880, 330}, picture::SvgMeasure());
-            EXPECT_THAT(flawsOf(inWindow, picture::SvgMeasure()), testing::IsEmpty());
+            const auto inWindow = drawStrand(figure.strand, {880, 330}, render::SvgMeasure());
+            EXPECT_THAT(flawsOf(inWindow, render::SvgMeasure()), testing::IsEmpty());
             expectCutsOfTheStates(figure.strand, run);
             EXPECT_LE(std::ranges::count(mermaid, '\n'), 90);
         }
@@ -139,7 +139,7 @@ TEST(FigureOfRequest, NamesTheCutsThatBeganBeforeIt)
         const ExplainedRun run("cluster raft nodes=5\nrun 10ms\nfire n1 election\nrun 1s\n" + cuts
                                + "\nrun 1ms\nrequest put x 1 to n1\nrun 60ms\nheal\nrun 1s\n");
         const auto figures = figuresOfRun(run).named("c1#1", "").value();
-        const auto texts = expectReadableFigure(drawFigures(figures, {}, picture::SvgMeasure()));
+        const auto texts = expectReadableFigure(drawFigures(figures, {}, render::SvgMeasure()));
         std::vector<std::string> drawn;
         for (const auto& bar : figures.at(0).strand.bars) {
             if (std::ranges::count(texts, bar.text) > 0) {
@@ -173,7 +173,7 @@ TEST(FigureOfEpisode, ASlowBackendHasABar)
     const ExplainedRun run("cluster load_balancer clients=60\nload loop=open rate=100/s\nrun "
                            "1s\nrequest slow 10 from c60 to b1\nrun 2s\n");
     EXPECT_THAT(expectReadableFigure(drawFigures(figuresOfRun(run).named("", "1s").value(), {},
-                                                 picture::SvgMeasure())),
+                                                 render::SvgMeasure())),
                 testing::Contains("b1 is 10 times slower"));
 }
 
@@ -183,8 +183,8 @@ TEST(FigureOfEpisode, PrefersARequestThatMetNoOtherFault)
         "cluster partitioning clientTimeout=200ms clientPatience=500ms clients=42\n"
         "load loop=open rate=80/s arrivals=even keys=64\nat 1s pause s1\nat 2s crash r2\nrun 2s\n");
     const auto strand = figuresOfRun(run).named("", "1s").value().front().strand;
-    EXPECT_EQ(std::ranges::count(strand.bars, "paused", &picture::Strand::Bar::text), 1);
-    EXPECT_EQ(std::ranges::count(strand.bars, "crashed", &picture::Strand::Bar::text), 0);
+    EXPECT_EQ(std::ranges::count(strand.bars, "paused", &render::Strand::Bar::text), 1);
+    EXPECT_EQ(std::ranges::count(strand.bars, "crashed", &render::Strand::Bar::text), 0);
 }
 
 TEST(FigureOfEpisode, ShowsTheTimeBetweenTwoFaults)
@@ -192,7 +192,7 @@ TEST(FigureOfEpisode, ShowsTheTimeBetweenTwoFaults)
     const ExplainedRun run("cluster load_balancer clients=242\nload loop=open rate=240/s\n"
                            "at 1s crash b1\nat 1700ms pause b3\nrun 2s\n");
     const auto strand = figuresOfRun(run).named("", "1s").value().front().strand;
-    EXPECT_EQ(std::ranges::count(strand.rows, "700 ms", &picture::Strand::Row::text), 1);
+    EXPECT_EQ(std::ranges::count(strand.rows, "700 ms", &render::Strand::Row::text), 1);
 }
 
 TEST(FigureOfEpisode, AWaitGoesOnAfterTheElectionWithinIt)
@@ -200,8 +200,8 @@ TEST(FigureOfEpisode, AWaitGoesOnAfterTheElectionWithinIt)
     const ExplainedRun run(
         "cluster raft clientTimeout=900ms\nload rate=30/s\nat 1s pause leader\nrun 2s\n");
     const auto rows = figuresOfRun(run).named("", "1s").value().front().strand.rows;
-    EXPECT_TRUE(std::ranges::any_of(rows, [](const picture::Strand::Row& row) {
-        return row.kind == picture::Strand::Row::Kind::Wait && row.ink == picture::Ink::Bad
+    EXPECT_TRUE(std::ranges::any_of(rows, [](const render::Strand::Row& row) {
+        return row.kind == render::Strand::Row::Kind::Wait && row.ink == render::Ink::Bad
             && row.followsGap;
     }));
 }
@@ -209,29 +209,28 @@ TEST(FigureOfEpisode, AWaitGoesOnAfterTheElectionWithinIt)
 TEST(FigureOfEpisode, NoLineEndsBetweenANumberAndItsUnit)
 {
     EXPECT_THAT(
-        picture::wrapped(picture::SvgMeasure(), "2 sagas, 0.9 s.", picture::Typeface::Ui, 12, 1),
+        render::wrapped(render::SvgMeasure(), "2 sagas, 0.9 s.", render::Typeface::Ui, 12, 1),
         testing::ElementsAre("2", "sagas,", "0.9 s."));
 }
 
 TEST(FigureOfRequest, ARetryLeavesAfterTheFirstTryWasLost)
 {
-    const auto drawing =
-        picture::drawStrand({{{NodeId(1), "a"}, {NodeId(2), "b"}, {NodeId(3), "c"}},
-                             {{.node = NodeId(1),
-                               .peer = NodeId(2),
-                               .text = "put",
-                               .fate = picture::Strand::Row::Fate::Lost,
-                               .event = EventId(1),
-                               .end = EventId(2)},
-                              {.node = NodeId(1),
-                               .peer = NodeId(3),
-                               .text = "put",
-                               .event = EventId(90),
-                               .end = EventId(91)}}},
-                            {}, picture::SvgMeasure());
-    std::map<EventId, picture::LineItem> arrows;
+    const auto drawing = render::drawStrand({{{NodeId(1), "a"}, {NodeId(2), "b"}, {NodeId(3), "c"}},
+                                             {{.node = NodeId(1),
+                                               .peer = NodeId(2),
+                                               .text = "put",
+                                               .fate = render::Strand::Row::Fate::Lost,
+                                               .event = EventId(1),
+                                               .end = EventId(2)},
+                                              {.node = NodeId(1),
+                                               .peer = NodeId(3),
+                                               .text = "put",
+                                               .event = EventId(90),
+                                               .end = EventId(91)}}},
+                                            {}, render::SvgMeasure());
+    std::map<EventId, render::LineItem> arrows;
     for (const auto& item : drawing.items) {
-        if (const auto* line = std::get_if<picture::LineItem>(&item.shape)) {
+        if (const auto* line = std::get_if<render::LineItem>(&item.shape)) {
             arrows[item.subject.event] = *line;
         }
     }
@@ -245,7 +244,7 @@ TEST(FigureOfEpisode, AnElectionHasTheVotesOfAMajority)
     const auto figure = figuresOfRun(run).of(run.story.episodes.at(1));
     std::set<NodeId> voters;
     for (const auto& row : figure.strand.rows) {
-        if (row.peer == run.story.present.leaders.at(0) && row.ink == picture::Ink::Good) {
+        if (row.peer == run.story.present.leaders.at(0) && row.ink == render::Ink::Good) {
             voters.insert(row.node);
         }
     }
@@ -266,7 +265,7 @@ TEST(FigureOfEpisode, ALongStrandGoesOnInBandsAndLosesNoWord)
              .event = EventId(2 * i),
              .end = EventId(2 * i + 1)});
     }
-    EXPECT_THAT(expectReadableFigure(drawFigures({&figure, 1}, {}, picture::SvgMeasure())),
+    EXPECT_THAT(expectReadableFigure(drawFigures({&figure, 1}, {}, render::SvgMeasure())),
                 testing::IsSupersetOf(words));
 }
 
@@ -284,4 +283,4 @@ TEST(FigureOfEpisode, PeoplesTextStaysTextInMermaid)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

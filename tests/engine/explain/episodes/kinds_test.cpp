@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using namespace std::chrono_literals;
@@ -232,4 +232,4 @@ TEST(Episodes, ACardWithoutRowsGetsTheGeneralKinds)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

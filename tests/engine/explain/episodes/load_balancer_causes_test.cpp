@@ -1,6 +1,6 @@
 #include "tests/engine/explain/episodes/causes_of.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using testing::ElementsAre;
@@ -77,4 +77,4 @@ TEST(LoadBalancerCauses, OverloadBlamesNoFault)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

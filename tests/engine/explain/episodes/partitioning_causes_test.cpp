@@ -1,6 +1,6 @@
 #include "tests/engine/explain/episodes/causes_of.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using testing::ElementsAre;
@@ -67,4 +67,4 @@ TEST(PartitioningCauses, ATakeOverLeadsToTheOperator)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -7,7 +7,7 @@
 
 #include <fmt/ranges.h>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using testing::Contains;
@@ -16,7 +16,7 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::Not;
 
-struct QueuedRun : picture::FreeRun
+struct QueuedRun : render::FreeRun
 {
     QueuedRun(const std::string& settings, const std::string& lines)
         : FreeRun("cluster raft clients=8 latency=1ms electionTimeoutLow=2s electionTimeoutHigh=3s "
@@ -35,9 +35,9 @@ struct QueuedRun : picture::FreeRun
         EXPECT_THAT(allTexts(nodes()), Contains(ContainsRegex(text)));
         EXPECT_THAT(allTexts(whole()), Contains(ContainsRegex("peak: " + text)));
         options.words =
-            picture::Words::in(std::make_shared<const language::Phrases>(session::chinese("raft")));
+            render::Words::in(std::make_shared<const language::Phrases>(session::chinese("raft")));
         for (const auto& drawing : {nodes(), whole({.words = options.words})}) {
-            EXPECT_THAT(flawsOf(drawing, picture::SvgMeasure()), IsEmpty());
+            EXPECT_THAT(flawsOf(drawing, render::SvgMeasure()), IsEmpty());
             EXPECT_THAT(allTexts(drawing), Not(Contains(ContainsRegex("peak|processor|link"))));
         }
         EXPECT_THAT(storyOf("c4#2"), Not(ContainsRegex("queue|ahead|processor")));
@@ -106,4 +106,4 @@ TEST(Queues, AnIdleNodeHasABadgeOnlyWhileItIsSlowed)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -3,7 +3,7 @@
 #include "engine/analysis/requests/analysis.h"
 #include "tests/engine/explain/episodes/written_run.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 class RealDisks : public testing::Test
@@ -32,7 +32,7 @@ protected:
     /// Why n2 heard nothing from n1 in that time.
     [[nodiscard]] std::string_view why(Duration from, Duration to) const
     {
-        analysis::Analysis facts(*run.trace);
+        analysis::requests::Analysis facts(*run.trace);
         facts.grow(EventId(run.trace->size()));
         const auto cause = facts.whySilent(NodeId(2), {NodeId(1)}, Instant(from), Instant(to));
         return cause ? toText(cause->obstacles.front().kind) : "unknown";
@@ -89,4 +89,4 @@ TEST_F(RealDisks, ASyncMayLieInAGap)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -2,7 +2,7 @@
 
 #include "tests/engine/explain/episodes/written_run.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using testing::HasSubstr;
@@ -98,4 +98,4 @@ TEST_F(RealWaits, AClientThatNeverReturnsHasWaitedUntilItsLastTry)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -1,6 +1,6 @@
 #include "tests/engine/explain/episodes/explained_run.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 class ReplicationCauses : public testing::Test
@@ -100,4 +100,4 @@ TEST_F(ReplicationCauses, AStaleReadLeadsToTheCutOfItsBackup)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

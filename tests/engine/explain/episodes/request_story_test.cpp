@@ -8,7 +8,7 @@
 
 #include <fmt/ranges.h>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using namespace std::chrono_literals;
@@ -41,7 +41,7 @@ void PrintTo(const TwoFaults& each, std::ostream* out) // NOLINT(*-identifier-na
     *out << each.name;
 }
 
-struct ToldRun : picture::FreeRun
+struct ToldRun : render::FreeRun
 {
     explicit ToldRun(const std::string& text)
         : FreeRun(text)
@@ -62,11 +62,11 @@ struct ToldRun : picture::FreeRun
         return fmt::to_string(fmt::join(wordingOf(story, *trace, options.words).lines(), "\n"));
     }
 
-    picture::Drawing boardOf(const RequestStory& story, std::size_t which = 0)
+    render::Drawing boardOf(const RequestStory& story, std::size_t which = 0)
     {
         state = recording.states->at(story.stops.back());
         options.now = state.now;
-        options.request = std::make_shared<picture::ShownRequest>(story.shown);
+        options.request = std::make_shared<render::ShownRequest>(story.shown);
         return board(which);
     }
 
@@ -81,7 +81,7 @@ protected:
 
 TEST_P(RequestStories, AddUpAndNameTheFaultsThatTheAnalysisBlames)
 {
-    analysis::Analysis facts(*run.trace);
+    analysis::requests::Analysis facts(*run.trace);
     facts.grow(run.state.event);
     std::size_t blamed = 0;
     for (const auto& request : facts.requests().all()) {
@@ -125,14 +125,14 @@ TEST_P(RequestStories, EachFaultWithACostLeadsToARequestThatNamesIt)
 
 TEST_P(RequestStories, HaveReadablePicturesInBothLanguages)
 {
-    const picture::SvgMeasure measure;
+    const render::SvgMeasure measure;
     const auto chinese =
         std::make_shared<const language::Phrases>(session::chinese(run.trace->about().card.id));
     for (auto at = Instant(2s); at < Instant(7s); at += 1s) {
         const auto story = run.tell({.from = at, .to = at + 1s});
         for (const bool inChinese : {false, true}) {
-            run.options.words = picture::Words::in(inChinese ? chinese : nullptr);
-            SCOPED_TRACE(analysis::nameOf(story.request.id, run.trace->about()));
+            run.options.words = render::Words::in(inChinese ? chinese : nullptr);
+            SCOPED_TRACE(analysis::requests::nameOf(story.request.id, run.trace->about()));
             const auto strand = strandOf(*run.trace, story.strand, run.options.words);
             const auto drawing = drawStrand(strand, {880, 330}, measure);
             EXPECT_THAT(flawsOf(drawing, measure), IsEmpty());
@@ -140,11 +140,11 @@ TEST_P(RequestStories, HaveReadablePicturesInBothLanguages)
             EXPECT_LE(drawing.height, 330);
             auto texts = allTexts(drawing);
             for (const auto& row : strand.rows) {
-                if (row.kind != picture::Strand::Row::Kind::Note) {
+                if (row.kind != render::Strand::Row::Kind::Note) {
                     EXPECT_THAT(texts, Contains(testing::StartsWith(row.text.substr(0, 2))));
                 }
             }
-            for (std::size_t i = 0; i < picture::boardsOf(run.trace->about()).size(); ++i) {
+            for (std::size_t i = 0; i < render::boardsOf(run.trace->about()).size(); ++i) {
                 const auto board = run.boardOf(story, i);
                 EXPECT_THAT(flawsOf(board, measure), IsEmpty());
                 std::ranges::move(allTexts(board), std::back_inserter(texts));
@@ -195,7 +195,7 @@ The cause: orchestrator waited for hotels to do its step, but hotels had gone do
 6 more requests ended like this.)");
     std::vector<std::string> lost;
     for (const auto& row : strandOf(*run.trace, story.strand, {}).rows) {
-        if (row.fate == picture::Strand::Row::Fate::Lost) {
+        if (row.fate == render::Strand::Row::Fate::Lost) {
             lost.push_back(textOf(row));
         }
     }
@@ -213,18 +213,18 @@ TEST(ARequestsStory, DoesNotBlameOnlyThePauseOfACoordinatorThatWaitedInVain)
 TEST(ARequestsStory, CallsNoLongTravelRoutineAndNamesASilentReceiver)
 {
     const trace::Trace empty{trace::About{}};
-    analysis::Conditions conditions(empty);
-    conditions.begin({.kind = analysis::Condition::Kind::Silent,
+    analysis::requests::Conditions conditions(empty);
+    conditions.begin({.kind = analysis::requests::Condition::Kind::Silent,
                       .node = NodeId(2),
                       .event = EventId(7),
                       .from = Instant(2s)});
-    const analysis::Leg leg{.kind = analysis::Leg::Kind::Travel,
-                            .node = NodeId(1),
-                            .peer = NodeId(2),
-                            .to = Instant(3s)};
+    const analysis::requests::Leg leg{.kind = analysis::requests::Leg::Kind::Travel,
+                                      .node = NodeId(1),
+                                      .peer = NodeId(2),
+                                      .to = Instant(3s)};
     const auto passage = passagesOf({&leg, 1}, conditions, 100ms).at(0);
     EXPECT_EQ(passage.kind, Passage::Kind::Waiting);
-    EXPECT_EQ(passage.faults, analysis::Faults{EventId(7)});
+    EXPECT_EQ(passage.faults, analysis::requests::Faults{EventId(7)});
 }
 
 TEST(ARequestsStory, IsToldWhileItWaitsAndWhenItsClientGivesUp)
@@ -253,7 +253,7 @@ struct NewRunStories : ToldRun
 
     static std::string scenarioOf(const std::string& cluster, const Acts& acts)
     {
-        const auto proposal = proposalFor(scenario::parseScenario(cluster).value().cluster);
+        const auto proposal = proposalFor(scenario::parser::parseScenario(cluster).value().cluster);
         return fmt::format("{} {} {} clients={}\n{}\nrun 1600ms\n{}\nrun 1100ms\n{}\n"
                            "run 2100ms\n{}\nrun 1s\n{}\nrun 2s\n",
                            cluster, toText(proposal.parameters), toText(proposal.world),
@@ -266,7 +266,7 @@ struct NewRunStories : ToldRun
         return text(tell({.name = name}));
     }
 
-    analysis::Requests requests{*trace};
+    analysis::requests::Requests requests{*trace};
 };
 
 // With release=0.5 the balancer ejects busy backends, and routers retry for clients that have left.
@@ -277,7 +277,7 @@ TEST(AStoryOfNewRun, NamesEachBackendThatTheBalancersStateHasOut)
                             {"cut lb1 b4", "crash b1", "heal", "restart b1"});
     std::size_t checked = 0;
     for (const auto& request : run.requests.all()) {
-        if (request.outcome != analysis::Outcome::Refused || request.number % 8 != 0) {
+        if (request.outcome != analysis::requests::Outcome::Refused || request.number % 8 != 0) {
             continue;
         }
         const auto story = run.tell({request.begin});
@@ -287,7 +287,7 @@ TEST(AStoryOfNewRun, NamesEachBackendThatTheBalancersStateHasOut)
         }
         const auto& refusal = story.failure->waits.at(0);
         const auto state = run.recording.states->at(refusal.step);
-        const picture::Scope scope(run.trace->about(), *state.node(refusal.node));
+        const render::Scope scope(run.trace->about(), *state.node(refusal.node));
         const std::map<std::string, std::string> words{{"down", "counted as down"},
                                                        {"ejected", "had been ejected"},
                                                        {"slowStart", "had just come back"}};
@@ -336,7 +336,7 @@ TEST(AStoryOfNewRun, SaysThatAnUnansweredWriteWasExecutedIfAndOnlyIfADiskHasIt)
         });
     std::set<bool> seen;
     for (const auto& request : run.requests.all()) {
-        if (request.outcome == analysis::Outcome::Unknown) {
+        if (request.outcome == analysis::requests::Outcome::Unknown) {
             const auto text = run.text(run.tell({request.begin}));
             EXPECT_EQ(text.find("s2 executed it") != std::string::npos,
                       written.contains(request.id))
@@ -381,7 +381,7 @@ TEST(AStoryOfNewRun, NamesBothFaultsThatTookTheMajorityAndTellsTheSearchOnce)
     for (const auto& request : run.requests.all()) {
         const auto story = run.tell({request.begin});
         EXPECT_THAT(run.text(story), Not(HasSubstr("?")));
-        if (request.outcome == analysis::Outcome::Unknown) {
+        if (request.outcome == analysis::requests::Outcome::Unknown) {
             EXPECT_EQ(story.failure->faults.size(), 2U) << run.text(story);
             EXPECT_FALSE(isClient(story.failure->waits.at(0).node)) << run.text(story);
             ++unanswered;
@@ -459,9 +459,9 @@ TEST_P(RequestStories, NameAFaultAloneOnlyIfItFailsRequestsAlone)
             acts.at(i + 2) = fmt::format("{} {}", kind.second, name);
         }
         const NewRunStories both(GetParam().cluster, {acts[0], acts[1], acts[2], acts[3]});
-        std::map<std::pair<std::size_t, analysis::Outcome>, std::int64_t> named;
+        std::map<std::pair<std::size_t, analysis::requests::Outcome>, std::int64_t> named;
         for (const auto& request : both.requests.all()) {
-            if (request.isOpen() || request.outcome == analysis::Outcome::Succeeded) {
+            if (request.isOpen() || request.outcome == analysis::requests::Outcome::Succeeded) {
                 continue;
             }
             const auto story = both.tell({request.begin});
@@ -481,7 +481,7 @@ TEST_P(RequestStories, NameAFaultAloneOnlyIfItFailsRequestsAlone)
             EXPECT_LE(count - 4,
                       2
                           * std::ranges::count(alone.requests.all(), claim.second,
-                                               &analysis::Request::outcome))
+                                               &analysis::requests::Request::outcome))
                 << acts[0] << ", " << acts[1] << ": " << acts.at(claim.first) << ", "
                 << toText(claim.second);
         }
@@ -493,7 +493,7 @@ TEST(AStoryOfNewRun, CountsOnlyRefusalsWithTheSameAnswerAsAlike)
     const NewRunStories run("load_balancer", {"pause b3", "crash b1", "", ""});
     std::map<std::string, std::vector<EventId>> byAnswer;
     for (const auto& request : run.requests.all()) {
-        if (request.outcome == analysis::Outcome::Refused) {
+        if (request.outcome == analysis::requests::Outcome::Refused) {
             byAnswer[(*run.trace)[request.end].payload->describe().find("reason")->asText()]
                 .push_back(request.begin);
         }
@@ -569,11 +569,11 @@ TEST(ARequestsBoard, ShowsItsKeyOrBackends)
 TEST(ARequestsBoard, ShowsItsEntryAndSlotAfterLaterOnes)
 {
     ToldRun run("cluster paxos nodes=3\nrun 1s\nrequest put x 7\nrun 1s\nload rate=50/s\nrun 1s\n");
-    for (std::size_t i = 0; i < picture::boardsOf(run.trace->about()).size(); ++i) {
+    for (std::size_t i = 0; i < render::boardsOf(run.trace->about()).size(); ++i) {
         run.options.request.reset();
         EXPECT_THAT(allTexts(run.board(i)), Not(Contains("x=7")));
         run.options.request =
-            std::make_shared<picture::ShownRequest>(run.tell({.name = "c1#1"}).shown);
+            std::make_shared<render::ShownRequest>(run.tell({.name = "c1#1"}).shown);
         EXPECT_THAT(allTexts(run.board(i)), Contains(testing::AnyOf("x=7", "x")));
     }
 }
@@ -601,4 +601,4 @@ run 4s
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

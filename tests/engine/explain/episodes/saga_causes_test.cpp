@@ -1,6 +1,6 @@
 #include "tests/engine/explain/episodes/causes_of.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using testing::ElementsAre;
@@ -58,4 +58,4 @@ TEST(SagaCauses, ASemanticLockHasTheCauseOfItsHolder)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

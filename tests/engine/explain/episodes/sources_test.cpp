@@ -10,7 +10,7 @@
 #include "tests/engine/explain/episodes/written_run.h"
 #include "tests/support/synthetic_run.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using namespace std::chrono_literals;
@@ -374,9 +374,9 @@ TEST(EpisodeSources, AnObserverThatLosesAllNodesKnowsOfNoOutage)
 TEST(EpisodeSources, OfRealNodesItIsOnlyKnownThatMessagesDidNotArrive)
 {
     const WrittenRun run(trace::realNodesOrigin);
-    const analysis::Cause cause{
-        .obstacles = {{analysis::Obstacle::Kind::Cut, NodeId(1), NodeId(2)},
-                      {analysis::Obstacle::Kind::Lost, NodeId(1), NodeId(3)}}};
+    const analysis::requests::Cause cause{
+        .obstacles = {{analysis::requests::Obstacle::Kind::Cut, NodeId(1), NodeId(2)},
+                      {analysis::requests::Obstacle::Kind::Lost, NodeId(1), NodeId(3)}}};
     EXPECT_EQ(causeText(cause, run.trace->about(), {}),
               "messages from n1 to n2 and n3 did not arrive");
 }
@@ -575,4 +575,4 @@ TEST(EpisodeSources, SenselessEventsAndRowsDoNoHarm)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -1,6 +1,6 @@
 #include "tests/engine/explain/episodes/causes_of.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
 using testing::ElementsAre;
@@ -70,4 +70,4 @@ TEST(TwoPhaseCommitCauses, ParticipantsThatAbortAloneNameTheCrashOfTheCoordinato
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

@@ -5,16 +5,16 @@
 
 #include <regex>
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 namespace {
 
-picture::Words chineseWords(const std::string& protocol)
+render::Words chineseWords(const std::string& protocol)
 {
     std::vector<Error> errors;
     auto phrases =
         language::phrasesOf(LIGHTCONE_SOURCE_DIR "/resources/scenarios", protocol, "zh_CN", errors);
     EXPECT_TRUE(errors.empty());
-    return picture::Words::in(std::make_shared<const language::Phrases>(std::move(phrases)));
+    return render::Words::in(std::make_shared<const language::Phrases>(std::move(phrases)));
 }
 
 std::set<std::string> matchesIn(const std::string& text, const std::regex& pattern)
@@ -22,7 +22,7 @@ std::set<std::string> matchesIn(const std::string& text, const std::regex& patte
     return {std::sregex_token_iterator(text.begin(), text.end(), pattern, 1), {}};
 }
 
-void expectChinese(const picture::Words& words, const std::string& pattern)
+void expectChinese(const render::Words& words, const std::string& pattern)
 {
     static const std::regex place(R"(\{([a-zA-Z.]+)\})");
     static const std::regex letter("\\b[a-z]");
@@ -90,4 +90,4 @@ TEST(EpisodeWording, AStoryInChinese)
 }
 
 } // namespace
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

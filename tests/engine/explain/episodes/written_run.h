@@ -8,7 +8,7 @@
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/support/synthetic_run.h"
 
-namespace lightcone::episodes {
+namespace lightcone::explain::episodes {
 
 using namespace std::chrono_literals;
 
@@ -93,4 +93,4 @@ public:
     std::shared_ptr<trace::Trace> trace;
 };
 
-} // namespace lightcone::episodes
+} // namespace lightcone::explain::episodes

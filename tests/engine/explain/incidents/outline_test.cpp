@@ -1,6 +1,6 @@
 #include "tests/engine/explain/incidents/told_run.h"
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 namespace {
 
 using namespace std::chrono_literals;
@@ -228,4 +228,4 @@ TEST(Incidents, AFoldedOneSaysHowManyLinesItHides)
 }
 
 } // namespace
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

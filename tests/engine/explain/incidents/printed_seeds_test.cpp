@@ -4,7 +4,7 @@
 
 #include <fmt/ranges.h>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 namespace {
 
 using namespace std::chrono_literals;
@@ -154,4 +154,4 @@ INSTANTIATE_TEST_SUITE_P(Protocols, PrintedNumbers, testing::ValuesIn(test::tria
                          [](const auto& each) { return each.param; });
 
 } // namespace
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

@@ -1,7 +1,7 @@
 #include "engine/explain/incidents/range_summary.h"
 #include "tests/engine/explain/incidents/told_run.h"
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 namespace {
 
 using namespace std::chrono_literals;
@@ -16,7 +16,7 @@ protected:
 
     const ToldRun run{"cluster saga clients=30\nload loop=open rate=10/s\n"
                       "at 1s pause hotels for 600ms\nat 3s pause flights for 600ms\nat 5s stop\n"};
-    analysis::Analysis facts{run.trace()};
+    analysis::requests::Analysis facts{run.trace()};
 };
 
 TEST_F(SummarizedRange, EachRequestUnderWayIsInOneGroup)
@@ -67,4 +67,4 @@ TEST_F(SummarizedRange, FiguresEqualThoseOfIncidents)
 }
 
 } // namespace
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

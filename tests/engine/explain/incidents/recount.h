@@ -7,7 +7,7 @@
 
 #include <regex>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 /// Reads what is printed of an incident, and counts each number again. From the product it takes
 /// only the range, and the events to which the lines lead. A number without a rule here fails.
@@ -489,4 +489,4 @@ private:
     test::Figures m_figures;
 };
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

@@ -7,7 +7,7 @@
 
 #include <fmt/ranges.h>
 
-namespace lightcone::incidents {
+namespace lightcone::explain::incidents {
 
 /// A scenario that has run, with its incidents.
 struct ToldRun
@@ -51,4 +51,4 @@ struct ToldRun
     std::vector<Incident> incidents;
 };
 
-} // namespace lightcone::incidents
+} // namespace lightcone::explain::incidents

@@ -9,7 +9,7 @@
 
 #include <set>
 
-namespace lightcone::acts {
+namespace lightcone::faults::actions {
 namespace {
 
 struct SampleLine
@@ -67,9 +67,10 @@ const SampleLine sampleLines[]{
     {"cpu n1 ok", Verb::SetCpu, "n1"},
 };
 
-scenario::PlanPtr clusterOf(const std::string& words)
+scenario::parser::PlanPtr clusterOf(const std::string& words)
 {
-    return scenario::prepare(scenario::parseScenario("cluster " + words).value()).value();
+    return scenario::parser::prepare(scenario::parser::parseScenario("cluster " + words).value())
+        .value();
 }
 
 StoredAct stored(const trace::About& about, std::string line, trace::Kind kind = trace::Kind::Act)
@@ -101,7 +102,7 @@ TEST(Acts, EveryVerbIsReadPrintedBoundAndWorded)
         EXPECT_EQ(namesIn(about, sample.line), sample.nodes);
         EXPECT_EQ(stored(about, sample.line, trace::Kind::Note).verb, Verb::Other);
         if (sample.verb != Verb::Request && sample.verb != Verb::Load) {
-            const auto action = scenario::actionOf(act, {plan.get()}).value();
+            const auto action = scenario::parser::actionOf(act, {plan.get()}).value();
             EXPECT_EQ(sim::toLine(action, about.names(), about.card.timers), sample.line);
         }
         seen.insert(sample.verb);
@@ -116,7 +117,7 @@ TEST(Acts, NameOnlyWhatTheirLineNames)
     EXPECT_EQ(namesIn(about, "drop Vote from n2 to n1 number 2"), "n2n1");
     EXPECT_EQ(namesIn(about, "cut leader ( id != n1 )"), "");
     EXPECT_EQ(stored(about, "clock (term == 1) skew=-1s").settings, "skew=-1s");
-    EXPECT_EQ(stored(about, "link leader n2 loss=50%").link, faults::LinkChange{.loss = 0.5});
+    EXPECT_EQ(stored(about, "link leader n2 loss=50%").link, network::LinkChange{.loss = 0.5});
     EXPECT_TRUE(stored(about, "network loss=much").link.empty());
 }
 
@@ -201,4 +202,4 @@ TEST(Acts, EveryEntryIsALineAndHasItsChinese)
 }
 
 } // namespace
-} // namespace lightcone::acts
+} // namespace lightcone::faults::actions

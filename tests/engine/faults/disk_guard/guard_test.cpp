@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-namespace lightcone::ancestry {
+namespace lightcone::faults::disk_guard {
 namespace {
 
 using testing::HasSubstr;
@@ -198,4 +198,4 @@ TEST(Ancestry, DescendsExactlyFromWhatItContains)
 }
 
 } // namespace
-} // namespace lightcone::ancestry
+} // namespace lightcone::faults::disk_guard

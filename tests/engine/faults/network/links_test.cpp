@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace lightcone::faults {
+namespace lightcone::faults::network {
 namespace {
 
 using ::testing::ElementsAre;
@@ -65,4 +65,4 @@ TEST(LinksOf, HealAllReachesEveryLink)
 }
 
 } // namespace
-} // namespace lightcone::faults
+} // namespace lightcone::faults::network

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-namespace lightcone::faults {
+namespace lightcone::faults::network {
 namespace {
 
 using namespace std::chrono_literals;
@@ -112,4 +112,4 @@ TEST(Network, KeepsOnlyTheLinksThatAreUsedAndTheirDice)
 }
 
 } // namespace
-} // namespace lightcone::faults
+} // namespace lightcone::faults::network

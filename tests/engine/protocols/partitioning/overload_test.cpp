@@ -20,7 +20,8 @@ struct SentTraffic
 /// The run must pass its expectations.
 SentTraffic trafficOf(const std::string& text, Duration from = 0s, Duration to = 1h)
 {
-    const auto plan = scenario::prepare(scenario::parseScenario(text).value(), {}).value();
+    const auto plan =
+        scenario::parser::prepare(scenario::parser::parseScenario(text).value(), {}).value();
     const auto recording = session::recordScenario(plan).value();
     EXPECT_TRUE(recording.run->failures().empty()) << text;
     SentTraffic traffic;

@@ -43,29 +43,29 @@ std::optional<std::string> isOwned(const sim::World& world, const Directory& dir
 }
 
 /// The key-value operation of a request; nothing for others.
-std::optional<history::Operation> keyOperation(const Request& asked)
+std::optional<analysis::history::Operation> keyOperation(const Request& asked)
 {
-    history::Operation operation;
+    analysis::history::Operation operation;
     if (const auto* get = std::get_if<kv::Get>(&asked)) {
         operation.key = get->key;
     } else if (const auto* put = std::get_if<kv::Put>(&asked)) {
-        operation.action = history::Action::Write;
+        operation.action = analysis::history::Action::Write;
         operation.key = put->key;
-        operation.value = history::datum(put->value);
+        operation.value = analysis::history::datum(put->value);
     } else if (const auto* removal = std::get_if<kv::Delete>(&asked)) {
-        operation.action = history::Action::Delete;
+        operation.action = analysis::history::Action::Delete;
         operation.key = removal->key;
     } else if (const auto* swap = std::get_if<kv::Cas>(&asked)) {
-        operation.action = history::Action::Cas;
+        operation.action = analysis::history::Action::Cas;
         operation.key = swap->key;
-        operation.value = history::datum(swap->desired);
+        operation.value = analysis::history::datum(swap->desired);
         if (swap->expected) {
-            operation.expected = history::datum(*swap->expected);
+            operation.expected = analysis::history::datum(*swap->expected);
         }
     } else {
         return std::nullopt;
     }
-    operation.key = history::datum(operation.key);
+    operation.key = analysis::history::datum(operation.key);
     operation.name = "operation";
     return operation;
 }
@@ -73,9 +73,9 @@ std::optional<history::Operation> keyOperation(const Request& asked)
 /// An operation on one key: a separate one, or part of a scan.
 struct Part
 {
-    history::Operation operation;
+    analysis::history::Operation operation;
     std::size_t which = 0; ///< its index among the clients' operations
-    std::optional<history::Datum> found{}; ///< for a scan
+    std::optional<analysis::history::Datum> found{}; ///< for a scan
 };
 
 std::optional<Query> queryOf(const Request& asked)
@@ -113,13 +113,13 @@ std::vector<Part> partsOf(const test::History& seen)
         for (const auto& key : found != nullptr ? keys : std::set<std::string>{}) {
             if (asksFor(*query, key)) {
                 Part part;
-                part.operation.key = history::datum(key);
+                part.operation.key = analysis::history::datum(key);
                 part.operation.name = "scan";
                 part.which = i;
-                part.found = history::Datum();
+                part.found = analysis::history::Datum();
                 const auto cell = std::ranges::find(found->cells, key, &Cell::key);
                 if (cell != found->cells.end()) {
-                    part.found = history::datum(cell->value.value_or(""));
+                    part.found = analysis::history::datum(cell->value.value_or(""));
                 }
                 parts.push_back(std::move(part));
             }
@@ -157,7 +157,7 @@ std::optional<std::string> movesEnd(sim::World world)
     return std::nullopt;
 }
 
-history::History historyOf(const test::History& seen)
+analysis::history::History historyOf(const test::History& seen)
 {
     struct Happening
     {
@@ -175,7 +175,7 @@ history::History historyOf(const test::History& seen)
     // Operations that begin when another ends overlap with it.
     std::ranges::stable_sort(happenings, {},
                              [](const Happening& each) { return std::pair(each.at, each.ends); });
-    history::History history;
+    analysis::history::History history;
     std::vector<std::size_t> places(parts.size());
     for (const auto& happening : happenings) {
         auto& part = parts[happening.part];
@@ -185,12 +185,13 @@ history::History historyOf(const test::History& seen)
             part.operation.at = one.begun;
             places[happening.part] = history.invoke(part.operation);
         } else if (part.found) {
-            history.end(places[happening.part], history::Ending::Ok, happening.at, *part.found);
+            history.end(places[happening.part], analysis::history::Ending::Ok, happening.at,
+                        *part.found);
         } else if (one.answer == node::Answer::Done && one.ended) {
-            history::endAnswered(history, places[happening.part], happening.at,
-                                 one.reply->describe());
+            analysis::history::endAnswered(history, places[happening.part], happening.at,
+                                           one.reply->describe());
         } else {
-            history.end(places[happening.part], history::Ending::Unknown, happening.at);
+            history.end(places[happening.part], analysis::history::Ending::Unknown, happening.at);
         }
     }
     return history;
@@ -199,15 +200,17 @@ history::History historyOf(const test::History& seen)
 std::optional<std::string> linearizable(const test::History& seen)
 {
     const auto history = historyOf(seen);
-    judge::SearchLimits patience;
+    analysis::checkers::SearchLimits patience;
     patience.steps = 3'000'000;
-    const auto judgement = judge::checkLinearizability(history, judge::Model::Kv, patience);
+    const auto judgement =
+        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, patience);
     if (!judgement) {
         return judgement.error().text();
     }
     const auto* worst = judgement->worst(history);
-    return worst == nullptr ? std::nullopt
-                            : std::optional("linearizability: " + judge::sentence(history, *worst));
+    return worst == nullptr
+        ? std::nullopt
+        : std::optional("linearizability: " + analysis::checkers::sentence(history, *worst));
 }
 
 } // namespace lightcone::protocols::partitioning

@@ -117,7 +117,7 @@ inline std::optional<sim::Action> anyWish(const sim::World& world, Dice& dice, b
 std::optional<std::string> movesEnd(sim::World world);
 
 /// The clients' observations as a history. A scan counts as a read of each of its keys.
-history::History historyOf(const test::History& seen);
+analysis::history::History historyOf(const test::History& seen);
 
 /// Returns a message if no order of the operations explains the clients' observations.
 std::optional<std::string> linearizable(const test::History& seen);

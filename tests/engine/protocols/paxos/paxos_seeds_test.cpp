@@ -89,30 +89,30 @@ std::optional<std::string> judgeLog(const sim::World& world, const test::History
 std::optional<std::string> judgeDecree(const sim::World&, const test::History& operations)
 {
     const auto ask = [](const test::Operation& operation) {
-        history::Operation made;
+        analysis::history::Operation made;
         made.key = "decree";
         const auto& request = node::payloadAs<Request>(*operation.request);
         if (const auto* proposal = std::get_if<Propose>(&request)) {
-            made.action = history::Action::Cas;
-            made.value = history::datum(proposal->value);
+            made.action = analysis::history::Action::Cas;
+            made.value = analysis::history::datum(proposal->value);
         }
         return std::optional(made);
     };
-    const auto end = [](history::History& history, std::size_t place,
+    const auto end = [](analysis::history::History& history, std::size_t place,
                         const test::Operation& operation) {
         const auto at = *operation.ended;
         const auto* body = node::payloadIf<Reply>(operation.reply.get());
         const auto* decision = body != nullptr ? std::get_if<Decision>(body) : nullptr;
         if (operation.answer != node::Answer::Done || decision == nullptr) {
-            history.end(place, history::Ending::Unknown, at);
+            history.end(place, analysis::history::Ending::Unknown, at);
             return;
         }
         const auto value = test::datumOf(decision->value);
         const auto& asked = history.operations()[place];
-        if (asked.action == history::Action::Read) {
-            history.end(place, history::Ending::Ok, at, value);
+        if (asked.action == analysis::history::Action::Read) {
+            history.end(place, analysis::history::Ending::Ok, at, value);
         } else if (asked.value == value) {
-            history.end(place, history::Ending::Ok, at);
+            history.end(place, analysis::history::Ending::Ok, at);
         } else {
             history.miss(place, at, value);
         }

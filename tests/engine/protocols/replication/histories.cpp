@@ -11,68 +11,69 @@
 namespace lightcone::protocols::replication {
 namespace {
 
-history::Operation asked(const test::Operation& operation)
+analysis::history::Operation asked(const test::Operation& operation)
 {
-    history::Operation made;
+    analysis::history::Operation made;
     const auto& request = node::payloadAs<Request>(*operation.request);
     if (const auto* put = std::get_if<kv::Put>(&request)) {
-        made.action = history::Action::Write;
+        made.action = analysis::history::Action::Write;
         made.key = put->key;
-        made.value = history::datum(put->value);
+        made.value = analysis::history::datum(put->value);
     } else if (const auto* get = std::get_if<kv::Get>(&request)) {
         made.key = get->key;
     } else if (const auto* after = std::get_if<GetAfter>(&request)) {
         made.key = after->key;
     } else if (const auto* removal = std::get_if<kv::Delete>(&request)) {
-        made.action = history::Action::Delete;
+        made.action = analysis::history::Action::Delete;
         made.key = removal->key;
     } else if (const auto* swap = std::get_if<kv::Cas>(&request)) {
-        made.action = history::Action::Cas;
+        made.action = analysis::history::Action::Cas;
         made.key = swap->key;
-        made.value = history::datum(swap->desired);
+        made.value = analysis::history::datum(swap->desired);
         if (swap->expected) {
-            made.expected = history::datum(*swap->expected);
+            made.expected = analysis::history::datum(*swap->expected);
         }
     }
     made.at = operation.begun;
     return made;
 }
 
-void end(history::History& history, std::size_t place, const test::Operation& operation)
+void end(analysis::history::History& history, std::size_t place, const test::Operation& operation)
 {
     const auto at = *operation.ended;
     const auto* body = node::payloadIf<Reply>(operation.reply.get());
     const auto* result = body != nullptr ? std::get_if<kv::Result>(body) : nullptr;
     if (operation.answer != node::Answer::Done || result == nullptr) {
-        history.end(place, history::Ending::Unknown, at);
+        history.end(place, analysis::history::Ending::Unknown, at);
         return;
     }
-    const auto value =
-        result->value ? history::Datum(history::datum(*result->value)) : history::Datum();
-    const bool reads = history.operations()[place].action == history::Action::Read;
+    const auto value = result->value
+        ? analysis::history::Datum(analysis::history::datum(*result->value))
+        : analysis::history::Datum();
+    const bool reads = history.operations()[place].action == analysis::history::Action::Read;
     switch (result->outcome) {
     case kv::Outcome::Done:
         history.operation(place).deleted =
-            history.operations()[place].action == history::Action::Delete;
-        history.end(place, history::Ending::Ok, at);
+            history.operations()[place].action == analysis::history::Action::Delete;
+        history.end(place, analysis::history::Ending::Ok, at);
         break;
     case kv::Outcome::Found:
-        history.end(place, history::Ending::Ok, at, value);
+        history.end(place, analysis::history::Ending::Ok, at, value);
         break;
     case kv::Outcome::NotFound:
     case kv::Outcome::Mismatch:
         if (reads) {
-            history.end(place, history::Ending::Ok, at);
+            history.end(place, analysis::history::Ending::Ok, at);
         } else {
             history.miss(place, at, value);
         }
         break;
     default:
-        history.end(place, history::Ending::Unknown, at);
+        history.end(place, analysis::history::Ending::Unknown, at);
     }
 }
 
-history::History historyOf(const test::History& operations)
+analysis::history::History historyOf(const test::History& operations)
 {
     struct Happening
     {
@@ -91,7 +92,7 @@ history::History historyOf(const test::History& operations)
         }
     }
     std::ranges::sort(happenings, {}, &Happening::event);
-    history::History history;
+    analysis::history::History history;
     std::map<std::size_t, std::size_t> places;
     for (const auto& happening : happenings) {
         const auto& operation = operations[happening.operation];
@@ -196,14 +197,15 @@ Problem hasWhatWasReplaced(const Reading& read, const std::vector<Written>& writ
 Problem whyNotLinearizable(const test::History& operations)
 {
     const auto history = historyOf(operations);
-    judge::SearchLimits patience;
+    analysis::checkers::SearchLimits patience;
     patience.steps = 300'000;
-    const auto judgement = judge::checkLinearizability(history, judge::Model::Kv, patience);
+    const auto judgement =
+        analysis::checkers::checkLinearizability(history, analysis::checkers::Model::Kv, patience);
     if (!judgement) {
         return judgement.error().message;
     }
     const auto* worst = judgement->worst(history);
-    return worst == nullptr ? Problem() : judge::sentence(history, *worst);
+    return worst == nullptr ? Problem() : analysis::checkers::sentence(history, *worst);
 }
 
 Problem acknowledgedWritesStay(const sim::World& world, const test::History& operations)

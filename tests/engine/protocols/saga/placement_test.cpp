@@ -13,15 +13,15 @@
 namespace lightcone::protocols::saga {
 namespace {
 
-using scenario::Setting;
+using scenario::parser::Setting;
 
 std::string errorOf(const std::string& text, const std::vector<Setting>& overrides = {})
 {
-    auto scenario = scenario::parseScenario(text, "trip.scenario");
+    auto scenario = scenario::parser::parseScenario(text, "trip.scenario");
     if (!scenario) {
         return scenario.error().text();
     }
-    const auto plan = scenario::prepare(std::move(*scenario), overrides);
+    const auto plan = scenario::parser::prepare(std::move(*scenario), overrides);
     return plan ? std::string() : plan.error().text();
 }
 
@@ -32,8 +32,8 @@ TEST(SagaManual, ItsExampleRuns)
     whole << in.rdbuf();
     const auto text = whole.str();
     const auto begin = text.find("```\n") + 4;
-    const auto plan = scenario::prepare(
-        *scenario::parseScenario(text.substr(begin, text.find("```", begin) - begin), "saga.md"));
+    const auto plan = scenario::parser::prepare(*scenario::parser::parseScenario(
+        text.substr(begin, text.find("```", begin) - begin), "saga.md"));
     ASSERT_TRUE(plan) << plan.error().text();
     const auto recording = session::recordScenario(*plan);
     ASSERT_TRUE(recording) << recording.error().text();
@@ -66,7 +66,8 @@ TEST(SagaPlacement, EscapesAndLettersOfSeveralBytesDoNotShiftIt)
 TEST(SagaPlacement, NamesBlanksAndPunctuationOfAnyLanguageAreNoErrors)
 {
     const auto wrong = [](const std::string& script) {
-        const auto parsed = scenario::parseScenario("cluster saga script=\"" + script + "\"");
+        const auto parsed =
+            scenario::parser::parseScenario("cluster saga script=\"" + script + "\"");
         const auto plan = prepare(parsed.value());
         return plan ? "" : plan.error().message;
     };

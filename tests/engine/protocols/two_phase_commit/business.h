@@ -123,36 +123,37 @@ inline const Committed* committed(const test::Operation& operation)
 inline std::optional<std::string> whyNotARegister(const std::string& key,
                                                   const test::History& operations)
 {
-    const auto ask = [&](const test::Operation& operation) -> std::optional<history::Operation> {
-        history::Operation made;
+    const auto ask =
+        [&](const test::Operation& operation) -> std::optional<analysis::history::Operation> {
+        analysis::history::Operation made;
         made.key = key;
         for (const auto& each : operationsOf(operation)) {
             if (keyOf(each) != key) {
                 continue;
             }
             if (const auto* write = std::get_if<Write>(&each)) {
-                made.action = history::Action::Write;
-                made.value = history::datum(write->value);
+                made.action = analysis::history::Action::Write;
+                made.value = analysis::history::datum(write->value);
             }
             return made;
         }
         return std::nullopt;
     };
-    const auto end = [&](history::History& history, std::size_t place,
+    const auto end = [&](analysis::history::History& history, std::size_t place,
                          const test::Operation& operation) {
         const auto at = *operation.ended;
         const auto* done = committed(operation);
         if (done == nullptr) {
             // A copy of the request may be executed after its coordinator has crashed.
-            history.end(place, history::Ending::Unknown, at);
+            history.end(place, analysis::history::Ending::Unknown, at);
             return;
         }
         const auto value = done->values.find(key);
-        const bool reads = history.operations()[place].action == history::Action::Read;
-        history.end(place, history::Ending::Ok, at,
+        const bool reads = history.operations()[place].action == analysis::history::Action::Read;
+        history.end(place, analysis::history::Ending::Ok, at,
                     reads && value != done->values.end()
-                        ? history::Datum(history::datum(value->second))
-                        : history::Datum());
+                        ? analysis::history::Datum(analysis::history::datum(value->second))
+                        : analysis::history::Datum());
     };
     return test::whyNotLinearizable(test::historyOf(operations, ask, end));
 }

@@ -15,7 +15,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using ::testing::HasSubstr;
@@ -210,7 +210,7 @@ protected:
     LoadPlan planOf(const std::string& mix, std::uint64_t count)
     {
         node::WorkloadPlan workload;
-        workload.mix = *scenario::parseMix(mix, *cluster.protocol, describe::plainNames());
+        workload.mix = *scenario::parser::parseMix(mix, *cluster.protocol, describe::plainNames());
         workload.keys = count;
         LoadPlan plan;
         plan.workload = *node::Workload::make(*cluster.protocol, workload);
@@ -376,4 +376,4 @@ TEST(ClientOrder, InTiersTheFirstAddressIsAskedFirstEvenIfAnotherWasQuicker)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

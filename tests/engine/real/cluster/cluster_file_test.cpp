@@ -8,7 +8,7 @@
 #include <fstream>
 #include <string>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using ::testing::HasSubstr;
@@ -93,4 +93,4 @@ TEST_F(ClusterFileTest, SaysWhatIsWrongAndWhere)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

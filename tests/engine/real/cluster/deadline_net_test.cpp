@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 node::PayloadPtr forwardedRequest()
@@ -62,4 +62,4 @@ TEST(Deadlines, TravelFromARealClientThroughItsNodeIntoTheInputLog)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

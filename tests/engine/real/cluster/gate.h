@@ -18,7 +18,7 @@ namespace lightcone::test {
 
 /// The real file system with a gate. While the gate is shut, syncs of the log wait. It counts them,
 /// and lets them fail if a test says so.
-class Gate final : public cluster::Filesystem
+class Gate final : public real::cluster::Filesystem
 {
 public:
     /// The size of the disk that available() reports; 0: not known.
@@ -41,7 +41,8 @@ public:
     /// The number of the newest record that the witness in this directory names.
     std::uint64_t witnessed(const std::string& directory)
     {
-        return cluster::decodeWitness(read(directory + "/" + cluster::witnessName).value())
+        return real::cluster::decodeWitness(
+                   read(directory + "/" + real::cluster::witnessName).value())
             .value()
             .durable;
     }
@@ -68,7 +69,7 @@ public:
     {
         return m_real.makeDirectory(path);
     }
-    Result<std::unique_ptr<cluster::DirectoryLock>> lock(const std::string& path) override
+    Result<std::unique_ptr<real::cluster::DirectoryLock>> lock(const std::string& path) override
     {
         return m_real.lock(path);
     }
@@ -76,17 +77,18 @@ public:
     {
         return m_real.list(path);
     }
-    Result<std::unique_ptr<cluster::File>> create(const std::string& path) override
+    Result<std::unique_ptr<real::cluster::File>> create(const std::string& path) override
     {
         return m_real.create(path);
     }
-    Result<std::unique_ptr<cluster::File>> open(const std::string& path) override
+    Result<std::unique_ptr<real::cluster::File>> open(const std::string& path) override
     {
         auto file = m_real.open(path);
         if (!file) {
             return file.error();
         }
-        return std::unique_ptr<cluster::File>(std::make_unique<GatedFile>(*this, std::move(*file)));
+        return std::unique_ptr<real::cluster::File>(
+            std::make_unique<GatedFile>(*this, std::move(*file)));
     }
     Result<Bytes> read(const std::string& path) override { return m_real.read(path); }
     Result<std::uint64_t> size(const std::string& path) override { return m_real.size(path); }
@@ -101,10 +103,10 @@ public:
     }
 
 private:
-    class GatedFile final : public cluster::File
+    class GatedFile final : public real::cluster::File
     {
     public:
-        GatedFile(Gate& gate, std::unique_ptr<cluster::File> file)
+        GatedFile(Gate& gate, std::unique_ptr<real::cluster::File> file)
             : m_gate(&gate)
             , m_file(std::move(file))
         {
@@ -118,7 +120,7 @@ private:
 
     private:
         Gate* m_gate;
-        std::unique_ptr<cluster::File> m_file;
+        std::unique_ptr<real::cluster::File> m_file;
     };
 
     template <class Change>
@@ -139,7 +141,7 @@ private:
         return !m_fails;
     }
 
-    cluster::Filesystem& m_real = cluster::posixFilesystem();
+    real::cluster::Filesystem& m_real = real::cluster::posixFilesystem();
     std::mutex m_mutex;
     std::condition_variable m_changed;
     bool m_shut = false;

@@ -22,7 +22,7 @@
 #include <vector>
 
 /// Live nodes on loopback in the test's process and thread.
-namespace lightcone::cluster::testing {
+namespace lightcone::real::cluster::testing {
 
 /// A directory that is removed after the test.
 class TemporaryDirectory
@@ -340,4 +340,4 @@ private:
     std::uint32_t m_sequence = 0;
 };
 
-} // namespace lightcone::cluster::testing
+} // namespace lightcone::real::cluster::testing

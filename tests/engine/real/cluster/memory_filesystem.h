@@ -17,7 +17,7 @@ namespace lightcone::test {
 
 /// A file system in memory. It can lose what a real one may lose in a power failure, and can reject
 /// any operation. For one thread.
-class MemoryFilesystem final : public cluster::Filesystem
+class MemoryFilesystem final : public real::cluster::Filesystem
 {
 public:
     static constexpr std::size_t sectorBytes = 512; ///< the unit that a disk writes completely or
@@ -85,7 +85,8 @@ public:
 
     Result<void> makeDirectory(const std::string& path) override { return attempt("make " + path); }
 
-    Result<std::unique_ptr<cluster::DirectoryLock>> lock(const std::string& directory) override
+    Result<std::unique_ptr<real::cluster::DirectoryLock>>
+    lock(const std::string& directory) override
     {
         if (const auto may = attempt("lock " + directory); !may) {
             return may.error();
@@ -93,7 +94,8 @@ public:
         if (!m_locked.insert(directory).second) {
             return fail(directory + " is in use");
         }
-        return std::unique_ptr<cluster::DirectoryLock>(std::make_unique<Lock>(*this, directory));
+        return std::unique_ptr<real::cluster::DirectoryLock>(
+            std::make_unique<Lock>(*this, directory));
     }
 
     Result<std::vector<std::string>> list(const std::string& directory) override
@@ -110,7 +112,7 @@ public:
         return names;
     }
 
-    Result<std::unique_ptr<cluster::File>> create(const std::string& path) override
+    Result<std::unique_ptr<real::cluster::File>> create(const std::string& path) override
     {
         if (const auto may = attempt("create " + path); !may) {
             return may.error();
@@ -119,7 +121,7 @@ public:
         return opened(path);
     }
 
-    Result<std::unique_ptr<cluster::File>> open(const std::string& path) override
+    Result<std::unique_ptr<real::cluster::File>> open(const std::string& path) override
     {
         if (const auto may = attemptOn(path, "open"); !may) {
             return may.error();
@@ -213,7 +215,7 @@ private:
         }
     };
 
-    class Lock final : public cluster::DirectoryLock
+    class Lock final : public real::cluster::DirectoryLock
     {
     public:
         Lock(MemoryFilesystem& files, std::string directory)
@@ -228,7 +230,7 @@ private:
         std::string m_directory;
     };
 
-    class OpenFile final : public cluster::File
+    class OpenFile final : public real::cluster::File
     {
     public:
         OpenFile(MemoryFilesystem& files, std::string path, std::shared_ptr<Inode> inode)
@@ -285,9 +287,9 @@ private:
         m_changes.push_back(std::move(change));
     }
 
-    Result<std::unique_ptr<cluster::File>> opened(const std::string& path)
+    Result<std::unique_ptr<real::cluster::File>> opened(const std::string& path)
     {
-        return std::unique_ptr<cluster::File>(
+        return std::unique_ptr<real::cluster::File>(
             std::make_unique<OpenFile>(*this, path, m_names.at(path)));
     }
 

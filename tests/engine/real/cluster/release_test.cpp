@@ -5,13 +5,14 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
 /// What n1 of a Raft cluster of release 0.1.0 sent to n2 and wrote to its disk. It was elected,
 /// executed "put price 42" and was killed. The log's trailing zeros are left out.
-const std::filesystem::path recorded = LIGHTCONE_SOURCE_DIR "/tests/engine/real/cluster/release_0.1.0";
+const std::filesystem::path recorded =
+    LIGHTCONE_SOURCE_DIR "/tests/engine/real/cluster/release_0.1.0";
 
 TEST(Release, ItsGreetingAndMessagesAreUnderstood)
 {
@@ -66,4 +67,4 @@ TEST(Release, ItsDataDirectoryOpensWhole)
 
 } // namespace
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

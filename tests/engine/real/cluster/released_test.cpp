@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -318,4 +318,4 @@ TEST(ReleasedSteps, AreNotGuessedFromInvalidParameters)
 
 } // namespace
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -8,7 +8,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using namespace std::chrono_literals;
@@ -79,8 +79,9 @@ TEST_P(FarApartProtocols, ServeAClientThatFitsItsTimes)
     boost::asio::io_context io;
     const auto client = openCluster(io, plan).value();
     EXPECT_EQ(client->welcome().roundTrip, 500ms);
-    const auto request = scenario::requestOf(scenario::SourceText{GetParam().request},
-                                             client->protocol(), namesOf(client->welcome()));
+    const auto request =
+        scenario::parser::requestOf(scenario::parser::SourceText{GetParam().request},
+                                    client->protocol(), namesOf(client->welcome()));
     const auto answered = askAndWait(io, *client, request.value());
     ASSERT_EQ(answered.answer, node::Answer::Done);
     EXPECT_THAT(describe::toText(answered.body->describe()), HasSubstr(GetParam().answer));
@@ -99,4 +100,4 @@ INSTANTIATE_TEST_SUITE_P(All, FarApartProtocols,
                          [](const auto& each) { return std::string(each.param.protocol); });
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

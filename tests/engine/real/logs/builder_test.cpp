@@ -7,7 +7,7 @@
 
 #include <sstream>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using namespace std::chrono_literals;
@@ -32,7 +32,7 @@ protected:
                 builder.content("Ping", {{"term", std::uint64_t{3}}}), key};
     }
 
-    static Texts timesOf(const importing::Run& run)
+    static Texts timesOf(const logs::Run& run)
     {
         return toldOf(run, [](EventId, const trace::Event& event, const trace::Logged& logged) {
             return fmt::format("{} at {} by {}", logged.line, toText(event.at),
@@ -230,7 +230,7 @@ TEST_F(ImportBuilder, AnyInputKeepsEachLanesOrderAndSurvivesAFile)
     ASSERT_TRUE(trace::formats::saveLightcone(file, *run.trace, EventId(run.trace->size()),
                                               {run.states.get()}));
     const auto opened = trace::formats::readLightcone(file.str(), "saved").value();
-    const importing::Run again{opened.trace, opened.states};
+    const logs::Run again{opened.trace, opened.states};
     EXPECT_EQ(arrowsOfRun(again), arrowsOfRun(run));
     EXPECT_EQ(timesOf(again), timesOf(run));
     EXPECT_EQ(trace::reportOf(*opened.trace)->remarks, run.report.remarks);
@@ -241,4 +241,4 @@ TEST_F(ImportBuilder, AnyInputKeepsEachLanesOrderAndSurvivesAFile)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 /// A, B and C stand for ids. "3.5 text" is a line 3.5 seconds after noon, and "!" makes a warning.
 inline std::string etcdLog(const std::vector<std::string>& lines,
@@ -44,4 +44,4 @@ inline std::vector<std::string> etcdStart(const std::string& time, const std::st
                         time, id, term)};
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

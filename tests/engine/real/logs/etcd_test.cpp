@@ -4,7 +4,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using testing::Contains;
@@ -206,4 +206,4 @@ TEST(EtcdTrace, EqualMessagesArePairedInOrderAndTheRulesAreJudged)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

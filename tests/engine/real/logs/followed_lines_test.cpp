@@ -8,7 +8,7 @@
 
 #include <unistd.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// Lines without facts, a millisecond apart.
@@ -133,7 +133,7 @@ TEST_F(FollowedLines, OldLinesGoToTheRecorderButLeadersAndNotesStay)
         show("a", routineLines(second, 500));
         EXPECT_LT(shown()->size(), 1'500U);
     }
-    const importing::Run run{shown(), m_session->snapshot().branch().states};
+    const logs::Run run{shown(), m_session->snapshot().branch().states};
     EXPECT_THAT(lastStateOf(run, "n1"), testing::HasSubstr("leader"));
     EXPECT_THAT(accusationsOf(run), testing::IsEmpty());
     EXPECT_THAT(trace::reportOf(*run.trace)->remarks,
@@ -164,7 +164,8 @@ TEST_F(FollowedLines, TriggersAndChecksFireOnceWhileTheUserReadsThePast)
     ASSERT_TRUE(test::comesTrue([&] { return shown() != past; }));
 
     show("b", m_second + winLines(4, 'B', 2));
-    EXPECT_EQ(judge::worstOf(m_session->snapshot().checks), judge::Standing::Broken);
+    EXPECT_EQ(analysis::checkers::worstOf(m_session->snapshot().checks),
+              analysis::checkers::Standing::Broken);
     ASSERT_TRUE(test::comesTrue([&] { return watch().recorder().kept.size() == 2; }));
     show("b", routineLines(7, 1));
     Texts reasons;
@@ -244,4 +245,4 @@ TEST(LogRevisions, AHistoryLosesNoLines)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

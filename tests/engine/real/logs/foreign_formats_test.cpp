@@ -9,7 +9,7 @@
 #include <fstream>
 #include <sstream>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using testing::Contains;
@@ -211,4 +211,4 @@ TEST(ForeignFormats, EachCanBeCancelled)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

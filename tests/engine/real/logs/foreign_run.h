@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 using ForeignFiles = std::vector<std::pair<std::string, std::string>>;
 using Said = std::vector<std::string>;
@@ -124,4 +124,4 @@ private:
     }
 };
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

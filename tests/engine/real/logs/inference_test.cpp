@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using testing::Contains;
@@ -182,4 +182,4 @@ TEST(InferredMappings, ALogOfAnotherKindGetsNoGuesses)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

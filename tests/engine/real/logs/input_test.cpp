@@ -7,7 +7,7 @@
 #include <fstream>
 #include <zlib.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using namespace std::chrono_literals;
@@ -205,4 +205,4 @@ TEST(ImportJsonLine, GivesEachValueAsItIsWritten)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

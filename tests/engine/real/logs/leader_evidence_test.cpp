@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using testing::Contains;
@@ -284,4 +284,4 @@ TEST(AppendedRuns, TestsWithoutAPauseAreToldApartByTheirFirstLine)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -3,7 +3,7 @@
 #include "tests/engine/real/logs/foreign_run.h"
 #include "tests/engine/real/logs/text_run.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using testing::AllOf;
@@ -150,4 +150,4 @@ TEST(LogClaims, AMembersNumberIsNotTheSizeOfItsCluster)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

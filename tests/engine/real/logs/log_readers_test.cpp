@@ -8,7 +8,7 @@
 #include <map>
 #include <unistd.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using testing::HasSubstr;
@@ -187,4 +187,4 @@ TEST(ListOfLogs, HasPathsCommandsAndAMapping)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

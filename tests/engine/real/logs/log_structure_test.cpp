@@ -2,7 +2,7 @@
 #include "tests/engine/real/logs/foreign_run.h"
 #include "tests/engine/real/logs/text_run.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using testing::Contains;
@@ -203,4 +203,4 @@ TEST(LogStructure, DockersJsonMayHaveBlanksAndAnotherOrder)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

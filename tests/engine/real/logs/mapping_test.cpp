@@ -3,7 +3,7 @@
 #include <fstream>
 #include <sstream>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using testing::Contains;
@@ -157,4 +157,4 @@ TEST(ImportMarking, SamplesShowEachKindOfLineOnce)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using testing::Contains;
@@ -279,4 +279,4 @@ TEST(JepsenNodeLogs, ALogWithoutTimesGivesOnlyItsCrash)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -7,7 +7,7 @@
 
 #include <fmt/ranges.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using testing::AllOf;
@@ -243,8 +243,8 @@ TEST(ElectionReasons, TheStoryTellsEachSummaryOnceInTheSameWords)
     const auto& trace = etcd.run.trace;
     Said told;
     for (const auto& each :
-         episodes::storyOf(trace, etcd.run.states, EventId(trace->size()), {}).episodes) {
-        const auto wording = episodes::wordingOf(each, trace->about(), {});
+         explain::episodes::storyOf(trace, etcd.run.states, EventId(trace->size()), {}).episodes) {
+        const auto wording = explain::episodes::wordingOf(each, trace->about(), {});
         told.push_back(fmt::format("{}\n{}", wording.title, fmt::join(wording.lines, "\n")));
     }
     EXPECT_EQ(told.size(), 2U);
@@ -253,4 +253,4 @@ TEST(ElectionReasons, TheStoryTellsEachSummaryOnceInTheSameWords)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -9,7 +9,7 @@
 #include <array>
 #include <sstream>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// They have the time, the node, the role and the term. "~" is a place where JSON may have blanks.
@@ -184,4 +184,4 @@ TEST(SameFacts, DroppingRoutineLinesOfFollowedLogsChangesNone)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -10,7 +10,7 @@
 #include <random>
 #include <sstream>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 /// Spans are numbered from 1. Times are in milliseconds.
@@ -56,7 +56,7 @@ struct SpanPath
     void read(const trace::Trace& trace)
     {
         const auto& about = trace.about();
-        analysis::Analysis facts(trace);
+        analysis::requests::Analysis facts(trace);
         facts.grow(EventId(trace.size()));
         const auto& request = facts.requests().all().at(0);
         const auto path = facts.pathOf(request, {});
@@ -65,22 +65,23 @@ struct SpanPath
         for (const auto& leg : path.legs) {
             EXPECT_EQ(leg.from, std::exchange(reached, leg.to));
             EXPECT_LT(leg.from, leg.to);
-            if (leg.kind == analysis::Leg::Kind::Unknown
+            if (leg.kind == analysis::requests::Leg::Kind::Unknown
                 && leg.length() < std::chrono::microseconds(10)) {
                 continue; // Correcting a clock moves the reply a little.
             }
-            const bool isPlain =
-                leg.kind == analysis::Leg::Kind::Work || leg.kind == analysis::Leg::Kind::Travel;
+            const bool isPlain = leg.kind == analysis::requests::Leg::Kind::Work
+                || leg.kind == analysis::requests::Leg::Kind::Travel;
             legs += fmt::format(
                 "{}{}{}{} {}{}", legs.empty() ? "" : ", ",
                 isPlain ? "" : fmt::format("{} ", toText(leg.kind)), about.nameOf(leg.node),
                 leg.peer ? ">" + about.nameOf(leg.peer) : "",
                 leg.length() / std::chrono::milliseconds(1), leg.isOfFailedTry ? "!" : "");
-            known += leg.kind != analysis::Leg::Kind::Unknown ? leg.length() : Duration::zero();
+            known += leg.kind != analysis::requests::Leg::Kind::Unknown ? leg.length()
+                                                                        : Duration::zero();
         }
         EXPECT_EQ(reached, request.ended);
-        EXPECT_EQ(request.outcome == analysis::Outcome::Succeeded, !path.failure);
-        failure = path.failure ? episodes::causeText(*path.failure, about, {}) : "";
+        EXPECT_EQ(request.outcome == analysis::requests::Outcome::Succeeded, !path.failure);
+        failure = path.failure ? explain::episodes::causeText(*path.failure, about, {}) : "";
     }
 
     Run run;
@@ -113,7 +114,7 @@ TEST(SpanStory, SaysWhichServiceTookTheTime)
                          {1, "shop", "pay", 20, 480, "CLIENT"},
                          {2, "bank", "pay", 50, 450, "SERVER"}});
     const auto& trace = *path.run.trace;
-    episodes::Finder finder(path.run.trace, nullptr);
+    explain::episodes::Finder finder(path.run.trace, nullptr);
     finder.grow(EventId(trace.size()));
     const auto story = finder.requestStory({.to = Instant::max()}, {});
     EXPECT_THAT(wordingOf(*story, trace, {}).lines(),
@@ -125,8 +126,9 @@ TEST(SpanPaths, TheStoryTellsTheFailedCallAndTheTimeAtEachService)
 {
     const auto run = declinedOrder().run;
     const EventId last(run.trace->size());
-    const auto story = episodes::storyOf(run.trace, run.states, last, (*run.trace)[last].at);
-    const auto told = episodes::wordingOf(story.episodes.back(), run.trace->about(), {});
+    const auto story =
+        explain::episodes::storyOf(run.trace, run.states, last, (*run.trace)[last].at);
+    const auto told = explain::episodes::wordingOf(story.episodes.back(), run.trace->about(), {});
     EXPECT_EQ(told.title, "The request “order” failed");
     EXPECT_THAT(
         told.lines,
@@ -256,4 +258,4 @@ TEST(SpanPaths, TheLegsOfAnyTreeCoverItsRoot)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -1,7 +1,7 @@
 #include "tests/engine/real/logs/foreign_run.h"
 #include "tests/engine/real/logs/text_run.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using testing::AllOf;
@@ -126,4 +126,4 @@ TEST(StatedReasons, ARecoveryShowsThatPatronisDatabaseHasCrashed)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 enum class StudentsBug : std::uint8_t {
@@ -213,4 +213,4 @@ TEST(StudentsRaft, AFallingTermIsCaughtAtItsLine)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

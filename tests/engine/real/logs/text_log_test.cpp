@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using namespace std::chrono_literals;
@@ -274,4 +274,4 @@ TEST(TextLog, ALongLineKeepsItsTextAndOtherFilesAreNamed)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

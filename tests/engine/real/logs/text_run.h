@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 
 using Texts = std::vector<std::string>;
 
@@ -105,4 +105,4 @@ inline std::string lastStateOf(const Run& run, std::string_view node)
     return describe::toText(state.node(about.names().find(node).value())->state, about.names());
 }
 
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

@@ -4,7 +4,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using testing::AllOf;
@@ -93,4 +93,4 @@ TEST(UntoldFacts, TheTermOfAnyNewRoleIsJudged)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

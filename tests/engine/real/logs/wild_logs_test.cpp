@@ -3,7 +3,7 @@
 #include "engine/language/phrases.h"
 #include "tests/engine/real/logs/text_run.h"
 
-namespace lightcone::importing {
+namespace lightcone::real::logs {
 namespace {
 
 using namespace std::chrono_literals;
@@ -160,4 +160,4 @@ TEST(WildLogs, WhatTheWindowSaysOfATextLogIsTranslated)
 }
 
 } // namespace
-} // namespace lightcone::importing
+} // namespace lightcone::real::logs

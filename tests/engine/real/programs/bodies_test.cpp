@@ -12,7 +12,7 @@
 
 #include <string>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 namespace {
 
 using testing::HasSubstr;
@@ -31,7 +31,7 @@ std::string shownBody(Bodies& bodies, const std::string& text)
 
 TEST(Lines, ComeWholeWhateverThePieces)
 {
-    process::Lines lines(10);
+    support::process::Lines lines(10);
     lines.add("one\ntw");
     EXPECT_EQ(lines.next(), "one");
     EXPECT_EQ(lines.next(), std::nullopt);
@@ -122,4 +122,4 @@ TEST(Bodies, LimitTheirTypes)
 }
 
 } // namespace
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -11,7 +11,7 @@
 #include <fstream>
 #include <unistd.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -38,7 +38,8 @@ TEST(Challenges, AllFourteenBringTheSettingsOfTheirCommands)
     std::string all;
     for (const auto& each : challenges()) {
         const auto settings = settingsOf(
-            scenario::parseScenario("cluster program command=true challenge=" + each.id).value());
+            scenario::parser::parseScenario("cluster program command=true challenge=" + each.id)
+                .value());
         ASSERT_TRUE(settings) << each.id << ": " << settings.error().text();
         EXPECT_EQ(settings->terms.names.of(NodeId(1)), "n0");
         EXPECT_EQ(settings->load.timeout, std::chrono::seconds(5));
@@ -129,7 +130,7 @@ TEST(WatchingAProgram, NoticesSourcesOnceTheyRestButNotWhatTheProgramWrites)
     std::filesystem::create_directories(folder);
     const auto add = [&](const char* name) { std::ofstream(folder / name, std::ios::app) << "x"; };
     add("node.py");
-    const session::ProgramPlan plan{"/bin/sh", {"node.py"}, folder.string(), 1, nullptr};
+    const ProgramPlan plan{"/bin/sh", {"node.py"}, folder.string(), 1, nullptr};
     ProgramWatch watch(stampOf(plan));
     const auto looks = [&] {
         std::string seen;
@@ -149,4 +150,4 @@ TEST(WatchingAProgram, NoticesSourcesOnceTheyRestButNotWhatTheProgramWrites)
 
 } // namespace
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

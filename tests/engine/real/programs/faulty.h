@@ -4,16 +4,16 @@
 
 #include <string>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// The settings of faulty.py in one of its modes. The text goes on with its cluster line.
 inline Settings faultySettings(const std::string& mode, const std::string& text)
 {
-    return settingsOf(
-               scenario::parseScenario("cluster program command=\"python3 '" LIGHTCONE_SOURCE_DIR
-                                       "/tests/engine/real/programs/faulty.py' "
-                                       + mode + "\" timeout=60s startTimeout=60s " + text + "\n")
-                   .value())
+    return settingsOf(scenario::parser::parseScenario(
+                          "cluster program command=\"python3 '" LIGHTCONE_SOURCE_DIR
+                          "/tests/engine/real/programs/faulty.py' "
+                          + mode + "\" timeout=60s startTimeout=60s " + text + "\n")
+                          .value())
         .value();
 }
 
@@ -22,4 +22,4 @@ inline Finished runToTheEnd(const Settings& settings)
     return run(settings, [] { return false; });
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -8,7 +8,7 @@
 
 #include <set>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -21,7 +21,7 @@ protected:
         ended = runToTheEnd(faultySettings(mode, "rate=0 time=1ms settle=200ms " + text));
         ASSERT_EQ(ended.problem, "");
         for (const auto& line : ended.lines) {
-            ASSERT_NE(line.is, script::LineReport::Is::Failed)
+            ASSERT_NE(line.is, scenario::interpreter::LineReport::Is::Failed)
                 << line.text << ": " << line.verdict.sentence();
         }
         story = follow(*ended.trace, EventId(ended.trace->size())).value();
@@ -187,14 +187,14 @@ TEST(StoryPicture, TwentyFiveNodesFitThePanelOfASmallWindow)
         };
         story.steps.push_back({0, 0, "client"});
         add(add, 0, 0);
-        const auto drawing = drawStory(story, {640, 240}, picture::SvgMeasure());
+        const auto drawing = drawStory(story, {640, 240}, render::SvgMeasure());
         EXPECT_LE(drawing.width, 640) << fan;
         EXPECT_LE(drawing.height, 240) << fan;
         std::set<std::size_t> seen;
         for (int x = 0; x < 640; x += 4) {
             for (int y = 0; y < 240; y += 4) {
                 if (const auto subject = drawing.hit({x * 1.0, y * 1.0});
-                    subject.kind == picture::Subject::Kind::Event) {
+                    subject.kind == render::Subject::Kind::Event) {
                     seen.insert(subject.count);
                 }
             }
@@ -205,4 +205,4 @@ TEST(StoryPicture, TwentyFiveNodesFitThePanelOfASmallWindow)
 
 } // namespace
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 namespace {
 
 namespace json = boost::json;
@@ -231,4 +231,4 @@ TEST(FurtherTargets, ProbesAreNoOperations)
 }
 
 } // namespace
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

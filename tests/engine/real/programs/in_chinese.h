@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// The window shows the breaches and remarks of a verdict, so each needs a translation.
-inline void expectFindingsInChinese(const judge::WorkloadResult& verdict)
+inline void expectFindingsInChinese(const analysis::checkers::WorkloadResult& verdict)
 {
     static const auto phrases = [] {
         std::vector<Error> errors;
@@ -30,4 +30,4 @@ inline void expectFindingsInChinese(const judge::WorkloadResult& verdict)
     }
 }
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

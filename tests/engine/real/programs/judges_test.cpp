@@ -12,10 +12,10 @@
 #include <set>
 #include <string>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 namespace {
 
-using history::Ending;
+using analysis::history::Ending;
 using testing::HasSubstr;
 
 /// Gives a judge operations one after the other.
@@ -195,4 +195,4 @@ TEST(Topologies, ConnectAllNodes)
 }
 
 } // namespace
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -10,7 +10,7 @@
 #include <map>
 #include <set>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 namespace {
 
 namespace json = boost::json;
@@ -238,14 +238,14 @@ TEST(AsMaelstrom, ACardShowsTheLastRead)
     EXPECT_EQ(state.nodes[0].state.find("lastRead")->asText(), "3");
     EXPECT_EQ(state.nodes[2].state.find("lastRead")->asText(), "1-2, 4");
 
-    picture::TopologyOptions options;
+    render::TopologyOptions options;
     options.width = 900;
     options.height = 600;
     std::string written;
-    const auto drawn = picture::topology(result.trace->about(), state, result.trace.get(), options,
-                                         picture::SvgMeasure());
+    const auto drawn = render::topology(result.trace->about(), state, result.trace.get(), options,
+                                        render::SvgMeasure());
     for (const auto& item : drawn.items) {
-        const auto* text = std::get_if<picture::TextItem>(&item.shape);
+        const auto* text = std::get_if<render::TextItem>(&item.shape);
         written += text != nullptr ? text->text + " " : "";
     }
     EXPECT_THAT(written, HasSubstr("last read 1-2, 4"));
@@ -257,12 +257,12 @@ std::vector<int> hearingAfter(const std::vector<sim::Action>& faults, std::uint3
 {
     std::vector<int> hears(count, static_cast<int>(count));
     for (const auto& fault : faults) {
-        if (const auto* cut = std::get_if<faults::Cut>(&fault)) {
+        if (const auto* cut = std::get_if<faults::network::Cut>(&fault)) {
             --hears[cut->to.value - 1];
             hears[cut->from.value - 1] -= cut->direction == trace::Direction::Both ? 1 : 0;
             continue;
         }
-        for (const auto& group : std::get<faults::Partition>(fault).groups) {
+        for (const auto& group : std::get<faults::network::Partition>(fault).groups) {
             for (const auto node : group) {
                 hears[node.value - 1] = static_cast<int>(group.size());
             }
@@ -282,7 +282,8 @@ TEST(AsMaelstrom, TheNemesisHasItsFourShapes)
         }
         std::set<int> fewest;
         for (int i = 0; i < 100; ++i) {
-            fewest.insert(hearingAfter(hosting::drawPartition(nodes, dice), count).front());
+            fewest.insert(
+                hearingAfter(support::hosting::drawPartition(nodes, dice), count).front());
         }
         return fewest;
     };
@@ -429,7 +430,7 @@ TEST(StderrTail, KeepTheReasonAboveALongStack)
 {
     for (const auto* reason :
          {"panic: no tea", "thread 'main' panicked at src/main.rs:3:5:", "TypeError: no tea"}) {
-        hosting::StderrTail words;
+        support::hosting::StderrTail words;
         words.add("Received a message", {});
         words.add(reason, {});
         for (int i = 0; i < 40; ++i) {
@@ -444,7 +445,7 @@ TEST(StderrTail, KeepTheReasonAboveALongStack)
 
 TEST(StderrTail, KeepThePlaceOfAPanicInGo)
 {
-    hosting::StderrTail words;
+    support::hosting::StderrTail words;
     for (const auto* line :
          {"panic: runtime error: invalid memory address", "[signal SIGSEGV]", "",
           "goroutine 6 [running]:", "main.main.func4()", "\t/src/main.go:117 +0x8a"}) {
@@ -457,4 +458,4 @@ TEST(StderrTail, KeepThePlaceOfAPanicInGo)
 }
 
 } // namespace
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

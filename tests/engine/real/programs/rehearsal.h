@@ -6,7 +6,7 @@
 #include <functional>
 #include <map>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 /// A run whose nodes are played by the test, on a clock of its own.
 class Rehearsal
@@ -22,10 +22,10 @@ public:
     using Part = std::function<void(Rehearsal&, const Message&)>;
 
     explicit Rehearsal(const std::string& line)
-        : m_settings(
-            settingsOf(
-                scenario::parseScenario("cluster program command=\"sleep 1000\" " + line).value())
-                .value())
+        : m_settings(settingsOf(scenario::parser::parseScenario(
+                                    "cluster program command=\"sleep 1000\" " + line)
+                                    .value())
+                         .value())
     {
     }
 
@@ -118,11 +118,11 @@ private:
     }
 
     Settings m_settings;
-    process::Watchdog m_watchdog;
+    support::process::Watchdog m_watchdog;
     World m_world{m_settings, m_watchdog};
     Instant m_now{};
     std::multimap<Instant, Input> m_lines;
     std::vector<Heard> m_heard;
 };
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -37,7 +37,8 @@ class OwnNodes : public testing::Test
 protected:
     void start(const std::string& text = probes)
     {
-        session = startPrograms(planPrograms(scenario::parseScenario(text).value()).value());
+        session = real::programs::startPrograms(
+            real::programs::planPrograms(scenario::parser::parseScenario(text).value()).value());
         session->play({});
         EXPECT_TRUE(test::comesTrue(
             [&] { return now().status.kind == session::Status::Kind::Running || now().finished; }));
@@ -126,13 +127,13 @@ TEST_F(OwnNodes, ShowTheirMessagesNotesAndStates)
 
 TEST_F(OwnNodes, AKeptRunOpensAsItEndedAndGoesOnFromItsPast)
 {
-    const auto plan =
-        planPrograms(
-            scenario::parseScenario(probes + "\nrequest echo a to n1\nuntil replied\nat +1s stop\n")
-                .value())
-            .value();
-    const auto kept = programs::runAndKeep(plan.settings, [] { return false; });
-    session = openKeptRun(plan, *kept);
+    const auto plan = real::programs::planPrograms(
+                          scenario::parser::parseScenario(
+                              probes + "\nrequest echo a to n1\nuntil replied\nat +1s stop\n")
+                              .value())
+                          .value();
+    const auto kept = real::programs::runAndKeep(plan.settings, [] { return false; });
+    session = real::programs::openKeptRun(plan, *kept);
     session->play({});
     ASSERT_TRUE(ends());
     EXPECT_EQ(now().status.kind, session::Status::Kind::JudgedGood);
@@ -430,8 +431,8 @@ TEST(ProgramPlans, SayWhatIsWrongBeforeAnythingStarts)
              {"\nrequest put x", "not a request of echo"},
              {"\nrule delay 9999m tell", "at most a day"},
              {"\nexpect broken \"tea\"", "not a check of echo"}}) {
-        const auto plan =
-            planPrograms(scenario::parseScenario(probes + rest, "a.scenario").value());
+        const auto plan = real::programs::planPrograms(
+            scenario::parser::parseScenario(probes + rest, "a.scenario").value());
         ASSERT_FALSE(plan) << rest;
         EXPECT_THAT(plan.error().text(), HasSubstr(said));
     }
@@ -439,12 +440,12 @@ TEST(ProgramPlans, SayWhatIsWrongBeforeAnythingStarts)
 
 TEST(ProgramPlans, KnowNoShell)
 {
-    const auto plan =
-        planPrograms(scenario::parseScenario(
-                         R"(cluster program workload=echo command="cat 'a b' $HOME;x * ''")",
-                         "/usr/a.scenario")
-                         .value())
-            .value();
+    const auto plan = real::programs::planPrograms(
+                          scenario::parser::parseScenario(
+                              R"(cluster program workload=echo command="cat 'a b' $HOME;x * ''")",
+                              "/usr/a.scenario")
+                              .value())
+                          .value();
     EXPECT_THAT(plan.file, testing::EndsWith("/cat"));
     EXPECT_THAT(plan.arguments, testing::ElementsAre("a b", "$HOME;x", "*", ""));
     EXPECT_EQ(plan.folder, "/usr");

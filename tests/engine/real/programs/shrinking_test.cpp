@@ -8,7 +8,7 @@
 #include <filesystem>
 #include <unistd.h>
 
-namespace lightcone::programs {
+namespace lightcone::real::programs {
 
 namespace {
 
@@ -35,7 +35,7 @@ TEST(ShrinkingPrograms, ALostBroadcastNeedsTwoNodesOneRequestAndOneFault)
     EXPECT_EQ(shrunk.before.faults, 2U);
     EXPECT_EQ(shrunk.after.text(), "2 nodes, 1 request, 1 fault");
     EXPECT_EQ(shrunk.howOften(), "It failed in 4 of 4 runs.");
-    const auto small = settingsOf(scenario::parseScenario(shrunk.scenario).value()).value();
+    const auto small = settingsOf(scenario::parser::parseScenario(shrunk.scenario).value()).value();
     EXPECT_EQ(small.settle, settings.settle) << "a mended program gets the whole wait";
     EXPECT_TRUE(hasBrokenRule(*runToTheEnd(small).trace));
 }
@@ -57,7 +57,7 @@ TEST(ShrinkingPrograms, SaysHowOftenAnUnsteadyProgramFails)
 
     // The next run passes, and the one after it fails.
     const auto small = std::make_shared<const Settings>(
-        settingsOf(scenario::parseScenario(shrunk.scenario).value()).value());
+        settingsOf(scenario::parser::parseScenario(shrunk.scenario).value()).value());
     std::filesystem::resize_file(folder / "runs", 1);
     const auto repeated = repeatRun(small, {});
     std::filesystem::remove_all(folder);
@@ -123,4 +123,4 @@ TEST(ShrinkingPrograms, FewerNodesKeepThoseOfTheFailureUnderNewNames)
 
 } // namespace
 
-} // namespace lightcone::programs
+} // namespace lightcone::real::programs

@@ -2,25 +2,25 @@
 #include "engine/real/systems/proxy/run.h"
 #include "tests/engine/explain/episodes/explained_run.h"
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 namespace {
 
 void expectAllFailuresUnder(const std::string& cluster, const std::string& fault,
                             const std::string& requests)
 {
-    const auto parsed =
-        scenario::parseScenario(fmt::format("cluster {}\n{}\n{}\n", cluster, fault, requests));
+    const auto parsed = scenario::parser::parseScenario(
+        fmt::format("cluster {}\n{}\n{}\n", cluster, fault, requests));
     const auto report = runToEnd(planOf(parsed.value()).value(), [] { return false; });
     ASSERT_EQ(report.problem, "");
     const auto trace = report.states->trace();
-    const auto story = episodes::storyOf(trace, report.states, EventId(trace->size()), {});
-    const auto told =
-        std::ranges::find(story.episodes, episodes::Kind::Fault, &episodes::Episode::kind);
+    const auto story = explain::episodes::storyOf(trace, report.states, EventId(trace->size()), {});
+    const auto told = std::ranges::find(story.episodes, explain::episodes::Kind::Fault,
+                                        &explain::episodes::Episode::kind);
     ASSERT_NE(told, story.episodes.end());
     const auto failures = report.requests.refused + report.requests.unknown;
     EXPECT_GT(failures, 0U);
     EXPECT_EQ(told->cost.refused + told->cost.unanswered, failures)
-        << episodes::textOf(story, trace->about());
+        << explain::episodes::textOf(story, trace->about());
 }
 
 TEST(CausesInRealSystems, EtcdLosesARequestThatArrivesWithoutALeader)
@@ -47,4 +47,4 @@ TEST(CausesInRealSystems, ACoordinatorDoesNotReachAShard)
 }
 
 } // namespace
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -2,7 +2,7 @@
 
 #include "engine/real/systems/proxy/processes.h"
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// The programs of a plan without proxies: the members dial each other.
 class DirectCluster
@@ -74,4 +74,4 @@ private:
     Instant m_tended{};
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

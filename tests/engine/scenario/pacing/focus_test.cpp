@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 namespace {
 
 using std::chrono::milliseconds;
@@ -126,4 +126,4 @@ TEST(Focus, NothingHappenedNothingLightsUp)
 }
 
 } // namespace
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 namespace {
 
 TEST(News, IsReadAsItWasWritten)
@@ -21,4 +21,4 @@ TEST(News, IsReadAsItWasWritten)
 }
 
 } // namespace
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

@@ -6,7 +6,7 @@
 #include <chrono>
 #include <vector>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 namespace {
 
 using std::chrono::microseconds;
@@ -199,4 +199,4 @@ TEST(Pacing, IsTheSameEachTime)
 }
 
 } // namespace
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

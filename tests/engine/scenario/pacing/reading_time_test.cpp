@@ -5,7 +5,7 @@
 #include <chrono>
 #include <string>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 namespace {
 
 using std::chrono::milliseconds;
@@ -56,4 +56,4 @@ TEST(ReadingTime, AnyBytesAreSafe)
 }
 
 } // namespace
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

@@ -10,7 +10,7 @@
 #include <string>
 #include <utility>
 
-namespace lightcone::lesson {
+namespace lightcone::scenario::pacing {
 
 /// Writes a trace event by event.
 class Story
@@ -73,4 +73,4 @@ public:
     std::shared_ptr<trace::Trace> trace;
 };
 
-} // namespace lightcone::lesson
+} // namespace lightcone::scenario::pacing

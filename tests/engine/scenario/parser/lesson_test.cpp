@@ -6,7 +6,7 @@
 #include <vector>
 
 /// The lines that make a scenario a lesson.
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 using Texts = std::vector<std::string>;
@@ -164,4 +164,4 @@ TEST(LessonOpening, TheFirstLineIsTheTitle)
 }
 
 } // namespace
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

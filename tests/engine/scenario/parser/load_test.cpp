@@ -11,7 +11,7 @@
 
 #include <map>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 using trace::Kind;
@@ -230,4 +230,4 @@ TEST(LiveLoad, SaysWhatIsWrong)
 }
 
 } // namespace
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 TEST(Narration, TranslatesOnlyKnownTexts)
@@ -37,4 +37,4 @@ TEST(Narration, IsEmptyWithoutAFile)
 }
 
 } // namespace
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

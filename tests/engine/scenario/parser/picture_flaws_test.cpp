@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 using testing::ElementsAre;
@@ -76,4 +76,4 @@ TEST(PictureFlaws, EpisodesAreCheckedAgainstTheirTypes)
 }
 
 } // namespace
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

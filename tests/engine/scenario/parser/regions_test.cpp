@@ -4,10 +4,10 @@
 
 #include <set>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
-using episodes::ExplainedRun;
+using explain::episodes::ExplainedRun;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 using trace::Kind;
@@ -174,4 +174,4 @@ TEST(Reseeding, KeepsThePastAndChangesEachSourceOfChance)
 }
 
 } // namespace
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

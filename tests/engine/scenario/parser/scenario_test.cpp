@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 TEST(Scenario, ReadsTheExampleOfTheManual)
@@ -275,31 +275,34 @@ private:
     {
         switch (m_dice.below(13)) {
         case 0:
-            return NodeAction{static_cast<acts::Verb>(1 + m_dice.below(6)), who()};
+            return NodeAction{static_cast<faults::actions::Verb>(1 + m_dice.below(6)), who()};
         case 1:
-            return LinkAction{acts::Verb::Cut, who(), who(), m_dice.chance(0.5)};
+            return LinkAction{faults::actions::Verb::Cut, who(), who(), m_dice.chance(0.5)};
         case 2:
-            return m_dice.chance(0.3) ? LinkAction{acts::Verb::Heal}
+            return m_dice.chance(0.3) ? LinkAction{faults::actions::Verb::Heal}
                 : m_dice.chance(0.3)
-                ? LinkAction{acts::Verb::Heal, who()}
-                : LinkAction{acts::Verb::Heal, who(), who(), m_dice.chance(0.5)};
+                ? LinkAction{faults::actions::Verb::Heal, who()}
+                : LinkAction{faults::actions::Verb::Heal, who(), who(), m_dice.chance(0.5)};
         case 3:
             return Partition{{{who(), who()}, {who()}}};
         case 4:
             return m_dice.chance(0.5) ? Link{{}, {}, false, settings()}
                                       : Link{who(), who(), m_dice.chance(0.5), settings()};
         case 5: {
-            const auto verb = static_cast<acts::Verb>(
-                static_cast<unsigned>(acts::Verb::DeliverMessage) + m_dice.below(5));
+            const auto verb = static_cast<faults::actions::Verb>(
+                static_cast<unsigned>(faults::actions::Verb::DeliverMessage) + m_dice.below(5));
             return MessageAction{verb, EventId(m_dice.below(1000)),
-                                 verb == acts::Verb::DelayMessage ? time() : Duration{}};
+                                 verb == faults::actions::Verb::DelayMessage ? time() : Duration{}};
         }
         case 6:
             return Fire{who(), "election", m_dice.below(3), m_dice.chance(0.5)};
         case 7: {
-            AddRule rule{
-                static_cast<faults::RuleAction>(m_dice.below(4)), {}, "Vote", maybe(), maybe()};
-            rule.by = rule.verb == faults::RuleAction::Delay ? time() : Duration{};
+            AddRule rule{static_cast<faults::network::RuleAction>(m_dice.below(4)),
+                         {},
+                         "Vote",
+                         maybe(),
+                         maybe()};
+            rule.by = rule.verb == faults::network::RuleAction::Delay ? time() : Duration{};
             if (m_dice.chance(0.5)) {
                 rule.times = static_cast<std::uint32_t>(1 + m_dice.below(9));
                 rule.chance = m_dice.unit();
@@ -427,4 +430,4 @@ TEST(Scenario, LimitsNestingAndLength)
 }
 
 } // namespace
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

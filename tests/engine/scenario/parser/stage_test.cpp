@@ -11,11 +11,11 @@
 #include <gmock/gmock.h>
 
 /// The lines that say what a lesson's pictures show.
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
-using picture::Gauge;
-using picture::Ink;
+using render::Gauge;
+using render::Ink;
 using testing::Contains;
 using testing::ElementsAre;
 using testing::HasSubstr;
@@ -29,12 +29,11 @@ std::string stagedStory(const std::string& first, const std::string& after = {},
                         const std::string& with = {}, const std::string& last = {})
 {
     return stagedCluster
-        + picture::fill(
-               "{}\nrun 10ms\nfire n1 election\nuntil all(leader == n1) within 1s\n"
-               "say \"One.\"\n{}\nrequest put x 1\nuntil kind == send and size(msg.entries)"
-               " > 0 and anyKey == x within 1s\nsay \"Two.\"\nuntil all(store.x == 1) "
-               "within 1s\n{}\nexpect n1.up\nsay \"Three.\"\n{}\n",
-               {first, after, with, last});
+        + render::fill("{}\nrun 10ms\nfire n1 election\nuntil all(leader == n1) within 1s\n"
+                       "say \"One.\"\n{}\nrequest put x 1\nuntil kind == send and size(msg.entries)"
+                       " > 0 and anyKey == x within 1s\nsay \"Two.\"\nuntil all(store.x == 1) "
+                       "within 1s\n{}\nexpect n1.up\nsay \"Three.\"\n{}\n",
+                       {first, after, with, last});
 }
 
 class StagedStory
@@ -61,12 +60,11 @@ public:
     std::vector<std::string> drawnAt(std::size_t text)
     {
         const auto state = recording.states->at(texts.at(text));
-        picture::TopologyOptions options{.width = 940, .height = 690, .now = state.now, .scale = 0};
+        render::TopologyOptions options{.width = 940, .height = 690, .now = state.now, .scale = 0};
         options.words = options.words.staged(director.stagingAt(state.event));
         options.gauges = gaugesAt(text);
-        return picture::allTexts(picture::stage(recording.trace->about(), state,
-                                                recording.trace.get(), options,
-                                                picture::SvgMeasure()));
+        return render::allTexts(render::stage(
+            recording.trace->about(), state, recording.trace.get(), options, render::SvgMeasure()));
     }
 
     session::Recording recording;
@@ -162,8 +160,8 @@ TEST(StageLines, RenameFixedRolesAndTypesThatOnlyRefuse)
     EXPECT_THAT(renamed.drawnAt(0), testing::IsSupersetOf({"bank", "coordinator", "never"}));
     EXPECT_THAT(renamed.drawnAt(0), Not(Contains("participant")));
     const auto& about = renamed.recording.trace->about();
-    EXPECT_EQ(picture::roleWords(about, {.node = about.members.back().id},
-                                 picture::Words().staged(renamed.director.stagingAt({}))),
+    EXPECT_EQ(render::roleWords(about, {.node = about.members.back().id},
+                                render::Words().staged(renamed.director.stagingAt({}))),
               "bank");
     EXPECT_THAT(StagedStory(refusedTransfer("hide roles participant")).drawnAt(0),
                 testing::AllOf(Contains("coordinator"), Not(Contains("participant"))));
@@ -189,25 +187,25 @@ rename message AppendEntries "take {entries} in {term}")");
     EXPECT_THAT(german.drawnAt(1), testing::IsSupersetOf({"Rechner 2", "1 nimm x=1"}));
     EXPECT_THAT(stageTexts(parseScenario(text).value()),
                 ElementsAre("server {}", "boss", "round", "needs {}", "take {} in {}"));
-    const auto words = picture::Words().staged(german.director.stagingAt({}));
+    const auto words = render::Words().staged(german.director.stagingAt({}));
     EXPECT_EQ(words.said("n1 follows n2, not n21"), "Rechner 1 follows Rechner 2, not n21");
 }
 
 TEST(StageLines, RenameAWordOnlyOnce)
 {
     StagedStory story(stagedStory(R"(rename word "copy {}" "copy of {}")"));
-    const auto words = picture::Words().staged(story.director.stagingAt({}));
+    const auto words = render::Words().staged(story.director.stagingAt({}));
     EXPECT_EQ(words.said(words.said("copy x=1")), "copy of x=1");
 }
 
 TEST(StageLines, KeepHiddenTermsOutOfTheLegend)
 {
     StagedStory story(stagedStory("hide roles\nhide fields\nhide timers heartbeats"));
-    const auto legendWith = [&](const picture::StagingPtr& staging) {
+    const auto legendWith = [&](const render::StagingPtr& staging) {
         std::string all;
         for (const auto& entry :
-             picture::legend(story.recording.trace->about(),
-                             {.terms = picture::Words().staged(staging)}, picture::SvgMeasure())) {
+             render::legend(story.recording.trace->about(),
+                            {.terms = render::Words().staged(staging)}, render::SvgMeasure())) {
             all += entry.text + "\n";
         }
         return all;
@@ -288,4 +286,4 @@ TEST(StageLines, NameTheirMistakes)
 }
 
 } // namespace
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

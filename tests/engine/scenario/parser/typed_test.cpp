@@ -10,7 +10,7 @@
 #include <gtest/gtest.h>
 
 /// What people type after a glance at the manual.
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 Result<PlanPtr> typedPlan(const std::string& text)
@@ -318,4 +318,4 @@ TEST(AllErrors, ComeAtOnceWithoutThoseThatFollowFromOthers)
 }
 
 } // namespace
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

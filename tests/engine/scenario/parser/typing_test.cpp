@@ -6,7 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::scenario {
+namespace lightcone::scenario::parser {
 namespace {
 
 const std::vector<std::string> typingSamples{"at 1 s crash leader for 2s # größer",
@@ -81,7 +81,9 @@ TEST(Typing, AnyLineCanBeCompletedAndRespelled)
         if (auto line = parseLine(text)) {
             line->when = When{When::Kind::At, Duration(7)};
             EXPECT_EQ(parseLine(respelled(text + "\n", *line)).value(), *line) << text;
-            EXPECT_TRUE(acts::readText(commentsOf(text + "\n")).value().sentences.empty()) << text;
+            EXPECT_TRUE(
+                faults::actions::readText(commentsOf(text + "\n")).value().sentences.empty())
+                << text;
         }
     }
 }
@@ -114,4 +116,4 @@ TEST(Typing, EachSuggestionForATypoIsUnderstood)
 }
 
 } // namespace
-} // namespace lightcone::scenario
+} // namespace lightcone::scenario::parser

@@ -1,6 +1,6 @@
 #include "tests/engine/search/experiment/studied.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
 TEST(ExperimentLimits, AsynchronousReplicationLosesUnsentWrites)
@@ -47,4 +47,4 @@ measure from 200ms
 }
 
 } // namespace
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

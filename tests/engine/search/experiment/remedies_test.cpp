@@ -7,33 +7,35 @@
 
 #include <regex>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
-using incidents::Column;
+using explain::incidents::Column;
 
 /// The saved session of somebody who has clicked these acts, each after that many milliseconds.
 std::string clickedSession(const std::string& start, const std::map<int, std::string>& clicks,
                            int end)
 {
-    const auto plan = scenario::prepare(scenario::parseScenario(start).value()).value();
+    const auto plan =
+        scenario::parser::prepare(scenario::parser::parseScenario(start).value()).value();
     session::Simulation simulation(plan);
     for (const auto& [time, line] : clicks) {
         runThrough(simulation, Instant(std::chrono::milliseconds(time)), {}).value();
-        simulation.intervene(scenario::readAct(*plan, line).value()).value();
+        simulation.intervene(scenario::parser::readAct(*plan, line).value()).value();
     }
     runThrough(simulation, Instant(std::chrono::milliseconds(end)), {}).value();
     return session::scenarioOf(*plan, simulation.view());
 }
 
-Remedies remediesOf(const incidents::ToldRun& run)
+Remedies remediesOf(const explain::incidents::ToldRun& run)
 {
     return findRemedies(session::RunSoFar::of(run.recording),
                         run.incidents.at(run.incidents.size() - 1), {}, [](const Remedies&) {})
         .value();
 }
 
-incidents::Impact plainImpactOf(const std::string& scenario, const incidents::Range& range)
+explain::incidents::Impact plainImpactOf(const std::string& scenario,
+                                         const explain::incidents::Range& range)
 {
     const auto run = recorded(scenario);
     EXPECT_TRUE(run.run->failures().empty()) << scenario;
@@ -85,7 +87,7 @@ TEST_P(RemediesIn, AClickedFaultHaveTheFiguresOfPlainRuns)
                                    protocol, settings, clients, load),
                        {{1220, fmt::format("crash {}", victim)}, {1920, "restart (not up)"}}, 2500);
     ASSERT_THAT(saved, testing::ContainsRegex("at #[0-9]+ crash"));
-    const incidents::ToldRun run(saved);
+    const explain::incidents::ToldRun run(saved);
     const auto found = remediesOf(run);
     EXPECT_EQ(found.baseline.impact, run.incidents.back().impact);
     EXPECT_EQ(recorded(found.baseline.scenario).trace->size(), run.trace().size());
@@ -106,7 +108,7 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
     const std::string own =
         "nodes=3 clients=20 clientTimeout=50ms electionTimeoutLow=300ms electionTimeoutHigh=400ms";
     const auto* fault = "at 1510ms crash leader";
-    const auto found = remediesOf(incidents::ToldRun(text(own, 7, fault)));
+    const auto found = remediesOf(explain::incidents::ToldRun(text(own, 7, fault)));
     ASSERT_EQ(found.harm, Column::Outage);
     ASSERT_NE(found.winner(), nullptr);
     const auto& winner = *found.winner();
@@ -139,10 +141,10 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
         for (std::size_t seed = 7; seed <= 7 + screeningSeeds; ++seed) {
             const auto calm = recorded(text(better, seed, ""));
             const auto from = found.range.from;
-            sum += measure::definitionOf(costMeasures[i])
-                       .read(measure::totalsBetween(calm.trace,
-                                                    trace::eventAt(*calm.trace, from - Duration(1)),
-                                                    from, calm.run->now()))
+            sum += analysis::metrics::definitionOf(costMeasures[i])
+                       .read(analysis::metrics::totalsBetween(
+                           calm.trace, trace::eventAt(*calm.trace, from - Duration(1)), from,
+                           calm.run->now()))
                        .value();
         }
         EXPECT_DOUBLE_EQ(winner.costs[i].value(), sum / (screeningSeeds + 1));
@@ -151,9 +153,9 @@ TEST(Remedy, FreshSeedsAndCostsAreThoseOfScenariosWrittenByHand)
 
 TEST(Remedy, NoneHelpsIfTheOnlyOrchestratorStaysDown)
 {
-    const auto found = remediesOf(
-        incidents::ToldRun("cluster saga clients=20 clientPatience=300ms\nload loop=open "
-                           "arrivals=even rate=10/s\nat 590ms crash orchestrator\nat 2s stop\n"));
+    const auto found = remediesOf(explain::incidents::ToldRun(
+        "cluster saga clients=20 clientPatience=300ms\nload loop=open "
+        "arrivals=even rate=10/s\nat 590ms crash orchestrator\nat 2s stop\n"));
     EXPECT_EQ(found.winner(), nullptr);
     EXPECT_THAT(remediesText(found, {}).answer, testing::StartsWith("None of these helps"));
     EXPECT_FALSE(found.tried.empty());
@@ -162,7 +164,7 @@ TEST(Remedy, NoneHelpsIfTheOnlyOrchestratorStaysDown)
 
 TEST(Remedy, LostWritesAreMeasuredIfTheyWereSeen)
 {
-    const auto found = remediesOf(incidents::ToldRun(
+    const auto found = remediesOf(explain::incidents::ToldRun(
         "cluster replication acknowledge=async clients=20\nload loop=open arrivals=even rate=20/s "
         "mix=put:1\nat 400ms cut n1 n2\ncut n1 n3\nat 600ms crash n1\nat 1500ms stop\n"));
     EXPECT_EQ(found.harm, Column::LostWrites);
@@ -175,7 +177,7 @@ TEST(Remedy, LostWritesAreMeasuredIfTheyWereSeen)
 
 TEST(Remedy, AShorterOutageIsNotBoughtWithLostWrites)
 {
-    const auto found = remediesOf(incidents::ToldRun(
+    const auto found = remediesOf(explain::incidents::ToldRun(
         "cluster replication clients=20\nload loop=open arrivals=even rate=20/s mix=put:1\nat "
         "400ms cut n1 n2\ncut n1 n3\nat 800ms crash n1\nat 1700ms stop\n"));
     EXPECT_EQ(std::ranges::count(found.ranked, "async", &Remedy::value), 0);
@@ -186,7 +188,7 @@ TEST(Remedy, AShorterOutageIsNotBoughtWithLostWrites)
 
 TEST(Remedy, ARetryStormIsEnded)
 {
-    const auto found = remediesOf(incidents::ToldRun(
+    const auto found = remediesOf(explain::incidents::ToldRun(
         "cluster load_balancer release=0.5 backends=1 service=constant serviceTime=50ms "
         "cancels=false retryBudget=10 clients=40 clientTimeout=2s clientPatience=2s\n"
         "load loop=open arrivals=even rate=15/s\nat 500ms pause b1\nat 900ms resume b1\nat 3s "
@@ -223,7 +225,7 @@ TEST(Remedy, OverlappingFaultsFollowRolesAndTheirRepairsFollowNodes)
 
 TEST(Remedy, GivingTheVictimsKeysToAnotherNodeIsNoHelp)
 {
-    const auto found = remediesOf(incidents::ToldRun(
+    const auto found = remediesOf(explain::incidents::ToldRun(
         "cluster partitioning tokens=6 clientTimeout=100ms clientPatience=200ms clients=20\n"
         "load loop=open rate=60/s arrivals=even keys=64\nat 300ms crash s3\nat 1200ms stop\n"));
     EXPECT_EQ(remedyIn(found, "routers"), nullptr) << "their number only shifts the ring";
@@ -236,7 +238,7 @@ TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
                                 "upstreamTimeout=40ms clients=9 clientPatience=300ms backends=";
     const std::string lines =
         "\nload loop=open arrivals=even rate=5/s\nat 0.5s crash b1 for 1s # why\nat 9s stop\n";
-    const auto found = remediesOf(incidents::ToldRun(cluster + "1" + lines));
+    const auto found = remediesOf(explain::incidents::ToldRun(cluster + "1" + lines));
     const auto* more = remedyIn(found, "backends");
     ASSERT_NE(more, nullptr);
     EXPECT_EQ(more->scenario, cluster + "2" + lines);
@@ -249,7 +251,7 @@ TEST(Remedy, IsTheSmallestSufficientChangeInTheOwnText)
 
 TEST(Remedy, StartingOnlyAfterTheFaultIsNoHelp)
 {
-    const auto found = remediesOf(incidents::ToldRun(
+    const auto found = remediesOf(explain::incidents::ToldRun(
         "cluster raft nodes=3 clients=9 clientTimeout=50ms electionTimeoutLow=300ms "
         "electionTimeoutHigh=400ms\nat 800ms load loop=open arrivals=even rate=20/s\nat 1220ms "
         "crash leader\nat 2220ms stop\n"));
@@ -258,4 +260,4 @@ TEST(Remedy, StartingOnlyAfterTheFaultIsNoHelp)
 }
 
 } // namespace
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

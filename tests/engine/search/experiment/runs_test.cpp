@@ -2,7 +2,7 @@
 #include "engine/trace/hash.h"
 #include "tests/engine/search/experiment/studied.h"
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
 using namespace std::chrono_literals;
@@ -13,7 +13,7 @@ class Clicked
 {
 public:
     explicit Clicked(const std::string& text)
-        : m_plan(scenario::prepare(scenario::parseScenario(text).value()).value())
+        : m_plan(scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value())
         , m_simulation(m_plan)
     {
     }
@@ -38,7 +38,7 @@ public:
     }
 
 private:
-    scenario::PlanPtr m_plan;
+    scenario::parser::PlanPtr m_plan;
     session::Simulation m_simulation;
 };
 
@@ -50,7 +50,7 @@ TEST(Experiment, ARunHasTheFigureOfItsPoint)
         "primary\nat 3s heal\nvary nodes=3,4\nseeds 2\nmeasure ";
     const auto run = recorded(scenarioOf(studied(text + "p50").experiment, 3));
     ASSERT_EQ(run.trace->about().seed, 2U);
-    const auto totals = measure::totalsBetween(run.trace, {}, {}, run.run->now());
+    const auto totals = analysis::metrics::totalsBetween(run.trace, {}, {}, run.run->now());
     const auto share = [](auto part, auto whole) {
         return static_cast<double>(part) / static_cast<double>(whole);
     };
@@ -63,7 +63,7 @@ TEST(Experiment, ARunHasTheFigureOfItsPoint)
         {"failed", totals.errors()},
         {"messages", share(totals.messages, totals.done)},
         {"forcedWrites", share(totals.forced, totals.done)},
-        {"staleReads", measure::countStaleReads(*run.trace, {}, run.run->last())},
+        {"staleReads", analysis::metrics::countStaleReads(*run.trace, {}, run.run->last())},
         {"count kind == drop", totals.dropped}};
     for (const auto& [name, figure] : figures) {
         const auto sample = studied(text + name).samples[3];
@@ -409,4 +409,4 @@ TEST(Transfer, AWhatIfRunsOverManySeedsFromItsFork)
 }
 
 } // namespace
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

@@ -3,7 +3,7 @@
 #include <fstream>
 #include <regex>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
 const std::filesystem::path shippedFolder = LIGHTCONE_SOURCE_DIR "/resources/experiments";
@@ -78,4 +78,4 @@ TEST(ShippedExperiments, CoverEachProtocolAndSpeakChinese)
 }
 
 } // namespace
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

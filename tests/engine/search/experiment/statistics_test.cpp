@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 #include <numeric>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 namespace {
 
 /// Three cases with made-up figures.
@@ -161,4 +161,4 @@ TEST(FalseWinners, AreRareIfASettingOnlyReshufflesChance)
 }
 
 } // namespace
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

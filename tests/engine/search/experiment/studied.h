@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::experiment {
+namespace lightcone::search::experiment {
 
 inline Study studied(const Design& design)
 {
@@ -22,7 +22,8 @@ inline Study studied(const std::string& text)
 
 inline session::Recording recorded(const std::string& text)
 {
-    return session::recordScenario(scenario::prepare(scenario::parseScenario(text).value()).value())
+    return session::recordScenario(
+               scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value())
         .value();
 }
 
@@ -32,4 +33,4 @@ inline auto hasRemark(const std::string& part)
                              testing::Contains(testing::HasSubstr(part)));
 }
 
-} // namespace lightcone::experiment
+} // namespace lightcone::search::experiment

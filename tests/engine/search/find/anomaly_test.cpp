@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using testing::EndsWith;
@@ -29,7 +29,7 @@ void expectFinds(std::string_view line, const std::string& cluster, const std::s
     EXPECT_THAT(found.scenario, EndsWith(std::string(line) + "\n"));
     const auto failures = session::recordScenario(planOf(found.scenario)).value().run->failures();
     EXPECT_THAT(failures,
-                testing::Contains(testing::Field(&judge::Verdict::text,
+                testing::Contains(testing::Field(&analysis::checkers::Verdict::text,
                                                  HasSubstr("does not hold (" + found.breach.how))));
     EXPECT_EQ(needlessLine(found.scenario, found.breach), "") << found.scenario;
 }
@@ -89,4 +89,4 @@ TEST(Anomaly, AWriteIsLostOnlyIfItsClientWasTold)
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -8,7 +8,7 @@
 #include <set>
 
 // A budget of one allows one thing.
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using testing::Contains;
@@ -95,4 +95,4 @@ TEST(Budget, ASystematicSearchSaysThatItCannotReplaceDisks)
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

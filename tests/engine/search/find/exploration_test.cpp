@@ -7,7 +7,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
 namespace {
 
@@ -243,4 +243,4 @@ run 100ms)"))
 
 } // namespace
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 void expectAllHold(const std::string& scenario)
@@ -408,4 +408,4 @@ at 1.5s stop
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

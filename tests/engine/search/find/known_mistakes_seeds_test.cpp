@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 std::vector<std::string> clustersWithMistakes()
@@ -48,7 +48,7 @@ TEST(HeldElection, FindsAVoteThatBreaksALease)
         const auto found = search(plan, {.steps = 5'000'000, .threads = 1}).value().list.at(0);
         EXPECT_EQ(found.breach.what, "fresh reads");
         EXPECT_THAT(found.scenario, testing::HasSubstr(" delay "));
-        const auto lesson = scenario::parseScenario(found.scenario).value();
+        const auto lesson = scenario::parser::parseScenario(found.scenario).value();
         EXPECT_TRUE(tryOut(prepare(lesson).value()).breach);
         EXPECT_FALSE(tryOut(prepare(lesson, {{"mistake", "none"}}).value()).breach);
     }
@@ -77,4 +77,4 @@ TEST(LostVote, BreaksOnlyACandidateThatCountsIt)
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -4,22 +4,23 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using testing::HasSubstr;
 
 std::string narrationOf(const std::string& lines)
 {
-    const auto parsed = scenario::parseScenario("cluster raft nodes=3\nrun 5ms\n" + lines).value();
+    const auto parsed =
+        scenario::parser::parseScenario("cluster raft nodes=3\nrun 5ms\n" + lines).value();
     return narrated({parsed.cluster, parsed.lines}, {"expect any(up)", false});
 }
 
 /// What is said about the last line.
 std::string lastSentenceOf(const std::string& lines)
 {
-    const auto told = scenario::parseScenario(narrationOf(lines)).value();
-    return std::get<scenario::Say>(told.lines.at(told.lines.size() - 2).statement).text;
+    const auto told = scenario::parser::parseScenario(narrationOf(lines)).value();
+    return std::get<scenario::parser::Say>(told.lines.at(told.lines.size() - 2).statement).text;
 }
 
 TEST(Narration, TheNetworkIsRepairedOnlyWhenItIs)
@@ -88,4 +89,4 @@ TEST(Narration, ASentenceDoesNotDoubleAWait)
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

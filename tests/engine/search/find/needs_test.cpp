@@ -4,10 +4,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
-using scenario::Needs;
+using scenario::parser::Needs;
 using testing::ElementsAre;
 using testing::IsEmpty;
 
@@ -98,4 +98,4 @@ TEST(MistakeNeeds, ASearchKeepsTheLinesAndTheQuestionWorking)
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

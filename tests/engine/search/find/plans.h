@@ -6,17 +6,17 @@
 #include <string>
 #include <variant>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 
-inline scenario::PlanPtr planOf(const std::string& text)
+inline scenario::parser::PlanPtr planOf(const std::string& text)
 {
-    return prepare(scenario::parseScenario(text, "test.scenario").value()).value();
+    return prepare(scenario::parser::parseScenario(text, "test.scenario").value()).value();
 }
 
 /// Whether the scenario fails in this way when it is run.
 inline bool shows(const std::string& text, const Symptom& breach)
 {
-    const auto parsed = scenario::parseScenario(text);
+    const auto parsed = scenario::parser::parseScenario(text);
     const auto plan = parsed ? prepare(*parsed) : parsed.error();
     if (!plan) {
         return false;
@@ -28,10 +28,10 @@ inline bool shows(const std::string& text, const Symptom& breach)
 /// The first line, apart from narration, without which the scenario still fails in the same way.
 inline std::string needlessLine(const std::string& text, const Symptom& breach)
 {
-    const auto parsed = scenario::parseScenario(text).value();
+    const auto parsed = scenario::parser::parseScenario(text).value();
     Draft whole{parsed.cluster, parsed.lines};
-    std::erase_if(whole.lines, [](const scenario::Line& line) {
-        return std::holds_alternative<scenario::Say>(line.statement);
+    std::erase_if(whole.lines, [](const scenario::parser::Line& line) {
+        return std::holds_alternative<scenario::parser::Say>(line.statement);
     });
     for (std::size_t i = 0; i < whole.lines.size(); ++i) {
         auto without = whole;
@@ -43,4 +43,4 @@ inline std::string needlessLine(const std::string& text, const Symptom& breach)
     return {};
 }
 
-} // namespace lightcone::find
+} // namespace lightcone::search::find

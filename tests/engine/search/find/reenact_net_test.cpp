@@ -6,7 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
@@ -15,7 +15,7 @@ TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
     const auto run = connect(nodes.plan(), {}).value();
     const auto last = [&] { return EventId(run->snapshot().branch().events); };
     const auto soon = [](const std::function<bool()>& holds) {
-        return cluster::testing::eventually(holds, std::chrono::minutes(1));
+        return real::cluster::testing::eventually(holds, std::chrono::minutes(1));
     };
     ASSERT_TRUE(soon([&] { return !run->whyNot("isolate leader"); }));
     run->fork(last(), "what if");
@@ -31,7 +31,7 @@ TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
     ASSERT_TRUE(soon([&] { return !run->snapshot().running; }));
     ASSERT_FALSE(run->asScenario());
 
-    const cluster::testing::TemporaryDirectory directory;
+    const real::cluster::testing::TemporaryDirectory directory;
     const auto file = (directory.path / "run.lightcone").string();
     ASSERT_TRUE(run->save(file, {}));
     for (const auto& trace :
@@ -44,4 +44,4 @@ TEST(Reenact, ShrinksALiveRunThatWasContinuedAsASimulation)
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

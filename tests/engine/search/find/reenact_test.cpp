@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using testing::HasSubstr;
@@ -65,4 +65,4 @@ TEST(Reenact, SaysWhyThereIsNoLesson)
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

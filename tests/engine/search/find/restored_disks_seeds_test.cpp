@@ -6,7 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 Result<Findings> searchForErasure(const std::string& cluster, std::uint64_t steps,
@@ -55,7 +55,7 @@ TEST(RestoredDisks, TheWritesOfAQuorumStoreAreJudged)
             planOf("cluster replication strategy=quorum\ndisk n1 save\nrequest put k 1\nrun 1s\n"))
             .value();
     EXPECT_EQ(session::judgeErasedWrites(recording.trace, recording.run->world()).standing(),
-              judge::Standing::Holds);
+              analysis::checkers::Standing::Holds);
 }
 
 TEST(RestoredDisks, AreTriedOnlyIfAsked)
@@ -67,4 +67,4 @@ TEST(RestoredDisks, AreTriedOnlyIfAsked)
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

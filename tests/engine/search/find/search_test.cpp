@@ -7,7 +7,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using testing::HasSubstr;
@@ -211,7 +211,7 @@ TEST(Search, FindsFigure8)
                                  goal)
                               .value();
     ASSERT_EQ(findings.list.size(), 1U);
-    const auto scenario = scenario::parseScenario(findings.list.front().scenario).value();
+    const auto scenario = scenario::parser::parseScenario(findings.list.front().scenario).value();
     EXPECT_TRUE(tryOut(prepare(scenario).value()).breach);
     EXPECT_FALSE(tryOut(prepare(scenario, {{"mistake", "none"}}).value()).breach);
 }
@@ -308,4 +308,4 @@ TEST(Search, AimsMostMessageRulesAtTheTraffic)
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

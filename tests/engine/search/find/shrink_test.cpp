@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using testing::HasSubstr;
@@ -116,4 +116,4 @@ TEST(Shrink, NeedsAScenarioThatFails)
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

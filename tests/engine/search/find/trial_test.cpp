@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 // A voter that was paused answers many rounds of heartbeats at once, just when the leader has a new
@@ -36,4 +36,4 @@ TEST(Trial, NamesTheLineWhoseActCannotBeDone)
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -7,7 +7,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::find {
+namespace lightcone::search::find {
 namespace {
 
 using namespace std::chrono_literals;
@@ -140,4 +140,4 @@ TEST(Recovery, FindsAPartialPartitionIfTheFaultsStay)
 }
 
 } // namespace
-} // namespace lightcone::find
+} // namespace lightcone::search::find

@@ -6,7 +6,7 @@
 #include <latch>
 #include <stdexcept>
 
-namespace lightcone::session {
+namespace lightcone::search::support {
 namespace {
 
 TEST(ThreadPool, DoesEachJobOfEachBatchOnce)
@@ -39,4 +39,4 @@ TEST(ThreadPool, KeepsItsThreadsAfterAnException)
 }
 
 } // namespace
-} // namespace lightcone::session
+} // namespace lightcone::search::support

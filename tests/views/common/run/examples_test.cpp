@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 namespace {
 
 TEST(Examples, AreQueriesOfEveryProtocol)
@@ -16,16 +16,16 @@ TEST(Examples, AreQueriesOfEveryProtocol)
         ASSERT_TRUE(opened) << id << ": " << opened.error().text();
         const auto about = (*opened)->snapshot().branch().trace->about();
         const Examples examples(about);
-        const auto parses = [&](const QString& query, query::Scope scope) {
-            const auto parsed =
-                query::Query::parse(query.toStdString(), query::Context::of(about, scope));
+        const auto parses = [&](const QString& query, analysis::query::Scope scope) {
+            const auto parsed = analysis::query::Query::parse(
+                query.toStdString(), analysis::query::Context::of(about, scope));
             EXPECT_TRUE(parsed) << id << ": " << query.toStdString() << ": "
                                 << parsed.error().text();
         };
-        parses(examples.event, query::Scope::Events);
-        parses(examples.either, query::Scope::Events);
-        parses(examples.node, query::Scope::Cluster);
-        parses(examples.count, query::Scope::Cluster);
+        parses(examples.event, analysis::query::Scope::Events);
+        parses(examples.either, analysis::query::Scope::Events);
+        parses(examples.node, analysis::query::Scope::Cluster);
+        parses(examples.count, analysis::query::Scope::Cluster);
     }
 }
 
@@ -40,4 +40,4 @@ TEST(Examples, NameTheLeaderOfRaft)
 }
 
 } // namespace
-} // namespace lightcone::run
+} // namespace lightcone::common::run

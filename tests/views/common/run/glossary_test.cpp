@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 namespace {
 
 using trace::Kind;
@@ -73,7 +73,7 @@ TEST_F(GlossaryTest, TranslatesReasonsAndPictures)
     EXPECT_TRUE(Wording::content(about, reply).contains(QStringLiteral("已经是领导者")));
     trace::Event timer{{}, Instant{}, NodeId(1), {}, Kind::Timer};
     EXPECT_EQ(Wording::content(about, timer), QStringLiteral("选举"));
-    picture::Words words;
+    render::Words words;
     Wording::translate(words, "raft");
     EXPECT_EQ(words.named("preCandidate"), "预候选者");
     EXPECT_EQ(words.named("ownField"), "own-field");
@@ -105,4 +105,4 @@ TEST_F(GlossaryTest, ReadsOnlyBelowItsFolder)
 }
 
 } // namespace
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 namespace {
 
 class ValueOfTrace : public testing::Test
@@ -71,4 +71,4 @@ TEST_F(ValueOfTrace, ACommandActsOnlyOnItsOwnTrace)
 }
 
 } // namespace
-} // namespace lightcone::run
+} // namespace lightcone::common::run

@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 namespace {
 
 using testing_support::FakeSession;
@@ -159,4 +159,4 @@ TEST(RunView, CanBeClosedDuringARequest)
 }
 
 } // namespace
-} // namespace lightcone::run
+} // namespace lightcone::common::run

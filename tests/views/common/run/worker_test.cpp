@@ -8,7 +8,7 @@
 #include <future>
 #include <vector>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 namespace {
 
 TEST(Worker, ExecutesOnlyTheNewestOrder)
@@ -71,4 +71,4 @@ TEST(Worker, CanEndWithWorkRemaining)
 }
 
 } // namespace
-} // namespace lightcone::run
+} // namespace lightcone::common::run

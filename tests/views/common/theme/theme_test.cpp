@@ -18,11 +18,11 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::theme {
+namespace lightcone::common::theme {
 namespace {
 
-using picture::Ink;
-using picture::Typeface;
+using render::Ink;
+using render::Typeface;
 
 TEST(Palette, NamesTheTokenThatIsMissing)
 {
@@ -112,7 +112,7 @@ TEST_P(Themed, StyleSheetHasEnoughContrast)
 // WCAG 2.1 AA: graphical objects need a contrast ratio of 3.
 TEST_P(Themed, OwnersStandOutAndDiffer)
 {
-    for (std::size_t i = 0; i < picture::ownerInks; ++i) {
+    for (std::size_t i = 0; i < render::ownerInks; ++i) {
         const auto here = static_cast<Ink>(static_cast<std::size_t>(Ink::Owner0) + i);
         EXPECT_GE(contrast(theme.colour(here), theme.colour(Ink::Ground)), 3.0) << i;
         for (std::size_t j = 0; j < i; ++j) {
@@ -228,10 +228,10 @@ TEST(Theme, PaintsARoundedBoxAsQtDoes)
 {
     const Theme theme;
     Painter painter(theme);
-    picture::Drawing drawing;
+    render::Drawing drawing;
     drawing.width = 200;
     drawing.height = 90;
-    drawing.add(picture::RectItem{{10, 12, 170, 60}, 9, {Ink::Calm}, true, {Ink::Bad, 2}, true});
+    drawing.add(render::RectItem{{10, 12, 170, 60}, 9, {Ink::Calm}, true, {Ink::Bad, 2}, true});
     for (const double ratio : {1.0, 1.5, 2.0}) {
         const auto painted = painter.image(drawing, ratio);
         auto plain = painted;
@@ -271,4 +271,4 @@ TEST(Theme, TintsIcons)
 }
 
 } // namespace
-} // namespace lightcone::theme
+} // namespace lightcone::common::theme

@@ -12,7 +12,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::connecting {
+namespace lightcone::dialogs::connect {
 namespace {
 
 void write(const QString& path, const QByteArray& text)
@@ -40,7 +40,7 @@ QPushButton* goOf(const QDialog& dialog)
 
 TEST(ConnectDialog, SaysWhatIsMissingBeforeItIsTried)
 {
-    const theme::Theme theme;
+    const common::theme::Theme theme;
     const ConnectDialog dialog(theme, {});
     EXPECT_TRUE(dialog.wrong().contains("cluster file"));
     EXPECT_FALSE(goOf(dialog)->isEnabled());
@@ -58,14 +58,15 @@ TEST(ConnectDialog, SaysWhatIsMissingBeforeItIsTried)
 
 TEST(ConnectDialog, RemembersNoSecrets)
 {
-    const theme::Theme theme;
+    const common::theme::Theme theme;
     auto* dialog = new ConnectDialog(theme, {{}, "127.0.0.1:7201 127.0.0.1:7202"});
-    session::ConnectPlan plan;
+    real::cluster::ConnectPlan plan;
     Remembered remembered;
-    QObject::connect(dialog, &ConnectDialog::wanted, dialog, [&](const session::ConnectPlan& got) {
-        plan = got;
-        remembered = dialog->remembered();
-    });
+    QObject::connect(dialog, &ConnectDialog::wanted, dialog,
+                     [&](const real::cluster::ConnectPlan& got) {
+                         plan = got;
+                         remembered = dialog->remembered();
+                     });
     field(*dialog, "token").setText("secret");
     goOf(*dialog)->click();
     ASSERT_EQ(plan.addresses.size(), 2u);
@@ -86,12 +87,12 @@ TEST(ConnectDialog, ClusterFileIsEnough)
           "cluster = \"mine\"\nprotocol = \"raft\"\ntoken_file = \"token\"\n"
           "[[member]]\nname = \"n1\"\npeer = \"127.0.0.1:7101\"\n"
           "control = \"127.0.0.1:7201\"\n");
-    const auto plan = session::readConnectPlan(path.toStdString());
+    const auto plan = real::cluster::readConnectPlan(path.toStdString());
     ASSERT_TRUE(plan) << plan.error().text();
     EXPECT_EQ(plan->cluster, "mine");
     EXPECT_EQ(plan->token, "abc");
     ASSERT_EQ(plan->addresses.size(), 1u);
-    const theme::Theme theme;
+    const common::theme::Theme theme;
     const ConnectDialog dialog(theme, {path});
     EXPECT_EQ(dialog.wrong(), QString());
     EXPECT_FALSE(field(dialog, "addresses").isEnabled());
@@ -106,7 +107,7 @@ void writeCluster(const QString& directory, const QByteArray& protocol, const QB
 
 TEST(StartDialog, AnotherChoiceGetsAnotherDirectory)
 {
-    const theme::Theme theme;
+    const common::theme::Theme theme;
     const QTemporaryDir folder;
     const std::vector<Offer> offers{{"raft", "Raft", true}, {"saga", "Saga", false}};
     const auto first = folder.filePath("cluster");
@@ -133,7 +134,7 @@ TEST(StartDialog, AnotherChoiceGetsAnotherDirectory)
 
 TEST(StartDialog, TakesAnEmptyDirectoryOrAClustersOwn)
 {
-    const theme::Theme theme;
+    const common::theme::Theme theme;
     const QTemporaryDir folder;
     const std::vector<Offer> offers{{"raft", "Raft", true}, {"saga", "Saga", false}};
     const StartDialog dialog(theme, offers, {"raft", 5, folder.filePath("new")});
@@ -163,7 +164,7 @@ session::LiveNode nodeNamed(const char* name, session::LiveNode::State state, st
 TEST(NodeModel, ShowsConnectionsAndFailures)
 {
     using State = session::LiveNode::State;
-    const theme::Theme theme;
+    const common::theme::Theme theme;
     NodeModel model(theme);
     const QAbstractItemModelTester tester(&model,
                                           QAbstractItemModelTester::FailureReportingMode::Fatal);
@@ -182,4 +183,4 @@ TEST(NodeModel, ShowsConnectionsAndFailures)
 }
 
 } // namespace
-} // namespace lightcone::connecting
+} // namespace lightcone::dialogs::connect

@@ -15,7 +15,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::exporting {
+namespace lightcone::dialogs::exports {
 namespace {
 
 using testing::HasSubstr;
@@ -40,16 +40,16 @@ protected:
             [this] { return !run.snapshot().running && run.events() > 20; }));
         cursor.setEvent(EventId(10), (*run.trace())[EventId(10)].at);
         View view{QStringLiteral("Timeline"), [] {
-                      picture::Drawing drawing;
+                      render::Drawing drawing;
                       drawing.width = 40;
                       drawing.height = 30;
-                      drawing.add(picture::RectItem{{0, 0, 40, 30}, 0, {picture::Ink::Bad}});
+                      drawing.add(render::RectItem{{0, 0, 40, 30}, 0, {render::Ink::Bad}});
                       return drawing;
                   }};
         dialog = std::make_unique<ExportDialog>(
             theme, run,
             std::vector{make.view(view),
-                        make.view({QStringLiteral("Lanes"), {}, picture::SvgOptions{}}),
+                        make.view({QStringLiteral("Lanes"), {}, render::SvgOptions{}}),
                         make.events()},
             std::pair(Instant{}, cursor.instant()), nullptr);
         dialog->setAttribute(Qt::WA_DeleteOnClose, false);
@@ -130,9 +130,9 @@ protected:
     }
 
     QTemporaryDir folder;
-    theme::Theme theme;
-    run::RunView run;
-    theme::Cursor& cursor = run.cursor();
+    common::theme::Theme theme;
+    common::run::RunView run;
+    common::theme::Cursor& cursor = run.cursor();
     Offers make{theme, run};
     std::unique_ptr<ExportDialog> dialog;
 };
@@ -196,7 +196,7 @@ TEST_F(ExportTest, WritesAPictureOfAView)
     ASSERT_FALSE(image.isNull());
     EXPECT_EQ(image.width() * 30, image.height() * 40);
     EXPECT_EQ(image.pixelColor(image.width() / 2, image.height() / 2),
-              theme.colour(picture::Ink::Bad));
+              theme.colour(render::Ink::Bad));
 }
 
 TEST_F(ExportTest, ATimelineHasTheChosenRangeWithItsNotes)
@@ -277,7 +277,7 @@ TEST_F(ExportTest, GroupsItsOffersAndTheKeysSkipTheHeadings)
 TEST_F(ExportTest, ThePreviewFollowsTheChoice)
 {
     EXPECT_EQ(previewed<QLabel>().pixmap().toImage().pixelColor(20, 20),
-              theme.colour(picture::Ink::Bad));
+              theme.colour(render::Ink::Bad));
     chooseOffer("Events", "csv");
     filter("(kind");
     EXPECT_TRUE(previewed<QLabel>().text().contains("column 6"));
@@ -330,4 +330,4 @@ TEST_F(ExportTest, AsksBeforeItReplacesAFile)
 }
 
 } // namespace
-} // namespace lightcone::exporting
+} // namespace lightcone::dialogs::exports

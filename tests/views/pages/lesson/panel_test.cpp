@@ -9,7 +9,7 @@
 #include <QSignalSpy>
 #include <QTest>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 namespace {
 
 using Phase = Player::Phase;
@@ -204,4 +204,4 @@ TEST(AnswerKeys, AreLettersWhereAnswersBeginWithNumbers)
 }
 
 } // namespace
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -3,7 +3,7 @@
 
 #include <QTest>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 namespace {
 
 using Phase = Player::Phase;
@@ -41,11 +41,11 @@ TEST(Story, CountsAnswersThatWereDecided)
     auto open = right;
     open.decidedAt = {};
     const Story::Lines lines{right, wrong, open, sayLine(9, "b", EventId(9))};
-    const auto score = course::scoreOf(lines, {});
+    const auto score = lessons::scoreOf(lines, {});
     EXPECT_EQ(score.decided, 2U);
     EXPECT_EQ(score.right, 1U);
     EXPECT_EQ(score.wrong, std::vector<std::size_t>{1});
-    EXPECT_EQ(course::scoreOf(lines, {{1, "n1"}}).right, 2U);
+    EXPECT_EQ(lessons::scoreOf(lines, {{1, "n1"}}).right, 2U);
 }
 
 TEST(Story, SkippedTimeHasTwoDigits)
@@ -60,7 +60,7 @@ TEST(Story, TimeLeftShrinksWithEachText)
     const Story::Lines lines{sayLine(1, "One two three four.", EventId(1)),
                              sayLine(2, "One two three four."), askLine(3, "Who leads?")};
     const Story story(lines, 9);
-    const course::Translate same = [](const std::string& text) { return text; };
+    const lessons::Translate same = [](const std::string& text) { return text; };
     EXPECT_GT(timeLeft(story, lines, 0, same), timeLeft(story, lines, 1, same));
     EXPECT_GT(timeLeft(story, lines, 1, same), timeLeft(story, lines, 2, same));
     EXPECT_EQ(timeLeft(story, lines, 3, same), Duration{});
@@ -221,4 +221,4 @@ TEST_F(Told, ReducedMotionJumps)
 }
 
 } // namespace
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

@@ -10,7 +10,7 @@
 #include <memory>
 #include <string>
 
-namespace lightcone::lessons {
+namespace lightcone::pages::lesson {
 
 using session::LineResult;
 
@@ -56,7 +56,7 @@ protected:
                 cursor.setInstant(EventId(run.events()), run.now());
             }
         };
-        QObject::connect(&run, &run::RunView::changed, &cursor, follow);
+        QObject::connect(&run, &common::run::RunView::changed, &cursor, follow);
         run.open(std::move(made));
         settle();
     }
@@ -117,11 +117,11 @@ protected:
         settle();
     }
 
-    theme::Theme theme;
-    run::RunView run;
-    theme::Cursor& cursor = run.cursor();
+    common::theme::Theme theme;
+    common::run::RunView run;
+    common::theme::Cursor& cursor = run.cursor();
     Player player{theme, cursor, run};
     testing_support::FakeSession* session = nullptr;
 };
 
-} // namespace lightcone::lessons
+} // namespace lightcone::pages::lesson

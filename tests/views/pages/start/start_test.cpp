@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::start {
+namespace lightcone::pages::start {
 namespace {
 
 std::vector<Path> paths()
@@ -31,7 +31,7 @@ struct Page
         QCoreApplication::processEvents();
     }
 
-    theme::Theme theme;
+    common::theme::Theme theme;
     QAction open{QStringLiteral("Open…")};
     StartPage page{theme, std::vector<Way>{{&open, "Open", "A file"}}};
 };
@@ -279,4 +279,4 @@ TEST(NewRunDialog, WritesWhatDiffersFromTheDefaults)
 }
 
 } // namespace
-} // namespace lightcone::start
+} // namespace lightcone::pages::start

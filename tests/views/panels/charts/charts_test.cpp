@@ -21,10 +21,10 @@
 #include <algorithm>
 #include <cmath>
 
-namespace lightcone::charts {
+namespace lightcone::panels::charts {
 namespace {
 
-using measure::Chart;
+using analysis::metrics::Chart;
 using testing_support::perform;
 using testing_support::waitUntil;
 
@@ -68,9 +68,9 @@ protected:
         throw std::runtime_error("no such panel");
     }
 
-    theme::Theme itsTheme;
-    run::RunView itsRun;
-    theme::Cursor& itsCursor = itsRun.cursor();
+    common::theme::Theme itsTheme;
+    common::run::RunView itsRun;
+    common::theme::Cursor& itsCursor = itsRun.cursor();
     Charts itsCharts{itsTheme, itsCursor, itsRun};
 };
 
@@ -176,7 +176,7 @@ TEST_F(ChartsTest, FitNarrowPanels)
     QCoreApplication::processEvents();
     EXPECT_TRUE(more->isVisible());
     EXPECT_EQ(more->menu()->actions().size(), 3);
-    EXPECT_EQ(panel(plot(Chart::Latency)).width() + 2 * theme::Space::small,
+    EXPECT_EQ(panel(plot(Chart::Latency)).width() + 2 * common::theme::Space::small,
               itsCharts.findChild<QScrollArea*>()->viewport()->width());
     more->menu()->actions().at(1)->trigger();
     EXPECT_TRUE(panel(plot(Chart::Latency)).plot()->isLog());
@@ -308,7 +308,7 @@ TEST_F(ChartsTest, FollowTheTimelinesRange)
     itsCharts.choose({QStringLiteral("latency"), QStringLiteral("messages")});
     itsCharts.followTimeline(true);
     settle();
-    EXPECT_EQ(itsCharts.survey()->window, (measure::Window{first, last}));
+    EXPECT_EQ(itsCharts.survey()->window, (analysis::metrics::Window{first, last}));
     itsCharts.setTimeline(first, last + std::chrono::milliseconds(50));
     settle();
     EXPECT_EQ(itsCharts.survey()->window.to, last + std::chrono::milliseconds(50));
@@ -422,15 +422,14 @@ TEST_F(ChartsTest, AHiddenOneMeasuresNothing)
 TEST_F(ChartsTest, LooksRightInBothThemes)
 {
     open();
-    for (const auto mode : {theme::Mode::Dark, theme::Mode::Light}) {
+    for (const auto mode : {common::theme::Mode::Dark, common::theme::Mode::Light}) {
         itsTheme.setMode(mode);
         const auto image = panel(plot(Chart::Latency)).plot()->grab().toImage();
         int ofTheme = 0;
         for (int x = 0; x < image.width(); ++x) {
             ofTheme +=
-                image.pixel(x, image.height() / 2) == itsTheme.colour(picture::Ink::Panel).rgb()
-                ? 1
-                : 0;
+                image.pixel(x, image.height() / 2) == itsTheme.colour(render::Ink::Panel).rgb() ? 1
+                                                                                                : 0;
         }
         EXPECT_GT(ofTheme, image.width() / 2);
     }
@@ -448,8 +447,8 @@ TEST(TopicWordsTest, NumbersAreShort)
 
 TEST(Measurer, MeasuresInTwoRunsSideBySide)
 {
-    const theme::Theme theme;
-    run::RunView one;
+    const common::theme::Theme theme;
+    common::run::RunView one;
     perform(one, underLoad);
     Measurer surveyor;
     MeasurementsPtr survey;
@@ -484,4 +483,4 @@ TEST(MarkLabels, AnEarlierFaultIsNotWrittenOverALaterCrash)
 }
 
 } // namespace
-} // namespace lightcone::charts
+} // namespace lightcone::panels::charts

@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::events {
+namespace lightcone::panels::events {
 namespace {
 
 using testing_support::FakeSession;
@@ -34,9 +34,9 @@ protected:
         }));
     }
 
-    theme::Theme theme;
-    run::RunView run;
-    theme::Cursor& cursor = run.cursor();
+    common::theme::Theme theme;
+    common::run::RunView run;
+    common::theme::Cursor& cursor = run.cursor();
     FakeSession* session = nullptr;
 };
 
@@ -156,4 +156,4 @@ TEST_F(Listed, AClickChoosesTheRowUnderIt)
 }
 
 } // namespace
-} // namespace lightcone::events
+} // namespace lightcone::panels::events

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 
 struct Entry
 {
@@ -180,4 +180,4 @@ TEST(FieldModel, NothingIsAnEmptyTree)
 }
 
 } // namespace
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

@@ -11,7 +11,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::inspector {
+namespace lightcone::panels::inspector {
 namespace {
 
 using testing_support::FakeSession;
@@ -21,7 +21,7 @@ class Watched : public testing::Test
 protected:
     Watched()
     {
-        theme.setMode(theme::Mode::Dark);
+        theme.setMode(common::theme::Mode::Dark);
         auto made = std::make_unique<FakeSession>();
         session = made.get();
         run.open(std::move(made));
@@ -52,9 +52,9 @@ protected:
         return false;
     }
 
-    theme::Theme theme;
-    run::RunView run;
-    theme::Cursor& cursor = run.cursor();
+    common::theme::Theme theme;
+    common::run::RunView run;
+    common::theme::Cursor& cursor = run.cursor();
     FakeSession* session = nullptr;
 };
 
@@ -167,14 +167,14 @@ TEST_F(Watched, ChecksLeadToTheBreakingEvent)
     EXPECT_EQ(linearizable.data().toString(), "not applicable");
     session->change([](auto& snapshot) {
         snapshot.checks[0].recorded = EventId(12);
-        snapshot.checks[0].verdict = judge::Verdict::broken("n1 and n2 both lead");
+        snapshot.checks[0].verdict = analysis::checkers::Verdict::broken("n1 and n2 both lead");
     });
     settle();
     EXPECT_EQ(checks.model().held(), 2);
     const auto broken = checks.model().index(0, 0);
     EXPECT_TRUE(broken.data(Qt::ToolTipRole).toString().contains("n1 and n2 both lead"));
     EXPECT_EQ(broken.data(CheckModel::EventRole).toULongLong(), 12U);
-    EXPECT_EQ(broken.data(Qt::ForegroundRole).value<QColor>(), theme.colour(picture::Ink::Bad));
+    EXPECT_EQ(broken.data(Qt::ForegroundRole).value<QColor>(), theme.colour(render::Ink::Bad));
 }
 
 TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
@@ -183,7 +183,7 @@ TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
     const QSignalSpy counted(&checks, &Checks::counted);
     session->change([](auto& snapshot) {
         snapshot.checks[0].recorded = EventId(9);
-        snapshot.checks[0].verdict = judge::Verdict::notJudged("n2 was killed");
+        snapshot.checks[0].verdict = analysis::checkers::Verdict::notJudged("n2 was killed");
     });
     settle();
     EXPECT_FALSE(counted.isEmpty());
@@ -195,7 +195,7 @@ TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
     EXPECT_EQ(line.siblingAtColumn(CheckModel::Outcome).data().toString(),
               "not judged from event 9 on");
     EXPECT_TRUE(line.data(Qt::ToolTipRole).toString().startsWith("n2 was killed\n"));
-    EXPECT_EQ(line.data(Qt::ForegroundRole).value<QColor>(), theme.colour(picture::Ink::Muted));
+    EXPECT_EQ(line.data(Qt::ForegroundRole).value<QColor>(), theme.colour(render::Ink::Muted));
     const auto pictureOf = [](const QVariant& icon) {
         return icon.value<QIcon>().pixmap(14, 14).toImage();
     };
@@ -209,7 +209,7 @@ TEST_F(Watched, UnjudgedChecksHaveTheirOwnState)
     // Violated invariants stay violated.
     session->change([](auto& snapshot) {
         snapshot.checks[0].recorded = EventId(5);
-        snapshot.checks[0].verdict = judge::Verdict::broken("n1 and n2 both lead");
+        snapshot.checks[0].verdict = analysis::checkers::Verdict::broken("n1 and n2 both lead");
     });
     settle();
     EXPECT_EQ(model.notJudged(), 0);
@@ -279,4 +279,4 @@ TEST_F(Watched, InspectorFoldsWhatFewPeopleNeed)
 }
 
 } // namespace
-} // namespace lightcone::inspector
+} // namespace lightcone::panels::inspector

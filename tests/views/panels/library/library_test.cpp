@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-namespace lightcone::library {
+namespace lightcone::panels::library {
 namespace {
 
 std::vector<ProtocolGroup> shelves()
@@ -69,7 +69,7 @@ struct Shown
         return titles;
     }
 
-    theme::Theme theme;
+    common::theme::Theme theme;
     Library library{theme};
 };
 
@@ -124,7 +124,7 @@ TEST(Library, ATitleThatIsTooLongForItsPanelIsWrapped)
 
 TEST(Library, ScrollsToTheOpenRun)
 {
-    theme::Theme theme;
+    common::theme::Theme theme;
     Library library(theme);
     ProtocolGroup shelf{"Consensus", "Raft", "", {}};
     for (int i = 0; i < 30; ++i) {
@@ -150,4 +150,4 @@ TEST(Library, ScrollsToTheOpenRun)
 }
 
 } // namespace
-} // namespace lightcone::library
+} // namespace lightcone::panels::library

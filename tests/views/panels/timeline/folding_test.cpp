@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 namespace {
 
 TEST(Folding, MembersLeaveTheirPreviousGroups)
@@ -48,8 +48,8 @@ TEST(Folding, ANewRunKeepsOnlyTheChoiceForClients)
     folding.reset();
     EXPECT_TRUE(folding.hiddenTypes().empty());
     EXPECT_TRUE(folding.allowsAutomaticGroups());
-    EXPECT_EQ(folding.clients(), picture::Clients::Apart);
+    EXPECT_EQ(folding.clients(), render::Clients::Apart);
 }
 
 } // namespace
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 namespace {
 
 constexpr int glideGutter = 40;
@@ -15,7 +15,7 @@ constexpr int glideWidth = 640;
 /// A picture that begins with this event. The colour of each column is the number of its event.
 RenderedTimelinePtr stepsFrom(int first, int spacing)
 {
-    picture::StepAxis axis;
+    render::StepAxis axis;
     auto made = std::make_shared<RenderedTimeline>();
     made->image = QImage(glideWidth, 1, QImage::Format_RGB32);
     for (int x = 0; x < glideWidth; ++x) {
@@ -26,7 +26,7 @@ RenderedTimelinePtr stepsFrom(int first, int spacing)
                               static_cast<double>(glideGutter + i * spacing)});
     }
     made->scale = {.width = glideWidth, .height = 1, .gutter = glideGutter};
-    made->scale.steps = std::make_shared<picture::StepAxis>(std::move(axis));
+    made->scale.steps = std::make_shared<render::StepAxis>(std::move(axis));
     made->glides = true;
     return made;
 }
@@ -90,4 +90,4 @@ TEST(Glide, TurnsRoundWithoutTearing)
 }
 
 } // namespace
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

@@ -12,10 +12,10 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 namespace {
 
-using picture::Subject;
+using render::Subject;
 using testing_support::waitUntil;
 
 /// n3 misses a write, and then asks for votes in vain.
@@ -48,7 +48,7 @@ protected:
     {
         for (EventId id(1); id.value <= run.events(); id = EventId(id.value + 1)) {
             if ((*run.trace())[id].kind == trace::Kind::Send
-                && picture::reasonOf(*run.trace(), id)) {
+                && render::reasonOf(*run.trace(), id)) {
                 return id;
             }
         }
@@ -59,7 +59,7 @@ protected:
     [[nodiscard]] QPoint labelOf(Subject::Kind kind, EventId event = {}) const
     {
         for (const auto& item : canvas.prepared()->drawing.items) {
-            const auto* text = std::get_if<picture::TextItem>(&item.shape);
+            const auto* text = std::get_if<render::TextItem>(&item.shape);
             if (text != nullptr && item.subject.kind == kind
                 && (event ? item.subject.event == event : item.subject.count > 0)) {
                 return QPointF(text->at.x + 12, text->at.y - 4).toPoint();
@@ -75,9 +75,9 @@ protected:
 
     QToolButton& button(const char* name) { return *timeline.findChild<QToolButton*>(name); }
 
-    theme::Theme theme;
-    run::RunView run;
-    theme::Cursor& cursor = run.cursor();
+    common::theme::Theme theme;
+    common::run::RunView run;
+    common::theme::Cursor& cursor = run.cursor();
     Timeline timeline{theme, cursor, run};
     Canvas& canvas = timeline.canvas();
 };
@@ -99,7 +99,7 @@ TEST_F(StepsInTheWindow, ButtonsChooseTheAxisAndLongStretchesAreShownInTime)
 TEST_F(StepsInTheWindow, AClickOnARefusalSelectsItsStepAndSaysWhy)
 {
     const auto send = refusal();
-    const auto why = QString::fromStdString(picture::reasonOf(*run.trace(), send)->text);
+    const auto why = QString::fromStdString(render::reasonOf(*run.trace(), send)->text);
     goTo(send);
     const auto before = xOf(send);
     const auto label = labelOf(Subject::Kind::Message, send);
@@ -150,15 +150,15 @@ TEST_F(StepsInTheWindow, PansAndUnfolds)
 TEST_F(StepsInTheWindow, ALessonShowsWhatItsExportShows)
 {
     const auto send = refusal();
-    const picture::Lit lit{.nodes = {NodeId(3)}, .messages = {send}};
+    const render::Lit lit{.nodes = {NodeId(3)}, .messages = {send}};
     timeline.setLesson(true);
     timeline.setLit(lit);
     goTo(send);
-    picture::TimelineIndex index(run.trace());
+    render::TimelineIndex index(run.trace());
     index.grow();
-    const picture::RecentOptions recent{double(canvas.width()), double(canvas.height()), send,
-                                        cursor.instant(), lit};
-    const auto exported = picture::recentSteps(index, recent, theme::FontMeasure(theme));
+    const render::RecentOptions recent{double(canvas.width()), double(canvas.height()), send,
+                                       cursor.instant(), lit};
+    const auto exported = render::recentSteps(index, recent, common::theme::FontMeasure(theme));
     EXPECT_EQ(allTexts(canvas.prepared()->drawing), allTexts(exported));
     EXPECT_FALSE(timeline.findChild<Minimap*>()->isVisible());
     const auto* filter = timeline.findChild<QLineEdit*>();
@@ -211,4 +211,4 @@ TEST_F(StepsInTheWindow, ARecordingOpensOnItsWholeRun)
 }
 
 } // namespace
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

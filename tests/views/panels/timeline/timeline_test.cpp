@@ -10,7 +10,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 namespace {
 
 using testing_support::FakeSession;
@@ -20,7 +20,7 @@ class Shown : public testing::Test
 protected:
     Shown()
     {
-        theme.setMode(theme::Mode::Dark);
+        theme.setMode(common::theme::Mode::Dark);
         auto made = std::make_unique<FakeSession>();
         session = made.get();
         timeline = std::make_unique<Timeline>(theme, cursor, run);
@@ -45,7 +45,7 @@ protected:
     }
 
     /// A point at which an item of that kind can be clicked.
-    QPoint find(picture::Subject::Kind kind, EventId event = {})
+    QPoint find(render::Subject::Kind kind, EventId event = {})
     {
         const auto& drawing = canvas().prepared()->drawing;
         for (int y = 20; y < canvas().height(); y += 2) {
@@ -59,9 +59,9 @@ protected:
         return {-1, -1};
     }
 
-    theme::Theme theme;
-    run::RunView run;
-    theme::Cursor& cursor = run.cursor();
+    common::theme::Theme theme;
+    common::run::RunView run;
+    common::theme::Cursor& cursor = run.cursor();
     FakeSession* session = nullptr;
     std::unique_ptr<Timeline> timeline;
 };
@@ -111,11 +111,11 @@ TEST_F(Shown, AClickSelectsTheNearerEndOfAMessage)
     canvas().show(trace[send].at, trace[deliver].at);
     settle();
     const auto& items = canvas().prepared()->drawing.items;
-    std::optional<picture::LineItem> arrow;
+    std::optional<render::LineItem> arrow;
     for (const auto& item : items) {
-        if (item.subject.kind == picture::Subject::Kind::Message && item.subject.event == send
-            && std::holds_alternative<picture::LineItem>(item.shape)) {
-            arrow = std::get<picture::LineItem>(item.shape);
+        if (item.subject.kind == render::Subject::Kind::Message && item.subject.event == send
+            && std::holds_alternative<render::LineItem>(item.shape)) {
+            arrow = std::get<render::LineItem>(item.shape);
         }
     }
     ASSERT_TRUE(arrow);
@@ -214,7 +214,7 @@ TEST_F(Shown, ConeDimsUnrelatedEvents)
 TEST_F(Shown, EverythingPointedAtIsDescribed)
 {
     for (const auto& item : canvas().prepared()->drawing.items) {
-        using Kind = picture::Subject::Kind;
+        using Kind = render::Subject::Kind;
         const auto kind = item.subject.kind;
         if (kind == Kind::Message || kind == Kind::Event || kind == Kind::Fault
             || kind == Kind::Operation || kind == Kind::Bundle || kind == Kind::Lane) {
@@ -265,11 +265,11 @@ TEST_F(Shown, ClosingTheRunEmptiesThePicture)
 
 TEST_F(Shown, BothThemesAtTwiceTheScaleArePainted)
 {
-    for (const auto mode : {theme::Mode::Dark, theme::Mode::Light}) {
+    for (const auto mode : {common::theme::Mode::Dark, common::theme::Mode::Light}) {
         theme.setMode(mode);
         settle();
         const auto image = timeline->grab().toImage();
-        const auto ground = theme.colour(picture::Ink::Ground);
+        const auto ground = theme.colour(render::Ink::Ground);
         int other = 0;
         for (int y = 0; y < image.height(); y += 3) {
             for (int x = 0; x < image.width(); x += 3) {
@@ -283,7 +283,7 @@ TEST_F(Shown, BothThemesAtTwiceTheScaleArePainted)
 TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
 {
     testing_support::perform(run, testing_support::staleRead);
-    ASSERT_EQ(run.linearizability()->verdict.standing(), judge::Standing::Broken);
+    ASSERT_EQ(run.linearizability()->verdict.standing(), analysis::checkers::Standing::Broken);
     const auto request = run.linearizability()->verdict.earlier;
     const auto reply = run.linearizability()->verdict.event;
     const auto& trace = *run.trace();
@@ -291,12 +291,12 @@ TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
     settle();
     const auto dimmed = [&] {
         return std::ranges::count_if(canvas().prepared()->drawing.items,
-                                     [](const picture::Item& item) { return item.dimmed; });
+                                     [](const render::Item& item) { return item.dimmed; });
     };
     EXPECT_EQ(dimmed(), 0);
-    const auto bar = find(picture::Subject::Kind::Operation, request);
+    const auto bar = find(render::Subject::Kind::Operation, request);
     ASSERT_GE(bar.x(), 0);
-    const auto words = canvas().describe({picture::Subject::Kind::Operation, request, clientId(1)});
+    const auto words = canvas().describe({render::Subject::Kind::Operation, request, clientId(1)});
     EXPECT_TRUE(words.contains("no order of the operations explains its answer: get x gave 1"))
         << words.toStdString();
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, bar);
@@ -307,8 +307,8 @@ TEST_F(Shown, ImpossibleOperationShowsItsCausalPast)
     // Events that the reply depends on are highlighted, others are dark: the write of 2 is not in
     // its past.
     for (const auto& item : canvas().prepared()->drawing.items) {
-        if (item.subject.kind == picture::Subject::Kind::Operation
-            && std::holds_alternative<picture::RectItem>(item.shape)) {
+        if (item.subject.kind == render::Subject::Kind::Operation
+            && std::holds_alternative<render::RectItem>(item.shape)) {
             const auto client = trace[item.subject.event].node;
             EXPECT_EQ(item.dimmed, client == clientId(2)) << item.subject.event.value;
         }
@@ -319,7 +319,7 @@ TEST_F(Shown, OperationsSayWhenTheyMayHaveTakenEffect)
 {
     testing_support::perform(run, testing_support::staleRead);
     const auto request = run.linearizability()->places->points.front().request;
-    const picture::Subject subject{picture::Subject::Kind::Operation, request};
+    const render::Subject subject{render::Subject::Kind::Operation, request};
     EXPECT_TRUE(canvas().describe(subject).contains("may have taken effect"));
 }
 
@@ -344,8 +344,8 @@ protected:
     [[nodiscard]] bool hasArrows()
     {
         return std::ranges::any_of(canvas().prepared()->drawing.items, [](const auto& item) {
-            return item.subject.kind == picture::Subject::Kind::Message
-                || item.subject.kind == picture::Subject::Kind::Bundle;
+            return item.subject.kind == render::Subject::Kind::Message
+                || item.subject.kind == render::Subject::Kind::Bundle;
         });
     }
 };
@@ -398,7 +398,7 @@ TEST_F(Overviewed, TheOverviewFollowsAGrowingRun)
 TEST_F(Overviewed, AClickSelectsAFaultAndADoubleClickShowsItsMessages)
 {
     press("overview");
-    const auto bar = find(picture::Subject::Kind::Fault) + QPoint(40, 8);
+    const auto bar = find(render::Subject::Kind::Fault) + QPoint(40, 8);
     EXPECT_TRUE(canvas().describe(canvas().subjectAt(bar)).startsWith("n3 is down<br>4 s – 9 s"));
     QTest::mouseClick(&canvas(), Qt::LeftButton, {}, bar);
     EXPECT_EQ((*run.trace())[cursor.event()].kind, trace::Kind::Crash);
@@ -453,7 +453,7 @@ trace::TracePtr noted(std::uint64_t events)
 
 TEST(TimelineRenderer, DetectsAnotherRun)
 {
-    theme::Theme theme;
+    common::theme::Theme theme;
     TimelineRenderer preparer;
     RenderedTimelinePtr last;
     QObject::connect(&preparer, &TimelineRenderer::prepared, &theme,
@@ -464,8 +464,8 @@ TEST(TimelineRenderer, DetectsAnotherRun)
         order.version = 1;
         order.scale.width = 400;
         order.scale.height = 200;
-        order.painter = std::make_shared<theme::Painter>(theme);
-        order.measure = std::make_shared<theme::FontMeasure>(theme);
+        order.painter = std::make_shared<common::theme::Painter>(theme);
+        order.measure = std::make_shared<common::theme::FontMeasure>(theme);
         order.serial = serial;
         preparer.order(std::move(order));
         return QTest::qWaitFor([&] { return last && last->serial == serial; },
@@ -478,4 +478,4 @@ TEST(TimelineRenderer, DetectsAnotherRun)
 }
 
 } // namespace
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

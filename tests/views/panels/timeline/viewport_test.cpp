@@ -7,7 +7,7 @@
 #include <memory>
 #include <vector>
 
-namespace lightcone::timeline {
+namespace lightcone::panels::timeline {
 namespace {
 
 Instant atMillisecond(int milliseconds)
@@ -76,7 +76,7 @@ TEST(Viewport, TheTimeAxisShowsTheIntervalOfTheSteps)
     auto viewport = viewportOf100Milliseconds();
     auto rendered = viewport.scale();
     rendered.first = atMillisecond(300);
-    rendered.steps = std::make_shared<picture::StepAxis>(picture::StepAxis{
+    rendered.steps = std::make_shared<render::StepAxis>(render::StepAxis{
         .knots = {{EventId(1), atMillisecond(300), 50}, {EventId(2), atMillisecond(900), 1050}}});
     viewport.adoptStepAxis(rendered);
     viewport.convertToTimeAxis();
@@ -96,10 +96,10 @@ TEST(Viewport, ScrollsOnlyToALaneThatIsOutOfView)
     viewport.revealLane(NodeId(41), lanes, 400);
     EXPECT_EQ(viewport.laneScroll(), 0);
     viewport.revealLane(NodeId(25), lanes, 400);
-    EXPECT_NEAR(picture::placeLanes(lanes.size(), 400).y(24, viewport.laneScroll()), 200, 0.01);
+    EXPECT_NEAR(render::placeLanes(lanes.size(), 400).y(24, viewport.laneScroll()), 200, 0.01);
     viewport.scrollLanesBy(-1e6, 100);
     EXPECT_EQ(viewport.laneScroll(), 0);
 }
 
 } // namespace
-} // namespace lightcone::timeline
+} // namespace lightcone::panels::timeline

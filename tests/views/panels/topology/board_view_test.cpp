@@ -4,7 +4,7 @@
 
 #include <QTest>
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 namespace {
 
 using testing_support::waitUntil;
@@ -33,7 +33,7 @@ protected:
     [[nodiscard]] std::optional<QPoint> cellOf(NodeId node) const
     {
         for (const auto& item : view.board().board().drawing.items) {
-            const auto* text = std::get_if<picture::TextItem>(&item.shape);
+            const auto* text = std::get_if<render::TextItem>(&item.shape);
             if (text != nullptr && text->text == "x=1" && item.subject.node == node) {
                 return QPointF(text->at.x, text->at.y - 4).toPoint();
             }
@@ -41,8 +41,8 @@ protected:
         return std::nullopt;
     }
 
-    theme::Theme theme;
-    run::RunView run;
+    common::theme::Theme theme;
+    common::run::RunView run;
     Topology view{theme, run.cursor(), run};
 };
 
@@ -72,4 +72,4 @@ TEST_F(ShownBoard, MovesWhenACellChangesAndThenRests)
 }
 
 } // namespace
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

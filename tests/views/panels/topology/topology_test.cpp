@@ -12,10 +12,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::topology {
+namespace lightcone::panels::topology {
 namespace {
 
-using picture::Subject;
+using render::Subject;
 using testing::Contains;
 using testing::HasSubstr;
 using testing::Not;
@@ -26,7 +26,7 @@ class ShownTopology : public testing::Test
 protected:
     ShownTopology()
     {
-        theme.setMode(theme::Mode::Dark);
+        theme.setMode(common::theme::Mode::Dark);
         auto made = std::make_unique<FakeSession>();
         session = made.get();
         view = std::make_unique<Topology>(theme, cursor, run);
@@ -85,16 +85,16 @@ protected:
         return nullptr;
     }
 
-    theme::Theme theme;
-    run::RunView run;
-    theme::Cursor& cursor = run.cursor();
+    common::theme::Theme theme;
+    common::run::RunView run;
+    common::theme::Cursor& cursor = run.cursor();
     FakeSession* session = nullptr;
     std::unique_ptr<Topology> view;
 };
 
 TEST_F(ShownTopology, FocusIsDrawnAsAFrame)
 {
-    const auto ground = theme.colour(picture::Ink::Ground);
+    const auto ground = theme.colour(render::Ink::Ground);
     view->activateWindow();
     view->setFocus();
     settle();
@@ -110,7 +110,7 @@ TEST_F(ShownTopology, ARealNodeThatIsNotHeardDoesNotKeepItsRole)
     const auto texts = [this] {
         std::vector<std::string> all;
         for (const auto& item : view->drawing().items) {
-            if (const auto* text = std::get_if<picture::TextItem>(&item.shape)) {
+            if (const auto* text = std::get_if<render::TextItem>(&item.shape)) {
                 all.push_back(text->text);
             }
         }
@@ -190,10 +190,10 @@ TEST_F(ShownTopology, AClickOnTheWallHeals)
     view->resize(900, 400);
     const auto& items = view->drawing().items;
     const auto wall =
-        std::ranges::find(items, Subject{Subject::Kind::Wall}, &picture::Item::subject);
+        std::ranges::find(items, Subject{Subject::Kind::Wall}, &render::Item::subject);
     ASSERT_NE(wall, items.end());
     EXPECT_FALSE(view->describe(wall->subject).isEmpty());
-    const auto at = std::get<picture::PathItem>(wall->shape).points.at(1);
+    const auto at = std::get<render::PathItem>(wall->shape).points.at(1);
     QTest::mouseClick(view.get(), Qt::LeftButton, {}, QPointF(at.x, at.y).toPoint());
     EXPECT_THAT(session->log, Contains("act heal @7"));
 }
@@ -324,13 +324,13 @@ TEST_F(ShownTopology, TheWheelZoomsAroundThePointerAndADoubleClickResets)
     EXPECT_GT(view->layout().nodes.at(NodeId(2)).width, 1.5 * before);
     EXPECT_LT((centreOf(2) - from).manhattanLength(), 3) << "what is under the pointer stays";
     turn(-9);
-    EXPECT_EQ(view->zoom(), picture::Zoom()) << "never smaller than the whole picture";
+    EXPECT_EQ(view->zoom(), render::Zoom()) << "never smaller than the whole picture";
     turn(2);
     ASSERT_GT(view->zoom().factor, 1);
     QPoint ground(3, 3);
     ASSERT_EQ(view->drawing().hit({3, 3}, 5).kind, Subject::Kind::None);
     QTest::mouseDClick(view.get(), Qt::LeftButton, {}, ground);
-    EXPECT_EQ(view->zoom(), picture::Zoom());
+    EXPECT_EQ(view->zoom(), render::Zoom());
 }
 
 TEST_F(ShownTopology, ZoomingKeepsDraggedCards)
@@ -350,7 +350,7 @@ TEST_F(ShownTopology, ZoomingKeepsDraggedCards)
     EXPECT_LT((centreOf(1) - to).manhattanLength(), 4);
     view->setPlacement("1:0.2000,0.2500");
     QTest::keyClick(view.get(), Qt::Key_0, Qt::ControlModifier);
-    EXPECT_EQ(view->zoom(), picture::Zoom());
+    EXPECT_EQ(view->zoom(), render::Zoom());
     EXPECT_LT((centreOf(1) - placed).manhattanLength(), 3);
 }
 
@@ -367,8 +367,8 @@ TEST_F(ShownTopology, TheMiddleButtonMovesAnEnlargedPicture)
 TEST_F(ShownTopology, ATextLightsWhatItIsAboutAndAQuestionCoversItsAnswer)
 {
     const auto has = [&](const std::string& wanted) {
-        return std::ranges::any_of(view->drawing().items, [&](const picture::Item& item) {
-            const auto* text = std::get_if<picture::TextItem>(&item.shape);
+        return std::ranges::any_of(view->drawing().items, [&](const render::Item& item) {
+            const auto* text = std::get_if<render::TextItem>(&item.shape);
             return text != nullptr && text->text == wanted;
         });
     };
@@ -440,4 +440,4 @@ TEST_F(ShownTopology, ShowsAHintWithoutARun)
 }
 
 } // namespace
-} // namespace lightcone::topology
+} // namespace lightcone::panels::topology

@@ -7,7 +7,7 @@
 
 #include <utility>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 FileWatch::FileWatch(QObject* parent)
     : QObject(parent)
@@ -57,4 +57,4 @@ void FileWatch::read()
     }
 }
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

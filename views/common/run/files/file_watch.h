@@ -5,7 +5,7 @@
 
 #include <string>
 
-namespace lightcone::run {
+namespace lightcone::common::run {
 
 /// Reports when another program has saved a scenario's file.
 class FileWatch final : public QObject
@@ -35,4 +35,4 @@ private:
     QTimer m_soon; ///< editors write a file in several steps
 };
 
-} // namespace lightcone::run
+} // namespace lightcone::common::run

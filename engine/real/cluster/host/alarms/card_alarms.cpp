@@ -7,7 +7,7 @@
 
 #include <utility>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using trace::meaningOf;
@@ -103,4 +103,4 @@ void CardAlarms::addTo(NodeStatus& status) const
     }
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -6,7 +6,7 @@
 
 #include <map>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Finds the conditions that a protocol's card states about a node, such as a parked saga.
 class CardAlarms
@@ -34,4 +34,4 @@ private:
     Instant m_next{};
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -6,7 +6,7 @@
 
 #include <boost/json/value.hpp>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 boost::json::array needsJson(const node::Card& card, const node::Setup& setup)
 {
@@ -43,4 +43,4 @@ boost::json::array needsJson(const node::Card& card, const node::Setup& setup)
     return needs;
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -111,4 +111,4 @@ Result<void> checkMembers(Filesystem& files, const std::string& directory,
         wayToOtherMembers(protocol, wanted)));
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

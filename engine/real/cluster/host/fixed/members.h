@@ -8,7 +8,7 @@
 
 /// The members that a data directory belongs to. A node that counts other members than its peers
 /// do can form a majority without them.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The members of a configuration that must not change: not spares, and not members that keep
 /// neither a replica nor the only copy of anything. `addresses` may be empty.
@@ -26,4 +26,4 @@ std::string membersText(const FolderMembers&);
 Result<void> checkMembers(Filesystem&, const std::string& directory, const node::Protocol&,
                           const node::SetupPtr&, NodeId self, const std::vector<NodeId>& met);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

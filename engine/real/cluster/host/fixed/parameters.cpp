@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 FolderParameters fixedParametersOf(const node::Protocol& protocol, const node::Setup& setup)
 {
@@ -83,4 +83,4 @@ Result<void> checkParameters(Filesystem& files, const std::string& directory,
             : "; a new cluster can have the new value at once"));
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

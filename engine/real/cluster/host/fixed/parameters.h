@@ -7,7 +7,7 @@
 #include <vector>
 
 /// The parameters that a data directory belongs to.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 FolderParameters fixedParametersOf(const node::Protocol&, const node::Setup&);
 
@@ -24,4 +24,4 @@ std::vector<node::Reconfiguration> harmfulChanges(const node::Protocol&, const n
 Result<void> checkParameters(Filesystem&, const std::string& directory, const node::Protocol&,
                              const node::Setup&, const node::Disk&);
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <type_traits>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Fills the row of a new fault, and takes what it sets from the older rows.
 struct FaultLedger::Entering
@@ -16,7 +16,7 @@ struct FaultLedger::Entering
     using Direction = trace::Direction;
 
     FaultLedger& ledger;
-    const faults::Network& network;
+    const faults::network::Network& network;
     const node::Setup& setup;
     Row row;
 
@@ -50,21 +50,24 @@ struct FaultLedger::Entering
     }
     void endsWith(const auto& end) { endsWith(end, end); }
 
-    void operator()(const faults::Crash&) { }
-    void operator()(const faults::RemoveRule&) { }
-    void operator()(const faults::ClearRules&) { }
-    void operator()(const faults::AddRule&) { row.told.rule = network.rules().back().name; }
-    void operator()(const faults::Resume&) { set({Kind::Pause}, false); }
+    void operator()(const faults::network::Crash&) { }
+    void operator()(const faults::network::RemoveRule&) { }
+    void operator()(const faults::network::ClearRules&) { }
+    void operator()(const faults::network::AddRule&)
+    {
+        row.told.rule = network.rules().back().name;
+    }
+    void operator()(const faults::network::Resume&) { set({Kind::Pause}, false); }
 
-    void operator()(const faults::Pause& pause)
+    void operator()(const faults::network::Pause& pause)
     {
         set({Kind::Pause}, true);
-        endsWith(faults::Resume{pause.node});
+        endsWith(faults::network::Resume{pause.node});
     }
 
-    void operator()(const faults::SetClock& clock)
+    void operator()(const faults::network::SetClock& clock)
     {
-        faults::SetClock end{clock.node};
+        faults::network::SetClock end{clock.node};
         if (clock.offset) {
             set({Kind::Skew}, *clock.offset != Duration::zero());
             end.offset = Duration::zero();
@@ -76,10 +79,10 @@ struct FaultLedger::Entering
         endsWith(end);
     }
 
-    void operator()(const faults::SetDisk& disk)
+    void operator()(const faults::network::SetDisk& disk)
     {
-        set({Kind::Disk}, disk.condition.kind != faults::DiskKind::Healthy);
-        endsWith(faults::SetDisk{disk.node});
+        set({Kind::Disk}, disk.condition.kind != faults::network::DiskKind::Healthy);
+        endsWith(faults::network::SetDisk{disk.node});
     }
 
     void operator()(const AdjustLink& link)
@@ -92,10 +95,10 @@ struct FaultLedger::Entering
         if (link.loss) {
             setLink({Kind::Loss, link.from, link.to}, link.oneWay, *link.loss > 0);
         }
-        const faults::ResetLink reset{link.from, link.to,
-                                      link.oneWay ? Direction::OneWay : Direction::Both};
+        const faults::network::ResetLink reset{link.from, link.to,
+                                               link.oneWay ? Direction::OneWay : Direction::Both};
         endsWith(ChangeLink{.from = link.from, .to = link.to, .oneWay = link.oneWay, .reset = true},
-                 link.from ? sim::Action(reset) : sim::Action(faults::ResetNetwork{}));
+                 link.from ? sim::Action(reset) : sim::Action(faults::network::ResetNetwork{}));
     }
 
     void operator()(const ChangeLink& link)
@@ -113,24 +116,24 @@ struct FaultLedger::Entering
     void operator()(const Cutting& fault)
     {
         const auto members = setup.ids();
-        for (const auto& link : faults::linksOf(fault, {members})) {
+        for (const auto& link : faults::network::linksOf(fault, {members})) {
             if (link.from != link.to) {
                 setLink({Kind::Cut, link.from, link.to}, link.direction == Direction::OneWay,
                         link.cut);
             }
         }
-        if constexpr (std::is_same_v<Cutting, faults::Cut>) {
-            endsWith(faults::Heal{fault.from, fault.to, fault.direction});
-        } else if constexpr (std::is_same_v<Cutting, faults::Isolate>) {
-            endsWith(faults::Rejoin{fault.node});
+        if constexpr (std::is_same_v<Cutting, faults::network::Cut>) {
+            endsWith(faults::network::Heal{fault.from, fault.to, fault.direction});
+        } else if constexpr (std::is_same_v<Cutting, faults::network::Isolate>) {
+            endsWith(faults::network::Rejoin{fault.node});
         } else {
-            endsWith(faults::HealAll{});
+            endsWith(faults::network::HealAll{});
         }
     }
 };
 
-void FaultLedger::enter(const Fault& fault, FaultInForce told, const faults::Network& network,
-                        const node::Setup& setup)
+void FaultLedger::enter(const Fault& fault, FaultInForce told,
+                        const faults::network::Network& network, const node::Setup& setup)
 {
     constexpr std::size_t longestLine = 2000; // all of them must fit into the frame of a status
     told.line = printable(told.line.empty()
@@ -142,7 +145,7 @@ void FaultLedger::enter(const Fault& fault, FaultInForce told, const faults::Net
     std::erase_if(m_rows, [&](const Row& row) {
         return row.settings.empty()
             && std::ranges::count(network.rules(), row.told.rule,
-                                  &faults::Network::ActiveRule::name)
+                                  &faults::network::Network::ActiveRule::name)
             == 0;
     });
 }
@@ -154,20 +157,20 @@ std::optional<Fault> FaultLedger::endOf(const std::string& line) const
     return found != m_rows.end() ? std::optional(found->end) : std::nullopt;
 }
 
-std::vector<std::pair<faults::Heal, std::string>>
+std::vector<std::pair<faults::network::Heal, std::string>>
 FaultLedger::healsOf(const std::string& line, const node::Setup& setup) const
 {
     describe::NodeNames names;
     names.name = [&](NodeId id) { return setup.member(id)->name; };
-    std::vector<std::pair<faults::Heal, std::string>> heals;
+    std::vector<std::pair<faults::network::Heal, std::string>> heals;
     for (const auto& row : m_rows) {
         for (const auto& [kind, from, to] : row.settings) {
             const bool isBoth = std::ranges::count(row.settings, Setting{kind, to, from}) > 0;
             // Both ends must write the same line, so that observers see one act.
             if (row.told.line == line && kind == Setting::Kind::Cut && (!isBoth || from < to)
                 && setup.member(from) != nullptr && setup.member(to) != nullptr) {
-                const faults::Heal heal{from, to,
-                                        isBoth ? trace::Direction::Both : trace::Direction::OneWay};
+                const faults::network::Heal heal{
+                    from, to, isBoth ? trace::Direction::Both : trace::Direction::OneWay};
                 heals.emplace_back(heal, sim::toLine(heal, names, {}));
             }
         }
@@ -175,13 +178,13 @@ FaultLedger::healsOf(const std::string& line, const node::Setup& setup) const
     return heals;
 }
 
-void FaultLedger::addTo(NodeStatus& status, const faults::Network& network,
+void FaultLedger::addTo(NodeStatus& status, const faults::network::Network& network,
                         const node::Setup& setup) const
 {
     for (std::size_t rules = 0; const auto& row : m_rows) {
         auto& told = status.faults.emplace_back(row.told);
         if (!told.rule.empty()) {
-            told.ending = sim::toLine(faults::RemoveRule{std::to_string(++rules)}, {}, {});
+            told.ending = sim::toLine(faults::network::RemoveRule{std::to_string(++rules)}, {}, {});
         }
     }
     for (const auto& peer : setup.members) {
@@ -194,4 +197,4 @@ void FaultLedger::addTo(NodeStatus& status, const faults::Network& network,
     }
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

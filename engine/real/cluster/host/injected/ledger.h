@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// The injected faults that still act on one node, and what ends each. They outlive the connection
 /// of their operator, so the node has to tell the next one.
@@ -23,16 +23,17 @@ public:
     }
 
     /// The node has applied this fault, and its network is now as given. `told` has no ending yet.
-    void enter(const Fault&, FaultInForce told, const faults::Network&, const node::Setup&);
+    void enter(const Fault&, FaultInForce told, const faults::network::Network&,
+               const node::Setup&);
 
     /// What ends the fault that has this line, unless it is a message rule.
     [[nodiscard]] std::optional<Fault> endOf(const std::string& line) const;
 
     /// What heals only the links that this fault still cuts here, each with its line.
-    [[nodiscard]] std::vector<std::pair<faults::Heal, std::string>>
+    [[nodiscard]] std::vector<std::pair<faults::network::Heal, std::string>>
     healsOf(const std::string& line, const node::Setup&) const;
 
-    void addTo(NodeStatus&, const faults::Network&, const node::Setup&) const;
+    void addTo(NodeStatus&, const faults::network::Network&, const node::Setup&) const;
 
 private:
     /// One thing that a fault sets. A fault lasts until later ones have set all of its things.
@@ -57,4 +58,4 @@ private:
     std::vector<Row> m_rows;
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 std::string restoreValue(const std::vector<NodeId>& clients)
 {
@@ -66,4 +66,4 @@ bool RestoreFence::admitsReply(const node::Node& node, RequestId id)
     return value == nullptr || m_admitted.erase(id) != 0 || isClientOfRestore(*value, id);
 }
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 /// Exists from the first write of `lightcone-cli restore` to its last. As a key of the store, it
 /// survives crashes and reaches each member ahead of the restored keys.
@@ -42,4 +42,4 @@ private:
     std::set<RequestId> m_admitted; ///< unanswered requests of other clients than the restore's
 };
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -4,7 +4,7 @@
 
 #include <string>
 
-namespace lightcone::judge::raft {
+namespace lightcone::analysis::checkers::raft {
 
 constexpr NodeId n1(1);
 constexpr NodeId n2(2);
@@ -26,4 +26,4 @@ inline Fact does(NodeId node, Action action, NodeId peer = {},
     return {.node = node, .action = action, .peer = peer, .ballot = ballot};
 }
 
-} // namespace lightcone::judge::raft
+} // namespace lightcone::analysis::checkers::raft

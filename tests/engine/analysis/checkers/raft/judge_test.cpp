@@ -5,7 +5,7 @@
 
 #include <vector>
 
-namespace lightcone::judge::raft {
+namespace lightcone::analysis::checkers::raft {
 namespace {
 
 Verdict judged(Rule rule, std::vector<Fact> facts, Witness witness = {})
@@ -147,4 +147,4 @@ TEST(RaftRules, ACommitIndexMayFallAtAStart)
 }
 
 } // namespace
-} // namespace lightcone::judge::raft
+} // namespace lightcone::analysis::checkers::raft

@@ -12,7 +12,7 @@
 #include <sstream>
 #include <utility>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 /// Runs the seeds from 1, or only LIGHTCONE_SEED, up to the first that fails.
@@ -400,4 +400,4 @@ TEST(KafkaSeeds, ASoundLogPassesAndEachLostSendIsNamed)
 }
 
 } // namespace
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

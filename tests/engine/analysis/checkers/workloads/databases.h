@@ -12,7 +12,7 @@
 #include <vector>
 
 /// Small databases that write histories, for tests and benchmarks.
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 struct DatabasePlan
 {
@@ -283,4 +283,4 @@ inline std::string logHistory(std::size_t operations, std::uint64_t seed, std::s
     return text;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 using testing::HasSubstr;
@@ -171,4 +171,4 @@ TEST(HistoryFiles, AreRefusedWithTheLineOfWhatIsWrong)
 }
 
 } // namespace
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 using testing::ElementsAre;
@@ -123,4 +123,4 @@ TEST(Kafka, RefusesAnswersOfAnotherForm)
 }
 
 } // namespace
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 namespace {
 
 using testing::ElementsAre;
@@ -354,4 +354,4 @@ TEST(Models, AreNamedWithoutThoseThatOthersImply)
 }
 
 } // namespace
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

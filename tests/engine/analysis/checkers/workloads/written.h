@@ -11,7 +11,7 @@
 #include <vector>
 
 /// Judges histories that a test writes down.
-namespace lightcone::judge {
+namespace lightcone::analysis::checkers {
 
 /// What the window would show of the verdict must have a translation.
 inline void expectChinese(const JudgedHistory& judged)
@@ -93,4 +93,4 @@ inline std::vector<std::string> stepsOf(const JudgedHistory& judged, const std::
     return sentences;
 }
 
-} // namespace lightcone::judge
+} // namespace lightcone::analysis::checkers

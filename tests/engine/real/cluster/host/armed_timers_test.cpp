@@ -4,7 +4,7 @@
 
 #include <chrono>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using namespace std::chrono_literals;
@@ -60,4 +60,4 @@ TEST(SkewedClock, IsSetAndRunsAtItsOwnRate)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

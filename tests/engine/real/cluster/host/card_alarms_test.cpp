@@ -4,7 +4,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using ::testing::ElementsAre;
@@ -14,7 +14,8 @@ using ::testing::IsEmpty;
 /// Of a member whose state at the end of the scenario stays for that long.
 std::vector<std::string> alarmsAfter(const std::string& text, const std::string& name, int seconds)
 {
-    const auto plan = scenario::prepare(scenario::parseScenario(text).value()).value();
+    const auto plan =
+        scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value();
     const auto run = session::recordScenario(plan).value();
     const auto id = trace::memberNamed(plan->about, name);
     const auto state = run.states->at(EventId(run.trace->size()));
@@ -62,4 +63,4 @@ TEST(CardAlarms, NoBackendWorks)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

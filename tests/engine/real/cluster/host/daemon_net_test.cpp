@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 /// Complete nodes on loopback in this process, with real sockets and disks.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using testing::AskingClient;
@@ -211,13 +211,13 @@ protected:
 TEST_F(Faulty, IsolatedLeaderReturnsAsAFollower)
 {
     const auto old = cluster.leaders().front();
-    everybody(faults::Isolate{old});
+    everybody(faults::network::Isolate{old});
     ASSERT_TRUE(cluster.runUntil([&] {
         const auto leaders = cluster.leaders();
         return leaders.size() == 1 && leaders.front() != old;
     }));
     ASSERT_EQ(client.ask(addressesBut(old), "put x 1").answer, node::Answer::Done);
-    everybody(faults::HealAll{});
+    everybody(faults::network::HealAll{});
     EXPECT_TRUE(cluster.runUntil([&] { return cluster.isLevelWithLeader(old); }));
 }
 
@@ -233,7 +233,8 @@ TEST_F(Faulty, StatusHasAnEarlierCommittedIndex)
 TEST_F(Faulty, PausedLeaderIsReplaced)
 {
     const auto old = cluster.leaders().front();
-    ASSERT_TRUE(cluster.daemons.at(old)->host().injectFault(faults::Pause{old}, "test", "pause"));
+    ASSERT_TRUE(
+        cluster.daemons.at(old)->host().injectFault(faults::network::Pause{old}, "test", "pause"));
     ASSERT_TRUE(cluster.runUntil([&] { return cluster.leaders().size() == 2; }));
     ASSERT_EQ(client.ask(addressesBut(old), "put x 1").answer, node::Answer::Done);
     // A request during a pause is answered afterwards.
@@ -241,7 +242,8 @@ TEST_F(Faulty, PausedLeaderIsReplaced)
     const auto silent = client.once(cluster.members[old.value - 1].peer, "get x", redirected,
                                     std::chrono::milliseconds(100));
     EXPECT_EQ(silent.answer, node::Answer::Unknown);
-    ASSERT_TRUE(cluster.daemons.at(old)->host().injectFault(faults::Resume{old}, "test", "resume"));
+    ASSERT_TRUE(cluster.daemons.at(old)->host().injectFault(faults::network::Resume{old}, "test",
+                                                            "resume"));
     EXPECT_TRUE(cluster.runUntil([&] {
         return cluster.field(old, "role") == "follower" && cluster.isLevelWithLeader(old);
     }));
@@ -252,8 +254,8 @@ TEST_F(Faulty, APausedNodeKeepsItsConnectionsAndTheirMessages)
     const auto leader = cluster.leaders().front();
     const NodeId paused(leader.value % 3 + 1);
     ASSERT_TRUE(cluster.runUntil([&] { return cluster.isLevelWithLeader(paused); }));
-    ASSERT_TRUE(
-        cluster.daemons.at(paused)->host().injectFault(faults::Pause{paused}, "test", "pause"));
+    ASSERT_TRUE(cluster.daemons.at(paused)->host().injectFault(faults::network::Pause{paused},
+                                                               "test", "pause"));
     io.restart();
     io.run_for(LinkSettings().quiet + std::chrono::seconds(1));
     const auto& feed = cluster.daemons.at(leader)->host().feed();
@@ -269,8 +271,8 @@ TEST_F(Faulty, MessagesOfOneTypeAreDroppedInOneDirection)
 {
     const auto leader = cluster.leaders().front();
     const NodeId deaf(leader.value % 3 + 1);
-    everybody(
-        faults::AddRule{{faults::RuleAction::Drop, "AppendEntries", {}, deaf, 1, {}, 0}, "deaf"});
+    everybody(faults::network::AddRule{
+        {faults::network::RuleAction::Drop, "AppendEntries", {}, deaf, 1, {}, 0}, "deaf"});
     // It hears nothing and begins an election, but the others hear a leader and do not vote
     // (checkQuorum).
     ASSERT_EQ(client.ask(addressesBut(deaf), "put x 1").answer, node::Answer::Done);
@@ -284,7 +286,7 @@ TEST_F(Faulty, MessagesOfOneTypeAreDroppedInOneDirection)
         }
     }
     EXPECT_GT(dropped, 0u);
-    everybody(faults::RemoveRule{"deaf"});
+    everybody(faults::network::RemoveRule{"deaf"});
     EXPECT_TRUE(cluster.runUntil([&] { return cluster.isLevelWithLeader(deaf); }));
 }
 
@@ -364,4 +366,4 @@ TEST(Synod, AgreesOnOneValue)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -5,7 +5,7 @@
 
 #include <chrono>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using namespace std::chrono_literals;
@@ -36,7 +36,7 @@ TEST(Faults, CutLinkDropsMessagesInItsDirection)
     auto receiver = faultsOf(second);
     auto other = faultsOf(third);
     for (auto* each : {&sender, &receiver, &other}) {
-        ASSERT_TRUE(each->apply(faults::Cut{first, second, trace::Direction::OneWay}));
+        ASSERT_TRUE(each->apply(faults::network::Cut{first, second, trace::Direction::OneWay}));
     }
     EXPECT_EQ(sender.fateOf(second, "Vote").lost, DropReason::Cut);
     EXPECT_FALSE(sender.fateOf(third, "Vote").lost);
@@ -44,29 +44,29 @@ TEST(Faults, CutLinkDropsMessagesInItsDirection)
     EXPECT_TRUE(receiver.isDeaf(first));
     EXPECT_FALSE(receiver.fateOf(first, "Vote").lost);
     EXPECT_FALSE(other.isDeaf(first) || other.fateOf(second, "Vote").lost);
-    ASSERT_TRUE(sender.apply(faults::Heal{first, second, trace::Direction::OneWay}));
+    ASSERT_TRUE(sender.apply(faults::network::Heal{first, second, trace::Direction::OneWay}));
     EXPECT_TRUE(sender.none());
 }
 
 TEST(Faults, CutIsBidirectionalByDefault)
 {
     auto faults = faultsOf(second);
-    ASSERT_TRUE(faults.apply(faults::Cut{first, second}));
+    ASSERT_TRUE(faults.apply(faults::network::Cut{first, second}));
     EXPECT_TRUE(faults.isDeaf(first));
     EXPECT_EQ(faults.fateOf(first, "Vote").lost, DropReason::Cut);
-    ASSERT_TRUE(faults.apply(faults::Heal{second, first}));
+    ASSERT_TRUE(faults.apply(faults::network::Heal{second, first}));
     EXPECT_TRUE(faults.none());
 }
 
 TEST(Faults, APartitionCutsBetweenAndHealsWithinItsGroups)
 {
     auto faults = faultsOf(first);
-    ASSERT_TRUE(faults.apply(faults::Cut{first, second}));
-    ASSERT_TRUE(faults.apply(faults::Partition{{{first, second}}}));
+    ASSERT_TRUE(faults.apply(faults::network::Cut{first, second}));
+    ASSERT_TRUE(faults.apply(faults::network::Partition{{{first, second}}}));
     EXPECT_FALSE(faults.fateOf(second, "Vote").lost);
     EXPECT_EQ(faults.fateOf(third, "Vote").lost, DropReason::Cut);
     EXPECT_TRUE(faults.isDeaf(third));
-    ASSERT_TRUE(faults.apply(faults::HealAll{}));
+    ASSERT_TRUE(faults.apply(faults::network::HealAll{}));
     EXPECT_TRUE(faults.none());
 }
 
@@ -75,44 +75,44 @@ TEST(Faults, AnIsolatedNodeReachesNobody)
     auto inside = faultsOf(first);
     auto outside = faultsOf(second);
     for (auto* each : {&inside, &outside}) {
-        ASSERT_TRUE(each->apply(faults::Isolate{first}));
+        ASSERT_TRUE(each->apply(faults::network::Isolate{first}));
     }
     EXPECT_EQ(inside.fateOf(second, "Vote").lost, DropReason::Cut);
     EXPECT_EQ(inside.fateOf(third, "Vote").lost, DropReason::Cut);
     EXPECT_EQ(outside.fateOf(first, "Vote").lost, DropReason::Cut);
     EXPECT_FALSE(outside.fateOf(third, "Vote").lost);
-    ASSERT_TRUE(outside.apply(faults::Rejoin{first}));
+    ASSERT_TRUE(outside.apply(faults::network::Rejoin{first}));
     EXPECT_TRUE(outside.none());
 }
 
 TEST(Faults, TheFirstRuleThatMatchesDecides)
 {
     auto faults = faultsOf(first);
-    ASSERT_TRUE(faults.apply(
-        faults::AddRule{{faults::RuleAction::Delay, "Vote", {}, second, 1, 20ms, 0}, "late"}));
-    ASSERT_TRUE(faults.apply(
-        faults::AddRule{{faults::RuleAction::Drop, "", {}, second, 1, {}, 0}, "gone"}));
-    ASSERT_TRUE(faults.apply(
-        faults::AddRule{{faults::RuleAction::Hold, "Vote", first, third, 1, {}, 0}, ""}));
-    ASSERT_TRUE(faults.apply(
-        faults::AddRule{{faults::RuleAction::Drop, "Vote", second, {}, 1, {}, 0}, "else"}));
+    ASSERT_TRUE(faults.apply(faults::network::AddRule{
+        {faults::network::RuleAction::Delay, "Vote", {}, second, 1, 20ms, 0}, "late"}));
+    ASSERT_TRUE(faults.apply(faults::network::AddRule{
+        {faults::network::RuleAction::Drop, "", {}, second, 1, {}, 0}, "gone"}));
+    ASSERT_TRUE(faults.apply(faults::network::AddRule{
+        {faults::network::RuleAction::Hold, "Vote", first, third, 1, {}, 0}, ""}));
+    ASSERT_TRUE(faults.apply(faults::network::AddRule{
+        {faults::network::RuleAction::Drop, "Vote", second, {}, 1, {}, 0}, "else"}));
     EXPECT_EQ(faults.fateOf(second, "Vote").due, Instant(20ms));
     EXPECT_EQ(faults.fateOf(second, "AppendEntries").lost, DropReason::Rule);
     EXPECT_TRUE(faults.fateOf(third, "Vote").heldBy);
     EXPECT_FALSE(faults.fateOf(third, "AppendEntries").heldBy);
-    const auto gone = faults.apply(faults::RemoveRule{"3"});
+    const auto gone = faults.apply(faults::network::RemoveRule{"3"});
     ASSERT_TRUE(gone);
     EXPECT_EQ(gone->size(), 1u);
     EXPECT_FALSE(faults.fateOf(third, "Vote").heldBy);
-    EXPECT_EQ(faults.apply(faults::ClearRules{})->size(), 3u);
+    EXPECT_EQ(faults.apply(faults::network::ClearRules{})->size(), 3u);
     EXPECT_TRUE(faults.none());
 }
 
 TEST(Faults, RuleStopsAtItsLimit)
 {
     auto faults = faultsOf(first);
-    ASSERT_TRUE(faults.apply(
-        faults::AddRule{{faults::RuleAction::Duplicate, "", {}, {}, 1, {}, 2}, "twice"}));
+    ASSERT_TRUE(faults.apply(faults::network::AddRule{
+        {faults::network::RuleAction::Duplicate, "", {}, {}, 1, {}, 2}, "twice"}));
     EXPECT_TRUE(faults.fateOf(second, "Vote").twice);
     EXPECT_TRUE(faults.fateOf(third, "Vote").twice);
     EXPECT_FALSE(faults.fateOf(second, "Vote").twice);
@@ -167,20 +167,22 @@ TEST(Faults, InvalidFaultsChangeNothing)
         ASSERT_FALSE(result);
         EXPECT_THAT(result.error().message, HasSubstr(part));
     };
-    refused(faults.apply(faults::Cut{first, NodeId(9)}), "node 9 is not a member");
-    refused(faults.apply(faults::Cut{first, first}), "two different ends");
-    refused(faults.apply(faults::Partition{{{first}, {first, second}}}), "in two groups");
+    refused(faults.apply(faults::network::Cut{first, NodeId(9)}), "node 9 is not a member");
+    refused(faults.apply(faults::network::Cut{first, first}), "two different ends");
+    refused(faults.apply(faults::network::Partition{{{first}, {first, second}}}), "in two groups");
     refused(faults.apply(ChangeLink{first, second, false, {}, {}, 1.5, false}), "loss from 0 to 1");
     refused(faults.apply(ChangeLink{first, second, false, -1ms, {}, 0, false}), "not negative");
-    refused(faults.apply(faults::AddRule{{faults::RuleAction::Drop, "", {}, {}, -1, {}, 0}, ""}),
+    refused(faults.apply(faults::network::AddRule{
+                {faults::network::RuleAction::Drop, "", {}, {}, -1, {}, 0}, ""}),
             "chance");
-    refused(faults.apply(faults::RemoveRule{"nobody"}), "no rule 'nobody'");
+    refused(faults.apply(faults::network::RemoveRule{"nobody"}), "no rule 'nobody'");
     EXPECT_TRUE(faults.none());
-    ASSERT_TRUE(
-        faults.apply(faults::AddRule{{faults::RuleAction::Drop, "", {}, {}, 1, {}, 0}, "a"}));
-    refused(faults.apply(faults::AddRule{{faults::RuleAction::Drop, "", {}, {}, 1, {}, 0}, "a"}),
+    ASSERT_TRUE(faults.apply(
+        faults::network::AddRule{{faults::network::RuleAction::Drop, "", {}, {}, 1, {}, 0}, "a"}));
+    refused(faults.apply(faults::network::AddRule{
+                {faults::network::RuleAction::Drop, "", {}, {}, 1, {}, 0}, "a"}),
             "already");
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using Harm = node::Reconfiguration::Kind;
@@ -16,7 +16,7 @@ using Harm = node::Reconfiguration::Kind;
 Harm harmOfChange(const std::string& before, const std::string& now)
 {
     const auto planOf = [](const std::string& text) {
-        return prepare(scenario::parseScenario("cluster " + text + "\n").value()).value();
+        return prepare(scenario::parser::parseScenario("cluster " + text + "\n").value()).value();
     };
     const auto first = planOf(before);
     const auto& protocol = *first->protocol;
@@ -90,7 +90,7 @@ std::vector<std::string> refusersAfterUpgrade(const std::string& before,
                                               const std::vector<std::string>& starts)
 {
     const auto planOf = [](const std::string& text) {
-        return prepare(scenario::parseScenario("cluster " + text + "\n").value()).value();
+        return prepare(scenario::parser::parseScenario("cluster " + text + "\n").value()).value();
     };
     const auto first = planOf(before);
     const auto recording = session::recordScenario(first).value();
@@ -140,4 +140,4 @@ TEST(FixedParameters, ThatWereNotKeptMustAgreeWithTheOpenSagas)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

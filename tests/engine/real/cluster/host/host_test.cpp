@@ -12,7 +12,7 @@
 #include <chrono>
 
 /// A single node: messages are delivered by hand, and its own messages are recorded.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using namespace std::chrono_literals;
@@ -339,7 +339,7 @@ TEST_F(HostTest, PauseDelaysAllInput)
     host->onResumed = [&] { ++resumed; };
     ask("arm 10; write x; say 2 synced");
     disk.shut();
-    ASSERT_TRUE(injectFault(faults::Pause{self}));
+    ASSERT_TRUE(injectFault(faults::network::Pause{self}));
     EXPECT_TRUE(host->paused());
     std::vector<std::string> answered;
     Bytes body;
@@ -350,9 +350,9 @@ TEST_F(HostTest, PauseDelaysAllInput)
     rest(40ms);
     EXPECT_THAT(puppet().heard, ElementsAre("started with 0"));
     EXPECT_THAT(notes.said, IsEmpty());
-    EXPECT_FALSE(injectFault(faults::Pause{self}));
-    ASSERT_TRUE(injectFault(faults::Resume{self}));
-    EXPECT_FALSE(injectFault(faults::Resume{self}));
+    EXPECT_FALSE(injectFault(faults::network::Pause{self}));
+    ASSERT_TRUE(injectFault(faults::network::Resume{self}));
+    EXPECT_FALSE(injectFault(faults::network::Resume{self}));
     EXPECT_EQ(resumed, 1);
     ASSERT_TRUE(until([&] {
         return answered.size() == 1 && puppet().heard.size() == 2 && notes.said.size() == 1;
@@ -376,20 +376,20 @@ TEST_F(HostTest, UnansweredRequestsDoNotBlockOthers)
 
 TEST_F(HostTest, RulesDropDelayHoldAndDuplicateByType)
 {
-    ASSERT_TRUE(
-        injectFault(faults::AddRule{{faults::RuleAction::Hold, "Shouted", {}, n2, 1, {}, 0}, "h"}));
-    ASSERT_TRUE(
-        injectFault(faults::AddRule{{faults::RuleAction::Delay, "Said", {}, n2, 1, 20ms, 1}, "d"}));
-    ASSERT_TRUE(
-        injectFault(faults::AddRule{{faults::RuleAction::Drop, "Said", {}, n3, 1, {}, 1}, "x"}));
-    ASSERT_TRUE(injectFault(
-        faults::AddRule{{faults::RuleAction::Duplicate, "Said", {}, n3, 1, {}, 1}, "t"}));
+    ASSERT_TRUE(injectFault(faults::network::AddRule{
+        {faults::network::RuleAction::Hold, "Shouted", {}, n2, 1, {}, 0}, "h"}));
+    ASSERT_TRUE(injectFault(faults::network::AddRule{
+        {faults::network::RuleAction::Delay, "Said", {}, n2, 1, 20ms, 1}, "d"}));
+    ASSERT_TRUE(injectFault(faults::network::AddRule{
+        {faults::network::RuleAction::Drop, "Said", {}, n3, 1, {}, 1}, "x"}));
+    ASSERT_TRUE(injectFault(faults::network::AddRule{
+        {faults::network::RuleAction::Duplicate, "Said", {}, n3, 1, {}, 1}, "t"}));
     ask("shout 2 held; say 2 late; say 2 next; say 3 dropped; say 3 twice; say 3 once");
     EXPECT_THAT(notes.said, ElementsAre("2: next", "3: twice", "3: twice", "3: once"));
     EXPECT_EQ(log().back(), "MessageDropped");
     ASSERT_TRUE(until([&] { return notes.said.size() == 5; }));
     EXPECT_EQ(notes.said.back(), "2: late");
-    ASSERT_TRUE(injectFault(faults::ClearRules{}));
+    ASSERT_TRUE(injectFault(faults::network::ClearRules{}));
     EXPECT_EQ(notes.said.back(), "2: held");
 }
 
@@ -409,14 +409,14 @@ TEST_F(HostTest, ASlowLinkKeepsItsOrder)
 TEST_F(HostTest, ASlowLinkDuplicatesToo)
 {
     ASSERT_TRUE(injectFault(ChangeLink{self, n2, false, 5ms, {}, 0, false}));
-    ASSERT_TRUE(injectFault(faults::AddRule{{faults::RuleAction::Duplicate}}));
+    ASSERT_TRUE(injectFault(faults::network::AddRule{{faults::network::RuleAction::Duplicate}}));
     ask("say 2 twice");
     EXPECT_TRUE(until([&] { return notes.said.size() == 2; }));
 }
 
 TEST_F(HostTest, CutDropsMessagesInBothDirections)
 {
-    ASSERT_TRUE(injectFault(faults::Cut{self, n2}));
+    ASSERT_TRUE(injectFault(faults::network::Cut{self, n2}));
     ask("say 2 lost; say 3 heard");
     tell(n2, "not heard");
     tell(n3, "heard");
@@ -425,32 +425,32 @@ TEST_F(HostTest, CutDropsMessagesInBothDirections)
     EXPECT_THAT(log(),
                 ElementsAre("Booted", "FaultInjected", "RequestReceived", "MessageDropped",
                             "MessageDropped", "MessageDelivered"));
-    ASSERT_TRUE(injectFault(faults::HealAll{}));
+    ASSERT_TRUE(injectFault(faults::network::HealAll{}));
     tell(n2, "again");
     EXPECT_EQ(puppet().heard.back(), "n2: again");
 }
 
 TEST_F(HostTest, EndingAPartitionLeavesOtherCuts)
 {
-    ASSERT_TRUE(host->injectFault(faults::Partition{{{self, n2}, {n3}}}, "ann", "split"));
-    ASSERT_TRUE(host->injectFault(faults::Cut{self, n2}, "bob", "cut"));
-    ASSERT_TRUE(host->injectFault(faults::RemoveRule{"split"}, "ann", ""));
+    ASSERT_TRUE(host->injectFault(faults::network::Partition{{{self, n2}, {n3}}}, "ann", "split"));
+    ASSERT_TRUE(host->injectFault(faults::network::Cut{self, n2}, "bob", "cut"));
+    ASSERT_TRUE(host->injectFault(faults::network::RemoveRule{"split"}, "ann", ""));
     ask("say 2 lost; say 3 heard");
     EXPECT_THAT(notes.said, ElementsAre("3: heard"));
 }
 
 TEST_F(HostTest, ARulesNameMustFitIntoTheStatus)
 {
-    EXPECT_FALSE(injectFault(faults::AddRule{{}, std::string(2001, 'a')}));
-    EXPECT_FALSE(injectFault(faults::AddRule{{}, "\xff"}));
-    EXPECT_TRUE(injectFault(faults::AddRule{{}, std::string(2000, 'a')}));
+    EXPECT_FALSE(injectFault(faults::network::AddRule{{}, std::string(2001, 'a')}));
+    EXPECT_FALSE(injectFault(faults::network::AddRule{{}, "\xff"}));
+    EXPECT_TRUE(injectFault(faults::network::AddRule{{}, std::string(2000, 'a')}));
 }
 
 TEST_F(HostTest, SettingTheClockBackMovesNoTimer)
 {
     ask("arm 30");
     const auto before = puppet().now;
-    ASSERT_TRUE(injectFault(faults::SetClock{self, -1h, std::nullopt}));
+    ASSERT_TRUE(injectFault(faults::network::SetClock{self, -1h, std::nullopt}));
     ASSERT_TRUE(until([&] { return puppet().heard.size() == 2; }));
     EXPECT_LT(puppet().now, before - 59min);
 }
@@ -458,22 +458,24 @@ TEST_F(HostTest, SettingTheClockBackMovesNoTimer)
 TEST_F(HostTest, AFastClockBringsTimersEarlier)
 {
     ask("arm 5000");
-    ASSERT_TRUE(injectFault(faults::SetClock{self, std::nullopt, 100.0}));
+    ASSERT_TRUE(injectFault(faults::network::SetClock{self, std::nullopt, 100.0}));
     const auto begun = steadyNow();
     ASSERT_TRUE(until([&] { return puppet().heard.size() == 2; }));
     EXPECT_LT(steadyNow() - begun, Duration(5s));
-    EXPECT_FALSE(injectFault(faults::SetClock{self, std::nullopt, 0.0}));
+    EXPECT_FALSE(injectFault(faults::network::SetClock{self, std::nullopt, 0.0}));
 }
 
 TEST_F(HostTest, SlowDiskDelaysAndFullDiskStopsTheNode)
 {
-    ASSERT_TRUE(injectFault(faults::SetDisk{self, {faults::DiskKind::Slow, 1, 60ms}}));
+    ASSERT_TRUE(
+        injectFault(faults::network::SetDisk{self, {faults::network::DiskKind::Slow, 1, 60ms}}));
     const auto begun = steadyNow();
     ask("write x; reply ok");
     ASSERT_TRUE(until([&] { return answers->heard.size() == 1; }));
     EXPECT_GE(steadyNow() - begun, Duration(60ms));
-    EXPECT_FALSE(injectFault(faults::SetDisk{self, {faults::DiskKind::Slow, 0, {}}}));
-    ASSERT_TRUE(injectFault(faults::SetDisk{self, {faults::DiskKind::Full}}));
+    EXPECT_FALSE(
+        injectFault(faults::network::SetDisk{self, {faults::network::DiskKind::Slow, 0, {}}}));
+    ASSERT_TRUE(injectFault(faults::network::SetDisk{self, {faults::network::DiskKind::Full}}));
     ask("write y; reply never");
     ASSERT_TRUE(until([&] { return !failure.empty(); }));
     EXPECT_EQ(answers->heard.size(), 1u);
@@ -481,12 +483,12 @@ TEST_F(HostTest, SlowDiskDelaysAndFullDiskStopsTheNode)
 
 TEST_F(HostTest, CrashIsRecordedAndExecuted)
 {
-    EXPECT_FALSE(injectFault(faults::Crash{self})); // there is no handler
+    EXPECT_FALSE(injectFault(faults::network::Crash{self})); // there is no handler
     int crashes = 0;
     host->onCrash = [&] { ++crashes; };
-    EXPECT_FALSE(injectFault(faults::Crash{n2}));
+    EXPECT_FALSE(injectFault(faults::network::Crash{n2}));
     EXPECT_EQ(crashes, 0);
-    ASSERT_TRUE(injectFault(faults::Crash{self}));
+    ASSERT_TRUE(injectFault(faults::network::Crash{self}));
     EXPECT_EQ(crashes, 1);
     EXPECT_THAT(log(), ElementsAre("Booted", "FaultInjected"));
 }
@@ -514,4 +516,4 @@ TEST_F(HostTest, CheckpointHasTheCurrentState)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

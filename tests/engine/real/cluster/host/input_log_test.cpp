@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 struct Machine
@@ -187,4 +187,4 @@ TEST(InputLog, ReportsWhereEntriesAreDamaged)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -6,7 +6,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 
 namespace {
 
@@ -200,7 +200,7 @@ TEST_P(LostVoteOfARealNode, IsForgottenThroughAWitnessThatHasRestarted)
     ASSERT_TRUE(
         cluster.runUntil([&] { return std::ranges::all_of(cluster.setup->ids(), reachesAll); }));
     for (const auto other : {3U, 4U, 5U}) {
-        inject(faults::AddRule{{.to = NodeId(other)}, fmt::format("to{}", other)});
+        inject(faults::network::AddRule{{.to = NodeId(other)}, fmt::format("to{}", other)});
     }
     testing::AskingClient(io, *cluster.protocol).ask({cluster.members[0].peer}, "campaign");
     ASSERT_TRUE(cluster.runUntil([&] { return counts("n2"); }));
@@ -231,7 +231,7 @@ TEST_P(LostVoteOfARealNode, IsForgottenThroughAWitnessThatHasRestarted)
             && cluster.daemons.at(witness)->status().unreached.size() == 3;
     }));
     ASSERT_TRUE(counts("n2"));
-    inject(faults::RemoveRule{"to3"});
+    inject(faults::network::RemoveRule{"to3"});
     ASSERT_TRUE(cluster.runUntil([&] { return counts("n3"); }));
     EXPECT_FALSE(counts("n2"));
     EXPECT_TRUE(cluster.leaders().empty());
@@ -239,4 +239,4 @@ TEST_P(LostVoteOfARealNode, IsForgottenThroughAWitnessThatHasRestarted)
 
 } // namespace
 
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -7,7 +7,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 /// The same faults, as lines for the simulator and as the statuses of real nodes.
@@ -16,7 +16,8 @@ struct HarmedCluster
     explicit HarmedCluster(const std::string& cluster)
         : lines("cluster " + cluster + "\nrun 1s\n")
     {
-        const auto plan = scenario::prepare(scenario::parseScenario(lines).value()).value();
+        const auto plan =
+            scenario::parser::prepare(scenario::parser::parseScenario(lines).value()).value();
         needs = needsJson(plan->protocol->card(), *plan->setup);
         for (const auto& member : plan->setup->members) {
             health.members.push_back({.name = member.name, .status = {.upSeconds = 9}});
@@ -50,7 +51,8 @@ struct HarmedCluster
     [[nodiscard]] bool serves(const std::string& request, const std::string& reply) const
     {
         const auto text = lines + "run 2s\nrequest " + request + "\nrun 4s\n";
-        const auto plan = scenario::prepare(scenario::parseScenario(text).value()).value();
+        const auto plan =
+            scenario::parser::prepare(scenario::parser::parseScenario(text).value()).value();
         const auto run = session::recordScenario(plan).value();
         bool found = false;
         trace::forEach(*run.trace, EventId(1), EventId(run.trace->size()),
@@ -151,4 +153,4 @@ TEST(Needs, TheAlarmNamesWhatIsMissing)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -12,14 +12,14 @@
 #include <string>
 
 /// Which invariants an explorer judges for real nodes that it has not watched all the time.
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 namespace {
 
 using std::chrono::milliseconds;
-using testing::HasSubstr;
+using ::testing::HasSubstr;
 
 /// Paxos: "validity" compares accepted values with earlier requests, "agreement" does not.
-class LiveChecks : public testing::Test
+class LiveChecks : public ::testing::Test
 {
 protected:
     void watch(cluster::WatchFrom first) { watcher.emplace(cluster, plan, first); }
@@ -48,17 +48,17 @@ protected:
     void ask(std::uint32_t node)
     {
         Bytes body;
-        requestOf(scenario::SourceText{"put x " + std::to_string(++m_sequence)}, *plan)
+        requestOf(scenario::parser::SourceText{"put x " + std::to_string(++m_sequence)}, *plan)
             .value()
             ->encode(body);
         cluster.node(NodeId(node)).ask({clientId(1), m_sequence}, body);
     }
 
-    [[nodiscard]] judge::Check verdict(const std::string& name) const
+    [[nodiscard]] analysis::checkers::Check verdict(const std::string& name) const
     {
         const auto all = watcher->world.monitor().checks();
         const auto found = std::ranges::find_if(
-            all, [&](const judge::Check& each) { return each.card.name == name; });
+            all, [&](const analysis::checkers::Check& each) { return each.card.name == name; });
         check(found != all.end(), "an invariant of Paxos");
         return *found;
     }
@@ -78,8 +78,8 @@ protected:
         EXPECT_FALSE(watcher->world.monitor().anyBroken());
     }
 
-    scenario::PlanPtr plan =
-        prepare(scenario::parseScenario("cluster paxos nodes=3\n").value()).value();
+    scenario::parser::PlanPtr plan =
+        prepare(scenario::parser::parseScenario("cluster paxos nodes=3\n").value()).value();
     LiveCluster cluster{*plan->protocol, plan->setup, 7,
                         cluster::InputLogLimits{20'000, 500, 1000}};
     std::optional<LiveWatcher> watcher;
@@ -169,7 +169,8 @@ TEST_F(LiveChecks, UsedDataDirectoryStopsWholeRunInvariants)
 TEST(LiveChecksOfAChain, ReturningNodeMayHoldUnreportedWrites)
 {
     const auto plan =
-        prepare(scenario::parseScenario("cluster replication nodes=3 strategy=chain\n").value())
+        prepare(
+            scenario::parser::parseScenario("cluster replication nodes=3 strategy=chain\n").value())
             .value();
     LiveCluster cluster{*plan->protocol, plan->setup, 7};
     LiveWatcher watcher{cluster, plan, cluster::WatchFrom::Oldest};
@@ -182,7 +183,7 @@ TEST(LiveChecksOfAChain, ReturningNodeMayHoldUnreportedWrites)
     std::uint32_t sequence = 0;
     const auto put = [&] {
         Bytes body;
-        requestOf(scenario::SourceText{"put x " + std::to_string(++sequence)}, *plan)
+        requestOf(scenario::parser::SourceText{"put x " + std::to_string(++sequence)}, *plan)
             .value()
             ->encode(body);
         cluster.node(NodeId(1)).ask({clientId(1), sequence}, body);
@@ -220,4 +221,4 @@ TEST(LiveChecksOfAChain, ReturningNodeMayHoldUnreportedWrites)
 }
 
 } // namespace
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 namespace {
 
 using namespace std::chrono_literals;
@@ -98,4 +98,4 @@ TEST(ClockOffset, SurvivesSettingBackTheExplorersClock)
 }
 
 } // namespace
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -5,7 +5,7 @@
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/engine/real/cluster/mirror/live_watcher.h"
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 /// Three simulated Raft nodes with a client and an explorer, and what has truly happened.
 class KnownTruth
@@ -72,27 +72,31 @@ public:
         return found;
     }
 
-    [[nodiscard]] episodes::Story story() const
+    [[nodiscard]] explain::episodes::Story story() const
     {
-        return episodes::storyOf(record.mirrored().trace(), nullptr, EventId(shown().size()),
-                                 watcher.quietUntil());
+        return explain::episodes::storyOf(record.mirrored().trace(), nullptr,
+                                          EventId(shown().size()), watcher.quietUntil());
     }
 
-    [[nodiscard]] std::string told() const { return episodes::textOf(story(), plan->about); }
+    [[nodiscard]] std::string told() const
+    {
+        return explain::episodes::textOf(story(), plan->about);
+    }
 
-    scenario::PlanPtr plan = [] {
-        auto real = *prepare(scenario::parseScenario("cluster raft nodes=3\n").value()).value();
+    scenario::parser::PlanPtr plan = [] {
+        auto real =
+            *prepare(scenario::parser::parseScenario("cluster raft nodes=3\n").value()).value();
         real.about.origin = trace::realNodesOrigin;
-        return std::make_shared<const scenario::Plan>(std::move(real));
+        return std::make_shared<const scenario::parser::Plan>(std::move(real));
     }();
     LiveCluster cluster;
-    session::LiveRecord record;
+    cluster::LiveRecord record;
     LiveWatcher watcher{cluster, plan, cluster::WatchFrom::Oldest};
     std::map<RequestId, Duration> asked;
     std::map<std::uint64_t, std::pair<std::size_t, Duration>> leaders; ///< by term: who, and when
 
 private:
-    node::PayloadPtr m_request = requestOf(scenario::SourceText{"put x 1"}, *plan).value();
+    node::PayloadPtr m_request = requestOf(scenario::parser::SourceText{"put x 1"}, *plan).value();
 };
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

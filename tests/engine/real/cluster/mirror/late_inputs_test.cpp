@@ -4,16 +4,16 @@
 #include "tests/engine/real/cluster/loopback.h"
 #include "tests/engine/real/cluster/mirror/known_truth.h"
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 namespace {
 
 using namespace std::chrono_literals;
 
-using testing::HasSubstr;
-using testing::Not;
+using ::testing::HasSubstr;
+using ::testing::Not;
 using trace::Kind;
 
-class LateInputs : public testing::Test
+class LateInputs : public ::testing::Test
 {
 protected:
     void begin()
@@ -41,10 +41,10 @@ protected:
     void expectNoHarm() const
     {
         const auto story = run.story();
-        EXPECT_THAT(story.outages, testing::IsEmpty());
-        for (const auto& each : episodes::flattened(story.episodes)) {
-            EXPECT_TRUE(each.kind == episodes::Kind::Start
-                        || each.kind == episodes::Kind::OfProtocol)
+        EXPECT_THAT(story.outages, ::testing::IsEmpty());
+        for (const auto& each : explain::episodes::flattened(story.episodes)) {
+            EXPECT_TRUE(each.kind == explain::episodes::Kind::Start
+                        || each.kind == explain::episodes::Kind::OfProtocol)
                 << run.told();
         }
     }
@@ -53,7 +53,7 @@ protected:
     std::size_t keptFiles()
     {
         run.record.stretches().write();
-        EXPECT_TRUE(cluster::testing::eventually([this] {
+        EXPECT_TRUE(testing::eventually([this] {
             run.record.flush({});
             return run.record.status().keeping.empty();
         }));
@@ -81,13 +81,13 @@ TEST_F(LateInputs, AStallIsNotKnownAndThenFilledIn)
     run.pass(4s);
     const auto note = run.shown()[unknown().at(0)];
     EXPECT_LT(std::chrono::abs(note.at - Instant(2s)), 100ms);
-    EXPECT_EQ(picture::absenceWords(run.plan->about, note, {}).state, "not known");
+    EXPECT_EQ(render::absenceWords(run.plan->about, note, {}).state, "not known");
     EXPECT_THAT(run.told(), HasSubstr("The explorer loses contact"));
     expectNoHarm();
     run.watcher.setStalled(leader, false);
     run.pass(1s);
-    EXPECT_THAT(unknown(), testing::IsEmpty());
-    EXPECT_THAT(run.told(), testing::ContainsRegex("had no contact with n. for 4"));
+    EXPECT_THAT(unknown(), ::testing::IsEmpty());
+    EXPECT_THAT(run.told(), ::testing::ContainsRegex("had no contact with n. for 4"));
     expectNoHarm();
 }
 
@@ -101,7 +101,7 @@ TEST_F(LateInputs, AHostWhoseLinkWasDownRemainsTheCause)
     run.pass(2s);
     run.watcher.setStalled(leader, false);
     run.pass(1s);
-    EXPECT_THAT(run.told(), testing::ContainsRegex("other nodes reached n. for (3.9|4)"));
+    EXPECT_THAT(run.told(), ::testing::ContainsRegex("other nodes reached n. for (3.9|4)"));
     EXPECT_THAT(run.told(), HasSubstr("took over"));
     EXPECT_THAT(run.told(), Not(HasSubstr("cause is not known")));
 }
@@ -140,8 +140,8 @@ TEST_F(LateInputs, ACrashStandsAtTheLastSignOfLifeAndHasAnInterval)
     EXPECT_LT(std::chrono::abs(run.shown()[run.all(Kind::Crash).at(0)].at - Instant(5s)), 100ms);
     EXPECT_EQ(run.shown()[run.all(Kind::Restart).at(0)].at, Instant(7s));
     EXPECT_THAT(run.told(),
-                testing::AllOf(HasSubstr("at this time or up to 2."), HasSubstr("loses contact"),
-                               Not(HasSubstr("filled in"))));
+                ::testing::AllOf(HasSubstr("at this time or up to 2."), HasSubstr("loses contact"),
+                                 Not(HasSubstr("filled in"))));
 }
 
 TEST_F(LateInputs, StoppedNodesOfAnEarlierReleaseReturnWhenTheyRunAgain)
@@ -158,7 +158,7 @@ TEST_F(LateInputs, StoppedNodesOfAnEarlierReleaseReturnWhenTheyRunAgain)
         run.watcher.setMuted(place, false);
     }
     run.pass(2s);
-    EXPECT_THAT(run.told(), testing::ContainsRegex("11.0.s [^\n]* again"));
+    EXPECT_THAT(run.told(), ::testing::ContainsRegex("11.0.s [^\n]* again"));
     EXPECT_THAT(run.told(), Not(HasSubstr("filled in")));
 }
 
@@ -205,7 +205,9 @@ TEST_F(LateInputs, ATriggerFiresOnceForEachEvent)
     const std::string text = "kind == pause";
     run.record.stretches().setTrigger(
         {text, 100ms, 100ms},
-        query::Query::parse(text, query::Context::of(run.plan->about, query::Scope::Both)).value());
+        analysis::query::Query::parse(
+            text, analysis::query::Context::of(run.plan->about, analysis::query::Scope::Both))
+            .value());
     for (const auto paused : {follower, leader}) {
         run.watcher.setStalled(leader, true);
         run.pass(1s);
@@ -227,7 +229,7 @@ TEST_F(LateInputs, TheFlightRecordingOpensAsTheRebuiltRun)
     run.pass(1s);
     run.record.flush({});
     const auto folder = std::filesystem::directory_iterator(directory.path / "flights")->path();
-    const auto opened = session::openFlight(folder / session::flightPartName(2)).value();
+    const auto opened = cluster::openFlight(folder / session::flightPartName(2)).value();
     EXPECT_EQ(trace::traceHash(*opened.trace), trace::traceHash(run.shown()));
 }
 
@@ -254,4 +256,4 @@ TEST_F(LateInputs, ALaterPartIsRewoundAtMostToItsBeginning)
 }
 
 } // namespace
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -18,7 +18,7 @@
 #include <vector>
 
 /// A cluster of nodes that are hosted like real ones, but in one process and in simulated time.
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 class LiveCluster;
 
@@ -407,4 +407,4 @@ inline void ClusterNode::sync()
     }
 }
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

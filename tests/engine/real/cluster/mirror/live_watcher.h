@@ -17,13 +17,14 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 /// An explorer that watches a LiveCluster through its nodes' control ports, without sockets.
 class LiveWatcher
 {
 public:
-    LiveWatcher(LiveCluster& cluster, const scenario::PlanPtr& plan, cluster::WatchFrom first)
+    LiveWatcher(LiveCluster& cluster, const scenario::parser::PlanPtr& plan,
+                cluster::WatchFrom first)
         : world(plan)
         , trace(std::make_shared<trace::Trace>(plan->about))
         , m_cluster(&cluster)
@@ -78,7 +79,7 @@ public:
     World world;
     std::shared_ptr<trace::Trace> trace;
     std::vector<Input> inputs;
-    session::LiveRecord* record = nullptr; ///< gets the same inputs
+    cluster::LiveRecord* record = nullptr; ///< gets the same inputs
     std::uint32_t wire = cluster::newestWire; ///< that the nodes announce
 
 private:
@@ -150,7 +151,7 @@ private:
         cluster::ReceiverPtr receiver;
     };
 
-    static std::vector<NodeId> idsOf(const scenario::Plan& plan)
+    static std::vector<NodeId> idsOf(const scenario::parser::Plan& plan)
     {
         std::vector<NodeId> ids;
         for (const auto& member : plan.setup->members) {
@@ -224,4 +225,4 @@ private:
     std::vector<std::unique_ptr<Subscription>> m_talks;
 };
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -6,13 +6,14 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 namespace {
 
 TEST(LiveLosses, StandBesideTheEventsOfTheirPart)
 {
     const auto plan =
-        prepare(scenario::parseScenario("cluster replication acknowledge=async\n").value()).value();
+        prepare(scenario::parser::parseScenario("cluster replication acknowledge=async\n").value())
+            .value();
     LiveCluster cluster(*plan->protocol, plan->setup, 7);
     for (auto& node : cluster.nodes) {
         node->setSkew({});
@@ -29,7 +30,7 @@ TEST(LiveLosses, StandBesideTheEventsOfTheirPart)
         std::ranges::find(plan->setup->members, std::string("n1"), &node::Member::name)->id);
     const auto put = [&](const std::string& key, RequestId request) {
         Bytes body;
-        requestOf(scenario::SourceText{"put " + key + " 1"}, *plan).value()->encode(body);
+        requestOf(scenario::parser::SourceText{"put " + key + " 1"}, *plan).value()->encode(body);
         primary.ask(request, body);
     };
     goOn(30);
@@ -50,7 +51,7 @@ TEST(LiveLosses, StandBesideTheEventsOfTheirPart)
         losses = run.view().trace->losses().upTo(run.world().last());
     }
     ASSERT_EQ(losses.size(), 1U);
-    EXPECT_THAT(losses[0].text, testing::EndsWith("without the writes of gone"));
+    EXPECT_THAT(losses[0].text, ::testing::EndsWith("without the writes of gone"));
     EXPECT_TRUE(losses[0].writes == std::vector{lost});
 
     const MirroredRun next(run.world());
@@ -58,4 +59,4 @@ TEST(LiveLosses, StandBesideTheEventsOfTheirPart)
 }
 
 } // namespace
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -13,13 +13,13 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 namespace {
 
 using std::chrono::milliseconds;
 
 /// Three hosted Raft nodes with occasional requests, as an explorer sees them.
-class MirroredRunTest : public testing::Test
+class MirroredRunTest : public ::testing::Test
 {
 protected:
     void SetUp() override
@@ -32,7 +32,7 @@ protected:
             liveCluster.pass(milliseconds(10));
             if (i > 50 && i % 2 == 0) {
                 Bytes body;
-                requestOf(scenario::SourceText{"put x 1"}, *ringPlan).value()->encode(body);
+                requestOf(scenario::parser::SourceText{"put x 1"}, *ringPlan).value()->encode(body);
                 liveCluster.nodes[i % 3]->ask({clientId(1), ++sequence}, body);
             }
             liveWatcher.poll();
@@ -51,8 +51,8 @@ protected:
         return values;
     }
 
-    scenario::PlanPtr ringPlan =
-        prepare(scenario::parseScenario("cluster raft nodes=3\n").value()).value();
+    scenario::parser::PlanPtr ringPlan =
+        prepare(scenario::parser::parseScenario("cluster raft nodes=3\n").value()).value();
     LiveCluster liveCluster{*ringPlan->protocol, ringPlan->setup, 7};
     LiveWatcher liveWatcher{liveCluster, ringPlan, cluster::WatchFrom::Oldest};
     MirroredRun mirrored{ringPlan};
@@ -89,15 +89,16 @@ TEST_F(MirroredRunTest, VisitedStatesEqualSingleOnes)
 TEST_F(MirroredRunTest, GaugesFollowTheRun)
 {
     const auto view = mirrored.view();
-    measure::Readings readings(view.trace, std::make_shared<MirroredStates>(view));
-    const auto gauge = std::ranges::find_if(readings.gauges(), [](const measure::Gauge& each) {
-        return each.path == "commitIndex" && each.of == measure::Gauge::Of::Value;
-    });
+    analysis::metrics::Readings readings(view.trace, std::make_shared<MirroredStates>(view));
+    const auto gauge =
+        std::ranges::find_if(readings.gauges(), [](const analysis::metrics::Gauge& each) {
+            return each.path == "commitIndex" && each.of == analysis::metrics::Gauge::Of::Value;
+        });
     ASSERT_NE(gauge, readings.gauges().end());
     const auto place = static_cast<std::size_t>(gauge - readings.gauges().begin());
     const auto last = mirrored.world().last();
-    const auto cut =
-        measure::Cut::of({(*view.trace)[EventId(1)].at, (*view.trace)[last].at + Duration(1)}, 32);
+    const auto cut = analysis::metrics::Cut::of(
+        {(*view.trace)[EventId(1)].at, (*view.trace)[last].at + Duration(1)}, 32);
     ASSERT_TRUE(readings.read(cut, last, [] { return false; }));
     const auto lines = readings.linesOf(place, cut, last);
     ASSERT_EQ(lines.size(), 3U);
@@ -115,4 +116,4 @@ TEST_F(MirroredRunTest, GaugesFollowTheRun)
 }
 
 } // namespace
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -5,7 +5,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 namespace {
 
@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 
 using trace::Kind;
 
-class WrongClock : public WatchedRaft, public testing::WithParamInterface<int>
+class WrongClock : public WatchedRaft, public ::testing::WithParamInterface<int>
 {
 protected:
     /// n1, n2 and n3 start two seconds after each other.
@@ -38,8 +38,8 @@ protected:
             std::chrono::abs(trace::beginningOf(trace).value() - trace::TimeOfDay(1'700'000'000s)),
             20ms);
         EXPECT_THAT(notesOf(trace),
-                    testing::HasSubstr(GetParam() < 0 ? "behind the explorer's"
-                                                      : "ahead of the explorer's"));
+                    ::testing::HasSubstr(GetParam() < 0 ? "behind the explorer's"
+                                                        : "ahead of the explorer's"));
         EXPECT_FALSE(watcher->world.monitor().anyBroken());
     }
 };
@@ -87,7 +87,7 @@ TEST_P(WrongClock, IsPutRightWithoutAnyMessage)
     expectTrueTimes();
 }
 
-INSTANTIATE_TEST_SUITE_P(Minutes, WrongClock, testing::Values(-30, 30));
+INSTANTIATE_TEST_SUITE_P(Minutes, WrongClock, ::testing::Values(-30, 30));
 
 TEST_F(WatchedRaft, AClockThatWasSetForwardLeavesNoGap)
 {
@@ -140,7 +140,7 @@ TEST_F(WatchedRaft, ADeadNodeSendsNothing)
     });
 }
 
-class ReplacedBeforeTheWatch : public WatchedRaft, public testing::WithParamInterface<std::size_t>
+class ReplacedBeforeTheWatch : public WatchedRaft, public ::testing::WithParamInterface<std::size_t>
 {
 protected:
     ReplacedBeforeTheWatch()
@@ -174,7 +174,7 @@ TEST_P(ReplacedBeforeTheWatch, ThePastWaitsForNoStepOfTheNewProcess)
 TEST_P(ReplacedBeforeTheWatch, NoMessageToTheEarlierProcessStaysInFlight)
 {
     watch(1s);
-    EXPECT_THAT(notesOf(*watcher->trace), testing::HasSubstr("may have arrived"));
+    EXPECT_THAT(notesOf(*watcher->trace), ::testing::HasSubstr("may have arrived"));
     for (const auto& flight : watcher->world.state().flights) {
         EXPECT_GT(flight.sent, Instant(2500ms));
     }
@@ -191,10 +191,10 @@ TEST_P(ReplacedBeforeTheWatch, NoMessageToTheEarlierProcessCountsAsLost)
             EXPECT_FALSE(trace::isLostMessage(drop));
         }
     }
-    EXPECT_THAT(reasons, testing::ElementsAre("unknown"));
+    EXPECT_THAT(reasons, ::testing::ElementsAre("unknown"));
 }
 
-INSTANTIATE_TEST_SUITE_P(EachNode, ReplacedBeforeTheWatch, testing::Values(0U, 1U, 2U));
+INSTANTIATE_TEST_SUITE_P(EachNode, ReplacedBeforeTheWatch, ::testing::Values(0U, 1U, 2U));
 
 TEST_F(WatchedRaft, AMessageThatItsReceiverDropsKeepsItsSender)
 {
@@ -222,4 +222,4 @@ TEST_F(WatchedRaft, TheRunGoesOnIfARestartedNodeIsNeverReached)
 
 } // namespace
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 namespace {
 
 using session::KeepsSteps;
@@ -32,7 +32,8 @@ TEST(Steps, OfRealNodesAreShownToInvariantsOnce)
     const auto taken = watcher.inputs.size();
     pass(20);
     Bytes body;
-    const scenario::SourceText request{"add " + std::to_string(KeepsSteps::reportingAmount)};
+    const scenario::parser::SourceText request{"add "
+                                               + std::to_string(KeepsSteps::reportingAmount)};
     requestOf(request, *plan).value()->encode(body);
     cluster.node(NodeId(1)).ask({clientId(1), 1}, body);
     pass(400);
@@ -51,14 +52,15 @@ TEST(Steps, OfRealNodesAreShownToInvariantsOnce)
 TEST(Steps, OfRealNodesAreRepeatedWithTheirDeadlines)
 {
     const auto plan =
-        prepare(scenario::parseScenario("cluster paxos nodes=3 window=1\n").value()).value();
+        prepare(scenario::parser::parseScenario("cluster paxos nodes=3 window=1\n").value())
+            .value();
     LiveCluster cluster(*plan->protocol, plan->setup, 5);
     LiveWatcher watcher(cluster, plan, cluster::WatchFrom::Oldest);
     for (auto& node : cluster.nodes) {
         node->boot(false);
     }
     Bytes body;
-    requestOf(scenario::SourceText{"put x 1"}, *plan).value()->encode(body);
+    requestOf(scenario::parser::SourceText{"put x 1"}, *plan).value()->encode(body);
     constexpr std::uint32_t clients = 200;
     for (int round = 0; round < 30; ++round) {
         for (std::uint32_t client = 1; round == 10 && client <= clients; ++client) {
@@ -78,4 +80,4 @@ TEST(Steps, OfRealNodesAreRepeatedWithTheirDeadlines)
 }
 
 } // namespace
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -2,7 +2,7 @@
 #include "engine/trace/symptom_log.h"
 #include "tests/engine/real/cluster/mirror/watched_raft.h"
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 namespace {
 
 using FromOutside = WatchedRaft;
@@ -37,4 +37,4 @@ TEST_F(FromOutside, ALostConnectionIsDrawnAsACutAlsoInLaterParts)
 }
 
 } // namespace
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -4,7 +4,7 @@
 
 #include <cstdlib>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 namespace {
 
 using namespace std::chrono_literals;
@@ -32,7 +32,7 @@ public:
         bootAll();
         pass(3s);
         reconnect();
-        for (int round = 0; round < 2 && !testing::Test::HasFailure(); ++round) {
+        for (int round = 0; round < 2 && !::testing::Test::HasFailure(); ++round) {
             for (std::size_t place = 0; place < 3; ++place) {
                 const auto way = m_dice.below(3);
                 watcher.setStalled(place, way == 0);
@@ -120,7 +120,7 @@ private:
     void expectNothingFalse()
     {
         using trace::Kind;
-        ASSERT_THAT(all(Kind::Violation), testing::IsEmpty()) << told();
+        ASSERT_THAT(all(Kind::Violation), ::testing::IsEmpty()) << told();
         for (const auto kind : {Kind::Crash, Kind::Restart, Kind::Pause, Kind::Resume}) {
             for (const auto id : all(kind)) {
                 ASSERT_TRUE(
@@ -185,7 +185,7 @@ private:
                 ASSERT_TRUE(answered.contains(request) || !hasCome(place, at)) << toText(at);
             }
         }
-        EXPECT_THAT(story().present.silent, testing::IsEmpty());
+        EXPECT_THAT(story().present.silent, ::testing::IsEmpty());
         EXPECT_EQ(trace::traceHash(shown()), trace::traceHash(*watcher.trace));
     }
 
@@ -208,4 +208,4 @@ TEST(KnownTruthSeeds, FaultsLeadersAndWaitsAreThoseOfTheSimulation)
 }
 
 } // namespace
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -6,18 +6,18 @@
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/engine/real/cluster/mirror/watched_raft.h"
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 namespace {
 
 using namespace std::chrono_literals;
 
 /// The parameter shifts the faults against the timers and the syncs.
-class UnseenFaults : public WatchedRaft, public testing::WithParamInterface<int>
+class UnseenFaults : public WatchedRaft, public ::testing::WithParamInterface<int>
 {
 protected:
     UnseenFaults()
     {
-        const auto real = std::make_shared<scenario::Plan>(*plan);
+        const auto real = std::make_shared<scenario::parser::Plan>(*plan);
         real->about.origin = trace::realNodesOrigin;
         plan = real;
         bootAll();
@@ -28,18 +28,18 @@ protected:
 
     ClusterNode& afterLeader(std::size_t places) { return *cluster.nodes[(leader + places) % 3]; }
 
-    [[nodiscard]] episodes::Story story() const
+    [[nodiscard]] explain::episodes::Story story() const
     {
         MirroredRun run(plan);
         for (const auto& input : watcher->inputs) {
             run.take(input);
         }
-        return episodes::storyOf(run.trace(), nullptr, EventId(run.trace()->size()), {});
+        return explain::episodes::storyOf(run.trace(), nullptr, EventId(run.trace()->size()), {});
     }
 
     [[nodiscard]] std::string told() const
     {
-        return episodes::textOf(story(), watcher->trace->about());
+        return explain::episodes::textOf(story(), watcher->trace->about());
     }
 
     void freezeLeader()
@@ -61,14 +61,14 @@ TEST_P(UnseenFaults, TwoSlowDisksAreWhyALeaderStepsDown)
     const std::array followers{"n2 and n3", "n1 and n3", "n1 and n2"};
     EXPECT_THAT(
         told(),
-        testing::HasSubstr(std::string("the disks of ") + followers.at(leader) + " were slow"));
+        ::testing::HasSubstr(std::string("the disks of ") + followers.at(leader) + " were slow"));
 }
 
 TEST_P(UnseenFaults, AFrozenLeaderHasNoSlowDisk)
 {
     freezeLeader();
-    EXPECT_THAT(told(), testing::HasSubstr("led before"));
-    EXPECT_THAT(told(), testing::Not(testing::HasSubstr("disk")));
+    EXPECT_THAT(told(), ::testing::HasSubstr("led before"));
+    EXPECT_THAT(told(), ::testing::Not(::testing::HasSubstr("disk")));
 }
 
 TEST_P(UnseenFaults, OneSlowDiskIsNotWhyAFrozenLeaderIsMissed)
@@ -76,7 +76,7 @@ TEST_P(UnseenFaults, OneSlowDiskIsNotWhyAFrozenLeaderIsMissed)
     afterLeader(1).slowDisk(600ms);
     watch(1s + GetParam() * 70ms, true);
     freezeLeader();
-    EXPECT_THAT(told(), testing::Not(testing::HasSubstr("because the disk")));
+    EXPECT_THAT(told(), ::testing::Not(::testing::HasSubstr("because the disk")));
 }
 
 TEST_P(UnseenFaults, TheTimeOfALeaderWithoutARecordIsNoOutage)
@@ -93,20 +93,21 @@ TEST_P(UnseenFaults, TheTimeOfALeaderWithoutARecordIsNoOutage)
     watcher.reset();
     watch(1s, true);
     const auto late = story();
-    for (const auto& each : episodes::flattened(late.episodes)) {
+    for (const auto& each : explain::episodes::flattened(late.episodes)) {
         EXPECT_LT(each.cost.unserved, 1s) << told();
-        EXPECT_FALSE(each.is(episodes::Type::Elected) && (each.former || each.follows)) << told();
+        EXPECT_FALSE(each.is(explain::episodes::Type::Elected) && (each.former || each.follows))
+            << told();
     }
-    EXPECT_THAT(told(), testing::HasSubstr("did before is not recorded"));
+    EXPECT_THAT(told(), ::testing::HasSubstr("did before is not recorded"));
     EXPECT_EQ(late.present.leaders.size(), 1U);
 }
 
 TEST_F(WatchedRaft, ACardClaimsNoMoreThanIsRecorded)
 {
     auto about = plan->about;
-    EXPECT_EQ(picture::unstartedWords(about, nullptr, {}, {}, {}), "not started");
+    EXPECT_EQ(render::unstartedWords(about, nullptr, {}, {}, {}), "not started");
     about.origin = trace::realNodesOrigin;
-    EXPECT_EQ(picture::unstartedWords(about, nullptr, {}, {}, {}), "not seen");
+    EXPECT_EQ(render::unstartedWords(about, nullptr, {}, {}, {}), "not seen");
     cluster.nodes[0]->setSkew(-30ms); // as the delay of a busy connection makes it look
     cluster.nodes[1]->setSkew(-3s);
     bootAll();
@@ -115,7 +116,7 @@ TEST_F(WatchedRaft, ACardClaimsNoMoreThanIsRecorded)
     EXPECT_LT(watcher->world.state().nodes[1].clockOffset, -2s);
 }
 
-INSTANTIATE_TEST_SUITE_P(Shifted, UnseenFaults, testing::Range(0, 8));
+INSTANTIATE_TEST_SUITE_P(Shifted, UnseenFaults, ::testing::Range(0, 8));
 
 } // namespace
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

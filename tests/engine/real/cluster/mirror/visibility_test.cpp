@@ -16,21 +16,22 @@
 #include <gtest/gtest.h>
 
 /// Members that are not seen or were removed, and what checks remember across gaps.
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 namespace {
 
-using episodes::Type;
-using testing::Contains;
-using testing::ElementsAre;
-using testing::IsEmpty;
+using explain::episodes::Type;
+using ::testing::Contains;
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
 
-class PartlySeen : public testing::Test
+class PartlySeen : public ::testing::Test
 {
 protected:
     void start(const std::string& settings)
     {
-        plan = prepare(scenario::parseScenario("cluster " + settings + "\n").value()).value();
-        auto real = std::make_shared<scenario::Plan>(*plan);
+        plan =
+            prepare(scenario::parser::parseScenario("cluster " + settings + "\n").value()).value();
+        auto real = std::make_shared<scenario::parser::Plan>(*plan);
         real->about.origin = trace::realNodesOrigin;
         plan = real;
         watcher.reset();
@@ -63,7 +64,7 @@ protected:
     void ask(const std::string& words, int rounds = 30)
     {
         Bytes body;
-        requestOf(scenario::SourceText{words}, *plan).value()->encode(body);
+        requestOf(scenario::parser::SourceText{words}, *plan).value()->encode(body);
         for (auto& each : nodes->nodes) {
             each->ask({clientId(++m_clients), 1}, body);
         }
@@ -110,13 +111,13 @@ protected:
         return names;
     }
 
-    static episodes::Story storyIn(const trace::TracePtr& trace)
+    static explain::episodes::Story storyIn(const trace::TracePtr& trace)
     {
-        return episodes::storyOf(trace, nullptr, EventId(trace->size()), {});
+        return explain::episodes::storyOf(trace, nullptr, EventId(trace->size()), {});
     }
 
     /// Also fills `run`.
-    episodes::Story story()
+    explain::episodes::Story story()
     {
         run = std::make_unique<MirroredRun>(plan);
         for (const auto& input : watcher->inputs) {
@@ -127,7 +128,7 @@ protected:
 
     std::ptrdiff_t found(Type type)
     {
-        return std::ranges::count(story().findings, type, &episodes::Episode::type);
+        return std::ranges::count(story().findings, type, &explain::episodes::Episode::type);
     }
 
     static void expectRemoved(const trace::TracePtr& trace, NodeId id)
@@ -137,17 +138,17 @@ protected:
         EXPECT_EQ(
             told.present.down.size() + told.present.silent.size() + told.present.unseen.size(), 0U);
         for (const auto& each : told.findings) {
-            EXPECT_FALSE(each.kind == episodes::Kind::Fault && each.open) << each.name();
+            EXPECT_FALSE(each.kind == explain::episodes::Kind::Fault && each.open) << each.name();
         }
-        EXPECT_EQ(picture::unstartedWords(trace->about(), trace.get(), id, told.last, {}),
+        EXPECT_EQ(render::unstartedWords(trace->about(), trace.get(), id, told.last, {}),
                   "removed");
-        picture::OverviewIndex overview(trace);
+        render::OverviewIndex overview(trace);
         overview.grow();
         EXPECT_TRUE(std::ranges::none_of(overview.faultsOf(trace::Kind::Crash, id),
-                                         &picture::TimeSpan::isOpen));
+                                         &render::TimeSpan::isOpen));
     }
 
-    scenario::PlanPtr plan;
+    scenario::parser::PlanPtr plan;
     std::unique_ptr<LiveCluster> nodes;
     std::unique_ptr<LiveWatcher> watcher;
     std::unique_ptr<MirroredRun> run;
@@ -170,7 +171,8 @@ TEST_F(PartlySeen, AMemberThatCameAndWentBeforeTheWatchBreaksNoCheck)
     member(4).crash();
     watch();
     EXPECT_FALSE(watcher->world.seesAll());
-    EXPECT_THAT(episodes::presentOf(story(), plan->about, {}), Contains("n4 is not seen."));
+    EXPECT_THAT(explain::episodes::presentOf(story(), plan->about, {}),
+                Contains("n4 is not seen."));
 
     peersReportRemoval(4);
     const auto steps = watcher->world.monitor().steps();
@@ -252,7 +254,8 @@ TEST_F(PartlySeen, AWriteThatIsGoneAfterAGapIsTold)
         const bool hasSiblings = settings.ends_with("quorum"); // such answers are never judged
         EXPECT_EQ(session::linearizabilityOf(run->trace(), run->world().last(), 100'000)
                       .verdict.standing(),
-                  hasSiblings ? judge::Standing::NotJudged : judge::Standing::Suspect);
+                  hasSiblings ? analysis::checkers::Standing::NotJudged
+                              : analysis::checkers::Standing::Suspect);
         if (!check.empty()) {
             EXPECT_THAT(broken(), Contains(check));
         }
@@ -304,7 +307,8 @@ TEST_F(PartlySeen, AReadIsNotStaleIfItsWriteMayHaveDiedWithARecord)
     ask("get x");
     EXPECT_EQ(found(Type::MissedWrite), 1);
     EXPECT_EQ(found(Type::Stale), 0);
-    EXPECT_EQ(analysis::Model(*run->trace(), run->world().last()).staleReads().size(), 0U);
+    EXPECT_EQ(analysis::requests::Model(*run->trace(), run->world().last()).staleReads().size(),
+              0U);
     EXPECT_THAT(broken(), IsEmpty());
 }
 
@@ -320,7 +324,8 @@ TEST_F(PartlySeen, StaleReadsAreCountedAgainAfterAGap)
     ask("get x");
     EXPECT_EQ(found(Type::MissedWrite), 0);
     EXPECT_EQ(found(Type::Stale), 1);
-    EXPECT_EQ(analysis::Model(*run->trace(), run->world().last()).staleReads().size(), 1U);
+    EXPECT_EQ(analysis::requests::Model(*run->trace(), run->world().last()).staleReads().size(),
+              1U);
 }
 
 TEST_F(PartlySeen, AFailoverLosesAWriteFromBeforeAGap)
@@ -331,8 +336,8 @@ TEST_F(PartlySeen, AFailoverLosesAWriteFromBeforeAGap)
     story();
     const auto losses = run->view().trace->losses().upTo(run->world().last());
     ASSERT_EQ(losses.size(), 1U);
-    EXPECT_THAT(losses[0].text, testing::EndsWith("without the writes of gone"));
+    EXPECT_THAT(losses[0].text, ::testing::EndsWith("without the writes of gone"));
 }
 
 } // namespace
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

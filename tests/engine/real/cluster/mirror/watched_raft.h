@@ -3,7 +3,7 @@
 #include "engine/scenario/parser/binding.h"
 #include "tests/engine/real/cluster/mirror/live_watcher.h"
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 
 /// Three hosted Raft nodes with true clocks, and an explorer that connects with the first watch().
 class WatchedRaft : public ::testing::Test
@@ -32,7 +32,9 @@ protected:
         for (const auto end = cluster.now + time; cluster.now < end;) {
             if (busy) {
                 Bytes body;
-                requestOf(scenario::SourceText{request(++sequence)}, *plan).value()->encode(body);
+                requestOf(scenario::parser::SourceText{request(++sequence)}, *plan)
+                    .value()
+                    ->encode(body);
                 for (auto& each : cluster.nodes) {
                     each->ask({clientId(1), sequence}, body);
                 }
@@ -63,8 +65,8 @@ protected:
         return notes;
     }
 
-    scenario::PlanPtr plan =
-        prepare(scenario::parseScenario("cluster raft nodes=3\n").value()).value();
+    scenario::parser::PlanPtr plan =
+        prepare(scenario::parser::parseScenario("cluster raft nodes=3\n").value()).value();
     LiveCluster cluster{*plan->protocol, plan->setup, 7};
     std::unique_ptr<LiveWatcher> watcher;
     std::uint32_t sequence = 0;
@@ -73,4 +75,4 @@ protected:
     };
 };
 
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-namespace lightcone::mirror {
+namespace lightcone::real::cluster::mirror {
 namespace {
 
 using std::chrono::milliseconds;
@@ -25,7 +25,8 @@ class WatchedSeed
 public:
     WatchedSeed(std::string_view protocol, std::vector<std::string> requests, std::uint64_t seed)
         : m_dice(seed)
-        , m_plan(prepare(scenario::parseScenario(fmt::format("cluster {}\n", protocol)).value())
+        , m_plan(prepare(
+                     scenario::parser::parseScenario(fmt::format("cluster {}\n", protocol)).value())
                      .value())
         , m_cluster(*m_plan->protocol, m_plan->setup, m_dice.next(),
                     m_dice.chance(0.5) ? cluster::InputLogLimits{}
@@ -85,7 +86,7 @@ private:
             Bytes body;
             const auto words = fmt::format(
                 fmt::runtime(m_requests[m_dice.below(m_requests.size())]), m_sequence % 50);
-            requestOf(scenario::SourceText{words}, *m_plan).value()->encode(body);
+            requestOf(scenario::parser::SourceText{words}, *m_plan).value()->encode(body);
             // A client has one operation at a time, so many clients take turns.
             constexpr std::uint32_t clients = 100;
             ++m_sequence;
@@ -205,7 +206,7 @@ private:
     }
 
     Dice m_dice;
-    scenario::PlanPtr m_plan;
+    scenario::parser::PlanPtr m_plan;
     LiveCluster m_cluster;
     LiveWatcher m_watcher;
     std::vector<std::string> m_requests; ///< {}: a number
@@ -250,7 +251,7 @@ struct Other
 };
 
 /// An explorer that sees little of a run reports no violated invariant, for any protocol.
-class OtherProtocols : public testing::TestWithParam<Other>
+class OtherProtocols : public ::testing::TestWithParam<Other>
 {
 };
 
@@ -259,19 +260,20 @@ const std::vector<std::string> transfers{"transfer a b {}", "transfer b a {}", "
 
 INSTANTIATE_TEST_SUITE_P(
     All, OtherProtocols,
-    testing::Values(Other{"raftReads", "raft nodes=3", writesAndReads},
-                    Other{"paxos", "paxos nodes=3", writesAndReads},
-                    Other{"backups", "replication nodes=3", writesAndReads},
-                    Other{"chain", "replication nodes=4 strategy=chain", writesAndReads, 320},
-                    Other{"quorum", "replication nodes=3 strategy=quorum", writesAndReads},
-                    Other{"partitioning", "partitioning", {"put k{} 1", "get k{}", "move 1 s2"}},
-                    Other{"presumedAbort", "two_phase_commit", transfers, 200},
-                    Other{"presumedCommit", "two_phase_commit variant=presumedCommit", transfers},
-                    Other{"presumedNothing", "two_phase_commit variant=presumedNothing", transfers},
-                    Other{"threePhase", "two_phase_commit variant=threePhase", transfers},
-                    Other{"saga", "saga", {"start trip {{price=120}}", "start trip"}},
-                    Other{"choreography", "saga mode=choreographed", {"start trip {{price=120}}"}},
-                    Other{"balancer", "load_balancer", {"fetch k{}"}}),
+    ::testing::Values(
+        Other{"raftReads", "raft nodes=3", writesAndReads},
+        Other{"paxos", "paxos nodes=3", writesAndReads},
+        Other{"backups", "replication nodes=3", writesAndReads},
+        Other{"chain", "replication nodes=4 strategy=chain", writesAndReads, 320},
+        Other{"quorum", "replication nodes=3 strategy=quorum", writesAndReads},
+        Other{"partitioning", "partitioning", {"put k{} 1", "get k{}", "move 1 s2"}},
+        Other{"presumedAbort", "two_phase_commit", transfers, 200},
+        Other{"presumedCommit", "two_phase_commit variant=presumedCommit", transfers},
+        Other{"presumedNothing", "two_phase_commit variant=presumedNothing", transfers},
+        Other{"threePhase", "two_phase_commit variant=threePhase", transfers},
+        Other{"saga", "saga", {"start trip {{price=120}}", "start trip"}},
+        Other{"choreography", "saga mode=choreographed", {"start trip {{price=120}}"}},
+        Other{"balancer", "load_balancer", {"fetch k{}"}}),
     [](const auto& each) { return each.param.name; });
 
 TEST_P(OtherProtocols, ReportNoFalseViolationsWithMissingInputs)
@@ -285,4 +287,4 @@ TEST(LiveWorldSeeds, FiveNodesToo)
 }
 
 } // namespace
-} // namespace lightcone::mirror
+} // namespace lightcone::real::cluster::mirror

@@ -22,10 +22,10 @@ protected:
 
     static bool comes(const std::function<bool()>& holds)
     {
-        return cluster::testing::eventually(holds, std::chrono::seconds(60));
+        return real::cluster::testing::eventually(holds, std::chrono::seconds(60));
     }
 
-    void begin(cluster::testing::Loopback::Plan given = {"raft", {{"nodes", "3"}}, true})
+    void begin(real::cluster::testing::Loopback::Plan given = {"raft", {{"nodes", "3"}}, true})
     {
         nodes.emplace(std::move(given));
         plan = nodes->plan();
@@ -34,7 +34,7 @@ protected:
 
     void watch(Follows kind = Follows::Steps)
     {
-        run = connect(plan, {}).value();
+        run = real::cluster::connect(plan, {}).value();
         ASSERT_TRUE(comes([&] {
             const auto now = run->snapshot();
             return now.following.kind == kind
@@ -102,7 +102,7 @@ protected:
     void put(int keys, std::size_t bytes)
     {
         boost::asio::io_context io;
-        cluster::testing::AskingClient client(io, *nodes->cluster.protocol);
+        real::cluster::testing::AskingClient client(io, *nodes->cluster.protocol);
         for (int i = 0; i < keys; ++i) {
             const auto words = fmt::format("put k{} {}", i, std::string(bytes, 'v'));
             ASSERT_EQ(client.ask(nodes->cluster.members.front().peer, words).answer,
@@ -120,9 +120,9 @@ protected:
         });
     }
 
-    cluster::testing::TemporaryDirectory flights;
+    real::cluster::testing::TemporaryDirectory flights;
     std::optional<Nodes> nodes;
-    ConnectPlan plan;
+    real::cluster::ConnectPlan plan;
     std::unique_ptr<Session> run;
 };
 
@@ -182,7 +182,7 @@ TEST_F(Connecting, ALinkThatOnlyOneEndHasHealedIsShownAsCut)
     ASSERT_TRUE(comesToFaults(1));
     nodes->run([&] {
         auto& host = nodes->cluster.daemons.at(NodeId(2))->host();
-        host.injectFault(faults::Heal{NodeId(1), NodeId(2)}, "ann", "heal n1 n2").value();
+        host.injectFault(faults::network::Heal{NodeId(1), NodeId(2)}, "ann", "heal n1 n2").value();
     });
     ASSERT_TRUE(comes([&] { return count(trace::Kind::Heal) == 1; }));
     ASSERT_TRUE(comes([&] { return count(trace::Kind::Cut) == 2 && state().links.size() == 2; }));
@@ -199,7 +199,7 @@ TEST_F(Connecting, PastTheLimitItOnlyPolls)
     ASSERT_TRUE(comesToFaults(1));
     put(1, 50'000);
     ASSERT_TRUE(comes([&] { return run->snapshot().following.kind == Follows::PollsOnly; }));
-    run = connect(plan, {}).value();
+    run = real::cluster::connect(plan, {}).value();
     const auto first = run->snapshot();
     EXPECT_EQ(first.following.kind, Follows::PollsOnly);
     EXPECT_GT(first.following.bytes, plan.mostStateBytes);
@@ -223,8 +223,9 @@ TEST_F(Connecting, ALargeStateFollowsTheStatusAndIsDrawnInPart)
     put(100, 100'000);
     const auto status = nodes->run([&] { return nodes->cluster.daemons.at(NodeId(1))->status(); });
     EXPECT_NEAR(static_cast<double>(status.stateBytes), 20e6, 2e6) << "the log and the store";
-    const ClusterHealth health{.members = {{.status = status}}};
-    EXPECT_EQ(followingFor(health, plan.mostStateBytes, false).kind, Follows::PollsFirst);
+    const real::cluster::ClusterHealth health{.members = {{.status = status}}};
+    EXPECT_EQ(real::cluster::followingFor(health, plan.mostStateBytes, false).kind,
+              Follows::PollsFirst);
     watch();
     act("request put x 1");
     ASSERT_TRUE(comes([&] { return count(trace::Kind::Reply) == 1; }));
@@ -249,10 +250,11 @@ TEST_F(Connecting, ALargeStateFollowsTheStatusAndIsDrawnInPart)
 
 TEST_F(Connecting, ALargeNodeOfTheLastReleaseIsOnlyPolled)
 {
-    ClusterHealth health{.members = {{.status = {.dataBytes = 35'000'000}}}};
-    EXPECT_EQ(followingFor(health, plan.mostStateBytes, true).kind, Follows::Steps);
+    real::cluster::ClusterHealth health{.members = {{.status = {.dataBytes = 35'000'000}}}};
+    EXPECT_EQ(real::cluster::followingFor(health, plan.mostStateBytes, true).kind, Follows::Steps);
     health.members[0].status.dataBytes *= 3;
-    EXPECT_EQ(followingFor(health, plan.mostStateBytes, true).kind, Follows::PollsOnly);
+    EXPECT_EQ(real::cluster::followingFor(health, plan.mostStateBytes, true).kind,
+              Follows::PollsOnly);
 }
 
 TEST_F(Connecting, AStateThatIsSlowToCopyIsOnlyPolled)
@@ -261,11 +263,12 @@ TEST_F(Connecting, AStateThatIsSlowToCopyIsOnlyPolled)
     for (int key = 0; key < 40'000; ++key) {
         store[key].resize(400);
     }
-    const auto bytes = cluster::estimatedBytes({&describe::layoutOf<decltype(store)>(), &store},
-                                               cluster::SizeOf::Copy);
-    const ClusterHealth health{
+    const auto bytes = real::cluster::estimatedBytes(
+        {&describe::layoutOf<decltype(store)>(), &store}, real::cluster::SizeOf::Copy);
+    const real::cluster::ClusterHealth health{
         .members = {{.status = {.copiedBytes = static_cast<std::int64_t>(bytes)}}}};
-    EXPECT_EQ(followingFor(health, plan.mostStateBytes, true).kind, Follows::PollsOnly);
+    EXPECT_EQ(real::cluster::followingFor(health, plan.mostStateBytes, true).kind,
+              Follows::PollsOnly);
 }
 
 TEST_F(Connecting, ANodeThatIsDownAlreadyIsMissingSinceItsPeersLostIt)
@@ -275,7 +278,7 @@ TEST_F(Connecting, ANodeThatIsDownAlreadyIsMissingSinceItsPeersLostIt)
     ASSERT_TRUE(comes([&] { return count(trace::Kind::Deliver, NodeId(3)) > 5; }));
     nodes->run([&] { nodes->cluster.stop(NodeId(3)); });
     ASSERT_TRUE(eventSaying("lost its connection to n3"));
-    run = connect(plan, {}).value();
+    run = real::cluster::connect(plan, {}).value();
     const auto missing = eventSaying(trace::contactNoteText(false, {}));
     const auto lost = eventSaying("lost its connection to n3");
     ASSERT_TRUE(missing && lost);
@@ -283,11 +286,11 @@ TEST_F(Connecting, ANodeThatIsDownAlreadyIsMissingSinceItsPeersLostIt)
 }
 
 /// The nodes seem to be some seconds further than the steps that they have sent.
-class MonitorAhead final : public ClusterMonitor
+class MonitorAhead final : public real::cluster::ClusterMonitor
 {
 public:
-    explicit MonitorAhead(const ConnectPlan& plan)
-        : m_real(monitorCluster(plan))
+    explicit MonitorAhead(const real::cluster::ConnectPlan& plan)
+        : m_real(real::cluster::monitorCluster(plan))
     {
     }
 
@@ -312,7 +315,7 @@ public:
     std::atomic<bool> alarms = false;
 
 private:
-    std::unique_ptr<ClusterMonitor> m_real;
+    std::unique_ptr<real::cluster::ClusterMonitor> m_real;
 };
 
 TEST_F(Connecting, ARunThatStaysBehindRecordsConditions)
@@ -326,8 +329,9 @@ TEST_F(Connecting, ARunThatStaysBehindRecordsConditions)
     const auto parameters = run->snapshot().branch().trace->about().parameters;
     Bytes encoded;
     describe::encode(parameters, encoded);
-    run = liveSession(
-        {.plan = livePlan(card.id, cluster::announcedShapes(card, parameters), {}, encoded)
+    run = real::cluster::liveSession(
+        {.plan = real::cluster::livePlan(card.id, real::cluster::announcedShapes(card, parameters),
+                                         {}, encoded)
                      .value()
                      .plan,
          .members = nodes->cluster.members,
@@ -374,7 +378,7 @@ TEST_F(Connecting, AReplacedNodeIsSeenToReturn)
     restart(NodeId(2), [&] {
         const auto directory = nodes->cluster.directory.path / "2";
         std::filesystem::remove_all(directory);
-        cluster::beginReplacement(cluster::posixFilesystem(), directory, 1).value();
+        real::cluster::beginReplacement(real::cluster::posixFilesystem(), directory, 1).value();
     });
     EXPECT_TRUE(comes([&] { return count(trace::Kind::Restart, NodeId(2)) == 1; }));
 }
@@ -383,12 +387,12 @@ TEST_F(Connecting, NodesOfTwoReleasesAreFollowedAndOtherParametersArePolled)
 {
     auto second =
         std::make_shared<std::pair<std::string, std::string>>("checksNewMajority", "false");
-    begin(
-        {"raft", {{"nodes", "3"}}, false, [second](cluster::DaemonPlan& node) {
-             if (node.self == NodeId(2)) {
-                 node.setup = cluster::testing::setupOf(*node.protocol, {{"nodes", "3"}, *second});
-             }
-         }});
+    begin({"raft", {{"nodes", "3"}}, false, [second](real::cluster::DaemonPlan& node) {
+               if (node.self == NodeId(2)) {
+                   node.setup =
+                       real::cluster::testing::setupOf(*node.protocol, {{"nodes", "3"}, *second});
+               }
+           }});
     watch();
     EXPECT_TRUE(comes([&] { return count(trace::Kind::Deliver, NodeId(2)) > 5; }));
     EXPECT_EQ(count(trace::Kind::Gap), 0);
@@ -399,10 +403,10 @@ TEST_F(Connecting, NodesOfTwoReleasesAreFollowedAndOtherParametersArePolled)
 TEST_F(Connecting, GivenAddressesWinOverThoseThatNodesName)
 {
     // The nodes move to other ports, and go on naming the closed ones.
-    begin({"raft", {{"nodes", "3"}}, false, [](cluster::DaemonPlan& node) {
+    begin({"raft", {{"nodes", "3"}}, false, [](real::cluster::DaemonPlan& node) {
                node.peer.port = node.control->port = 0;
            }});
-    cluster::ClientPlan client{
+    real::cluster::ClientPlan client{
         .findProtocol = [](std::string_view id) { return node::findProtocol(id); }};
     plan.addresses.clear();
     for (const auto id : {NodeId(3), NodeId(1), NodeId(2)}) {
@@ -416,13 +420,13 @@ TEST_F(Connecting, GivenAddressesWinOverThoseThatNodesName)
     EXPECT_EQ(run->snapshot().nodes[2].address, plan.addresses[0]);
 
     boost::asio::io_context io;
-    const auto opened = cluster::openCluster(io, client).value();
+    const auto opened = real::cluster::openCluster(io, client).value();
     const auto& protocol = opened->protocol();
     const auto get = protocol.payload(node::PayloadRole::Request,
                                       describe::parse(protocol.card().request, "get x").value());
     for (const auto id : opened->servers()) {
-        EXPECT_TRUE(
-            comes([&] { return cluster::askAndWait(io, *opened, get.value(), id).by == id; }));
+        EXPECT_TRUE(comes(
+            [&] { return real::cluster::askAndWait(io, *opened, get.value(), id).by == id; }));
     }
 
     nodes->run([&] { nodes->cluster.stop(NodeId(3)); });

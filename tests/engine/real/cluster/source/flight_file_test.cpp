@@ -32,12 +32,13 @@ namespace {
 using namespace std::chrono_literals;
 using testing::HasSubstr;
 
-class FlightOfAnotherBuild : public mirror::WatchedRaft
+class FlightOfAnotherBuild : public real::cluster::mirror::WatchedRaft
 {
 protected:
-    static scenario::PlanPtr planFor(const std::string& cluster)
+    static scenario::parser::PlanPtr planFor(const std::string& cluster)
     {
-        return prepare(scenario::parseScenario("cluster " + cluster + "\n").value()).value();
+        return prepare(scenario::parser::parseScenario("cluster " + cluster + "\n").value())
+            .value();
     }
 
     /// Records an idle second and a busy one, if the protocol takes puts.
@@ -50,7 +51,7 @@ protected:
         bootAll();
         watch(1s);
         idle = watcher->world.last();
-        watch(500ms, requestOf(scenario::SourceText{"put x 1"}, *plan).has_value());
+        watch(500ms, requestOf(scenario::parser::SourceText{"put x 1"}, *plan).has_value());
         watch(1s);
         std::filesystem::remove_all(settings.folder);
         record.emplace(plan, settings, "demo");
@@ -68,7 +69,7 @@ protected:
         namespace formats = trace::formats;
         const auto entries = flightEntries(settings.folder);
         for (const auto& entry : entries) {
-            const auto bytes = cluster::posixFilesystem().read(entry.path).value();
+            const auto bytes = real::cluster::posixFilesystem().read(entry.path).value();
             auto out = bytes.substr(0, 8);
             for (std::size_t at = 8; at < bytes.size();) {
                 const auto header = formats::readHeader(BytesView(bytes).substr(at)).value();
@@ -101,7 +102,7 @@ protected:
                 state->fields.resize(state->fieldIndex("feeds").value());
                 card.state = state;
                 card.behaviour = head.protocol == "raft" ? 6 : 7;
-                head.shapes = cluster::watchedShapes(card);
+                head.shapes = real::cluster::watchedShapes(card);
                 head.parameters.clear();
                 describe::encode(planFor(line)->setup->parameters, head.parameters);
             },
@@ -134,9 +135,9 @@ protected:
 
     static void forgetProtocol(StoredFlightHead& head) { head.protocol = "gone"; }
 
-    cluster::testing::TemporaryDirectory directory;
+    real::cluster::testing::TemporaryDirectory directory;
     WatchSettings settings{.folder = directory.path / "flights"};
-    std::optional<LiveRecord> record;
+    std::optional<real::cluster::LiveRecord> record;
     EventId idle;
 };
 
@@ -201,8 +202,9 @@ protected:
         bootAll();
         watch(1s);
         watch(1200ms, true);
-        watcher = std::make_unique<mirror::LiveWatcher>(cluster, plan, cluster::WatchFrom::Now);
-        EXPECT_TRUE(cluster::testing::eventually(
+        watcher = std::make_unique<real::cluster::mirror::LiveWatcher>(
+            cluster, plan, real::cluster::WatchFrom::Now);
+        EXPECT_TRUE(real::cluster::testing::eventually(
             [&] {
                 watch(10ms); // other threads encode the checkpoints
                 return watcher->world.seesAll();
@@ -216,13 +218,13 @@ protected:
     void recordFrom(std::size_t first, std::uint64_t maxBacklog = UINT64_MAX)
     {
         std::filesystem::create_directories(settings.folder / "demo");
-        mirror::World world(plan);
-        std::optional<FlightFile> file;
+        real::cluster::mirror::World world(plan);
+        std::optional<real::cluster::FlightFile> file;
         for (std::size_t i = 0; i < watcher->inputs.size(); ++i) {
             if (i == first) {
-                file = FlightFile::create(cluster::posixFilesystem(),
-                                          settings.folder / "demo" / flightPartName(1), world,
-                                          false, maxBacklog)
+                file = real::cluster::FlightFile::create(
+                           real::cluster::posixFilesystem(),
+                           settings.folder / "demo" / flightPartName(1), world, false, maxBacklog)
                            .value();
             }
             world.take(watcher->inputs[i], nullptr);
@@ -236,7 +238,8 @@ protected:
         ASSERT_GT(world.largestState(), std::size_t{2} << 20);
         ASSERT_TRUE(file.value().finish());
         repeated = openRecording(rewrite([](auto&) {}, false)).value();
-        ASSERT_TRUE(std::dynamic_pointer_cast<const mirror::MirroredStates>(repeated.states));
+        ASSERT_TRUE(std::dynamic_pointer_cast<const real::cluster::mirror::MirroredStates>(
+            repeated.states));
         stored = openRecording(rewrite(forgetProtocol, false)).value();
         last = EventId(repeated.trace->size());
         EXPECT_FALSE(trace::firstDifference(*stored.trace, EventId(stored.trace->size()),
@@ -288,13 +291,14 @@ TEST_F(LargeFlight, AnswersQueriesFromItsStoredStates)
 {
     recordFrom(0);
     const auto asked =
-        query::Query::parse(
+        analysis::query::Query::parse(
             "n2.commitIndex < n1.commitIndex or n3.logStart > 1 or n1.commitIndex < n3.commitIndex",
-            query::Context::of(plan->about, query::Scope::Both))
+            analysis::query::Context::of(plan->about, analysis::query::Scope::Both))
             .value();
     const auto periodsIn = [&](const Recording& run) {
-        std::vector<query::Period> periods;
-        EXPECT_TRUE(query::addPeriods(asked, {run.trace, run.states.get(), last}, {}, periods));
+        std::vector<analysis::query::Period> periods;
+        EXPECT_TRUE(
+            analysis::query::addPeriods(asked, {run.trace, run.states.get(), last}, {}, periods));
         return periods;
     };
     const auto periods = periodsIn(stored);

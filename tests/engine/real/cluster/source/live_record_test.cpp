@@ -22,7 +22,7 @@ using namespace std::chrono_literals;
 using testing::HasSubstr;
 using trace::Kind;
 
-class LongRun : public mirror::WatchedRaft
+class LongRun : public real::cluster::mirror::WatchedRaft
 {
 protected:
     LongRun()
@@ -34,7 +34,7 @@ protected:
         watch(1s);
     }
 
-    void feed(LiveRecord& record, bool needed = false)
+    void feed(real::cluster::LiveRecord& record, bool needed = false)
     {
         for (const auto& input : watcher->inputs) {
             record.take(input);
@@ -46,7 +46,7 @@ protected:
 
     void recordAll()
     {
-        LiveRecord record(plan, settings, "demo");
+        real::cluster::LiveRecord record(plan, settings, "demo");
         feed(record);
     }
 
@@ -75,14 +75,16 @@ protected:
         return entries;
     }
 
-    void trigger(LiveRecord& record, const std::string& text, Duration around)
+    void trigger(real::cluster::LiveRecord& record, const std::string& text, Duration around)
     {
         record.stretches().setTrigger(
             {text, around, around},
-            query::Query::parse(text, query::Context::of(plan->about, query::Scope::Both)).value());
+            analysis::query::Query::parse(
+                text, analysis::query::Context::of(plan->about, analysis::query::Scope::Both))
+                .value());
     }
 
-    cluster::testing::TemporaryDirectory directory;
+    real::cluster::testing::TemporaryDirectory directory;
     WatchSettings settings{.folder = directory.path / "flights"};
     std::uint64_t longest = 0;
 };
@@ -90,12 +92,13 @@ protected:
 TEST_F(LongRun, KeepsItsNewestEventsInTheWindow)
 {
     settings.mostEvents = 1000;
-    LiveRecord record(plan, settings, "demo");
+    real::cluster::LiveRecord record(plan, settings, "demo");
     feed(record);
     EXPECT_LT(longest, 1050U);
     const auto& mirrored = record.mirrored();
     EXPECT_THAT(notesOf(*mirrored.trace()), HasSubstr("a later part of a run"));
-    expectTheSameEnd({mirrored.trace(), std::make_shared<mirror::MirroredStates>(mirrored.view())});
+    expectTheSameEnd({mirrored.trace(),
+                      std::make_shared<real::cluster::mirror::MirroredStates>(mirrored.view())});
 }
 
 TEST_F(LongRun, SaysInEachPartWhichNodeIsSilent)
@@ -110,12 +113,12 @@ TEST_F(LongRun, SaysInEachPartWhichNodeIsSilent)
     };
     settings.mostEvents = settings.partEvents = (watcher->trace->size() - before) / 2;
     {
-        LiveRecord record(plan, settings, "demo");
+        real::cluster::LiveRecord record(plan, settings, "demo");
         feed(record);
         EXPECT_LT(record.mirrored().world().now(), Instant(3500ms));
         EXPECT_EQ(silences(*record.mirrored().trace()), 1);
     }
-    const auto last = openFlight(files().front().path).value();
+    const auto last = real::cluster::openFlight(files().front().path).value();
     EXPECT_LT((*last.trace)[EventId(last.trace->size())].at, Instant(3500ms));
     EXPECT_EQ(silences(*last.trace), 1);
 }
@@ -123,11 +126,11 @@ TEST_F(LongRun, SaysInEachPartWhichNodeIsSilent)
 TEST_F(LongRun, KeepsItsEventsAndItsRecordingWhenAMemberIsAdded)
 {
     const auto grown =
-        prepare(scenario::parseScenario("cluster raft nodes=3 spares=1\n").value()).value();
+        prepare(scenario::parser::parseScenario("cluster raft nodes=3 spares=1\n").value()).value();
     for (const bool shortened : {false, true}) {
         settings.mostEvents = shortened ? 1000 : 1'000'000;
         {
-            LiveRecord record(plan, settings, "demo");
+            real::cluster::LiveRecord record(plan, settings, "demo");
             record.mirrored().trace()->annotations().put(trace::Annotation{EventId(5), {}, "look"});
             for (std::size_t i = 0; i < watcher->inputs.size(); ++i) {
                 record.take(watcher->inputs[i]);
@@ -140,9 +143,10 @@ TEST_F(LongRun, KeepsItsEventsAndItsRecordingWhenAMemberIsAdded)
             EXPECT_EQ(run.trace()->about().members.size(), 4U);
             EXPECT_EQ(run.trace()->size() == watcher->trace->size(), !shortened);
             EXPECT_EQ(run.trace()->annotations().upTo(EventId(5)).size(), shortened ? 0U : 1U);
-            expectTheSameEnd({run.trace(), std::make_shared<mirror::MirroredStates>(run.view())});
+            expectTheSameEnd(
+                {run.trace(), std::make_shared<real::cluster::mirror::MirroredStates>(run.view())});
         }
-        const auto last = openFlight(files().front().path).value();
+        const auto last = real::cluster::openFlight(files().front().path).value();
         EXPECT_EQ(last.trace->about().members.size(), 4U);
         expectTheSameEnd(last);
     }
@@ -152,7 +156,7 @@ TEST_F(LongRun, GrowsFurtherWhileItsPastIsNeededAndSavesNotes)
 {
     settings.mostEvents = 1000;
     {
-        LiveRecord record(plan, settings, "demo");
+        real::cluster::LiveRecord record(plan, settings, "demo");
         record.mirrored().trace()->annotations().put(trace::Annotation{EventId(5), {}, "look"});
         feed(record, true);
     }
@@ -164,7 +168,7 @@ TEST_F(LongRun, GrowsFurtherWhileItsPastIsNeededAndSavesNotes)
 
 TEST_F(LongRun, SurvivesACrashAndIsOfferedOnce)
 {
-    LiveRecord record(plan, settings, "../demo");
+    real::cluster::LiveRecord record(plan, settings, "../demo");
     feed(record);
     const auto growing = files(FlightEntry::Kind::Growing).at(0);
     EXPECT_FALSE(removeFlightEntry(growing));
@@ -218,7 +222,7 @@ TEST_F(LongRun, ADamagedPartOpensUpToTheDamage)
 TEST_F(LongRun, TheRecorderSaysWhenItCannotWriteAndTriesAgain)
 {
     ASSERT_TRUE(writeFile(settings.folder, "no folder"));
-    LiveRecord record(plan, settings, "demo");
+    real::cluster::LiveRecord record(plan, settings, "demo");
     feed(record);
     EXPECT_THAT(record.status().problem, HasSubstr("cannot write"));
     std::filesystem::remove(settings.folder);
@@ -235,7 +239,7 @@ TEST_F(LongRun, IsKeptAroundATriggerOnce)
 {
     settings.mostEvents = 8000;
     {
-        LiveRecord record(plan, settings, "demo");
+        real::cluster::LiveRecord record(plan, settings, "demo");
         trigger(record, "n1.commitIndex > 150", 500ms);
         feed(record);
     }
@@ -270,7 +274,7 @@ TEST(LateClock, IsPutRightInAnOlderFileOnce)
     EXPECT_NE(correctLateClocks(opened), "");
     EXPECT_LT((*opened.trace)[last].at, Instant(46s));
     EXPECT_LT(opened.states->at(last).nodes[1].timers.at(0).due, Instant(46s));
-    const cluster::testing::TemporaryDirectory directory;
+    const real::cluster::testing::TemporaryDirectory directory;
     ASSERT_TRUE(saveRecording(opened, directory.path / "again.lightcone"));
     auto again = openRecording(directory.path / "again.lightcone").value();
     EXPECT_EQ(correctLateClocks(again), "");

@@ -30,7 +30,7 @@ using trace::Kind;
 
 bool eventually(const std::function<bool()>& holds)
 {
-    return cluster::testing::eventually(holds, milliseconds(60'000));
+    return real::cluster::testing::eventually(holds, milliseconds(60'000));
 }
 
 std::uint64_t countOf(const Session& session, const std::function<bool(const trace::Event&)>& is)
@@ -95,7 +95,7 @@ std::size_t connected(const Session& session)
         std::ranges::count(snapshot.nodes, LiveNode::State::Connected, &LiveNode::state));
 }
 
-cluster::testing::Loopback::Plan three(bool allowFaults = true)
+real::cluster::testing::Loopback::Plan three(bool allowFaults = true)
 {
     return {"raft", {{"nodes", "3"}}, allowFaults};
 }
@@ -103,7 +103,7 @@ cluster::testing::Loopback::Plan three(bool allowFaults = true)
 TEST(LiveSession, WatchesAnElectionAndARequest)
 {
     Nodes nodes(three());
-    auto session = connect(nodes.plan(), {});
+    auto session = real::cluster::connect(nodes.plan(), {});
     ASSERT_TRUE(session) << session.error().text();
     auto& run = **session;
     ASSERT_TRUE(eventually([&] { return connected(run) == 3; }));
@@ -141,11 +141,11 @@ class CrowdedSession : public testing::Test
 protected:
     CrowdedSession()
     {
-        cluster::ClientPlan plan;
-        plan.addresses = {cluster::parseAddress(nodes.cluster.members.front().peer).value()};
+        real::cluster::ClientPlan plan;
+        plan.addresses = {real::cluster::parseAddress(nodes.cluster.members.front().peer).value()};
         plan.findProtocol = [](std::string_view id) { return node::findProtocol(id); };
         plan.settings.timeout = plan.settings.patience = std::chrono::seconds(60);
-        others = cluster::openCluster(io, plan).value();
+        others = real::cluster::openCluster(io, plan).value();
         EXPECT_TRUE(eventually([&] { return connected(*run) == 1; }));
     }
 
@@ -164,7 +164,7 @@ protected:
             others->submit(others->addClient(), bodyOf("put other 1"),
                            [&](const auto&) { --open; });
         }
-        ASSERT_TRUE(cluster::testing::runUntil(io, [&] { return open == 0; }));
+        ASSERT_TRUE(real::cluster::testing::runUntil(io, [&] { return open == 0; }));
     }
 
     /// The end of the operation that the explorer's act has caused, as the window finds it.
@@ -186,9 +186,9 @@ protected:
     }
 
     Nodes nodes{{"raft", {{"nodes", "1"}}}};
-    std::unique_ptr<Session> run = connect(nodes.plan(), {}).value();
+    std::unique_ptr<Session> run = real::cluster::connect(nodes.plan(), {}).value();
     boost::asio::io_context io;
-    std::unique_ptr<cluster::ClusterClient> others;
+    std::unique_ptr<real::cluster::ClusterClient> others;
 };
 
 TEST_F(CrowdedSession, TheExplorerRenewsItsSessionAndStaysOneClient)
@@ -220,9 +220,9 @@ TEST_F(CrowdedSession, TheExplorerRenewsItsSessionAndStaysOneClient)
 
 TEST_F(CrowdedSession, AnotherClientsWriteInAnExpiredSessionIsNotShownAsDone)
 {
-    const auto first = cluster::askAndWait(io, *others, bodyOf("put x 1")).request;
+    const auto first = real::cluster::askAndWait(io, *others, bodyOf("put x 1")).request;
     crowdOut();
-    const auto second = cluster::askAndWait(io, *others, bodyOf("put x 2")).request;
+    const auto second = real::cluster::askAndWait(io, *others, bodyOf("put x 2")).request;
     ASSERT_EQ(second.client, first.client);
     const auto endedAs = [&](node::Answer answer) {
         return saw(*run, [&](const trace::Event& event) {
@@ -265,11 +265,11 @@ TEST(LiveSession, RepeatsTheStepsOfAReplacedNode)
         nodes.cluster.stop(NodeId(3));
         const auto directory = nodes.cluster.directory.path / "2";
         std::filesystem::remove_all(directory);
-        cluster::beginReplacement(cluster::posixFilesystem(), directory, 1).value();
+        real::cluster::beginReplacement(real::cluster::posixFilesystem(), directory, 1).value();
         nodes.cluster.start(replaced);
         return 0;
     });
-    auto session = connect(nodes.plan(), {});
+    auto session = real::cluster::connect(nodes.plan(), {});
     ASSERT_TRUE(session) << session.error().text();
     auto& run = **session;
     ASSERT_TRUE(eventually([&] { return connected(run) == 2; })) << nodesOf(run);
@@ -297,7 +297,7 @@ TEST(LiveSession, RepeatsTheStepsOfAReplacedNode)
 TEST(LiveSession, SeesACrashAndFindsTheNodeAgain)
 {
     Nodes nodes(three());
-    auto session = connect(nodes.plan(), {});
+    auto session = real::cluster::connect(nodes.plan(), {});
     ASSERT_TRUE(session) << session.error().text();
     auto& run = **session;
     // A connection is not enough: if a node ends before it has sent anything, nothing is known
@@ -336,7 +336,7 @@ TEST(LiveSession, SeesACrashAndFindsTheNodeAgain)
 TEST(LiveSession, IsolatesAndHealsTheLeader)
 {
     Nodes nodes(three());
-    auto session = connect(nodes.plan(), {});
+    auto session = real::cluster::connect(nodes.plan(), {});
     ASSERT_TRUE(session) << session.error().text();
     auto& run = **session;
     ASSERT_TRUE(eventually([&] { return connected(run) == 3; }));
@@ -360,7 +360,7 @@ TEST(LiveSession, IsolatesAndHealsTheLeader)
 TEST(LiveSession, NodesAndWindowAgreeOnTheSettingsOfLinks)
 {
     Nodes nodes(three());
-    const auto session = connect(nodes.plan(), {}).value();
+    const auto session = real::cluster::connect(nodes.plan(), {}).value();
     auto& run = *session;
     ASSERT_TRUE(eventually([&] { return connected(run) == 3; }));
     std::uint64_t acts = 0;
@@ -388,7 +388,7 @@ TEST(LiveSession, NodesAndWindowAgreeOnTheSettingsOfLinks)
 TEST(LiveSession, SaysWhyAFaultIsImpossible)
 {
     Nodes nodes(three(false));
-    auto session = connect(nodes.plan(), {});
+    auto session = real::cluster::connect(nodes.plan(), {});
     ASSERT_TRUE(session) << session.error().text();
     auto& run = **session;
     ASSERT_TRUE(eventually([&] { return connected(run) == 3; }));
@@ -406,7 +406,7 @@ TEST(LiveSession, SaysWhyAFaultIsImpossible)
 TEST(LiveSession, CanStepWhilePaused)
 {
     Nodes nodes(three());
-    auto session = connect(nodes.plan(), {});
+    auto session = real::cluster::connect(nodes.plan(), {});
     ASSERT_TRUE(session) << session.error().text();
     auto& run = **session;
     ASSERT_TRUE(eventually([&] { return connected(run) == 3; }));
@@ -433,7 +433,7 @@ TEST(LiveSession, CanStepWhilePaused)
 TEST(LiveSession, CanBeSavedAndOpened)
 {
     Nodes nodes(three());
-    auto session = connect(nodes.plan(), {});
+    auto session = real::cluster::connect(nodes.plan(), {});
     ASSERT_TRUE(session) << session.error().text();
     auto& run = **session;
     ASSERT_TRUE(eventually([&] { return connected(run) == 3; }));
@@ -445,7 +445,7 @@ TEST(LiveSession, CanBeSavedAndOpened)
     })) << run.snapshot().problem;
     run.pause();
     ASSERT_TRUE(eventually([&] { return !run.snapshot().running; }));
-    const cluster::testing::TemporaryDirectory directory;
+    const real::cluster::testing::TemporaryDirectory directory;
     const auto path = (directory.path / "run.lightcone").string();
     const auto saved = run.save(path, {});
     ASSERT_TRUE(saved) << saved.error().text();
@@ -470,7 +470,7 @@ TEST(LiveSession, CanBeSavedAndOpened)
 TEST(LiveSession, SimulationKeepsLinkAndDiskFaults)
 {
     Nodes nodes(three());
-    auto session = connect(nodes.plan(), {});
+    auto session = real::cluster::connect(nodes.plan(), {});
     ASSERT_TRUE(session) << session.error().text();
     auto& run = **session;
     ASSERT_TRUE(eventually([&] { return connected(run) == 3; }));
@@ -513,7 +513,7 @@ TEST(LiveSession, SimulationKeepsLinkAndDiskFaults)
 TEST(LiveSession, ContinuesAsASimulation)
 {
     Nodes nodes(three());
-    auto session = connect(nodes.plan(), {});
+    auto session = real::cluster::connect(nodes.plan(), {});
     ASSERT_TRUE(session) << session.error().text();
     auto& run = **session;
     ASSERT_TRUE(eventually([&] { return connected(run) == 3; }));
@@ -550,7 +550,7 @@ TEST(LiveSession, ContinuesAsASimulation)
     ASSERT_TRUE(end);
     EXPECT_EQ(leadersIn(*end), 2u) << "the crashed one, as it was, and a new one";
     EXPECT_TRUE(state(EventId(begun.value / 2))) << "what was live can still be looked at";
-    const cluster::testing::TemporaryDirectory directory;
+    const real::cluster::testing::TemporaryDirectory directory;
     const auto path = (directory.path / "what_if.lightcone").string();
     const auto saved = run.save(path, {});
     ASSERT_TRUE(saved) << saved.error().text();
@@ -573,7 +573,7 @@ TEST(LiveSession, ContinuesAsASimulation)
 TEST(LiveSession, FollowsTheNodesWhileASimulationRunsAtFullSpeed)
 {
     Nodes nodes(three());
-    const auto session = connect(nodes.plan(), {}).value();
+    const auto session = real::cluster::connect(nodes.plan(), {}).value();
     auto& run = *session;
     ASSERT_TRUE(eventually([&] { return !run.whyNot("isolate leader"); }));
     run.fork(EventId(run.snapshot().branch().events), "what if");
@@ -598,12 +598,13 @@ TEST(LiveSession, FollowsTheNodesWhileASimulationRunsAtFullSpeed)
 TEST(LiveSession, SimulationAndFileKeepUnjudgedInvariants)
 {
     Nodes nodes({"paxos", {{"nodes", "3"}}, true});
-    auto session = connect(nodes.plan(), {});
+    auto session = real::cluster::connect(nodes.plan(), {});
     ASSERT_TRUE(session) << session.error().text();
     auto& run = **session;
     const auto validity = [](const Snapshot& snapshot) {
-        return *std::ranges::find_if(
-            snapshot.checks, [](const judge::Check& each) { return each.card.name == "validity"; });
+        return *std::ranges::find_if(snapshot.checks, [](const analysis::checkers::Check& each) {
+            return each.card.name == "validity";
+        });
     };
     ASSERT_TRUE(eventually([&] { return connected(run) == 3; }));
     nodes.run([&] {
@@ -638,7 +639,7 @@ TEST(LiveSession, SimulationAndFileKeepUnjudgedInvariants)
         EXPECT_FALSE(check.verdict.isBroken()) << check.card.name << ": " << check.verdict.text;
     }
 
-    const cluster::testing::TemporaryDirectory directory;
+    const real::cluster::testing::TemporaryDirectory directory;
     const auto path = (directory.path / "run.lightcone").string();
     ASSERT_TRUE(run.save(path, {}));
     auto recording = openRecording(path);
@@ -654,29 +655,30 @@ TEST(LiveSession, StopsWaitingForNodesThatRejectIt)
     auto plan = nodes.plan();
     plan.cluster = "elsewhere";
     plan.patience = std::chrono::hours(24);
-    const auto session = connect(plan, {});
+    const auto session = real::cluster::connect(plan, {});
     ASSERT_FALSE(session);
     EXPECT_THAT(session.error().message, HasSubstr("elsewhere"));
 }
 
 TEST(LiveSession, SaysWhyItCannotConnect)
 {
-    ConnectPlan plan;
-    EXPECT_THAT(connect(plan, {}).error().message, HasSubstr("expected the address"));
+    real::cluster::ConnectPlan plan;
+    EXPECT_THAT(real::cluster::connect(plan, {}).error().message,
+                HasSubstr("expected the address"));
     plan.addresses = {"127.0.0.1:1"};
     plan.patience = milliseconds(100);
-    EXPECT_THAT(connect(plan, {}).error().message, HasSubstr("127.0.0.1:1: "));
+    EXPECT_THAT(real::cluster::connect(plan, {}).error().message, HasSubstr("127.0.0.1:1: "));
     plan.addresses = {"nonsense"};
-    EXPECT_FALSE(connect(plan, {}));
-    EXPECT_NE(wrongAddress("nonsense"), "");
-    EXPECT_EQ(wrongAddress("127.0.0.1:7201"), "");
+    EXPECT_FALSE(real::cluster::connect(plan, {}));
+    EXPECT_NE(real::cluster::wrongAddress("nonsense"), "");
+    EXPECT_EQ(real::cluster::wrongAddress("127.0.0.1:7201"), "");
 }
 
 TEST(LiveSession, AClosedConnectionReplacesTheLeaderBeforeAnyTimeout)
 {
     Nodes nodes(
         {"raft", {{"nodes", "3"}, {"electionTimeoutLow", "1s"}, {"electionTimeoutHigh", "2s"}}});
-    const auto session = connect(nodes.plan(), {}).value();
+    const auto session = real::cluster::connect(nodes.plan(), {}).value();
     const auto notes = [&](const char* start) {
         return countOf(*session, [&](const trace::Event& event) {
             return event.kind == Kind::Note

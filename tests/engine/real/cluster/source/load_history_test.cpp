@@ -13,8 +13,8 @@
 namespace lightcone::session {
 namespace {
 
-using cluster::LoadOperation;
-using history::Ending;
+using analysis::history::Ending;
+using real::cluster::LoadOperation;
 using testing::HasSubstr;
 
 class LoadHistoryTest : public testing::Test
@@ -57,9 +57,9 @@ protected:
         Instant operator++() { return at += Duration(1); }
     };
 
-    const history::Operation& last() { return history.history().operations().back(); }
+    const analysis::history::Operation& last() { return history.history().operations().back(); }
 
-    LoadHistory history;
+    real::cluster::LoadHistory history;
     Ticking now;
     std::uint64_t numbers = 0;
 };
@@ -71,7 +71,7 @@ TEST_F(LoadHistoryTest, AWriteInAnExpiredSessionIsUnknown)
     write.answered.body = node::makePayload(node::Refusal{std::string(node::lostSession)});
     history.ended(write);
     std::ostringstream text;
-    history::writeJepsen(text, history.history());
+    analysis::history::writeJepsen(text, history.history());
     EXPECT_THAT(text.str(), testing::AllOf(HasSubstr(":type :info"), HasSubstr(":error :expired")));
 }
 
@@ -80,16 +80,17 @@ TEST_F(LoadHistoryTest, RecordsRequestsAndAnswers)
     end(begin(put("5"), 0), node::Answer::Done);
     EXPECT_EQ(last().ending, Ending::Ok);
     end(begin(kv::Get{"x"}, 0), node::Answer::Done, {kv::Outcome::Found, "5"});
-    EXPECT_EQ(history::describe(last()), "get x gave 5");
+    EXPECT_EQ(analysis::history::describe(last()), "get x gave 5");
     end(begin(kv::Cas{"x", {}, "6"}, 0), node::Answer::Done, {kv::Outcome::Mismatch, "5"});
     EXPECT_TRUE(last().missed);
     end(begin(kv::Delete{"x"}, 0), node::Answer::Done);
     EXPECT_TRUE(last().deleted);
     end(begin(kv::Get{"x"}, 0), node::Answer::Done, {kv::Outcome::NotFound, {}});
     EXPECT_EQ(last().value, std::nullopt);
-    const auto judged = judge::checkLinearizability(history.history(), judge::Model::Kv);
+    const auto judged =
+        analysis::checkers::checkLinearizability(history.history(), analysis::checkers::Model::Kv);
     ASSERT_TRUE(judged);
-    EXPECT_EQ(judged->standing, judge::Standing::Holds);
+    EXPECT_EQ(judged->standing, analysis::checkers::Standing::Holds);
 }
 
 TEST_F(LoadHistoryTest, IgnoresOtherRequests)
@@ -102,9 +103,10 @@ TEST_F(LoadHistoryTest, RevealsAStaleRead)
 {
     end(begin(put("5"), 0), node::Answer::Done);
     end(begin(kv::Get{"x"}, 1), node::Answer::Done, {kv::Outcome::Found, "4"});
-    const auto judged = judge::checkLinearizability(history.history(), judge::Model::Kv);
+    const auto judged =
+        analysis::checkers::checkLinearizability(history.history(), analysis::checkers::Model::Kv);
     ASSERT_TRUE(judged);
-    EXPECT_EQ(judged->standing, judge::Standing::Broken);
+    EXPECT_EQ(judged->standing, analysis::checkers::Standing::Broken);
 }
 
 /// A refusal means that nothing happened, unless an earlier attempt may have reached another node.
@@ -132,8 +134,8 @@ TEST_F(LoadHistoryTest, ProcessHasOneOperationAtATime)
     }
     history.mark(++now, "kill n1");
     std::ostringstream out;
-    history::writeJepsen(out, history.history());
-    const auto read = history::readJepsen(out.str());
+    analysis::history::writeJepsen(out, history.history());
+    const auto read = analysis::history::readJepsen(out.str());
     ASSERT_TRUE(read) << read.error().text();
     EXPECT_EQ(read->operations().size(), 7U);
     ASSERT_EQ(read->marks().size(), 1U);

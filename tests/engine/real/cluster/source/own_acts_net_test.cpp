@@ -23,8 +23,8 @@ std::vector<std::string> authorsOfActs(const Session& session)
 TEST(LiveSession, TellsItsOwnActsFromThoseOfOthers)
 {
     Nodes nodes({"raft", {{"nodes", "3"}}, true});
-    const auto one = connect(nodes.plan(), {}).value();
-    const auto other = connect(nodes.plan(), {}).value();
+    const auto one = real::cluster::connect(nodes.plan(), {}).value();
+    const auto other = real::cluster::connect(nodes.plan(), {}).value();
     const auto bothHave = [&](std::size_t acts) {
         const auto has = [&](const Session& session) {
             return authorsOfActs(session).size() == acts
@@ -32,8 +32,8 @@ TEST(LiveSession, TellsItsOwnActsFromThoseOfOthers)
                                       &LiveNode::state)
                 == 3;
         };
-        return cluster::testing::eventually([&] { return has(*one) && has(*other); },
-                                            std::chrono::seconds(60));
+        return real::cluster::testing::eventually([&] { return has(*one) && has(*other); },
+                                                  std::chrono::seconds(60));
     };
     std::size_t acts = 0;
     for (const auto& [run, line] :

@@ -17,7 +17,7 @@ namespace lightcone::session {
 class Nodes
 {
 public:
-    explicit Nodes(cluster::testing::Loopback::Plan plan)
+    explicit Nodes(real::cluster::testing::Loopback::Plan plan)
         : cluster(m_io, std::move(plan))
         , m_thread([this] { m_io.run(); })
     {
@@ -44,9 +44,9 @@ public:
         m_thread.join();
     }
 
-    [[nodiscard]] ConnectPlan plan()
+    [[nodiscard]] real::cluster::ConnectPlan plan()
     {
-        ConnectPlan plan;
+        real::cluster::ConnectPlan plan;
         plan.addresses = {cluster.members.front().control};
         return plan;
     }
@@ -57,7 +57,7 @@ private:
         m_io.get_executor()};
 
 public:
-    cluster::testing::Loopback cluster;
+    real::cluster::testing::Loopback cluster;
 
 private:
     std::thread m_thread;

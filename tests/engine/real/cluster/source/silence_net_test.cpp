@@ -12,22 +12,23 @@ namespace {
 std::string toldBy(const Session& session)
 {
     const auto branch = session.snapshot().branch();
-    return textOf(episodes::storyOf(branch.trace, branch.states, EventId(branch.events), {}),
-                  branch.trace->about());
+    return textOf(
+        explain::episodes::storyOf(branch.trace, branch.states, EventId(branch.events), {}),
+        branch.trace->about());
 }
 
 bool comesToTell(const Session& session, const char* text)
 {
-    return cluster::testing::eventually(
+    return real::cluster::testing::eventually(
         [&] { return toldBy(session).find(text) != std::string::npos; }, std::chrono::seconds(60));
 }
 
 TEST(SilentNodes, AreRecordedWhileTheirConnectionsStayOpen)
 {
     Nodes nodes({"raft", {{"nodes", "3"}}, false});
-    const auto session = connect(nodes.plan(), {}).value();
+    const auto session = real::cluster::connect(nodes.plan(), {}).value();
     const auto allHave = [&](const std::function<bool(const trace::Event&)>& is) {
-        return cluster::testing::eventually(
+        return real::cluster::testing::eventually(
             [&] {
                 const auto branch = session->snapshot().branch();
                 std::set<NodeId> found;
@@ -52,7 +53,7 @@ TEST(SilentNodes, AreRecordedWhileTheirConnectionsStayOpen)
 TEST(WatchedNodes, TellOfAnAlarmOfTheirProtocolAndOfItsEnd)
 {
     Nodes nodes({"load_balancer", {{"backends", "1"}}, true});
-    const auto session = connect(nodes.plan(), {}).value();
+    const auto session = real::cluster::connect(nodes.plan(), {}).value();
     const auto tells = [&](const char* text) { return comesToTell(*session, text); };
     const auto backend = nodes.cluster.members.back().id;
     nodes.run([&] { nodes.cluster.stop(backend); });
@@ -64,7 +65,7 @@ TEST(WatchedNodes, TellOfAnAlarmOfTheirProtocolAndOfItsEnd)
     nodes.run([&] {
         nodes.cluster.daemons.at(backend)
             ->host()
-            .injectFault(faults::Pause{backend}, "ann", "pause b1")
+            .injectFault(faults::network::Pause{backend}, "ann", "pause b1")
             .value();
     });
     EXPECT_TRUE(tells("Alarm: the cluster needs b1"));
@@ -73,18 +74,18 @@ TEST(WatchedNodes, TellOfAnAlarmOfTheirProtocolAndOfItsEnd)
 TEST(WatchedNodes, KeepTheirStoryButNotTheirWarningsInASimulation)
 {
     Nodes nodes({"raft", {{"nodes", "3"}}, true});
-    const auto session = connect(nodes.plan(), {}).value();
+    const auto session = real::cluster::connect(nodes.plan(), {}).value();
     ASSERT_TRUE(comesToTell(*session, " leads."));
     nodes.run([&] {
         nodes.cluster.daemons.at(NodeId(2))
             ->host()
-            .injectFault(faults::Pause{NodeId(2)}, "ann", "pause n2")
+            .injectFault(faults::network::Pause{NodeId(2)}, "ann", "pause n2")
             .value();
     });
     ASSERT_TRUE(comesToTell(*session, "injected by ann"));
     for (const auto branches : {2U, 3U}) {
         session->fork(EventId(session->snapshot().branch().events), std::to_string(branches));
-        ASSERT_TRUE(cluster::testing::eventually(
+        ASSERT_TRUE(real::cluster::testing::eventually(
             [&] { return session->snapshot().branches.size() == branches; }));
         EXPECT_THAT(toldBy(*session), ::testing::HasSubstr("No requests are seen"));
         EXPECT_THAT(toldBy(*session), ::testing::Not(::testing::HasSubstr("injected by ann")));
@@ -94,14 +95,14 @@ TEST(WatchedNodes, KeepTheirStoryButNotTheirWarningsInASimulation)
 TEST(WatchedNodes, HaveAStateAtEachEventWhereASimulationBegins)
 {
     Nodes nodes({"raft", {{"nodes", "3"}}, true});
-    const auto session = connect(nodes.plan(), {}).value();
+    const auto session = real::cluster::connect(nodes.plan(), {}).value();
     const auto last = [&] { return EventId(session->snapshot().branch().events); };
     ASSERT_TRUE(comesToTell(*session, " leads."));
     ASSERT_TRUE(session->act("load rate=20/s", last()));
     ASSERT_TRUE(comesToTell(*session, "Clients are served"));
     session->fork(last(), "what if");
-    ASSERT_TRUE(
-        cluster::testing::eventually([&] { return session->snapshot().branches.size() == 2; }));
+    ASSERT_TRUE(real::cluster::testing::eventually(
+        [&] { return session->snapshot().branches.size() == 2; }));
     const auto branch = session->snapshot().branch();
     for (auto id = branch.forkedAt; id <= last(); ++id.value) {
         branch.states->visit(std::span(&id, 1), [&](EventId, const trace::ClusterState& state) {
@@ -115,7 +116,7 @@ TEST(WatchedNodes, DoNotLagBeforeTheirRecordBegins)
 {
     Nodes nodes({"raft", {{"nodes", "3"}}, false});
     const auto hasApplied = [&](NodeId node) {
-        return cluster::testing::eventually([&] {
+        return real::cluster::testing::eventually([&] {
             return nodes.run([&] { return nodes.cluster.field(node, "lastApplied") != "0"; });
         });
     };
@@ -124,7 +125,7 @@ TEST(WatchedNodes, DoNotLagBeforeTheirRecordBegins)
     nodes.run([&] { nodes.cluster.stop(NodeId(3)); });
     nodes.run([&] { nodes.cluster.start(NodeId(3)); });
     ASSERT_TRUE(hasApplied(NodeId(3)));
-    const auto session = connect(nodes.plan(), {}).value();
+    const auto session = real::cluster::connect(nodes.plan(), {}).value();
     ASSERT_TRUE(comesToTell(*session, "n3 is back"));
     EXPECT_THAT(toldBy(*session), ::testing::Not(::testing::HasSubstr("behind")));
 }

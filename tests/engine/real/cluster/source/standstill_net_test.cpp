@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using namespace std::chrono_literals;
@@ -57,10 +57,10 @@ TEST(Standstills, ReachTheTraceWithTheRequestThatWaited)
     });
     ASSERT_TRUE(finish());
 
-    const auto watch = session::connect(nodes.plan(), {}).value();
+    const auto watch = connect(nodes.plan(), {}).value();
     EXPECT_TRUE(testing::eventually([&] {
         const auto branch = watch->snapshot().branch();
-        analysis::Requests requests(*branch.trace);
+        analysis::requests::Requests requests(*branch.trace);
         Duration longest{};
         std::optional<Instant> stopped;
         for (EventId id(1); id.value <= branch.events; ++id.value) {
@@ -116,7 +116,7 @@ protected:
                 return each.second->status().unreached.empty();
             });
         }));
-        ASSERT_TRUE(host(2).injectFault(faults::Pause{NodeId(2)}, "ann", "pause"));
+        ASSERT_TRUE(host(2).injectFault(faults::network::Pause{NodeId(2)}, "ann", "pause"));
     }
 
     Host& host(std::uint32_t id) { return nodes.daemons.at(NodeId(id))->host(); }
@@ -130,7 +130,10 @@ protected:
         runLoopFor(io, 100ms);
     }
 
-    void resume() { ASSERT_TRUE(host(2).injectFault(faults::Resume{NodeId(2)}, "ann", "resume")); }
+    void resume()
+    {
+        ASSERT_TRUE(host(2).injectFault(faults::network::Resume{NodeId(2)}, "ann", "resume"));
+    }
 
     boost::asio::io_context io;
     testing::Loopback nodes{io, {"raft", {{"nodes", "3"}}, true, usePuppet}};
@@ -165,4 +168,4 @@ TEST_F(InjectedPauses, AgeTheRequestOfAClientThatTellsNoTimes)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

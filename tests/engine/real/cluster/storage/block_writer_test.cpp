@@ -9,7 +9,7 @@
 #include <memory>
 #include <string>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 /// A file in memory. It checks that each write is aligned as direct I/O requires.
@@ -103,4 +103,4 @@ TEST(PosixFile, ARefusedDirectWriteUsesTheCache)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -20,7 +20,7 @@
 #include <sys/resource.h>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using node::Sync;
@@ -369,4 +369,4 @@ INSTANTIATE_TEST_SUITE_P(Disks, CommitterTest,
                          });
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -5,7 +5,7 @@
 
 #include <future>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 void countFrees(std::uint32_t frees)
@@ -60,4 +60,4 @@ TEST(Discarder, FreesEverythingBeforeItEnds)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using test::line;
@@ -141,4 +141,4 @@ TEST(StorageSeeds, DurableWritesSurviveAnyFailure)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

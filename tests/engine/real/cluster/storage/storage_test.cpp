@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using test::line;
@@ -569,4 +569,4 @@ TEST_F(PosixStorageTest, SaysWhereADirectoryCannotBeMade)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

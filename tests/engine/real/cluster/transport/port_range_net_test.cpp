@@ -10,7 +10,7 @@
 #include <set>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using boost::asio::ip::tcp;
@@ -64,4 +64,4 @@ TEST(PortRange, RefusesSizesThatDoNotFit)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

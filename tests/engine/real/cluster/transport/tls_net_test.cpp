@@ -13,7 +13,7 @@
 #include <cstdlib>
 
 /// Who may connect to a port, and the errors for everyone else.
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using namespace std::chrono_literals;
@@ -471,4 +471,4 @@ cat n1.pem team.pem > chain.pem)";
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -8,7 +8,7 @@
 #include <memory>
 #include <string>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 TEST(Turn, TasksFollowTheHandlersThatAreReady)
@@ -77,4 +77,4 @@ TEST(Turn, ReleasesItsTasksWithTheContext)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

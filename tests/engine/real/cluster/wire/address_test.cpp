@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 TEST(Address, IsReadAndWritten)
@@ -38,4 +38,4 @@ TEST(Address, OnlyLoopbackIsLoopback)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

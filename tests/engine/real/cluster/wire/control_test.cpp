@@ -10,7 +10,7 @@
 #include <optional>
 #include <thread>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using std::chrono::milliseconds;
@@ -108,7 +108,7 @@ public:
     Result<void> injectFault(const Fault& what, const std::string& by,
                              const std::string& line) override
     {
-        if (std::holds_alternative<faults::SetDisk>(what)) {
+        if (std::holds_alternative<faults::network::SetDisk>(what)) {
             return fail("expected a node of this cluster");
         }
         disturbed.push_back(by + ": " + line);
@@ -451,7 +451,7 @@ TEST(ControlPort, ObserverCanOnlyWatch)
     FakeNode node;
     ControlPort port(node);
     Visit visit(port, Role::Observer);
-    visit.say(InjectFault{8, faults::Crash{NodeId(1)}, "crash n1"});
+    visit.say(InjectFault{8, faults::network::Crash{NodeId(1)}, "crash n1"});
     visit.say(Submit{9, {clientId(7), 1}, "put"});
     const auto denied = visit.connection->all<CommandRejected>();
     ASSERT_EQ(denied.size(), 2u);
@@ -468,13 +468,13 @@ TEST(ControlPort, FaultsNeedTheConfigurationsPermission)
     node.faults = false;
     ControlPort port(node);
     Visit visit(port, Role::Operator);
-    visit.say(InjectFault{8, faults::Pause{NodeId(1)}, "pause n1"});
+    visit.say(InjectFault{8, faults::network::Pause{NodeId(1)}, "pause n1"});
     EXPECT_THAT(visit.connection->all<CommandRejected>().at(0).why, HasSubstr("allow_faults"));
     node.faults = true;
-    visit.say(InjectFault{9, faults::Pause{NodeId(1)}, "pause n1"});
+    visit.say(InjectFault{9, faults::network::Pause{NodeId(1)}, "pause n1"});
     EXPECT_EQ(visit.connection->all<CommandAccepted>().at(0).id, 9u);
     EXPECT_THAT(node.disturbed, ::testing::ElementsAre("ann: pause n1"));
-    visit.say(InjectFault{10, faults::SetDisk{}, "disk n9 full"});
+    visit.say(InjectFault{10, faults::network::SetDisk{}, "disk n9 full"});
     EXPECT_EQ(visit.connection->all<CommandRejected>().at(1).why,
               "expected a node of this cluster");
 }
@@ -566,4 +566,4 @@ TEST(ControlWords, AreReadBackCompletelyOrRejected)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

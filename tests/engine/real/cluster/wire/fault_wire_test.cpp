@@ -7,11 +7,11 @@
 #include <string_view>
 #include <vector>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using namespace std::chrono_literals;
-using faults::DiskKind;
+using faults::network::DiskKind;
 
 std::string hex(std::string_view bytes)
 {
@@ -35,31 +35,33 @@ std::vector<Sample> samples()
 {
     const NodeId a(1);
     const NodeId b(2);
-    const faults::Rule slowVotes{faults::RuleAction::Delay, "Vote", a, {}, 0.5, 20ms, 3};
+    const faults::network::Rule slowVotes{
+        faults::network::RuleAction::Delay, "Vote", a, {}, 0.5, 20ms, 3};
     return {
-        {"crash", faults::Crash{a}, "030100010178"},
-        {"pause", faults::Pause{a}, "030101010178"},
-        {"resume", faults::Resume{a}, "030102010178"},
-        {"cut", faults::Cut{a, b, trace::Direction::OneWay}, "0301030102010178"},
-        {"heal", faults::Heal{a, b}, "0301040102000178"},
-        {"partition", faults::Partition{{{a}, {b}}}, "03010502010101020178"},
-        {"isolate", faults::Isolate{a}, "030106010178"},
-        {"rejoin", faults::Rejoin{a}, "030107010178"},
-        {"heal all", faults::HealAll{}, "030107000178"},
+        {"crash", faults::network::Crash{a}, "030100010178"},
+        {"pause", faults::network::Pause{a}, "030101010178"},
+        {"resume", faults::network::Resume{a}, "030102010178"},
+        {"cut", faults::network::Cut{a, b, trace::Direction::OneWay}, "0301030102010178"},
+        {"heal", faults::network::Heal{a, b}, "0301040102000178"},
+        {"partition", faults::network::Partition{{{a}, {b}}}, "03010502010101020178"},
+        {"isolate", faults::network::Isolate{a}, "030106010178"},
+        {"rejoin", faults::network::Rejoin{a}, "030107010178"},
+        {"heal all", faults::network::HealAll{}, "030107000178"},
         {"link", ChangeLink{a, b, true, 5ms, 1ms, 0.5, false},
          "03010801020180ade20480897a000000000000e03f000178"},
-        {"add a rule", faults::AddRule{slowVotes, "r"},
+        {"add a rule", faults::network::AddRule{slowVotes, "r"},
          "03010901720204566f74650100000000000000e03f80b48913030178"},
-        {"remove a rule", faults::RemoveRule{"r"}, "03010a01720178"},
-        {"remove all rules", faults::ClearRules{}, "03010a000178"},
-        {"clock", faults::SetClock{a, -1s, 2.0}, "03010b0101ffa7d6b9070100000000000000400178"},
-        {"slow disk", faults::SetDisk{a, {DiskKind::Slow, 10, {}, 1}},
+        {"remove a rule", faults::network::RemoveRule{"r"}, "03010a01720178"},
+        {"remove all rules", faults::network::ClearRules{}, "03010a000178"},
+        {"clock", faults::network::SetClock{a, -1s, 2.0},
+         "03010b0101ffa7d6b9070100000000000000400178"},
+        {"slow disk", faults::network::SetDisk{a, {DiskKind::Slow, 10, {}, 1}},
          "03010c01000000000000244000000178"},
-        {"late disk", faults::SetDisk{a, {DiskKind::Slow, 10, 20ms, 1}},
+        {"late disk", faults::network::SetDisk{a, {DiskKind::Slow, 10, 20ms, 1}},
          "03010c01000000000000f03f80b48913000178"},
-        {"full disk", faults::SetDisk{a, {DiskKind::Full, 10, {}, 1}},
+        {"full disk", faults::network::SetDisk{a, {DiskKind::Full, 10, {}, 1}},
          "03010c01000000000000f03f00010178"},
-        {"healthy disk", faults::SetDisk{a, {}}, "03010c01000000000000f03f00000178"},
+        {"healthy disk", faults::network::SetDisk{a, {}}, "03010c01000000000000f03f00000178"},
     };
 }
 
@@ -85,4 +87,4 @@ TEST(FaultWire, ReadsWhatItWrites)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -4,7 +4,7 @@
 
 #include <limits>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 TEST(HybridClock, FollowsTheWallClock)
@@ -52,4 +52,4 @@ TEST(HybridClock, FullCounterAdvancesTheTime)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

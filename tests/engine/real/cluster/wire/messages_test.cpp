@@ -12,7 +12,7 @@
 #include <memory>
 #include <string>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using ::testing::HasSubstr;
@@ -258,4 +258,4 @@ TEST(Messages, NodesOfTheReleaseAreGreetedWithTheirOwnFingerprint)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

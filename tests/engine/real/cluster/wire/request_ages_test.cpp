@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::cluster {
+namespace lightcone::real::cluster {
 namespace {
 
 using namespace std::chrono_literals;
@@ -44,4 +44,4 @@ TEST_F(AgesOfRequests, AreBoundedWhateverAClientSays)
 }
 
 } // namespace
-} // namespace lightcone::cluster
+} // namespace lightcone::real::cluster

@@ -17,7 +17,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-namespace lightcone::process {
+namespace lightcone::real::support::process {
 namespace {
 
 using namespace std::chrono_literals;
@@ -233,4 +233,4 @@ TEST(Processes, LeaveNothingWhenWeAreKilledDuringTheirPause)
 #endif
 
 } // namespace
-} // namespace lightcone::process
+} // namespace lightcone::real::support::process

@@ -5,21 +5,22 @@
 #include <gmock/gmock.h>
 
 /// Real clusters of etcd behind the proxies.
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 namespace {
 
 Report runOnEtcd(const std::string& text)
 {
-    const auto plan = planOf(scenario::parseScenario(text).value()).value();
+    const auto plan = planOf(scenario::parser::parseScenario(text).value()).value();
     auto report = runToEnd(plan, [] { return false; });
     EXPECT_EQ(report.problem, "");
     for (const auto& line : report.lines) {
         EXPECT_THAT(line.is,
-                    testing::AnyOf(script::LineReport::Is::Done, script::LineReport::Is::Held))
+                    testing::AnyOf(scenario::interpreter::LineReport::Is::Done,
+                                   scenario::interpreter::LineReport::Is::Held))
             << line.text << ": " << line.verdict.sentence();
     }
     for (const auto& finding : report.verdicts) {
-        EXPECT_LE(finding.standing(), judge::Standing::Holds) << finding.text;
+        EXPECT_LE(finding.standing(), analysis::checkers::Standing::Holds) << finding.text;
     }
     EXPECT_EQ(report.traffic.unknownBytes, 0U);
     return report;
@@ -39,7 +40,8 @@ TEST_P(EtcdLesson, HoldsOnTheRealThing)
         EXPECT_THAT(verdict.text, testing::StartsWith("nothing was read"));
     } else {
         EXPECT_EQ(verdict.standing(),
-                  GetParam() == "a_stale_read" ? judge::Standing::Broken : judge::Standing::Holds);
+                  GetParam() == "a_stale_read" ? analysis::checkers::Standing::Broken
+                                               : analysis::checkers::Standing::Holds);
     }
 }
 
@@ -91,4 +93,4 @@ until all(store.last == 1 and lastApplied > 5400) within 60s
 }
 
 } // namespace
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -13,7 +13,7 @@
 #include <openssl/x509v3.h>
 
 /// The client and the probe, with one real member of etcd and with servers that misbehave.
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
 using testing::HasSubstr;
@@ -84,11 +84,12 @@ protected:
             }
         }
         launch.words.insert(launch.words.end(), more.begin(), more.end());
-        const auto program = process::findProgram(launch.words, folder);
+        const auto program = support::process::findProgram(launch.words, folder);
         ASSERT_TRUE(program) << "install etcd-server";
-        member = process::Process::start(*program).value();
+        member = support::process::Process::start(*program).value();
         while (!poll().has_value()) {
-            process::Process::wait(std::array{member.get()}, std::chrono::milliseconds(20));
+            support::process::Process::wait(std::array{member.get()},
+                                            std::chrono::milliseconds(20));
             ASSERT_FALSE(member->ended()) << member->nextNote().value_or("");
             ASSERT_LT(loop.now(), Instant(etcdPatience));
         }
@@ -155,7 +156,7 @@ protected:
     std::filesystem::path folder;
     Contact contact{{"127.0.0.1", 0}};
     std::string identity;
-    std::unique_ptr<process::Process> member;
+    std::unique_ptr<support::process::Process> member;
     std::unique_ptr<Client> client;
     std::unique_ptr<Acceptor> server;
     std::vector<std::unique_ptr<Connection>> served;
@@ -339,4 +340,4 @@ TEST_F(EtcdMember, AServerThatIsNoEtcdIsAnError)
 }
 
 } // namespace
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
 using testing::ElementsAre;
@@ -247,4 +247,4 @@ TEST(EtcdDecoder, ShowsEntriesAsTheirCommands)
 }
 
 } // namespace
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

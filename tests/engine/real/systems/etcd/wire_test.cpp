@@ -7,10 +7,10 @@
 #include <gmock/gmock.h>
 
 /// What is concluded from etcd's messages: Raft's rules, the members' states, and causes.
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
-using judge::Standing;
+using analysis::checkers::Standing;
 using testing::ElementsAre;
 using testing::IsEmpty;
 
@@ -314,4 +314,4 @@ TEST(EtcdSystem, TellsHowFarAMemberIsBehindTheOthers)
 }
 
 } // namespace
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

@@ -7,17 +7,18 @@
 #include <fmt/format.h>
 
 /// A real HAProxy before our backends.
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 namespace {
 
 Report runOnHaproxy(const std::string& text)
 {
-    const auto plan = planOf(scenario::parseScenario(text).value()).value();
+    const auto plan = planOf(scenario::parser::parseScenario(text).value()).value();
     auto report = runToEnd(plan, [] { return false; });
     EXPECT_EQ(report.problem, "");
     for (const auto& line : report.lines) {
         EXPECT_THAT(line.is,
-                    testing::AnyOf(script::LineReport::Is::Done, script::LineReport::Is::Held))
+                    testing::AnyOf(scenario::interpreter::LineReport::Is::Done,
+                                   scenario::interpreter::LineReport::Is::Held))
             << line.text << ": " << line.verdict.sentence();
     }
     EXPECT_EQ(report.traffic.unknownBytes, 0U);
@@ -78,7 +79,7 @@ request fetch x
 until kind == reply and msg.value == 1 within 20s
 )",
             setting, answer));
-        EXPECT_EQ(report.verdicts.at(0).standing(), judge::Standing::Holds) << setting;
+        EXPECT_EQ(report.verdicts.at(0).standing(), analysis::checkers::Standing::Holds) << setting;
     }
 }
 
@@ -146,4 +147,4 @@ until kind == reply and msg.waited >= 200ms within 20s
 }
 
 } // namespace
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

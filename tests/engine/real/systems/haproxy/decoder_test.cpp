@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 namespace {
 
 using namespace std::chrono_literals;
@@ -61,4 +61,4 @@ TEST(HaproxyDecoder, TheRoutingHasTheServerTheWaitAndTheRetries)
 }
 
 } // namespace
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

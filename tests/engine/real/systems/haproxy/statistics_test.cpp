@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-namespace lightcone::systems::haproxy {
+namespace lightcone::real::systems::haproxy {
 namespace {
 
 using namespace std::chrono_literals;
@@ -95,4 +95,4 @@ TEST(HaproxyStatistics, OnlyNewerRequestsBeginAndEndFailures)
 }
 
 } // namespace
-} // namespace lightcone::systems::haproxy
+} // namespace lightcone::real::systems::haproxy

@@ -4,7 +4,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 namespace {
 
 class PostgresAddresses : public testing::Test
@@ -125,4 +125,4 @@ TEST_F(PostgresAddresses, AFoundMemberHasItsOwnHostAndNoWayAroundTls)
 }
 
 } // namespace
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -11,7 +11,7 @@
 
 #include <sys/stat.h>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 namespace {
 
 struct WayToConnect
@@ -82,7 +82,8 @@ protected:
             GTEST_SKIP() << "PostgreSQL is not installed";
         }
         const auto plan =
-            planOf(scenario::parseScenario("cluster postgres standbys=1\n").value()).value();
+            planOf(scenario::parser::parseScenario("cluster postgres standbys=1\n").value())
+                .value();
         psql = plan->files.at("pg_basebackup").parent_path() / "psql";
         cluster.emplace(plan);
         foreign.certify("own");
@@ -222,4 +223,4 @@ TEST_F(PostgresAsPsql, KeepsTlsForAFoundMemberAndALaterSession)
 }
 
 } // namespace
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

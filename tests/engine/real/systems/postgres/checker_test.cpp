@@ -9,10 +9,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 namespace {
 
-using judge::Standing;
+using analysis::checkers::Standing;
 
 Layout sampleLayout(const Parameters& parameters)
 {
@@ -162,4 +162,4 @@ TEST(PostgresState, AStandbyStraysOnlyBeyondTheFork)
 }
 
 } // namespace
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

@@ -15,7 +15,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 namespace {
 
 using testing::ContainsRegex;
@@ -24,7 +24,8 @@ using testing::HasSubstr;
 std::string episodesIn(const std::shared_ptr<const trace::StateSource>& states,
                        const trace::TracePtr& trace, std::uint64_t events)
 {
-    return episodes::textOf(episodes::storyOf(trace, states, EventId(events), {}), trace->about());
+    return explain::episodes::textOf(explain::episodes::storyOf(trace, states, EventId(events), {}),
+                                     trace->about());
 }
 
 std::string episodesIn(const Report& report)
@@ -44,12 +45,12 @@ protected:
 
     static PlanPtr plan(const std::string& text)
     {
-        return planOf(scenario::parseScenario(text).value()).value();
+        return planOf(scenario::parser::parseScenario(text).value()).value();
     }
 
     static Report run(const std::string& text)
     {
-        using Is = script::LineReport::Is;
+        using Is = scenario::interpreter::LineReport::Is;
         auto report = runToEnd(plan(text), [] { return false; });
         EXPECT_EQ(report.problem, "");
         EXPECT_FALSE(report.unexpected);
@@ -110,14 +111,14 @@ TEST_F(PostgresCluster, ACancelledCommitHasAnUnknownOutcome)
     EXPECT_THAT(episodesIn(report),
                 testing::AllOf(HasSubstr("A write returned with a warning"),
                                testing::Not(HasSubstr("got no answer"))));
-    EXPECT_EQ(report.history->verdict.standing(), judge::Standing::Holds);
+    EXPECT_EQ(report.history->verdict.standing(), analysis::checkers::Standing::Holds);
 }
 
 TEST_F(PostgresCluster, KeepsThePreparedTransactionOfItsLesson)
 {
     const auto report = runLesson("a_prepared_transaction");
-    EXPECT_EQ(report.verdicts.at(1).standing(), judge::Standing::Holds);
-    EXPECT_EQ(report.verdicts.at(2).standing(), judge::Standing::Holds);
+    EXPECT_EQ(report.verdicts.at(1).standing(), analysis::checkers::Standing::Holds);
+    EXPECT_EQ(report.verdicts.at(2).standing(), analysis::checkers::Standing::Holds);
 }
 
 TEST_F(PostgresCluster, ASynchronousFailoverKeepsAllWrites)
@@ -132,7 +133,7 @@ until kind == deliver and msg is Ack and msg.news and to != n1 within 60s
 load stop
 expect history linearizable
 )");
-    EXPECT_EQ(report.verdicts.at(0).standing(), judge::Standing::Holds);
+    EXPECT_EQ(report.verdicts.at(0).standing(), analysis::checkers::Standing::Holds);
 }
 
 TEST_F(PostgresCluster, TheCoordinatorRecoversAtEachStep)
@@ -158,7 +159,7 @@ request put x 1
 request get x
 until kind == reply and msg.value == 1 within 60s
 )");
-    EXPECT_EQ(report.verdicts.at(2).standing(), judge::Standing::Holds);
+    EXPECT_EQ(report.verdicts.at(2).standing(), analysis::checkers::Standing::Holds);
 }
 
 TEST_F(PostgresCluster, ADecisionByHandDestroysMoney)
@@ -364,4 +365,4 @@ TEST_F(PostgresCluster, AWatchFollowsTheStreamsThatServersReport)
 }
 
 } // namespace
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

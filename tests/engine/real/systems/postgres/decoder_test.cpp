@@ -6,7 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-namespace lightcone::systems::postgres {
+namespace lightcone::real::systems::postgres {
 namespace {
 
 using namespace std::string_literals;
@@ -198,4 +198,4 @@ TEST(PostgresWal, ShowsNoRowOfTheCatalog)
 }
 
 } // namespace
-} // namespace lightcone::systems::postgres
+} // namespace lightcone::real::systems::postgres

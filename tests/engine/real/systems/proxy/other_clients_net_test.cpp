@@ -10,7 +10,7 @@
 #include <csignal>
 
 /// Started clusters, and a person with etcdctl or redis-cli.
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 namespace {
 
 class OtherClients : public testing::Test
@@ -19,7 +19,8 @@ protected:
     void start(const std::string& cluster)
     {
         run.emplace(
-            planOf(scenario::parseScenario("cluster " + cluster + " clientPatience=60s\n").value())
+            planOf(scenario::parser::parseScenario("cluster " + cluster + " clientPatience=60s\n")
+                       .value())
                 .value());
         run->start();
         await([&] { return run->report().began; });
@@ -41,18 +42,18 @@ protected:
     void sees(const std::string& text)
     {
         SCOPED_TRACE(text);
-        const auto asked =
-            query::Query::parse(text, query::Context::of(events().about(), query::Scope::Cluster));
+        const auto asked = analysis::query::Query::parse(
+            text, analysis::query::Context::of(events().about(), analysis::query::Scope::Cluster));
         ASSERT_TRUE(asked) << asked.error().text();
         await([&] {
             const auto state = run->states()->at(last());
-            return asked->holds(query::RecordedCluster(state));
+            return asked->holds(analysis::query::RecordedCluster(state));
         });
     }
 
     void request(const std::string& words)
     {
-        ASSERT_TRUE(run->perform(hosting::readOrder("request " + words).value()));
+        ASSERT_TRUE(run->perform(support::hosting::readOrder("request " + words).value()));
         await([&] { return !run->hasOpenRequests(); });
     }
 
@@ -76,11 +77,11 @@ protected:
         return text.value_or("");
     }
 
-    judge::Standing history()
+    analysis::checkers::Standing history()
     {
-        std::optional<judge::Verdict> verdict;
+        std::optional<analysis::checkers::Verdict> verdict;
         await([&, end = last()] { return (verdict = run->judgeHistory(end)).has_value(); });
-        return verdict.value_or(judge::Verdict()).standing();
+        return verdict.value_or(analysis::checkers::Verdict()).standing();
     }
 
     std::optional<systems::Run> run;
@@ -105,13 +106,13 @@ TEST_P(OtherClientsOfEtcd, ChangeItsStoreAndGetItNoAccusation)
     request("put x 2");
     request("get x");
     sees("all(store.x == 2)");
-    EXPECT_EQ(history(), judge::Standing::Holds);
-    EXPECT_FALSE(judge::hasOutsideWrite(events(), {}, last()));
+    EXPECT_EQ(history(), analysis::checkers::Standing::Holds);
+    EXPECT_FALSE(analysis::checkers::hasOutsideWrite(events(), {}, last()));
     for (const auto& [call, body] : GetParam().calls) {
         post(call, body);
     }
     request("get x");
-    EXPECT_EQ(history(), judge::Standing::Suspect);
+    EXPECT_EQ(history(), analysis::checkers::Standing::Suspect);
     sees(GetParam().store);
 }
 
@@ -175,11 +176,11 @@ TEST_F(OtherClients, GetRedisNoAccusation)
         request("cas x 1 2");
         request("delete y");
         command({"GET", "x"});
-        EXPECT_EQ(history(), judge::Standing::Holds);
-        EXPECT_FALSE(judge::hasOutsideWrite(events(), {}, last()));
+        EXPECT_EQ(history(), analysis::checkers::Standing::Holds);
+        EXPECT_FALSE(analysis::checkers::hasOutsideWrite(events(), {}, last()));
         command(words);
         request("get x");
-        EXPECT_EQ(history(), judge::Standing::Suspect) << words.front();
+        EXPECT_EQ(history(), analysis::checkers::Standing::Suspect) << words.front();
     }
 }
 
@@ -196,4 +197,4 @@ TEST_F(OtherClients, StopAMemberThatSendsNoMessageAndItsStateGetsOld)
 }
 
 } // namespace
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

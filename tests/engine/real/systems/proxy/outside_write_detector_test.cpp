@@ -4,7 +4,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::systems::etcd {
+namespace lightcone::real::systems::etcd {
 namespace {
 
 using node::Answer;
@@ -96,4 +96,4 @@ TEST_F(OutsideWriteDetection, AWriteThatIsDoneDuringAPollIsOurs)
 }
 
 } // namespace
-} // namespace lightcone::systems::etcd
+} // namespace lightcone::real::systems::etcd

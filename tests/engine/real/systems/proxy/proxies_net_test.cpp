@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 /// The proxies between two members that the test plays itself.
-namespace lightcone::systems::lines {
+namespace lightcone::real::systems::lines {
 
 struct Parameters
 {
@@ -191,7 +191,7 @@ protected:
         EXPECT_EQ(end.heard, bytes);
     }
 
-    void cause(const faults::NetworkFault& fault)
+    void cause(const faults::network::NetworkFault& fault)
     {
         const auto changes = network.apply(fault);
         proxies.review(changes.empty() ? 0 : changes.front().releases);
@@ -227,7 +227,7 @@ protected:
     Duration skipped{}; ///< by the run's clock
     Layout layout;
     Recorder recorder{system, aboutLines(system), [this] { return loop.now() + skipped; }};
-    faults::Network network{{one, two}, {faults::LatencyModel{}}, Dice(1)};
+    faults::network::Network network{{one, two}, {faults::network::LatencyModel{}}, Dice(1)};
     Proxies proxies{loop, system, network, recorder};
     std::optional<NodeId> dialler = one;
     std::unique_ptr<Acceptor> server;
@@ -271,14 +271,14 @@ TEST_F(LosingProxy, PassesUnknownBytesUnchangedAndCountsThem)
 TEST_F(LosingProxy, ACutLosesMessagesOneWayAndHoldsUnknownBytesBack)
 {
     connect();
-    cause(faults::Cut{one, two, trace::Direction::OneWay});
+    cause(faults::network::Cut{one, two, trace::Direction::OneWay});
     near.connection->send("call a\nalive\nodd\n");
     await([&] { return proxies.traffic().unknownBytes > 0; });
     far.connection->send("call b\n");
     awaitHeard(near, "call b\n");
     awaitHeard(far, "alive\n");
     EXPECT_EQ(reasonOfDrop(), DropReason::Cut);
-    cause(faults::HealAll{});
+    cause(faults::network::HealAll{});
     near.connection->send("call c\n");
     awaitHeard(far, "alive\nodd\ncall c\n");
     EXPECT_EQ(proxies.traffic().lost, 1U);
@@ -287,7 +287,7 @@ TEST_F(LosingProxy, ACutLosesMessagesOneWayAndHoldsUnknownBytesBack)
 TEST_F(LosingProxy, ARuleLosesOneType)
 {
     connect();
-    cause(faults::AddRule{{faults::RuleAction::Drop, "Echo"}});
+    cause(faults::network::AddRule{{faults::network::RuleAction::Drop, "Echo"}});
     near.connection->send("call a\necho b\ncall c\n");
     awaitHeard(far, "call a\ncall c\n");
     EXPECT_EQ(reasonOfDrop(), DropReason::Rule);
@@ -296,7 +296,7 @@ TEST_F(LosingProxy, ARuleLosesOneType)
 TEST_F(LosingProxy, ResetsAConnectionThatCannotLoseItsMessage)
 {
     connect();
-    cause(faults::Cut{one, two});
+    cause(faults::network::Cut{one, two});
     near.connection->send("call !\n");
     await([&] { return near.ended && far.ended; });
     EXPECT_EQ(far.heard, "");
@@ -306,19 +306,19 @@ TEST_F(LosingProxy, ResetsAConnectionThatCannotLoseItsMessage)
 TEST_F(LosingProxy, ARuleHoldsAMessageAndAllBehindIt)
 {
     connect();
-    cause(faults::AddRule{{faults::RuleAction::Hold, "Echo"}});
+    cause(faults::network::AddRule{{faults::network::RuleAction::Hold, "Echo"}});
     near.connection->send("echo a\ncall b\n");
     awaitEvents(Kind::Send, 2);
     EXPECT_TRUE(all(Kind::Deliver).empty());
     EXPECT_TRUE(state().flights.at(0).held);
-    cause(faults::ClearRules{});
+    cause(faults::network::ClearRules{});
     awaitHeard(far, "echo a\ncall b\n");
 }
 
 TEST_F(LosingProxy, ADelayedMessageLeavesWhenItIsDueAndBeforeTheEnd)
 {
     connect();
-    cause(faults::ChangeNetwork{{.latency = faults::LatencyModel::constant(1h)}});
+    cause(faults::network::ChangeNetwork{{.latency = faults::network::LatencyModel::constant(1h)}});
     near.connection->send("call a\n");
     awaitEvents(Kind::Send, 1);
     near.connection.reset();
@@ -331,7 +331,8 @@ TEST_F(LosingProxy, ADelayedMessageLeavesWhenItIsDueAndBeforeTheEnd)
     await([&] { return far.ended; });
     EXPECT_EQ(far.heard, "call a\n");
 
-    cause(faults::ChangeNetwork{{.latency = faults::LatencyModel::constant(20ms)}});
+    cause(
+        faults::network::ChangeNetwork{{.latency = faults::network::LatencyModel::constant(20ms)}});
     connect();
     far.connection->send("call b\n");
     awaitHeard(near, "call b\n"); // by the proxy's own alarm
@@ -359,7 +360,7 @@ TEST_F(LosingProxy, MessagesWaitForAPausedMemberAndAreLostWithACrashedOne)
 
 TEST_F(LosingProxy, AStrangerMeetsNoFaultAndAnUnknownDiallerIsRefused)
 {
-    cause(faults::Cut{one, two});
+    cause(faults::network::Cut{one, two});
     dialler = NodeId{};
     connect();
     near.connection->send("call a\n");
@@ -374,12 +375,12 @@ TEST_F(LosingProxy, AStrangerMeetsNoFaultAndAnUnknownDiallerIsRefused)
 TEST_F(HoldingProxy, ACutHoldsAllBytesUntilItHeals)
 {
     connect();
-    cause(faults::Cut{one, two});
+    cause(faults::network::Cut{one, two});
     near.connection->send("alive\ncall a\n");
     awaitEvents(Kind::Send, 1);
     EXPECT_TRUE(all(Kind::Deliver).empty());
     EXPECT_TRUE(state().flights.at(0).held);
-    cause(faults::HealAll{});
+    cause(faults::network::HealAll{});
     awaitHeard(far, "alive\ncall a\n");
     EXPECT_TRUE(all(Kind::Drop).empty());
 }
@@ -387,7 +388,7 @@ TEST_F(HoldingProxy, ACutHoldsAllBytesUntilItHeals)
 TEST_F(HoldingProxy, AResetLosesWhatWasHeld)
 {
     connect();
-    cause(faults::Cut{one, two});
+    cause(faults::network::Cut{one, two});
     near.connection->send("call a\n");
     awaitEvents(Kind::Send, 1);
     proxies.reset(two, {});
@@ -398,7 +399,7 @@ TEST_F(HoldingProxy, AResetLosesWhatWasHeld)
 
 TEST_F(HoldingProxy, NoConnectionIsMadeThroughACut)
 {
-    cause(faults::Cut{two, one, trace::Direction::OneWay});
+    cause(faults::network::Cut{two, one, trace::Direction::OneWay});
     bool accepted = false;
     proxies.serve(layout, [&](auto, auto) {
         accepted = true;
@@ -411,14 +412,14 @@ TEST_F(HoldingProxy, NoConnectionIsMadeThroughACut)
         loop.turn({});
     }
     EXPECT_FALSE(far.connection);
-    cause(faults::HealAll{});
+    cause(faults::network::HealAll{});
     awaitHeard(far, "call a\n");
 }
 
 TEST_F(HoldingProxy, ASenderWaitsWhenTooMuchIsHeld)
 {
     connect();
-    cause(faults::Cut{one, two});
+    cause(faults::network::Cut{one, two});
     Bytes much;
     while (much.size() < 8 * Proxies::mostQueued) {
         much += "call " + Bytes(10'000, static_cast<char>('a' + much.size() % 23)) + "\n";
@@ -429,7 +430,7 @@ TEST_F(HoldingProxy, ASenderWaitsWhenTooMuchIsHeld)
         loop.turn({});
     }
     EXPECT_LT(proxies.traffic().bytes, Proxies::mostQueued * 11 / 10);
-    cause(faults::HealAll{});
+    cause(faults::network::HealAll{});
     await([&] { return far.heard.size() == much.size(); });
     EXPECT_TRUE(far.heard == much);
 }
@@ -477,4 +478,4 @@ TEST_F(HoldingProxy, TheOwnerOfASocketIsFound)
 }
 
 } // namespace
-} // namespace lightcone::systems::lines
+} // namespace lightcone::real::systems::lines

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 /// The ground under all systems, tried on real ones.
-namespace lightcone::systems::ground {
+namespace lightcone::real::systems::ground {
 namespace {
 
 using testing::HasSubstr;
@@ -22,7 +22,7 @@ const std::string smallRedis = "cluster redis replicas=1 sentinels=0 ";
 
 Result<PlanPtr> planned(const std::string& text)
 {
-    return planOf(scenario::parseScenario(text, "a.scenario").value());
+    return planOf(scenario::parser::parseScenario(text, "a.scenario").value());
 }
 
 Report ran(const std::string& text)
@@ -34,7 +34,7 @@ std::string failuresOf(const Report& report)
 {
     auto text = report.problem;
     for (const auto& line : report.lines) {
-        text += line.is == script::LineReport::Is::Failed
+        text += line.is == scenario::interpreter::LineReport::Is::Failed
             ? line.text + ": " + line.verdict.sentence() + "\n"
             : "";
     }
@@ -62,10 +62,10 @@ TEST(RealPlan, TheLanguageKnowsEachSystemAndOpensNoneWithoutConsent)
         }
     }
     EXPECT_THAT(folders,
-                testing::UnorderedElementsAreArray(scenario::realSystems.begin(),
-                                                   scenario::realSystems.end()));
-    ASSERT_EQ(all().size(), scenario::realSystems.size());
-    for (const auto word : scenario::realSystems) {
+                testing::UnorderedElementsAreArray(scenario::parser::realSystems.begin(),
+                                                   scenario::parser::realSystems.end()));
+    ASSERT_EQ(all().size(), scenario::parser::realSystems.size());
+    for (const auto word : scenario::parser::realSystems) {
         EXPECT_NE(named(word), nullptr) << word;
         const auto opened = session::openScenario("cluster " + std::string(word) + "\n");
         ASSERT_FALSE(opened);
@@ -212,8 +212,8 @@ class RealSession : public testing::Test
 protected:
     void start(const std::string& text)
     {
-        run = session::startSystem(
-            session::planSystem(scenario::parseScenario(text).value()).value());
+        run = systems::startSystem(
+            systems::planSystem(scenario::parser::parseScenario(text).value()).value());
     }
 
     template <class Condition>
@@ -287,4 +287,4 @@ TEST_F(RealSession, StepsAndBreakpointsMoveOnlyWhatIsShown)
 }
 
 } // namespace
-} // namespace lightcone::systems::ground
+} // namespace lightcone::real::systems::ground

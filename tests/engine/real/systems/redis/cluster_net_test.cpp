@@ -4,20 +4,21 @@
 #include <gmock/gmock.h>
 
 /// Real clusters of Redis behind the proxies.
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 namespace {
 
-using judge::Standing;
+using analysis::checkers::Standing;
 using testing::ContainsRegex;
 
 Report runOnRedis(const std::string& text)
 {
-    const auto plan = planOf(scenario::parseScenario(text).value()).value();
+    const auto plan = planOf(scenario::parser::parseScenario(text).value()).value();
     auto report = runToEnd(plan, [] { return false; });
     EXPECT_EQ(report.problem, "");
     for (const auto& line : report.lines) {
         EXPECT_THAT(line.is,
-                    testing::AnyOf(script::LineReport::Is::Done, script::LineReport::Is::Held))
+                    testing::AnyOf(scenario::interpreter::LineReport::Is::Done,
+                                   scenario::interpreter::LineReport::Is::Held))
             << line.text << ": " << line.verdict.sentence();
     }
     EXPECT_EQ(report.traffic.unknownBytes, 0U);
@@ -34,7 +35,7 @@ TEST(RedisCluster, LosesTheWriteOfItsLesson)
                 ContainsRegex("^n1 acknowledged x=2 to c2 at .*; s[123] promoted n[23] without it "
                               "at .*; then c1 read x=1 at n[23]$"));
     ASSERT_TRUE(report.history);
-    EXPECT_EQ(report.history->verdict.standing(), judge::Standing::Broken);
+    EXPECT_EQ(report.history->verdict.standing(), analysis::checkers::Standing::Broken);
 }
 
 TEST(RedisCluster, StaysBehindTheProxiesAfterAFailoverAndRestarts)
@@ -99,4 +100,4 @@ expect broken "no acknowledged write is lost"
 }
 
 } // namespace
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

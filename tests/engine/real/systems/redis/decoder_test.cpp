@@ -4,7 +4,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 namespace {
 
 using testing::ElementsAre;
@@ -202,4 +202,4 @@ TEST_P(RedisDecoder, PassesAndCountsWhatItCannotRead)
 INSTANTIATE_TEST_SUITE_P(Pieces, RedisDecoder, testing::Values(1, 7, 1'000'000));
 
 } // namespace
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

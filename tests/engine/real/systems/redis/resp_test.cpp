@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 namespace {
 
 TEST(RedisResp, ReadsAValueThatArrivesByteByByte)
@@ -55,4 +55,4 @@ TEST(RedisResp, GivesUpOnWhatIsNoResp)
 }
 
 } // namespace
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -4,7 +4,7 @@
 #include "engine/real/systems/redis/launch.h"
 #include "engine/real/systems/redis/redis.h"
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 
 /// Member i listens on port 100 + i, and its proxy on 200 + i. The Sentinels are 4, 5 and 6.
 inline Layout sampleLayout(const Parameters& parameters = {})
@@ -18,4 +18,4 @@ inline Layout sampleLayout(const Parameters& parameters = {})
     return layout;
 }
 
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

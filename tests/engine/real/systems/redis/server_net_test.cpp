@@ -9,7 +9,7 @@
 #include <fstream>
 
 // The client and the probe against servers that are set up as other people's are.
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 namespace {
 
 using namespace std::chrono_literals;
@@ -25,7 +25,7 @@ protected:
         auto pattern = (std::filesystem::temp_directory_path() / "lightcone-XXXXXX").string();
         ASSERT_NE(::mkdtemp(pattern.data()), nullptr);
         folder = pattern;
-        if (!process::findProgram({"redis-server"}, folder)) {
+        if (!support::process::findProgram({"redis-server"}, folder)) {
             GTEST_SKIP() << "redis-server is not installed";
         }
     }
@@ -39,13 +39,13 @@ protected:
     /// Runs a program until it writes a line with that text, or ends.
     void run(const std::vector<std::string>& words, std::string_view text)
     {
-        auto* program =
-            m_programs
-                .emplace_back(
-                    process::Process::start(process::findProgram(words, folder).value()).value())
-                .get();
+        auto* program = m_programs
+                            .emplace_back(support::process::Process::start(
+                                              support::process::findProgram(words, folder).value())
+                                              .value())
+                            .get();
         while (!program->ended()) {
-            process::Process::wait({&program, 1}, 1s);
+            support::process::Process::wait({&program, 1}, 1s);
             while (const auto line = program->nextLine()) {
                 if (line->find(text) != std::string::npos) {
                     return;
@@ -119,7 +119,7 @@ protected:
     std::filesystem::path folder;
 
 private:
-    std::vector<std::unique_ptr<process::Process>> m_programs;
+    std::vector<std::unique_ptr<support::process::Process>> m_programs;
     std::unique_ptr<Acceptor> m_stranger;
     std::unique_ptr<Connection> m_accepted;
 };
@@ -208,4 +208,4 @@ TEST_F(RedisServer, AProbeOfSomethingElseEndsWithOneSentence)
 }
 
 } // namespace
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

@@ -6,7 +6,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 namespace {
 
 using namespace std::chrono_literals;
@@ -170,11 +170,11 @@ protected:
         options.height = 500;
     }
 
-    static std::vector<std::string> textsOf(const picture::Drawing& drawing)
+    static std::vector<std::string> textsOf(const render::Drawing& drawing)
     {
         std::vector<std::string> texts;
         for (const auto& item : drawing.items) {
-            if (const auto* text = std::get_if<picture::TextItem>(&item.shape)) {
+            if (const auto* text = std::get_if<render::TextItem>(&item.shape)) {
                 texts.push_back(text->text);
             }
         }
@@ -183,13 +183,13 @@ protected:
 
     trace::About about;
     trace::ClusterState cluster;
-    picture::TopologyOptions options;
-    picture::sample::FixedMeasure measure;
+    render::TopologyOptions options;
+    render::sample::FixedMeasure measure;
 };
 
 TEST_F(RedisPictures, FillTheBoardOfReplicas)
 {
-    const auto texts = textsOf(picture::board(about, cluster, nullptr, options, measure).drawing);
+    const auto texts = textsOf(render::board(about, cluster, nullptr, options, measure).drawing);
     EXPECT_THAT(texts,
                 testing::IsSupersetOf({"differs", "up to date", "60 bytes behind", "old", "replica",
                                        "n1 has another history"}));
@@ -201,7 +201,7 @@ TEST_F(RedisPictures, DoubtWhatIsOldOrUnknown)
     cluster.nodes[1].state = redisSystem().aged(statesOfASplit()[1], 3s);
     cluster.nodes[2].state = redisSystem().aged(
         describe::toValue(State{.role = Role::Backup, .cluster = ClusterHealth::Unknown}), {});
-    const auto texts = textsOf(picture::topology(about, cluster, nullptr, options, measure));
+    const auto texts = textsOf(render::topology(about, cluster, nullptr, options, measure));
     EXPECT_THAT(texts, testing::Contains("primary").Times(1));
     EXPECT_THAT(texts, testing::Contains("primary?"));
     EXPECT_THAT(texts, testing::Contains(testing::StartsWith("polled 3")));
@@ -217,10 +217,10 @@ TEST_F(RedisPictures, NameOneOfThePingsThatACutHoldsBack)
                                    .payload = node::makePayloadOf<Message>(Ping{}),
                                    .held = true});
     }
-    const auto texts = textsOf(picture::topology(about, cluster, nullptr, options, measure));
+    const auto texts = textsOf(render::topology(about, cluster, nullptr, options, measure));
     EXPECT_THAT(texts, testing::Contains("ping").Times(1));
     EXPECT_THAT(texts, testing::IsSupersetOf({"Sentinel", "n2 is primary", "is replaced"}));
 }
 
 } // namespace
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

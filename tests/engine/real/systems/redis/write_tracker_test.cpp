@@ -4,10 +4,10 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::systems::redis {
+namespace lightcone::real::systems::redis {
 namespace {
 
-using judge::Standing;
+using analysis::checkers::Standing;
 using trace::Kind;
 
 /// Event i happens at second i.
@@ -75,7 +75,10 @@ protected:
         send(to, from, Ack{});
     }
 
-    [[nodiscard]] judge::Verdict finding() const { return m_checker->verdicts().at(0); }
+    [[nodiscard]] analysis::checkers::Verdict finding() const
+    {
+        return m_checker->verdicts().at(0);
+    }
 
 private:
     Layout m_layout;
@@ -158,7 +161,7 @@ TEST_F(RedisLedger, AReadAfterAnotherClientsWriteProvesNothing)
 {
     put(1, "1");
     promote(2);
-    add(judge::outsideWriteNote(NodeId(2), {}, {}));
+    add(analysis::checkers::outsideWriteNote(NodeId(2), {}, {}));
     read(2, "7");
     EXPECT_EQ(finding().standing(), Standing::Suspect);
 }
@@ -183,4 +186,4 @@ TEST_F(RedisLedger, KnowsWhatACrashTakes)
 }
 
 } // namespace
-} // namespace lightcone::systems::redis
+} // namespace lightcone::real::systems::redis

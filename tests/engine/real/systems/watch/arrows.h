@@ -2,7 +2,7 @@
 
 #include "engine/trace/card_scope.h"
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// "n1>n2 n2>n3 ": the arrows that the card of a watched system asks for.
 inline std::string arrowsIn(const trace::About& about, const trace::ClusterState& state)
@@ -21,4 +21,4 @@ inline std::string arrowsIn(const trace::About& about, const trace::ClusterState
     return arrows;
 }
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

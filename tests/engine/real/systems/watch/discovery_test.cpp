@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 namespace {
 
 using namespace std::chrono_literals;
@@ -290,4 +290,4 @@ TEST_F(Surveyed, AServerCannotNameMembersWithoutEnd)
 }
 
 } // namespace
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

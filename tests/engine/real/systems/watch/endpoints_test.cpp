@@ -4,7 +4,7 @@
 
 #include <map>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 namespace {
 
 TEST(Endpoints, AreReadAsTheSystemsOwnClientsReadThem)
@@ -114,4 +114,4 @@ TEST(Endpoints, AServerCannotEchoAPassword)
 }
 
 } // namespace
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

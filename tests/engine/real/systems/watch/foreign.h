@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// Servers on loopback that are set up as other people's are, without any help of Lightcone.
 class Foreign
@@ -35,7 +35,7 @@ public:
 
     [[nodiscard]] bool has(const std::string& program) const
     {
-        return process::findProgram({program}, folder).has_value();
+        return support::process::findProgram({program}, folder).has_value();
     }
 
     /// Different ones that are free.
@@ -61,7 +61,8 @@ public:
                 output += *line + "\n";
             }
             auto* waited = program.get();
-            process::Process::wait({&waited, 1}, over ? Duration{} : std::chrono::seconds(1));
+            support::process::Process::wait({&waited, 1},
+                                            over ? Duration{} : std::chrono::seconds(1));
         }
         return output;
     }
@@ -138,14 +139,17 @@ public:
     }
 
     std::filesystem::path folder;
-    std::map<std::uint16_t, std::unique_ptr<process::Process>> servers; ///< by port
+    std::map<std::uint16_t, std::unique_ptr<support::process::Process>> servers; ///< by port
 
 private:
-    [[nodiscard]] std::unique_ptr<process::Process> launch(const std::string& command) const
+    [[nodiscard]] std::unique_ptr<support::process::Process>
+    launch(const std::string& command) const
     {
-        const auto words = process::splitCommand(command).value();
-        return process::Process::start(process::findProgram(words, folder).value()).value();
+        const auto words = support::process::splitCommand(command).value();
+        return support::process::Process::start(
+                   support::process::findProgram(words, folder).value())
+            .value();
     }
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

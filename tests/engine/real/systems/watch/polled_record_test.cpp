@@ -8,7 +8,7 @@
 
 #include <gmock/gmock.h>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 namespace polled_sample {
 
@@ -171,7 +171,9 @@ TEST_F(PolledForLong, ATriggerKeepsTheStretchAroundALostLeader)
     const std::string text = "count(role == leader) == 0";
     begin().stretches().setTrigger(
         {text, 5s, 3s},
-        query::Query::parse(text, query::Context::of(about, query::Scope::Both)).value());
+        analysis::query::Query::parse(
+            text, analysis::query::Context::of(about, analysis::query::Scope::Both))
+            .value());
     watch(20);
     watch(10, false);
     record.reset();
@@ -212,4 +214,4 @@ TEST_F(PolledForLong, OnlyRolesEpochsAndAlarmsAreNews)
 }
 
 } // namespace
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -7,7 +7,7 @@
 #include <sstream>
 #include <unistd.h>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 
 /// Changes the environment of the test's own process while it lives, and hides libpq's variables.
 class Variables
@@ -57,4 +57,4 @@ private:
     std::vector<std::string> m_before;
 };
 
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

@@ -14,7 +14,7 @@
 
 #include <list>
 
-namespace lightcone::systems {
+namespace lightcone::real::systems {
 namespace {
 
 using namespace std::chrono_literals;
@@ -57,11 +57,13 @@ protected:
         std::string why;
         const auto holds = until([&] {
             const auto trace = run->snapshot().branch().trace;
-            const auto asked = query::Query::parse(
-                text, query::Context::of(trace->about(), query::Scope::Cluster));
+            const auto asked = analysis::query::Query::parse(
+                text,
+                analysis::query::Context::of(trace->about(), analysis::query::Scope::Cluster));
             const auto now = state();
-            why = asked ? asked->explain(query::RecordedCluster(now)) : asked.error().text();
-            return asked && asked->holds(query::RecordedCluster(now));
+            why = asked ? asked->explain(analysis::query::RecordedCluster(now))
+                        : asked.error().text();
+            return asked && asked->holds(analysis::query::RecordedCluster(now));
         });
         return testing::AssertionResult(holds) << why << "\n"
                                                << wordsIn(*run->snapshot().branch().trace);
@@ -73,9 +75,9 @@ protected:
         std::string told;
         const auto holds = until([&] {
             const auto branch = run->snapshot().branch();
-            told =
-                textOf(episodes::storyOf(branch.trace, branch.states, EventId(branch.events), {}),
-                       branch.trace->about());
+            told = textOf(
+                explain::episodes::storyOf(branch.trace, branch.states, EventId(branch.events), {}),
+                branch.trace->about());
             return told.find(text, told.find(from)) != std::string::npos;
         });
         return testing::AssertionResult(holds) << told;
@@ -283,7 +285,7 @@ TEST_F(WatchedElsewhere, NoCheckHoldsOfTwoPrimaries)
     const auto branch = run->snapshot().branch();
     const auto history = session::linearizabilityOf(branch.trace, EventId(branch.events));
     EXPECT_FALSE(history.applies);
-    EXPECT_EQ(history.verdict.standing(), judge::Standing::NotJudged);
+    EXPECT_EQ(history.verdict.standing(), analysis::checkers::Standing::NotJudged);
 }
 
 TEST_F(WatchedElsewhere, OneNodeLeadsToAllShardsOfRedisClusterWhichGoesDown)
@@ -425,8 +427,9 @@ backend api
     EXPECT_TRUE(sees("lb1.queue == 1 and size(lb1.alarms) == 1"));
     EXPECT_TRUE(says("Alarm: lb1: api has no server."));
     const auto branch = run->snapshot().branch();
-    const auto story = episodes::storyOf(branch.trace, branch.states, EventId(branch.events), {});
-    EXPECT_THAT(episodes::textOf(story, branch.trace->about()),
+    const auto story =
+        explain::episodes::storyOf(branch.trace, branch.states, EventId(branch.events), {});
+    EXPECT_THAT(explain::episodes::textOf(story, branch.trace->about()),
                 testing::HasSubstr("Requests waited in the queue of lb1"));
 }
 
@@ -536,4 +539,4 @@ TEST_F(WatchedElsewhere, AStoppedServerHoldsUpNothing)
 }
 
 } // namespace
-} // namespace lightcone::systems
+} // namespace lightcone::real::systems

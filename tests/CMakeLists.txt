@@ -50,7 +50,7 @@ get_property(names GLOBAL PROPERTY LIGHTCONE_PROTOCOLS)
 foreach(name IN LISTS names)
     lightcone_test(engine/protocols/${name} LIBRARIES ${protocols} lightcone_protocol_${name})
 endforeach()
-lightcone_test(tidy LABEL tidy LIBRARIES lightcone_engine)
+lightcone_test(tidy LABEL tidy LIBRARIES lightcone_engine PkgConfig::pcre2)
 # Shipped scenarios and documents, from outside.
 lightcone_test(resources LIBRARIES ${protocols})
 lightcone_test(app/cli PROGRAM lightcone-cli DEFINE LIGHTCONE_CLI_PATH

@@ -15,8 +15,8 @@ struct Finding
     std::string sentence;
 };
 
-/// Includes between rooms point to lower floors or stay in their room.
-std::vector<Finding> checkArrows(const Source& source);
+/// Includes point to a lower layer, or stay in their module.
+std::vector<Finding> checkLayers(const Source& source);
 
 /// Protocols and the simulation must not use anything that differs between machines.
 std::vector<Finding> checkDeterminism(const Source& source);

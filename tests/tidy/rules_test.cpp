@@ -41,7 +41,7 @@ TEST_P(Broken, IsFoundOnce)
 }
 
 INSTANTIATE_TEST_SUITE_P(
-    Arrows, Broken,
+    Layers, Broken,
     testing::Values(
         Sample{"engine/core/a.cpp", "#include \"engine/describe/text.h\"\n"},
         Sample{"engine/trace/a.cpp", "#include \"engine/sim/world.h\"\n"},
@@ -51,6 +51,13 @@ INSTANTIATE_TEST_SUITE_P(
         Sample{"engine/session/a.cpp", "#include \"engine/real/cluster/module.h\"\n"},
         Sample{"engine/search/find/a.cpp", "#include \"engine/real/cluster/clocks.h\"\n"},
         Sample{"views/window/a.cpp", "#include \"engine/search/find/search.h\"\n"},
+        Sample{"engine/analysis/query/a.cpp", "#include \"engine/analysis/metrics/meter.h\"\n"},
+        Sample{"engine/faults/network/a.cpp", "#include \"engine/faults/actions/act.h\"\n"},
+        Sample{"engine/session/a.cpp", "#include \"engine/explain/episodes/finder.h\"\n"},
+        Sample{"engine/sim/a.cpp", "#include \"engine/real/support/process/process.h\"\n"},
+        Sample{"engine/analysis/a.cpp", "#include \"engine/core/ids.h\"\n"},
+        Sample{"views/pages/start/a.cpp", "#include \"views/panels/timeline/timeline.h\"\n"},
+        Sample{"views/dialogs/general/a.cpp", "#include \"views/window/main_window.h\"\n"},
         Sample{"engine/cellar/a.cpp", "#include \"engine/core/ids.h\"\n"},
         Sample{"engine/protocols/raft/a.cpp", "#include \"engine/protocols/paxos/paxos.h\"\n"},
         Sample{"engine/protocols/raft/a.cpp", "#include \"engine/trace/event.h\"\n"},
@@ -72,62 +79,66 @@ INSTANTIATE_TEST_SUITE_P(
 
 INSTANTIATE_TEST_SUITE_P(
     Sources, Broken,
-    testing::Values(Sample{"views/panels/timeline/a.cpp", "bool a = trace.about().origin == b;\n"},
-                    Sample{"engine/render/a.cpp", "#include \"engine/trace/origins.h\"\n"},
-                    Sample{"views/panels/logs/a.cpp", "bool a = text.starts_with(\"suspect: \");\n"},
-                    Sample{"engine/render/a.cpp", "bool a = line.ends_with(\" reset\");\n"},
-                    Sample{"engine/explain/episodes/a.cpp", "bool a = line.starts_with(\"fire \");\n"},
-                    Sample{"app/cli/a.cpp", "bool a = why.starts_with(\"no disk space: \");\n"},
-                    Sample{"views/panels/charts/a.cpp", "bool a = name == \"in line\";\n"},
-                    Sample{"engine/real/logs/run/a.cpp", "auto a = text.find(\", but \");\n"},
-                    Sample{"engine/render/a.cpp", "auto a = label.find(\" · \");\n"},
-                    Sample{"engine/web/a.cpp", "bool a = hasPart(why, \"is down\");\n"},
-                    Sample{"views/common/run/a.cpp", "QRegularExpression a(\n\"^.* is elected\");\n"},
-                    Sample{"engine/search/find/a.cpp", "std::regex a(R\"(.* takes over)\");\n"},
-                    Sample{"app/cli/a.cpp", "auto a = fmt::join(names, comma);\n"},
-                    Sample{"engine/session/core/a.cpp", "std::thread worker;\n"},
-                    Sample{"engine/faults/network/a.cpp", "auto a = std::chrono::steady_clock::now();\n"},
-                    Sample{"engine/real/programs/a.cpp", "#include \"engine/real/systems/system.h\"\n"}));
+    testing::Values(
+        Sample{"views/panels/timeline/a.cpp", "bool a = trace.about().origin == b;\n"},
+        Sample{"engine/render/a.cpp", "#include \"engine/trace/origins.h\"\n"},
+        Sample{"views/panels/logs/a.cpp", "bool a = text.starts_with(\"suspect: \");\n"},
+        Sample{"engine/render/a.cpp", "bool a = line.ends_with(\" reset\");\n"},
+        Sample{"engine/explain/episodes/a.cpp", "bool a = line.starts_with(\"fire \");\n"},
+        Sample{"app/cli/a.cpp", "bool a = why.starts_with(\"no disk space: \");\n"},
+        Sample{"views/panels/charts/a.cpp", "bool a = name == \"in line\";\n"},
+        Sample{"engine/real/logs/run/a.cpp", "auto a = text.find(\", but \");\n"},
+        Sample{"engine/render/a.cpp", "auto a = label.find(\" · \");\n"},
+        Sample{"engine/web/a.cpp", "bool a = hasPart(why, \"is down\");\n"},
+        Sample{"views/common/run/a.cpp", "QRegularExpression a(\n\"^.* is elected\");\n"},
+        Sample{"engine/search/find/a.cpp", "std::regex a(R\"(.* takes over)\");\n"},
+        Sample{"app/cli/a.cpp", "auto a = fmt::join(names, comma);\n"},
+        Sample{"engine/session/core/a.cpp", "std::thread worker;\n"},
+        Sample{"engine/faults/network/a.cpp", "auto a = std::chrono::steady_clock::now();\n"},
+        Sample{"engine/real/programs/a.cpp", "#include \"engine/real/systems/system.h\"\n"}));
 
 INSTANTIATE_TEST_SUITE_P(
     OneModel, Broken,
-    testing::Values(Sample{"engine/render/a.cpp", "analysis::Requests requests(trace);\n"},
-                    Sample{"engine/render/a.cpp", "n += event.kind == Kind::Request ? 1 : 0;\n"},
-                    Sample{"engine/render/a.cpp", "std::istringstream words(script);\n"},
-                    Sample{"views/window/a.cpp", "bool ok = answer == node::Answer::Done;\n"},
-                    Sample{"views/window/a.cpp", "auto act = acts::actOf(about, event);\n"}));
+    testing::Values(
+        Sample{"engine/render/a.cpp", "analysis::requests::Requests requests(trace);\n"},
+        Sample{"engine/render/a.cpp", "n += event.kind == Kind::Request ? 1 : 0;\n"},
+        Sample{"engine/render/a.cpp", "std::istringstream words(script);\n"},
+        Sample{"views/window/a.cpp", "bool ok = answer == node::Answer::Done;\n"},
+        Sample{"views/window/a.cpp", "auto act = faults::actions::actOf(about, event);\n"}));
 
 INSTANTIATE_TEST_SUITE_P(
     Determinism, Broken,
-    testing::Values(Sample{"engine/protocols/raft/a.cpp", "#include <random>\n"},
-                    Sample{"engine/sim/a.cpp", "#include <thread>\n"},
-                    Sample{"engine/sim/a.cpp", "#include <unordered_map>\n"},
-                    Sample{"engine/protocols/raft/a.cpp",
-                           "auto t = std::chrono::steady_clock::now();\n"},
-                    Sample{"engine/protocols/raft/a.cpp", "auto t = Clock::now();\n"},
-                    Sample{"engine/sim/a.cpp", "auto t = time(nullptr);\n"},
-                    Sample{"engine/sim/a.cpp", "std::unordered_set<int> seen;\n"},
-                    Sample{"engine/sim/a.cpp", "boost::unordered_flat_map<int, int> seen;\n"},
-                    Sample{"engine/sim/a.cpp", "std::map<const Node*, int> seen;\n"},
-                    Sample{"engine/kv/a.cpp", "std::mutex lock;\n"},
-                    Sample{"engine/analysis/query/a.cpp", "std::uniform_int_distribution<int> d;\n"},
-                    Sample{"engine/real/logs/a.cpp", "c = std::tolower(c);\n"},
-                    Sample{"engine/core/a.cpp", "int r = rand();\n"}));
+    testing::Values(
+        Sample{"engine/protocols/raft/a.cpp", "#include <random>\n"},
+        Sample{"engine/sim/a.cpp", "#include <thread>\n"},
+        Sample{"engine/sim/a.cpp", "#include <unordered_map>\n"},
+        Sample{"engine/protocols/raft/a.cpp", "auto t = std::chrono::steady_clock::now();\n"},
+        Sample{"engine/protocols/raft/a.cpp", "auto t = Clock::now();\n"},
+        Sample{"engine/sim/a.cpp", "auto t = time(nullptr);\n"},
+        Sample{"engine/sim/a.cpp", "std::unordered_set<int> seen;\n"},
+        Sample{"engine/sim/a.cpp", "boost::unordered_flat_map<int, int> seen;\n"},
+        Sample{"engine/sim/a.cpp", "std::map<const Node*, int> seen;\n"},
+        Sample{"engine/kv/a.cpp", "std::mutex lock;\n"},
+        Sample{"engine/analysis/query/a.cpp", "std::uniform_int_distribution<int> d;\n"},
+        Sample{"engine/real/logs/a.cpp", "c = std::tolower(c);\n"},
+        Sample{"engine/core/a.cpp", "int r = rand();\n"}));
 
 INSTANTIATE_TEST_SUITE_P(
     Shape, Broken,
-    testing::Values(Sample{"engine/core/a.h", "namespace lightcone {}\n"},
-                    Sample{"engine/sim/a.h", "#pragma once\nnamespace lightcone::simulation {}\n"},
-                    Sample{"engine/protocols/raft/a.h",
-                           "#pragma once\nnamespace lightcone::protocols {}\n"},
-                    Sample{"views/common/theme/a.cpp",
-                           "// TO"
-                           "DO: colours\n"},
-                    Sample{"views/common/theme/a.cpp",
-                           "int a; // FIX"
-                           "ME\n"},
-                    Sample{"engine/protocols/raft/a.cpp", "++m_node.m_term;\n"},
-                    Sample{"views/common/theme/a.cpp", std::string(701, '\n')}));
+    testing::Values(
+        Sample{"engine/core/a.h", "namespace lightcone {}\n"},
+        Sample{"engine/sim/a.h", "#pragma once\nnamespace lightcone::simulation {}\n"},
+        Sample{"engine/analysis/query/a.h", "#pragma once\nnamespace lightcone::query {}\n"},
+        Sample{"views/panels/logs/a.h", "#pragma once\nnamespace lightcone::logs {}\n"},
+        Sample{"engine/protocols/raft/a.h", "#pragma once\nnamespace lightcone::protocols {}\n"},
+        Sample{"views/common/theme/a.cpp",
+               "// TO"
+               "DO: colours\n"},
+        Sample{"views/common/theme/a.cpp",
+               "int a; // FIX"
+               "ME\n"},
+        Sample{"engine/protocols/raft/a.cpp", "++m_node.m_term;\n"},
+        Sample{"views/common/theme/a.cpp", std::string(701, '\n')}));
 
 class Sound : public testing::TestWithParam<Sample>
 {
@@ -147,6 +158,10 @@ INSTANTIATE_TEST_SUITE_P(
                "#include \"engine/protocols/raft/raft.h\"\n#include \"engine/kv/machine.h\"\n"},
         Sample{"engine/protocols/raft/a.h",
                "#pragma once\nnamespace lightcone::protocols::raft {}\n"},
+        Sample{"engine/real/support/process/a.h",
+               "#pragma once\nnamespace lightcone::real::support::process {}\n"},
+        Sample{"engine/real/logs/a.cpp", "#include \"engine/real/support/process/process.h\"\n"},
+        Sample{"views/pages/compare/a.cpp", "#include \"views/panels/timeline/canvas.h\"\n"},
         Sample{"engine/core/a.h", "#pragma once\nnamespace lightcone {}\n"},
         Sample{"engine/trace/formats/a.h", "#pragma once\nnamespace lightcone::trace {}\n"},
         Sample{"engine/sim/a.cpp", "// std::mutex and now() in a comment\n/* rand() */ int a;\n"},
@@ -165,7 +180,8 @@ INSTANTIATE_TEST_SUITE_P(
         Sample{"tests/engine/protocols/raft/a_test.cpp",
                "#include \"engine/protocols/raft/raft.h\"\n"},
         Sample{"engine/real/logs/etcd/a.cpp", "auto a = text.find(\" at term \");\n"},
-        Sample{"views/common/run/a.cpp", "QRegularExpression a(\"[,;]\");\nauto b = tr(\"is down\");\n"},
+        Sample{"views/common/run/a.cpp",
+               "QRegularExpression a(\"[,;]\");\nauto b = tr(\"is down\");\n"},
         Sample{"views/common/theme/a.cpp", std::string(700, '\n')}));
 
 TEST(Findings, PointAtTheLine)

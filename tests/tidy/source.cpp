@@ -128,7 +128,9 @@ std::vector<Include> includesOf(const Source& source)
     std::vector<Include> includes;
     for (std::size_t i = 0; i < source.directives.size(); ++i) {
         std::smatch match;
-        if (std::regex_search(source.directives[i], match, pattern)) {
+        if (source.directives[i].find("include") != std::string::npos
+            && std::regex_search(source.directives[i], match, pattern,
+                                 std::regex_constants::match_continuous)) {
             includes.push_back(
                 {.line = static_cast<int>(i) + 1, .target = match[2], .quoted = match[1] == "\""});
         }

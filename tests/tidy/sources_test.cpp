@@ -50,15 +50,16 @@ TEST(Sources, AreFound)
     }));
 }
 
-TEST(Sources, OfLargeRoomsStandInSubfolders)
+TEST(Sources, OfLargeModulesStandInSubfolders)
 {
     std::map<std::string, int> files;
     for (const Source& source : allSources()) {
         ++files[std::filesystem::path(source.path).parent_path().string()];
     }
     for (const auto& [folder, count] : files) {
-        for (const auto* room : {"engine/real/cluster", "engine/real/support/hosting", "engine/session", "views/"}) {
-            EXPECT_TRUE(!folder.starts_with(room) || count <= 32) << folder << " has " << count;
+        for (const auto* module :
+             {"engine/real/cluster", "engine/real/support/hosting", "engine/session", "views/"}) {
+            EXPECT_TRUE(!folder.starts_with(module) || count <= 32) << folder << " has " << count;
         }
     }
 }

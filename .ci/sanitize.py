@@ -30,7 +30,7 @@ JOBS = len(os.sched_getaffinity(0))
 LONGEST_TEST_SECONDS = 10
 
 # Their nodes run in real time, and this build can be too slow for their time-outs.
-REAL_TIME_ROOMS = {"cli", "cluster", "node_program", "programs", "systems"}
+REAL_TIME_ROOMS = {"app_cli", "app_node", "real_cluster", "real_programs", "real_systems"}
 
 
 class Outcome(enum.Enum):
@@ -97,8 +97,9 @@ def run_test(room: str, command: list[str], deadline: float) -> Outcome:
 
 
 def run_room(build: str, room: str, turn: int, deadline: float) -> list[Outcome]:
-    listed = json.loads(output_of("ctest", "--test-dir", build, "--show-only=json-v1",
-                                  "-R", f"^{room}: "))["tests"]
+    tests = json.loads(output_of("ctest", "--test-dir", build, "--show-only=json-v1"))["tests"]
+    listed = [test for test in tests
+              if any(word.endswith(f"/bin/test_{room}") for word in test.get("command", []))]
     # Of a room that does not fit into the time, each commit runs another part.
     random.Random(turn).shuffle(listed)
     with ThreadPoolExecutor(JOBS) as pool:

@@ -1,5 +1,6 @@
 """What a plain `cmake -B build` plans. Nothing is compiled."""
 
+import collections
 import json
 import pathlib
 import re
@@ -44,13 +45,43 @@ class PlainBuild(unittest.TestCase):
                       settings)
         self.assertRegex(settings, "_RECOMMENDS .*, qt6-wayland, fcitx5-frontend-qt6, ")
 
+    def product_units(self):
+        """The library, the optimisation level and the sources of each unit of the engine."""
+        for unit in self.units:
+            if target := re.search(r"/engine/CMakeFiles/(\w+?)(_warm|_cold)?\.dir/Unity/",
+                                   unit["file"]):
+                text = pathlib.Path(unit["file"]).read_text()
+                sources = re.findall(f'#include "{re.escape(str(ROOT))}/engine/(.*)"', text)
+                yield target[1], re.findall(r" (-O\w)", unit["command"])[-1], sources
+
     def test_optimises_the_hot_code_of_real_nodes_in_full(self):
-        hot = re.compile("engine/(describe|kv|node|cluster/(host|storage|transport|wire))/"
-                         r"|engine/protocols/\w+/protocol\.cpp")
-        levels = {re.findall(r" -O\w", unit["command"])[-1] for unit in self.units
-                  if "/tests/CMakeFiles/" not in unit["file"] and "/Unity/" in unit["file"]
-                  and hot.search(pathlib.Path(unit["file"]).read_text())}
-        self.assertEqual(levels, {" -O2"})
+        hot = re.compile(r"(describe|kv|node|protocols)/"
+                         r"|real/cluster/(host|storage|transport|wire)/")
+        levels = {level for _, level, sources in self.product_units()
+                  if any(map(hot.match, sources))}
+        self.assertEqual(levels, {"-O2"})
+
+    def test_splits_no_folder_across_libraries(self):
+        parents = "(?:protocols|search|real/support|real)/"
+        libraries = collections.defaultdict(set)
+        for library, _, sources in self.product_units():
+            for source in sources:
+                libraries[re.match(rf"(?:{parents})?\w+", source)[0]].add(library)
+        self.assertEqual(libraries["session"], {"lightcone_session"})
+        self.assertEqual({folder for folder, names in libraries.items() if len(names) > 1}, set())
+
+    def test_gives_a_folder_one_level_except_for_the_hot_loops(self):
+        levels = collections.defaultdict(set)
+        for _, level, sources in self.product_units():
+            for source in sources:
+                levels[source.rpartition("/")[0]].add(level)
+        self.assertEqual({folder for folder, each in levels.items() if len(each) > 1},
+                         {"trace", "render/timeline"})
+
+    def test_the_window_waits_for_no_module(self):
+        commands = output_of("ninja", "-C", self.folder, "-t", "commands", "lightcone")
+        self.assertEqual(set(re.findall(r"-o lib/liblightcone_(\w+)\.so", commands)),
+                         {"engine", "simulation", "analysis", "session"})
 
     def test_optimises_all_code_of_packages_in_full(self):
         self.assertIn("-DLIGHTCONE_OPTIMISE_ALL=ON", (ROOT / "installer/package").read_text())

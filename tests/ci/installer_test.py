@@ -85,6 +85,25 @@ class WithoutApt(unittest.TestCase):
                          "COMPILERS=3\ncmake --build --preset release -j 4\nctest ")
         self.assertRegex(self.said, "will miss them: .*etcdctl")
 
+    def test_test_builds_and_runs_only_the_tests_of_a_folder(self):
+        (self.tree / "build/release/test_programs.txt").write_text(
+            "engine/analysis test_analysis\nengine/real/logs test_real_logs\n"
+            "engine/real/cluster test_real_cluster\nviews test_views\n"
+            "views/window test_views_window\n")
+        for folder in ("tests/engine/analysis/query", "tests/engine/real/logs",
+                       "engine/real/logs/text", "tests/views/window", "tests/manual"):
+            (self.tree / folder).mkdir(parents=True)
+        for given, targets, tested in (
+                ("engine/analysis/query/", "test_analysis", "engine/analysis/query"),
+                ("engine/real", "test_real_logs test_real_cluster", "engine/real"),
+                ("engine/real/logs/text", "test_real_logs", "engine/real/logs"),
+                ("tests/views/window", "test_views_window", "views/window"),
+                ("tests/manual", "programs", "manual")):
+            self.assertRegex(self.start("test", given, "-L", "unit", status=0),
+                             rf" --target {targets}\nctest .* -R \^{tested}\[/:\] .* -L unit\n")
+        self.assertEqual(self.start("test", "engine/cellar", status=2), "")
+        self.assertIn("expected a folder that has tests", self.said)
+
     def test_web_takes_the_compilers_that_fit(self):
         self.stand_in(self.bin / "emcc", "echo 4.0.9")
         self.stand_in(self.bin / "emcmake", "true")

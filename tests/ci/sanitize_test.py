@@ -55,13 +55,13 @@ class Outcomes(unittest.TestCase):
 
     def test_a_report_fails_a_test_that_ignores_it(self):
         report = 'echo "ERROR: AddressSanitizer: heap-use-after-free" > "${ASAN_OPTIONS##*=}.1"'
-        self.assertEqual(self.outcome("cli", report), Outcome.FAILED)
+        self.assertEqual(self.outcome("app_cli", report), Outcome.FAILED)
 
     def test_only_a_test_that_ends_well_has_passed(self):
         self.assertEqual(self.outcome("core", "true"), Outcome.PASSED)
         self.assertEqual(self.outcome("core", "false"), Outcome.FAILED)
-        self.assertEqual(self.outcome("cli", "false"), Outcome.NOT_JUDGED)
-        self.assertEqual(self.outcome("cli", "kill -KILL $$"), Outcome.FAILED)
+        self.assertEqual(self.outcome("app_cli", "false"), Outcome.NOT_JUDGED)
+        self.assertEqual(self.outcome("app_cli", "kill -KILL $$"), Outcome.FAILED)
         self.assertEqual(self.outcome("core", "sleep 9999", longest=0.1), Outcome.TOO_SLOW)
         self.assertEqual(self.outcome("core", "true", deadline=0), Outcome.NOT_RUN)
 

@@ -13,7 +13,7 @@
 #include "engine/session/native/open.h"
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
-#include "views/common/run/file_set.h"
+#include "views/common/run/files/file_set.h"
 #include "views/common/run/glossary.h"
 #include "views/window/desktop.h"
 

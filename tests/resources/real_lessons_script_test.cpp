@@ -7,7 +7,7 @@
 
 #include <gmock/gmock.h>
 
-/// What comes with a lesson on a real system. tests/engine/real/support/hosting runs the lessons
+/// What comes with a lesson on a real system. tests/engine/real/systems runs the lessons
 /// themselves.
 namespace lightcone::session {
 namespace {

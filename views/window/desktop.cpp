@@ -2,7 +2,7 @@
 
 #include "engine/modules/modules.h"
 #include "engine/scenario/parser/picture_flaws.h"
-#include "views/common/run/file_set.h"
+#include "views/common/run/files/file_set.h"
 #include "views/common/theme/picture_file.h"
 #include "views/window/commands/experiment_commands.h"
 #include "views/window/commands/log_commands.h"

@@ -1,6 +1,6 @@
 #include "views/window/main_window.h"
 
-#include "views/common/run/file_set.h"
+#include "views/common/run/files/file_set.h"
 #include "views/common/run/selection.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"

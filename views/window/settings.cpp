@@ -1,6 +1,6 @@
 #include "views/window/settings.h"
 
-#include "views/common/run/file_set.h"
+#include "views/common/run/files/file_set.h"
 
 #include <QDir>
 #include <QFileInfo>

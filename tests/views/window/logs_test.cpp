@@ -4,7 +4,7 @@
 #include "engine/trace/logged.h"
 #include "tests/support/partial_build.h"
 #include "tests/views/window/real_window.h"
-#include "views/common/run/file_set.h"
+#include "views/common/run/files/file_set.h"
 #include "views/common/run/glossary.h"
 #include "views/common/run/unheard.h"
 #include "views/dialogs/general/logs_dialog.h"

@@ -1,6 +1,6 @@
 #include "views/pages/start/start_page.h"
 
-#include "views/common/run/file_set.h"
+#include "views/common/run/files/file_set.h"
 #include "views/common/run/lesson_search.h"
 #include "views/common/theme/text.h"
 

@@ -1,6 +1,6 @@
 #include "views/panels/library/library.h"
 
-#include "views/common/run/file_set.h"
+#include "views/common/run/files/file_set.h"
 #include "views/common/theme/text.h"
 
 #include <QCoreApplication>

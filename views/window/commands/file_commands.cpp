@@ -7,7 +7,7 @@
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_marks.h"
 #include "engine/trace/formats/lightcone_file.h"
-#include "views/common/run/file_set.h"
+#include "views/common/run/files/file_set.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/exports/ask_where.h"

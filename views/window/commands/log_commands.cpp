@@ -4,7 +4,7 @@
 #include "engine/session/sources/recorded/recorded_source.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/formats/blocks.h"
-#include "views/common/run/file_set.h"
+#include "views/common/run/files/file_set.h"
 #include "views/common/run/glossary.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"

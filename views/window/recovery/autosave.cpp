@@ -2,7 +2,7 @@
 
 #include "engine/session/runner/recording.h"
 #include "engine/session/saving/saved_branches.h"
-#include "views/common/run/file_set.h"
+#include "views/common/run/files/file_set.h"
 #include "views/common/run/selection.h"
 #include "views/common/theme/text.h"
 

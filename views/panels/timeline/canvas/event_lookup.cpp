@@ -1,4 +1,4 @@
-#include "views/panels/timeline/event_lookup.h"
+#include "views/panels/timeline/canvas/event_lookup.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "views/panels/timeline/folding.h"
+#include "views/panels/timeline/canvas/folding.h"
 
 #include "views/panels/timeline/timeline_renderer.h"
 

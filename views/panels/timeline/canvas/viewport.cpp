@@ -1,4 +1,4 @@
-#include "views/panels/timeline/viewport.h"
+#include "views/panels/timeline/canvas/viewport.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/panels/timeline/mode_selector.h"
-#include "views/panels/timeline/picture_store.h"
+#include "views/panels/timeline/canvas/mode_selector.h"
+#include "views/panels/timeline/canvas/picture_store.h"
 
 #include <QPointF>
 

@@ -1,4 +1,4 @@
-#include "views/panels/timeline/glide.h"
+#include "views/panels/timeline/canvas/glide.h"
 
 #include <QPainter>
 

@@ -1,7 +1,7 @@
-#include "views/panels/timeline/mode_selector.h"
+#include "views/panels/timeline/canvas/mode_selector.h"
 
 #include "engine/trace/capabilities.h"
-#include "views/panels/timeline/event_lookup.h"
+#include "views/panels/timeline/canvas/event_lookup.h"
 
 #include <utility>
 

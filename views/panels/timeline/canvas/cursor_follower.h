@@ -1,7 +1,7 @@
 #pragma once
 
-#include "views/panels/timeline/drag.h"
-#include "views/panels/timeline/navigator.h"
+#include "views/panels/timeline/canvas/drag.h"
+#include "views/panels/timeline/canvas/navigator.h"
 
 namespace lightcone::panels::timeline {
 

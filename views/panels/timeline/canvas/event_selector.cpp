@@ -1,8 +1,8 @@
-#include "views/panels/timeline/event_selector.h"
+#include "views/panels/timeline/canvas/event_selector.h"
 
 #include "engine/render/drawing/label.h"
 #include "views/common/run/selection.h"
-#include "views/panels/timeline/event_lookup.h"
+#include "views/panels/timeline/canvas/event_lookup.h"
 
 #include <QScopedValueRollback>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/panels/timeline/diagram_content.h"
+#include "views/panels/timeline/canvas/diagram_content.h"
 
 #include <QCoreApplication>
 #include <QString>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/panels/timeline/hit_tester.h"
+#include "views/panels/timeline/canvas/hit_tester.h"
 
 #include <QPointF>
 

@@ -1,4 +1,4 @@
-#include "views/panels/timeline/input_handler.h"
+#include "views/panels/timeline/canvas/input_handler.h"
 
 #include <QKeyEvent>
 #include <QMouseEvent>

@@ -2,9 +2,9 @@
 
 #include "views/common/run/run_view.h"
 #include "views/common/theme/cursor.h"
-#include "views/panels/timeline/mode_selector.h"
-#include "views/panels/timeline/step_viewport.h"
-#include "views/panels/timeline/viewport.h"
+#include "views/panels/timeline/canvas/mode_selector.h"
+#include "views/panels/timeline/canvas/step_viewport.h"
+#include "views/panels/timeline/canvas/viewport.h"
 
 #include <QObject>
 

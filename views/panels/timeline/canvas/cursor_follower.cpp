@@ -1,4 +1,4 @@
-#include "views/panels/timeline/cursor_follower.h"
+#include "views/panels/timeline/canvas/cursor_follower.h"
 
 #include "engine/render/timeline/anomaly.h"
 

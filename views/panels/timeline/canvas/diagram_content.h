@@ -2,9 +2,9 @@
 
 #include "engine/render/timeline/timeline_svg.h"
 #include "views/common/run/of_trace.h"
-#include "views/panels/timeline/folding.h"
-#include "views/panels/timeline/mode_selector.h"
-#include "views/panels/timeline/picture_store.h"
+#include "views/panels/timeline/canvas/folding.h"
+#include "views/panels/timeline/canvas/mode_selector.h"
+#include "views/panels/timeline/canvas/picture_store.h"
 
 #include <cstdint>
 #include <memory>

@@ -1,8 +1,8 @@
-#include "views/panels/timeline/navigator.h"
+#include "views/panels/timeline/canvas/navigator.h"
 
 #include "engine/trace/capabilities.h"
 #include "views/common/run/time_axis.h"
-#include "views/panels/timeline/event_lookup.h"
+#include "views/panels/timeline/canvas/event_lookup.h"
 
 #include <QWidget>
 

@@ -2,8 +2,8 @@
 
 #include "engine/render/timeline/steps.h"
 #include "views/common/run/of_trace.h"
-#include "views/panels/timeline/glide.h"
-#include "views/panels/timeline/viewport.h"
+#include "views/panels/timeline/canvas/glide.h"
+#include "views/panels/timeline/canvas/viewport.h"
 
 namespace lightcone::panels::timeline {
 

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "views/panels/timeline/drag.h"
-#include "views/panels/timeline/event_selector.h"
-#include "views/panels/timeline/folding.h"
-#include "views/panels/timeline/hit_tester.h"
-#include "views/panels/timeline/navigator.h"
+#include "views/panels/timeline/canvas/drag.h"
+#include "views/panels/timeline/canvas/event_selector.h"
+#include "views/panels/timeline/canvas/folding.h"
+#include "views/panels/timeline/canvas/hit_tester.h"
+#include "views/panels/timeline/canvas/navigator.h"
 
 #include <QObject>
 #include <QPointF>

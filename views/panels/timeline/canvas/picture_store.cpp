@@ -1,4 +1,4 @@
-#include "views/panels/timeline/picture_store.h"
+#include "views/panels/timeline/canvas/picture_store.h"
 
 #include <memory>
 

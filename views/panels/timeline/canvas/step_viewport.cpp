@@ -1,4 +1,4 @@
-#include "views/panels/timeline/step_viewport.h"
+#include "views/panels/timeline/canvas/step_viewport.h"
 
 #include <algorithm>
 #include <utility>

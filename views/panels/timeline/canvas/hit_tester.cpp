@@ -1,4 +1,4 @@
-#include "views/panels/timeline/hit_tester.h"
+#include "views/panels/timeline/canvas/hit_tester.h"
 
 #include <algorithm>
 #include <cmath>

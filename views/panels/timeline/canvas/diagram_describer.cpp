@@ -1,4 +1,4 @@
-#include "views/panels/timeline/diagram_describer.h"
+#include "views/panels/timeline/canvas/diagram_describer.h"
 
 #include "engine/describe/text.h"
 #include "engine/render/drawing/label.h"

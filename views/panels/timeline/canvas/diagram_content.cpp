@@ -1,4 +1,4 @@
-#include "views/panels/timeline/diagram_content.h"
+#include "views/panels/timeline/canvas/diagram_content.h"
 
 #include "engine/explain/episodes/overview.h"
 #include "views/common/run/selection.h"

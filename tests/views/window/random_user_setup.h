@@ -1,8 +1,12 @@
 #pragma once
 
+#include "engine/core/dice.h"
 #include "engine/core/time.h"
 #include "tests/support/sanitized.h"
+#include "tests/views/window/real_window.h"
 
+#include <QDir>
+#include <QFileDialog>
 #include <QTest>
 #include <QWidget>
 #include <Qt>
@@ -29,6 +33,18 @@ inline void leavePage(QWidget& window)
 {
     if (auto* focused = window.focusWidget()) {
         QTest::keyClick(focused, Qt::Key_Escape);
+    }
+}
+
+/// A chooser stays open while its answer does not exist, so the user also cancels.
+inline void answerChooser(QFileDialog& chooser, Dice& dice, const QDir& folder)
+{
+    if (dice.chance(0.2)) {
+        chooser.reject();
+    } else if (chooser.fileMode() == QFileDialog::Directory) {
+        chooseFile(chooser, folder.path());
+    } else {
+        chooseFile(chooser, folder.filePath(QStringLiteral("saved")));
     }
 }
 

@@ -610,25 +610,13 @@ private:
             }
             input->accept();
         } else if (auto* chooser = qobject_cast<QFileDialog*>(&dialog)) {
-            choose(*chooser);
+            answerChooser(*chooser, m_dice, folder.path());
         } else if (auto* box = qobject_cast<QMessageBox*>(&dialog)) {
             anyOf(box->buttons())->click();
         } else if (m_dice.chance(0.7) && !isProgress) {
             dialog.accept();
         } else {
             dialog.reject();
-        }
-    }
-
-    /// A chooser stays open while its answer does not exist, so the user also cancels.
-    void choose(QFileDialog& chooser)
-    {
-        if (m_dice.chance(0.2)) {
-            chooser.reject();
-        } else if (chooser.fileMode() == QFileDialog::Directory) {
-            chooseFile(chooser, folder.path());
-        } else {
-            chooseFile(chooser, folder.filePath(QStringLiteral("saved")));
         }
     }
 

@@ -17,6 +17,14 @@
 
 namespace lightcone::window {
 
+/// Types a name into a dialog for files, and presses Enter.
+inline void chooseFile(QFileDialog& dialog, const QString& path)
+{
+    dialog.setOption(QFileDialog::DontConfirmOverwrite);
+    dialog.findChild<QLineEdit*>(QStringLiteral("fileNameEdit"))->setText(path);
+    static_cast<QDialog&>(dialog).accept();
+}
+
 /// The whole program, with real simulations and a folder for its files.
 class RealWindow : public testing::Test
 {
@@ -77,14 +85,6 @@ protected:
         run().session().runFor(time);
         ASSERT_TRUE(testing_support::waitUntil(
             [&] { return run().now() >= until && !run().snapshot().running; }));
-    }
-
-    /// Types a name into a dialog for files, and presses Enter.
-    static void chooseFile(QFileDialog& dialog, const QString& path)
-    {
-        dialog.setOption(QFileDialog::DontConfirmOverwrite);
-        dialog.findChild<QLineEdit*>(QStringLiteral("fileNameEdit"))->setText(path);
-        static_cast<QDialog&>(dialog).accept();
     }
 
     QTemporaryDir folder;

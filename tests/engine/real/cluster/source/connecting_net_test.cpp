@@ -435,5 +435,20 @@ TEST_F(Connecting, GivenAddressesWinOverThoseThatNodesName)
     EXPECT_EQ(count(trace::Kind::Crash), 0) << "it may be the tunnel that has ended";
 }
 
+TEST(LiveSession, SaysWhyItCannotConnect)
+{
+    real::cluster::ConnectPlan plan;
+    EXPECT_THAT(real::cluster::connect(plan, {}).error().message,
+                testing::HasSubstr("expected the address"));
+    plan.addresses = {"127.0.0.1:1"};
+    plan.patience = std::chrono::milliseconds(100);
+    EXPECT_THAT(real::cluster::connect(plan, {}).error().message,
+                testing::HasSubstr("127.0.0.1:1: "));
+    plan.addresses = {"nonsense"};
+    EXPECT_FALSE(real::cluster::connect(plan, {}));
+    EXPECT_NE(real::cluster::wrongAddress("nonsense"), "");
+    EXPECT_EQ(real::cluster::wrongAddress("127.0.0.1:7201"), "");
+}
+
 } // namespace
 } // namespace lightcone::session

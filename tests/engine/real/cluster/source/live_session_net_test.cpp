@@ -660,20 +660,6 @@ TEST(LiveSession, StopsWaitingForNodesThatRejectIt)
     EXPECT_THAT(session.error().message, HasSubstr("elsewhere"));
 }
 
-TEST(LiveSession, SaysWhyItCannotConnect)
-{
-    real::cluster::ConnectPlan plan;
-    EXPECT_THAT(real::cluster::connect(plan, {}).error().message,
-                HasSubstr("expected the address"));
-    plan.addresses = {"127.0.0.1:1"};
-    plan.patience = milliseconds(100);
-    EXPECT_THAT(real::cluster::connect(plan, {}).error().message, HasSubstr("127.0.0.1:1: "));
-    plan.addresses = {"nonsense"};
-    EXPECT_FALSE(real::cluster::connect(plan, {}));
-    EXPECT_NE(real::cluster::wrongAddress("nonsense"), "");
-    EXPECT_EQ(real::cluster::wrongAddress("127.0.0.1:7201"), "");
-}
-
 TEST(LiveSession, AClosedConnectionReplacesTheLeaderBeforeAnyTimeout)
 {
     Nodes nodes(

@@ -5255,33 +5255,16 @@
 <context>
     <name>lightcone::window::MainWindow</name>
     <message>
-        <source>Larger text</source>
-        <translation>放大文字</translation>
+        <source>%1, live — Lightcone</source>
+        <translation>%1，实时 — Lightcone</translation>
     </message>
     <message>
-        <source>Smaller text</source>
-        <translation>缩小文字</translation>
+        <source>%1, simulated — Lightcone</source>
+        <translation>%1，模拟 — Lightcone</translation>
     </message>
-    <message>
-        <source>Text size: as the system</source>
-        <translation>文字大小：跟随系统</translation>
-    </message>
-    <message>
-        <source>Run for a time</source>
-        <translation>运行一段时间</translation>
-    </message>
-    <message>
-        <source>Virtual time, such as 200ms or 5s:</source>
-        <translation>虚拟时间，例如 200ms 或 5s:</translation>
-    </message>
-    <message>
-        <source>Go to event</source>
-        <translation>转到事件</translation>
-    </message>
-    <message>
-        <source>Its number, from 1 to %1:</source>
-        <translation>事件编号，从 1 到 %1:</translation>
-    </message>
+</context>
+<context>
+    <name>lightcone::window::BranchCommands</name>
     <message>
         <source>Fork here</source>
         <translation>在此分叉</translation>
@@ -5303,10 +5286,6 @@
         <translation>新名称：</translation>
     </message>
     <message>
-        <source>Leave the selection</source>
-        <translation>退出当前选择</translation>
-    </message>
-    <message>
         <source>Remove the branch</source>
         <translation>删除分支</translation>
     </message>
@@ -5315,60 +5294,30 @@
         <translation>删除分支 %1 以及只在其中发生的一切？</translation>
     </message>
     <message>
-        <source>Faults</source>
-        <translation>故障</translation>
-    </message>
-    <message>
-        <source>Requests</source>
-        <translation>请求</translation>
-    </message>
-    <message>
-        <source>Branches</source>
-        <translation>分支</translation>
-    </message>
-    <message>
-        <source>Panels</source>
-        <translation>面板</translation>
-    </message>
-    <message>
-        <source>About Lightcone</source>
-        <translation>关于 Lightcone</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;Lightcone %1&lt;/b&gt;&lt;p&gt;An explorer for distributed protocols: click through a run, crash nodes, cut links, step back, branch, compare.&lt;/p&gt;&lt;p&gt;GPL-3.0-or-later&lt;/p&gt;</source>
-        <translation>&lt;b&gt;Lightcone %1&lt;/b&gt;&lt;p&gt;分布式协议探索器：逐步观察一次运行，让节点崩溃，切断链路，回退，分叉，比较。&lt;/p&gt;&lt;p&gt;GPL-3.0-or-later&lt;/p&gt;</translation>
-    </message>
-    <message>
-        <source>Written to %1.</source>
-        <translation>已写入 %1。</translation>
-    </message>
-    <message>
         <source>Timeline</source>
         <translation>时间线</translation>
     </message>
     <message>
-        <source>Library</source>
-        <translation>资料库</translation>
+        <source>Re&amp;name the branch…</source>
+        <translation>重命名分支(&amp;N)…</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::ChartsPanel</name>
+    <message>
+        <source>Charts</source>
+        <translation>图表</translation>
     </message>
     <message>
-        <source>Topology</source>
-        <translation>拓扑图</translation>
+        <source>The run in &amp;charts</source>
+        <translation>运行图表(&amp;C)</translation>
     </message>
-    <message>
-        <source>Events</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>In flight</source>
-        <translation>在途</translation>
-    </message>
+</context>
+<context>
+    <name>lightcone::window::ChecksPanel</name>
     <message>
         <source>Checks</source>
         <translation>检查</translation>
-    </message>
-    <message>
-        <source>In flight %1</source>
-        <translation>在途 %1</translation>
     </message>
     <message>
         <source>Checks %1/%2</source>
@@ -5378,13 +5327,232 @@
         <source>%1, %2?</source>
         <translation>%1，%2 项未判</translation>
     </message>
+</context>
+<context>
+    <name>lightcone::window::ClusterPanel</name>
+    <message>
+        <source>Topology</source>
+        <translation>拓扑图</translation>
+    </message>
+    <message>
+        <source>The algorithm</source>
+        <translation>算法</translation>
+    </message>
+    <message>
+        <source>The code of this rule is not on this machine.</source>
+        <translation>本机没有这条规则的代码。</translation>
+    </message>
+    <message>
+        <source>This run shows no algorithm here.</source>
+        <translation>这次运行在此处不显示算法。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::DetailsPanel</name>
+    <message>
+        <source>Details</source>
+        <translation>详情</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::EventsPanel</name>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::ExportCommands</name>
+    <message>
+        <source>Written to %1.</source>
+        <translation>已写入 %1。</translation>
+    </message>
     <message>
         <source>&amp;Export…</source>
         <translation>导出(&amp;E)…</translation>
     </message>
     <message>
-        <source>&amp;Quit</source>
-        <translation>退出(&amp;Q)</translation>
+        <source>All charts</source>
+        <translation>全部图表</translation>
+    </message>
+    <message>
+        <source>This chart was closed.</source>
+        <translation>此图表已关闭。</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::FlightsPanel</name>
+    <message>
+        <source>In flight</source>
+        <translation>在途</translation>
+    </message>
+    <message>
+        <source>In flight %1</source>
+        <translation>在途 %1</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::HappenedPanel</name>
+    <message>
+        <source>What happened</source>
+        <translation>发生了什么</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::HelpCommands</name>
+    <message>
+        <source>About Lightcone</source>
+        <translation>关于 Lightcone</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;Lightcone %1&lt;/b&gt;&lt;p&gt;An explorer for distributed protocols: click through a run, crash nodes, cut links, step back, branch, compare.&lt;/p&gt;&lt;p&gt;GPL-3.0-or-later&lt;/p&gt;</source>
+        <translation>&lt;b&gt;Lightcone %1&lt;/b&gt;&lt;p&gt;分布式协议探索器：逐步观察一次运行，让节点崩溃，切断链路，回退，分叉，比较。&lt;/p&gt;&lt;p&gt;GPL-3.0-or-later&lt;/p&gt;</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>帮助</translation>
+    </message>
+    <message>
+        <source>&amp;Manual</source>
+        <translation>手册(&amp;M)</translation>
+    </message>
+    <message>
+        <source>&amp;Keyboard</source>
+        <translation>键盘(&amp;K)</translation>
+    </message>
+    <message>
+        <source>The &amp;query language</source>
+        <translation>提问的语言(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;About Lightcone</source>
+        <translation>关于 Lightcone(&amp;A)</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::LibraryPanel</name>
+    <message>
+        <source>Library</source>
+        <translation>资料库</translation>
+    </message>
+    <message>
+        <source>Search the li&amp;brary</source>
+        <translation>搜索资料库(&amp;B)</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::Menus</name>
+    <message>
+        <source>&amp;Edit</source>
+        <translation>编辑(&amp;E)</translation>
+    </message>
+    <message>
+        <source>&amp;File</source>
+        <translation>文件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>Open &amp;recent</source>
+        <translation>打开最近的文件(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Run</source>
+        <translation>运行(&amp;R)</translation>
+    </message>
+    <message>
+        <source>F&amp;aults</source>
+        <translation>故障(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;View</source>
+        <translation>视图(&amp;V)</translation>
+    </message>
+    <message>
+        <source>&amp;Theme</source>
+        <translation>主题(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Language</source>
+        <translation>语言(&amp;L)</translation>
+    </message>
+    <message>
+        <source>&amp;Help</source>
+        <translation>帮助(&amp;H)</translation>
+    </message>
+    <message>
+        <source>%1 Do anything…</source>
+        <translation>%1 执行任何操作…</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::NavigationCommands</name>
+    <message>
+        <source>Go to event</source>
+        <translation>转到事件</translation>
+    </message>
+    <message>
+        <source>Its number, from 1 to %1:</source>
+        <translation>事件编号，从 1 到 %1:</translation>
+    </message>
+    <message>
+        <source>Leave the selection</source>
+        <translation>退出当前选择</translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+    <message>
+        <source>&amp;Go to event…</source>
+        <translation>转到事件(&amp;G)…</translation>
+    </message>
+    <message>
+        <source>Next event of the selected node</source>
+        <translation>所选节点的下一个事件</translation>
+    </message>
+    <message>
+        <source>Previous event of the selected node</source>
+        <translation>所选节点的上一个事件</translation>
+    </message>
+    <message>
+        <source>Causal c&amp;one</source>
+        <translation>因果锥(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Filter the events</source>
+        <translation>筛选事件(&amp;F)</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::NodesPanel</name>
+    <message>
+        <source>Nodes</source>
+        <translation>节点</translation>
+    </message>
+    <message>
+        <source>Nodes %1/%2</source>
+        <translation>节点 %1/%2</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::RequestsPanel</name>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>The clients&apos; operations</source>
+        <translation>客户端的操作</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::RunCommands</name>
+    <message>
+        <source>Run for a time</source>
+        <translation>运行一段时间</translation>
+    </message>
+    <message>
+        <source>Virtual time, such as 200ms or 5s:</source>
+        <translation>虚拟时间，例如 200ms 或 5s:</translation>
     </message>
     <message>
         <source>Run</source>
@@ -5443,192 +5611,8 @@
         <translation>发送这个请求</translation>
     </message>
     <message>
-        <source>Re&amp;name the branch…</source>
-        <translation>重命名分支(&amp;N)…</translation>
-    </message>
-    <message>
-        <source>Lists beside the t&amp;imeline</source>
-        <translation>列表放在时间线旁(&amp;I)</translation>
-    </message>
-    <message>
-        <source>&amp;Fill the window with this picture</source>
-        <translation>让此图占满窗口(&amp;F)</translation>
-    </message>
-    <message>
-        <source>&amp;Edit</source>
-        <translation>编辑(&amp;E)</translation>
-    </message>
-    <message>
-        <source>All charts</source>
-        <translation>全部图表</translation>
-    </message>
-    <message>
-        <source>This chart was closed.</source>
-        <translation>此图表已关闭。</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>发生了什么</translation>
-    </message>
-    <message>
-        <source>Details</source>
-        <translation>详情</translation>
-    </message>
-    <message>
-        <source>&amp;Go to event…</source>
-        <translation>转到事件(&amp;G)…</translation>
-    </message>
-    <message>
-        <source>Next event of the selected node</source>
-        <translation>所选节点的下一个事件</translation>
-    </message>
-    <message>
-        <source>Previous event of the selected node</source>
-        <translation>所选节点的上一个事件</translation>
-    </message>
-    <message>
-        <source>Causal c&amp;one</source>
-        <translation>因果锥(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Filter the events</source>
-        <translation>筛选事件(&amp;F)</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>视图</translation>
-    </message>
-    <message>
-        <source>Do anything…</source>
-        <translation>执行任何操作…</translation>
-    </message>
-    <message>
-        <source>Search the li&amp;brary</source>
-        <translation>搜索资料库(&amp;B)</translation>
-    </message>
-    <message>
-        <source>&amp;Reset the layout</source>
-        <translation>重置布局(&amp;R)</translation>
-    </message>
-    <message>
-        <source>Full &amp;screen</source>
-        <translation>全屏(&amp;S)</translation>
-    </message>
-    <message>
-        <source>Reduced &amp;motion</source>
-        <translation>减少动画(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Theme: as the system</source>
-        <translation>主题：跟随系统</translation>
-    </message>
-    <message>
-        <source>The algorithm</source>
-        <translation>算法</translation>
-    </message>
-    <message>
-        <source>The code of this rule is not on this machine.</source>
-        <translation>本机没有这条规则的代码。</translation>
-    </message>
-    <message>
-        <source>This run shows no algorithm here.</source>
-        <translation>这次运行在此处不显示算法。</translation>
-    </message>
-    <message>
-        <source>Theme: dark</source>
-        <translation>主题：深色</translation>
-    </message>
-    <message>
-        <source>Theme: light</source>
-        <translation>主题：浅色</translation>
-    </message>
-    <message>
-        <source>Help</source>
-        <translation>帮助</translation>
-    </message>
-    <message>
-        <source>&amp;Manual</source>
-        <translation>手册(&amp;M)</translation>
-    </message>
-    <message>
-        <source>&amp;Keyboard</source>
-        <translation>键盘(&amp;K)</translation>
-    </message>
-    <message>
-        <source>The &amp;query language</source>
-        <translation>提问的语言(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;About Lightcone</source>
-        <translation>关于 Lightcone(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;File</source>
-        <translation>文件(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Open &amp;recent</source>
-        <translation>打开最近的文件(&amp;R)</translation>
-    </message>
-    <message>
-        <source>&amp;Run</source>
-        <translation>运行(&amp;R)</translation>
-    </message>
-    <message>
-        <source>F&amp;aults</source>
-        <translation>故障(&amp;A)</translation>
-    </message>
-    <message>
-        <source>&amp;View</source>
-        <translation>视图(&amp;V)</translation>
-    </message>
-    <message>
-        <source>&amp;Theme</source>
-        <translation>主题(&amp;T)</translation>
-    </message>
-    <message>
-        <source>&amp;Language</source>
-        <translation>语言(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Help</source>
-        <translation>帮助(&amp;H)</translation>
-    </message>
-    <message>
-        <source>%1 Do anything…</source>
-        <translation>%1 执行任何操作…</translation>
-    </message>
-    <message>
-        <source>%1, live — Lightcone</source>
-        <translation>%1，实时 — Lightcone</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Nodes %1/%2</source>
-        <translation>节点 %1/%2</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>图表</translation>
-    </message>
-    <message>
-        <source>The run in &amp;charts</source>
-        <translation>运行图表(&amp;C)</translation>
-    </message>
-    <message>
         <source>Tell the &amp;lesson</source>
         <translation>讲解课程(&amp;L)</translation>
-    </message>
-    <message>
-        <source>&amp;Present</source>
-        <translation>演示(&amp;P)</translation>
-    </message>
-    <message>
-        <source>The clients&apos; operations</source>
-        <translation>客户端的操作</translation>
     </message>
     <message>
         <source>Starting the run…</source>
@@ -5658,9 +5642,94 @@
         <source>found run</source>
         <translation>找到的运行</translation>
     </message>
+</context>
+<context>
+    <name>lightcone::window::TimelinePanel</name>
     <message>
-        <source>%1, simulated — Lightcone</source>
-        <translation>%1，模拟 — Lightcone</translation>
+        <source>Timeline</source>
+        <translation>时间线</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::ViewCommands</name>
+    <message>
+        <source>Larger text</source>
+        <translation>放大文字</translation>
+    </message>
+    <message>
+        <source>Smaller text</source>
+        <translation>缩小文字</translation>
+    </message>
+    <message>
+        <source>Text size: as the system</source>
+        <translation>文字大小：跟随系统</translation>
+    </message>
+    <message>
+        <source>Lists beside the t&amp;imeline</source>
+        <translation>列表放在时间线旁(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Fill the window with this picture</source>
+        <translation>让此图占满窗口(&amp;F)</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>视图</translation>
+    </message>
+    <message>
+        <source>Do anything…</source>
+        <translation>执行任何操作…</translation>
+    </message>
+    <message>
+        <source>&amp;Reset the layout</source>
+        <translation>重置布局(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Full &amp;screen</source>
+        <translation>全屏(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Reduced &amp;motion</source>
+        <translation>减少动画(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Theme: as the system</source>
+        <translation>主题：跟随系统</translation>
+    </message>
+    <message>
+        <source>Theme: dark</source>
+        <translation>主题：深色</translation>
+    </message>
+    <message>
+        <source>Theme: light</source>
+        <translation>主题：浅色</translation>
+    </message>
+    <message>
+        <source>&amp;Present</source>
+        <translation>演示(&amp;P)</translation>
+    </message>
+</context>
+<context>
+    <name>lightcone::window::WindowCommands</name>
+    <message>
+        <source>Faults</source>
+        <translation>故障</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Branches</source>
+        <translation>分支</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
+    </message>
+    <message>
+        <source>&amp;Quit</source>
+        <translation>退出(&amp;Q)</translation>
     </message>
 </context>
 <context>

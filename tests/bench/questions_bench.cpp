@@ -1,6 +1,9 @@
 #include "engine/session/native/open.h"
 #include "views/dialogs/general/until_dialog.h"
 #include "views/pages/compare/compare_page.h"
+#include "views/panels/events/events.h"
+#include "views/panels/operations/operations.h"
+#include "views/panels/timeline/timeline.h"
 #include "views/panels/timeline/watch_row.h"
 #include "views/window/main_window.h"
 

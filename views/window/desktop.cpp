@@ -4,17 +4,22 @@
 #include "engine/scenario/parser/picture_flaws.h"
 #include "views/common/run/files/file_set.h"
 #include "views/common/theme/picture_file.h"
+#include "views/dialogs/exports/errand.h"
+#include "views/dialogs/exports/offers.h"
 #include "views/window/commands/experiment_commands.h"
+#include "views/window/commands/live_commands.h"
 #include "views/window/commands/log_commands.h"
 #include "views/window/recovery/recovery_dialog.h"
 
 #include <QApplication>
+#include <QCoreApplication>
 #include <QDeadlineTimer>
 #include <QDir>
 #include <QFileInfo>
 #include <QLocale>
 #include <QMessageBox>
 #include <QPainter>
+#include <QRegion>
 #include <QThread>
 #include <QTimer>
 #include <QWindow>

@@ -1,38 +1,41 @@
 #include "views/window/main_window.h"
 
 #include "views/common/run/files/file_set.h"
-#include "views/common/run/selection.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/screen_fit.h"
 #include "views/pages/compare/compare_page.h"
-#include "views/panels/charts/panel.h"
-#include "views/panels/charts/topic.h"
-#include "views/panels/strip/fault_strip.h"
-#include "views/panels/timeline/strand_view.h"
+#include "views/panels/timeline/timeline.h"
+#include "views/window/commands/commands.h"
+#include "views/window/commands/compare_commands.h"
 #include "views/window/commands/experiment_commands.h"
-#include "views/window/commands/figure_commands.h"
-#include "views/window/commands/program_commands.h"
+#include "views/window/commands/export_commands.h"
+#include "views/window/commands/file_commands.h"
+#include "views/window/commands/help_commands.h"
+#include "views/window/commands/live_commands.h"
+#include "views/window/commands/log_commands.h"
+#include "views/window/commands/menus.h"
 #include "views/window/commands/scenario_commands.h"
-#include "views/window/commands/text_commands.h"
-#include "views/window/commands/timeline_commands.h"
-#include "views/window/lesson/narration.h"
+#include "views/window/commands/view_commands.h"
+#include "views/window/lesson/lesson_stage.h"
+#include "views/window/lesson/lesson_writer.h"
+#include "views/window/panels/panel_set.h"
 #include "views/window/parts/first_size.h"
 #include "views/window/parts/focus_scroller.h"
 #include "views/window/parts/log_panels.h"
-#include "views/window/parts/program_panels.h"
+#include "views/window/parts/notice.h"
 #include "views/window/parts/space_key.h"
 #include "views/window/stage/controls.h"
 #include "views/window/stage/filter_bar.h"
 
 #include <QCloseEvent>
 #include <QDragEnterEvent>
-#include <QFileInfo>
 #include <QMenuBar>
 #include <QMimeData>
-#include <QScrollArea>
 #include <QStackedWidget>
 #include <QTimer>
+
+#include <utility>
 
 namespace lightcone::window {
 
@@ -42,35 +45,39 @@ MainWindow::MainWindow(const WindowContext& shared, QWidget* parent)
     : QMainWindow(parent)
     , m_shared(shared)
     , m_actions(shared.theme, *this)
-
 {
     setObjectName(QStringLiteral("lightcone"));
     setWindowTitle(QStringLiteral("Lightcone"));
     setWindowIcon(QIcon(QStringLiteral(":/icons/lightcone.svg")));
     setAcceptDrops(true);
 
-    buildPanels();
-    addCommands();
-    addViewActions();
-    addHelpActions();
-    buildMenus();
-    frameColumn();
+    m_pages = new QStackedWidget(this);
+    m_stage = new Stage(shared.theme, m_pages);
+    m_pages->addWidget(m_stage);
+    setCentralWidget(m_pages);
+    connect(&shared.run, &common::run::RunView::opened, m_stage, &Stage::startOver);
+
+    m_panels = new PanelSet(m_shared, m_actions, *m_stage);
+    m_commands = new WindowCommands(m_shared, m_actions, *m_panels, *this);
+    connectCommands();
+    addViewAndHelp();
+    m_menus = new Menus(m_actions, m_commands->files(), *m_panels, *this);
+    connect(m_menus, &Menus::paletteWanted, m_commands, &WindowCommands::showPalette);
+    m_panels->frameColumn();
     connectRun();
-    connectPanels();
-    connectFilter();
-    connectTopology();
+    m_panels->connectTo(*m_commands);
     new SpaceKey(this);
     new FocusScroller(this);
     new dialogs::general::ScreenFit(this);
 
     takeFirstSize(*this, m_shared.settings.geometry());
     m_stage->restore(m_shared.settings.layout());
-    m_logPanels->place();
-    showLibrary();
-    showCounts();
+    m_panels->logPanels().place();
+    m_panels->refreshLibrary();
+    m_panels->refreshTabs();
     showTitle();
-    refreshActions();
-    m_timeline->setFocus();
+    m_commands->refresh();
+    m_panels->timeline().setFocus();
 }
 
 MainWindow::~MainWindow()
@@ -82,145 +89,78 @@ void MainWindow::takeOver(MainWindow& old, bool isRescaled)
 {
     old.rememberLayout();
     m_cluster = old.m_cluster;
-    m_files->takeOver(*old.m_files);
+    m_commands->files().takeOver(old.m_commands->files());
     restoreGeometry(m_shared.settings.geometry());
     if (isRescaled) {
         keepOnScreen(*this);
     }
-    m_logs->takeOver(*old.m_logs);
+    logs().takeOver(old.logs());
     m_stage->takeOver(*old.m_stage);
-    m_filter->setQuery(old.m_filter->query());
+    m_panels->filter().setQuery(old.m_panels->filter().query());
     showTitle();
-    refreshActions();
+    m_commands->refresh();
     show();
-    m_lesson->takeOver(*old.m_lesson);
-    if (old.m_timeline->canvas().showsOverview()) {
-        m_timeline->canvas().showOverview();
+    m_panels->lesson().takeOver(old.m_panels->lesson());
+    if (old.m_panels->timeline().canvas().showsOverview()) {
+        m_panels->timeline().canvas().showOverview();
     }
     findChild<ScenarioCommands*>()->takeOver(*old.findChild<ScenarioCommands*>());
-    m_experiments->takeOver(*old.m_experiments);
+    experiments().takeOver(old.experiments());
     if (old.startPage().isShown()) {
         startPage().show();
     }
 }
 
-void MainWindow::addCommands()
+void MainWindow::connectCommands()
 {
-    m_files = new FileCommands(m_shared, m_actions, *this);
-    m_actions.add("export", tr("&Export…"),
-                  // Text fields use Ctrl+E to go to the end.
-                  {Qt::CTRL | Qt::SHIFT | Qt::Key_E, Qt::CTRL | Qt::Key_E},
-                  [this] { askExport(); });
-    m_logs = new LogCommands(m_shared, m_actions, *m_files, m_logPanels->digester(), *this);
-    m_logPanels->connectTo(*m_logs, *m_files, m_actions);
-    connect(new FigureCommands(m_shared, m_actions, *this, *m_operations), &FigureCommands::told,
-            this, &MainWindow::tell);
-    new TextCommands(m_shared, m_actions, *m_files);
-    m_actions.add("quit", tr("&Quit"), {QKeySequence::Quit}, [this] { close(); });
-    m_live = new LiveCommands(m_shared, m_actions, *m_files, *this);
-    auto* programs = new ProgramCommands(m_shared, m_actions, *m_files, *m_notice, *this);
-    connect(programs, &ProgramCommands::judged, this,
-            [this] { m_stage->bringForward(PanelId::Checks); });
-    m_programs = new ProgramPanels(m_shared, m_actions, *programs, *this, *m_stage);
-    connect(m_programs, &ProgramPanels::litChanged, m_timeline,
-            &panels::timeline::Timeline::setLit);
-    connect(m_checks, &panels::inspector::Checks::findingChosen, m_programs,
-            &ProgramPanels::followFinding);
-    m_start = new StartCommands(m_shared, m_actions, *m_files, *this);
-    connect(m_start, &StartCommands::challengeWanted, programs, &ProgramCommands::askChallenge);
-    addRunActions();
-    m_faults = new FaultCommands(m_shared, m_actions, *this);
-    connect(m_faults, &FaultCommands::told, this, &MainWindow::tell);
-    // Queued, because the same change of the run withdraws the sentence of the undo before.
-    connect(m_faults, &FaultCommands::undone, this, &MainWindow::tellUntilChanged,
-            Qt::QueuedConnection);
-    addTimelineActions();
-    connect(new TimelineCommands(m_shared, m_actions, m_timeline->canvas()),
-            &TimelineCommands::told, this, &MainWindow::tell);
-    m_compare = new CompareCommands(m_shared, m_actions, *m_files, *this);
-    connect(m_compare, &CompareCommands::comparisonOpened, this, &MainWindow::showComparison);
-    m_experiments = new ExperimentCommands(m_shared, m_actions, *m_files, *this);
-    connect(m_experiments, &ExperimentCommands::pageOpened, this, &MainWindow::showComparison);
-    connect(m_experiments, &ExperimentCommands::closedWithoutRun, m_start, &StartCommands::show);
-    connect(m_experiments, &ExperimentCommands::enteringRun, this, [this] {
-        m_lesson->tell(false);
-        m_timeline->showOverview();
-    });
-    connect(m_experiments, &ExperimentCommands::told, this, &MainWindow::tell);
-    m_lesson->offer(*m_actions["breakIt"]);
-    connect(m_files, &FileCommands::pathChanged, this, &MainWindow::showPath);
-    connect(m_files, &FileCommands::saved, this, &MainWindow::showTitle);
-    connect(m_files, &FileCommands::replacing, this, [this] {
+    const auto* files = &m_commands->files();
+    connect(files, &FileCommands::pathChanged, this, &MainWindow::showPath);
+    connect(files, &FileCommands::saved, this, &MainWindow::showTitle);
+    connect(files, &FileCommands::replacing, this, [this] {
         m_lastProblem.clear();
         m_remarks = 0;
         m_cluster.clear();
         m_stage->setOffered(PanelId::Library, false);
         delete m_comparison;
-        m_timeline->setFocus(); // a hidden button of the start page would keep the keys
+        m_panels->timeline().setFocus(); // a hidden button of the start page would keep the keys
     });
-    connect(m_files, &FileCommands::openingChanged, this,
-            [this] { m_controls->status().setOpening(m_files->isOpening()); });
-    connect(m_files, &FileCommands::recentChanged, this, &MainWindow::showLibrary);
-    connect(m_files, &FileCommands::told, this, &MainWindow::tellUntilChanged);
-    connect(m_files, &FileCommands::opened, this, [this] {
-        m_timeline->setFocus(); // so that Space starts playing
+    connect(files, &FileCommands::openingChanged, this,
+            [this, files] { m_panels->controls().status().setOpening(files->isOpening()); });
+    connect(files, &FileCommands::recentChanged, m_panels, &PanelSet::refreshLibrary);
+    connect(files, &FileCommands::opened, this, [this] {
+        m_panels->timeline().setFocus(); // so that Space starts playing
         const auto event = m_shared.run.snapshot().opensAt;
-        if (m_logPanels->areShown()) {
-            refreshActions();
+        if (m_panels->logPanels().areShown()) {
+            m_commands->refresh();
         } else if (!event) {
-            m_lesson->begin();
+            m_panels->lesson().begin();
         } else if (event.value < m_shared.run.events()) {
             m_shared.transport.goTo(event);
         }
     });
-    connect(m_live, &LiveCommands::told, this, &MainWindow::tell);
-    connect(m_live, &LiveCommands::warned, this, &MainWindow::warn);
-    connect(m_logs, &LogCommands::followed, m_live, &LiveCommands::connected);
-    connect(m_live, &LiveCommands::connected, this, [this](const QString& title) {
+    connect(&m_commands->compare(), &CompareCommands::comparisonOpened, this,
+            &MainWindow::showComparison);
+    connect(&experiments(), &ExperimentCommands::pageOpened, this, &MainWindow::showComparison);
+    connect(&m_commands->live(), &LiveCommands::connected, this, [this](const QString& title) {
         m_cluster = title;
         showTitle();
     });
 }
 
-/// "Saved" is no longer true after an act, an undo, or in another run.
-void MainWindow::tellUntilChanged(const QString& sentence)
+void MainWindow::addViewAndHelp()
 {
-    tell(sentence);
-    for (const auto signal : {&common::run::RunView::acted, &common::run::RunView::branchChanged}) {
-        connect(
-            &m_shared.run, signal, this, [this, sentence] { m_notice->withdraw(sentence); },
-            Qt::SingleShotConnection);
-    }
-}
+    const auto* view = new ViewCommands(m_shared, m_actions, *m_panels, *this);
+    connect(view, &ViewCommands::paletteWanted, m_commands, &WindowCommands::showPalette);
+    connect(view, &ViewCommands::defaultLayoutWanted, this, &MainWindow::resetLayout);
+    connect(view, &ViewCommands::presentationToggled, this, [this] { present(!m_presents); });
+    connect(view, &ViewCommands::languageChosen, this, &MainWindow::languageChosen);
+    connect(view, &ViewCommands::textSizeChosen, this, &MainWindow::textSizeChosen);
 
-void MainWindow::showLibrary()
-{
-    m_library->show(m_shared.services.shelves(QLocale().name()), m_shared.settings.recent());
-}
-
-void MainWindow::resetLayout()
-{
-    m_stage->setOffered(PanelId::Library, false);
-    m_stage->restore({});
-    m_stage->startOver();
-    m_logPanels->place();
-}
-
-void MainWindow::resizeEvent(QResizeEvent* event)
-{
-    QMainWindow::resizeEvent(event);
-    m_lesson->sizeColumn();
-}
-
-void MainWindow::showModules()
-{
-    m_controls->status().showModules();
-    if (isVisible()) {
-        showLibrary();
-    }
-    if (m_start->isShown()) {
-        m_start->refresh();
-    }
+    auto& files = m_commands->files();
+    const auto* writer = new LessonWriter(m_shared, m_actions, files, m_panels->notice(),
+                                          m_panels->lesson().player(), *this);
+    new ScenarioCommands(m_shared, m_actions, files, *m_stage, *writer);
+    new HelpCommands(m_shared, m_actions, *this);
 }
 
 void MainWindow::connectRun()
@@ -233,47 +173,140 @@ void MainWindow::connectRun()
         const auto problem = trace ? Wording::said(trace->about(), engines) : q(engines);
         if (problem != m_lastProblem) {
             m_lastProblem = problem;
-            m_notice->warn(problem);
+            m_panels->notice().warn(problem);
         }
         const auto& remarks = m_shared.run.snapshot().remarks;
         if (std::exchange(m_remarks, remarks.size()) < remarks.size() && trace
-            && !m_lesson->player().isNarrating()) {
+            && !m_panels->lesson().player().isNarrating()) {
             warn(Wording::said(trace->about(), remarks.back().text));
         }
         showTitle();
-        refreshActions();
+        m_commands->refresh();
     });
     connect(&run, &common::run::RunView::failed, this, &MainWindow::warn);
-    connect(&run, &common::run::RunView::stateChanged, this, &MainWindow::refreshActions);
-    connect(&cursor, &common::theme::Cursor::changed, this, &MainWindow::refreshActions);
+    connect(&run, &common::run::RunView::stateChanged, m_commands, &WindowCommands::refresh);
+    connect(&cursor, &common::theme::Cursor::changed, m_commands, &WindowCommands::refresh);
 
-    connect(m_lesson, &LessonStage::narratingChanged, this, &MainWindow::arrangeForLesson);
-    connect(m_lesson, &LessonStage::litChanged, this, [this](const render::Lit& lit) {
-        m_timeline->setLit(lit.empty() && m_programs != nullptr ? m_programs->lit() : lit);
-    });
-    connect(m_lesson, &LessonStage::coveredChanged, m_inspector,
-            &panels::inspector::Inspector::setCovered);
-    connect(m_lesson, &LessonStage::lessonWanted, m_files, &FileCommands::open);
-    connect(m_lesson, &LessonStage::twinWanted, this, [this] { m_compare->compareWithTwin(); });
-    connect(m_lesson, &LessonStage::eventWanted, this, [this](EventId event) {
-        reveal(PanelId::Timeline);
-        m_shared.transport.goTo(event);
-        m_timeline->canvas().centreOn(m_shared.cursor.instant());
-    });
+    connect(&m_panels->lesson(), &LessonStage::narratingChanged, this,
+            &MainWindow::arrangeForLesson);
+
+    // The banner of a remark goes when an edit has removed its cause.
+    connect(&m_shared.run, &common::run::RunView::changed, this,
+            [this, told = std::string()]() mutable {
+                const auto& remarks = m_shared.run.snapshot().remarks;
+                const auto before = std::exchange(told, remarks.empty() ? "" : remarks.back().text);
+                if (before != told && !before.empty() && m_shared.run.trace()) {
+                    m_panels->notice().withdraw(
+                        common::run::Wording::said(m_shared.run.trace()->about(), before));
+                }
+            });
+}
+
+void MainWindow::open(const QString& path)
+{
+    m_commands->files().open(path);
+}
+
+const QString& MainWindow::path() const
+{
+    return m_commands->files().path();
+}
+
+void MainWindow::setPath(const QString& path)
+{
+    m_commands->files().setPath(path);
+}
+
+std::vector<Command> MainWindow::commands()
+{
+    return m_commands->paletteEntries();
+}
+
+void MainWindow::warn(const QString& sentence)
+{
+    m_panels->notice().warn(sentence);
+}
+
+void MainWindow::tell(const QString& sentence)
+{
+    m_panels->notice().tell(sentence);
+}
+
+void MainWindow::compareWith(const pages::compare::CompareChoice::Choice& choice)
+{
+    m_commands->compare().compareWith(choice);
+}
+
+const pages::lesson::Player& MainWindow::lesson() const
+{
+    return m_panels->lesson().player();
+}
+
+void MainWindow::tellLesson()
+{
+    m_panels->lesson().tell();
+}
+
+LogCommands& MainWindow::logs()
+{
+    return m_commands->logs();
+}
+
+ExperimentCommands& MainWindow::experiments()
+{
+    return m_commands->experiments();
+}
+
+StartCommands& MainWindow::startPage()
+{
+    return m_commands->start();
+}
+
+bool MainWindow::settled() const
+{
+    return !m_commands->files().isOpening() && m_shared.run.judged() && m_panels->settled();
+}
+
+void MainWindow::frame()
+{
+    m_panels->timeline().canvas().frame();
+}
+
+void MainWindow::resetLayout()
+{
+    m_stage->setOffered(PanelId::Library, false);
+    m_stage->restore({});
+    m_stage->startOver();
+    m_panels->logPanels().place();
+}
+
+void MainWindow::resizeEvent(QResizeEvent* event)
+{
+    QMainWindow::resizeEvent(event);
+    m_panels->lesson().sizeColumn();
+}
+
+void MainWindow::showModules()
+{
+    m_panels->controls().status().showModules();
+    if (isVisible()) {
+        m_panels->refreshLibrary();
+    }
+    if (startPage().isShown()) {
+        startPage().refresh();
+    }
 }
 
 void MainWindow::showPath(const QString& path)
 {
-    m_library->mark(path);
     showTitle();
-    m_lesson->setPath(path);
-    showToolsOfLesson();
-    refreshActions();
+    m_panels->setPath(path);
+    m_commands->refresh();
 }
 
 void MainWindow::showTitle()
 {
-    const auto name = common::run::nameOfFileSet(m_files->shownPath());
+    const auto name = common::run::nameOfFileSet(m_commands->files().shownPath());
     if (!m_cluster.isEmpty()) {
         setWindowTitle(m_shared.run.showsRealNodes()
                            ? tr("%1, live — Lightcone").arg(m_cluster)
@@ -288,15 +321,15 @@ void MainWindow::showTitle()
 void MainWindow::arrangeForLesson(bool telling)
 {
     if (telling) {
-        m_filter->dismiss();
+        m_panels->filter().dismiss();
         m_stage->setOffered(PanelId::Library, false);
     }
-    m_timeline->setLesson(telling);
+    m_panels->timeline().setLesson(telling);
     m_stage->setLesson(telling);
     if (!telling) {
-        m_timeline->setFocus();
+        m_panels->timeline().setFocus();
     }
-    refreshActions();
+    m_commands->refresh();
 }
 
 void MainWindow::present(bool on)
@@ -312,155 +345,42 @@ void MainWindow::present(bool on)
     }
     setWindowState(on ? m_statesBefore | Qt::WindowFullScreen : m_statesBefore);
     menuBar()->setVisible(!on);
-    m_topology->showLegend(false);
-    m_lesson->setLarge(on);
+    m_panels->lesson().setLarge(on);
 }
 
 void MainWindow::showComparison(QWidget* page)
 {
     delete m_comparison;
     present(false);
-    m_start->hide();
+    startPage().hide();
     if (!m_shared.transport.followsRealNodes()) {
         m_shared.transport.pause();
     }
     m_comparison = page;
+    m_commands->setSuspended(true);
     page->setParent(m_pages, Qt::Widget);
     m_pages->setCurrentIndex(m_pages->addWidget(page));
     page->setFocus();
     connect(page, &QObject::destroyed, this, &MainWindow::leaveComparison);
     if (const auto* compared = qobject_cast<pages::compare::ComparePage*>(page)) {
-        connect(compared, &pages::compare::ComparePage::exportWanted, this,
-                &MainWindow::askExportOfChart);
+        connect(compared, &pages::compare::ComparePage::exportWanted, &m_commands->exports(),
+                &ExportCommands::askExportOfChart);
         connect(
             compared, &pages::compare::ComparePage::seedsWanted, this,
-            [this, whatIf = compared->compared().whatIf] { m_experiments->repeat(*whatIf); },
+            [this, whatIf = compared->compared().whatIf] { experiments().repeat(*whatIf); },
             Qt::QueuedConnection);
     }
-    // What opens another run, and what is not about any run.
-    m_actions.keepOnly(
-        {"startPage",  "newRun",        "ownNodes",    "startCluster",   "connect",   "open",
-         "openLogs",   "openFolder",    "recover",     "flightRecorder", "quit",      "palette",
-         "fullScreen", "reducedMotion", "lookSystem",  "lookDark",       "lookLight", "english",
-         "chinese",    "contents",      "keys",        "questions",      "firstNode", "manual",
-         "about",      "largerText",    "smallerText", "systemText"});
-    for (auto* title : menuBar()->actions()) {
-        title->setEnabled(!title->menu()->isEmpty());
-    }
+    m_menus->hideRunCommands();
 }
 
 void MainWindow::leaveComparison()
 {
     m_comparison.clear();
+    m_commands->setSuspended(false);
     m_pages->setCurrentWidget(m_stage);
-    m_actions.restoreAll();
-    for (auto* title : menuBar()->actions()) {
-        title->setEnabled(true);
-    }
-    m_timeline->setFocus();
-    QTimer::singleShot(0, this, &MainWindow::refreshActions);
-}
-
-void MainWindow::frame()
-{
-    m_timeline->canvas().frame();
-}
-
-bool MainWindow::settled() const
-{
-    return !m_files->isOpening() && m_shared.run.judged() && m_timeline->canvas().settled()
-        && m_happened->settled() && m_charts->settled() && m_logPanels->digester().settled()
-        && findChild<panels::strip::FaultStrip*>()->settled();
-}
-
-dialogs::exports::ExportDialog& MainWindow::askExport()
-{
-    const dialogs::exports::Offers make(m_shared.theme, m_shared.run);
-    std::vector offers{make.allEpisodes(), make.events()};
-    if (auto selected = make.selection()) {
-        offers.insert(offers.begin(), std::move(*selected));
-    }
-    for (const auto& view : pictures()) {
-        offers.push_back(make.view(view));
-    }
-    std::ranges::move(make.pages(m_shared.services.resources, m_files->path()),
-                      std::back_inserter(offers));
-    offers.push_back(make.recording([this](const QString& path) -> Result<void> {
-        const auto done = m_files->record(session::Branch(m_shared.run.snapshot().branch()), path);
-        if (done && !*done) {
-            return fail(dialogs::exports::ExportDialog::tr("Cancelled; nothing was written.")
-                            .toStdString());
-        }
-        return done ? Result<void>() : done.error();
-    }));
-    offers.push_back(dialogs::exports::Offers::chart(
-        tr("All charts"),
-        [this] {
-            reveal(PanelId::Charts);
-            return m_charts->settled() || m_shared.run.snapshot().running
-                ? m_charts->findChild<QScrollArea*>()->widget()->grab().toImage()
-                : QImage();
-        },
-        [this](const QString& path) { return m_charts->write(path); }));
-    auto* dialog = new dialogs::exports::ExportDialog(m_shared.theme, m_shared.run,
-                                                      std::move(offers), visibleTime(), this);
-    connect(dialog, &dialogs::exports::ExportDialog::copied, this,
-            [this] { tell(FigureCommands::tr("The figure is on the clipboard.")); });
-    dialog->suggest(suggestedFile(m_files->path()));
-    connect(dialog, &dialogs::exports::ExportDialog::written, this,
-            [this](const QString& path) { tell(tr("Written to %1.").arg(path)); });
-    dialog->suggestFilter(m_filter->query());
-    dialog->show();
-    return *dialog;
-}
-
-/// chart: nullptr for all of them.
-void MainWindow::askExportOfChart(panels::charts::Panel* chart)
-{
-    if (!m_shared.run.trace()) {
-        return;
-    }
-    auto& dialog = askExport();
-    const auto title =
-        chart != nullptr ? panels::charts::TopicWords::title(chart->topic()) : tr("All charts");
-    if (const QPointer kept(chart); kept) {
-        dialog.offer({dialogs::exports::Offers::chart(
-            title,
-            [this, kept] {
-                if (m_charts->isAncestorOf(kept)) {
-                    reveal(PanelId::Charts);
-                }
-                return kept ? kept->grab().toImage() : QImage();
-            },
-            [kept](const QString& path) -> Result<void> {
-                return kept ? kept->write(path) : fail(tr("This chart was closed.").toStdString());
-            })});
-    }
-    dialog.choose(title);
-}
-
-std::vector<dialogs::exports::View> MainWindow::pictures() const
-{
-    std::vector<dialogs::exports::View> views;
-    const auto& selection = m_shared.run.selection();
-    const auto& canvas = m_timeline->canvas();
-    if (selection.isAlone()) {
-        const auto* strand = m_timeline->findChild<panels::timeline::StrandView*>();
-        views.push_back({tr("Timeline"), [drawing = strand->drawing()] { return drawing; }});
-    } else if (const auto& prepared = canvas.prepared()) {
-        views.push_back({tr("Timeline"), [prepared] { return prepared->drawing; }});
-        if (!selection.innerRange() && !canvas.showsOverview()) {
-            views.back().timeline = canvas.pictureOptions();
-        }
-    }
-    views.push_back({tr("Topology"), [this] { return m_topology->drawing(); }});
-    return views;
-}
-
-std::optional<std::pair<Instant, Instant>> MainWindow::visibleTime() const
-{
-    const auto& scale = m_timeline->canvas().scale();
-    return std::pair(scale.first, scale.last());
+    m_menus->showAllCommands();
+    m_panels->timeline().setFocus();
+    QTimer::singleShot(0, m_commands, &WindowCommands::refresh);
 }
 
 void MainWindow::rememberLayout()
@@ -471,11 +391,11 @@ void MainWindow::rememberLayout()
 
 void MainWindow::closeEvent(QCloseEvent* event)
 {
-    if (!m_files->mayLeave()) {
+    if (!m_commands->files().mayLeave()) {
         event->ignore();
         return;
     }
-    emit m_files->closing();
+    emit m_commands->files().closing();
     rememberLayout();
     event->accept();
 }
@@ -491,7 +411,7 @@ void MainWindow::dropEvent(QDropEvent* event)
 {
     const auto path = FileCommands::filesIn(*event->mimeData());
     event->acceptProposedAction();
-    QTimer::singleShot(0, this, [this, path] { m_files->open(path); });
+    QTimer::singleShot(0, this, [this, path] { m_commands->files().open(path); });
 }
 
 } // namespace lightcone::window

@@ -3,6 +3,9 @@
 #include "views/pages/compare/compare_page.h"
 #include "views/panels/inspector/account_view.h"
 #include "views/panels/inspector/code_dialog.h"
+#include "views/panels/inspector/field_model.h"
+#include "views/panels/inspector/field_tree.h"
+#include "views/panels/inspector/inspector.h"
 #include "views/panels/topology/board_view.h"
 
 #include <QPlainTextEdit>

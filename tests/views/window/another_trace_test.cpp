@@ -3,7 +3,10 @@
 #include "tests/views/window/painting.h"
 #include "tests/views/window/real_window.h"
 #include "views/dialogs/general/until_dialog.h"
+#include "views/pages/lesson/panel.h"
 #include "views/pages/start/new_run_dialog.h"
+#include "views/panels/events/events.h"
+#include "views/panels/timeline/timeline.h"
 #include "views/panels/timeline/watch_row.h"
 
 #include <QInputDialog>

@@ -3,6 +3,8 @@
 #include "tests/views/window/real_window.h"
 #include "views/dialogs/exports/ask_where.h"
 #include "views/pages/start/start_page.h"
+#include "views/panels/timeline/canvas.h"
+#include "views/panels/timeline/timeline.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/topology.h"
 #include "views/window/commands/command_palette.h"
@@ -13,6 +15,7 @@
 #include <QNativeGestureEvent>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QToolButton>
 
 #include <sys/stat.h>
 

@@ -5,6 +5,7 @@
 #include "views/pages/compare/compare_page.h"
 #include "views/panels/charts/measure_words.h"
 #include "views/panels/topology/board_view.h"
+#include "views/window/commands/compare_commands.h"
 
 #include <QAbstractItemModelTester>
 #include <QDialogButtonBox>

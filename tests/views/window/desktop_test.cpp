@@ -2,6 +2,12 @@
 
 #include "tests/views/window/real_window.h"
 #include "views/common/theme/text.h"
+#include "views/pages/lesson/heading.h"
+#include "views/panels/inspector/check_model.h"
+#include "views/panels/inspector/checks.h"
+#include "views/panels/inspector/inspector.h"
+#include "views/panels/timeline/canvas.h"
+#include "views/window/parts/notice.h"
 
 #include <QHelpEvent>
 #include <QInputDialog>

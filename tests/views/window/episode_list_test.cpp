@@ -5,7 +5,9 @@
 #include "views/dialogs/exports/export_dialog.h"
 #include "views/pages/compare/compare_page.h"
 #include "views/panels/charts/panel.h"
+#include "views/panels/episodes/episode_list.h"
 #include "views/panels/episodes/episode_row.h"
+#include "views/panels/timeline/timeline.h"
 #include "views/panels/topology/node_bar.h"
 #include "views/panels/topology/topology.h"
 

@@ -2,6 +2,7 @@
 #include "views/pages/compare/compare_page.h"
 #include "views/pages/experiment/experiment_page.h"
 #include "views/pages/experiment/study_chart.h"
+#include "views/window/commands/compare_commands.h"
 #include "views/window/commands/experiment_commands.h"
 
 #include <QTest>

@@ -3,7 +3,11 @@
 #include "engine/node/catalog.h"
 #include "tests/views/window/real_window.h"
 #include "views/panels/events/event_list.h"
+#include "views/panels/events/events.h"
+#include "views/panels/inspector/inspector.h"
+#include "views/panels/timeline/canvas.h"
 #include "views/panels/topology/board_view.h"
+#include "views/panels/topology/topology.h"
 #include "views/window/parts/help.h"
 #include "views/window/stage/controls.h"
 

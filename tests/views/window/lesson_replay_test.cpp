@@ -1,6 +1,7 @@
 #include "tests/views/window/real_window.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/topology.h"
+#include "views/window/lesson/lesson_stage.h"
 
 #include <set>
 

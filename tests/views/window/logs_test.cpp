@@ -12,6 +12,8 @@
 #include "views/pages/lesson/panel.h"
 #include "views/panels/episodes/episode_list.h"
 #include "views/panels/episodes/episode_row.h"
+#include "views/panels/inspector/check_model.h"
+#include "views/panels/inspector/checks.h"
 #include "views/panels/logs/findings.h"
 #include "views/panels/logs/log_lines.h"
 

@@ -4,6 +4,7 @@
 #include "engine/session/saving/saved_marks.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
+#include "views/panels/timeline/canvas.h"
 
 #include <QLabel>
 #include <QSlider>

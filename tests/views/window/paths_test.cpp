@@ -5,6 +5,7 @@
 #include "tests/views/real_run.h"
 #include "views/common/run/glossary.h"
 #include "views/pages/compare/compare_page.h"
+#include "views/pages/lesson/panel.h"
 #include "views/pages/start/path_card.h"
 #include "views/window/desktop.h"
 #include "views/window/library_item.h"

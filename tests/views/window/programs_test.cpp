@@ -3,6 +3,7 @@
 #include "views/common/theme/text.h"
 #include "views/dialogs/general/program_dialogs.h"
 #include "views/dialogs/general/rule_dialog.h"
+#include "views/panels/inspector/checks.h"
 
 #include <QFile>
 #include <QTest>

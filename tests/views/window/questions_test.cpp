@@ -1,12 +1,19 @@
+#include "engine/render/timeline/timeline.h"
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/dialogs/general/until_dialog.h"
+#include "views/panels/charts/charts.h"
+#include "views/panels/events/events.h"
+#include "views/panels/operations/operation_model.h"
+#include "views/panels/operations/operations.h"
+#include "views/panels/timeline/timeline.h"
 #include "views/window/stage/filter_bar.h"
 
 #include <QAbstractItemModelTester>
 #include <QCompleter>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QTableView>
 #include <QTest>
 
 namespace lightcone::window {

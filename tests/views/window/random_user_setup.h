@@ -4,10 +4,16 @@
 #include "engine/core/time.h"
 #include "tests/support/sanitized.h"
 #include "tests/views/window/real_window.h"
+#include "views/dialogs/exports/export_dialog.h"
+#include "views/pages/lesson/panel.h"
+#include "views/panels/episodes/episode_list.h"
+#include "views/panels/timeline/timeline.h"
+#include "views/panels/topology/topology.h"
 
 #include <QDir>
 #include <QFileDialog>
 #include <QTest>
+#include <QToolButton>
 #include <QWidget>
 #include <Qt>
 

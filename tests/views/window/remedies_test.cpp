@@ -3,6 +3,7 @@
 #include "views/common/run/selection.h"
 #include "views/pages/experiment/experiment_page.h"
 #include "views/pages/experiment/remedy_page.h"
+#include "views/panels/timeline/canvas.h"
 
 #include <QPushButton>
 #include <QScopeGuard>

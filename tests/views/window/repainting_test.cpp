@@ -2,7 +2,9 @@
 
 #include "tests/views/window/real_window.h"
 #include "views/common/theme/damage.h"
+#include "views/panels/timeline/timeline.h"
 #include "views/panels/topology/board_view.h"
+#include "views/panels/topology/topology.h"
 
 #include <QScreen>
 #include <QTest>

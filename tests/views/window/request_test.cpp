@@ -2,13 +2,20 @@
 #include "tests/views/window/real_window.h"
 #include "views/common/run/selection.h"
 #include "views/panels/charts/plot_view.h"
+#include "views/panels/inspector/inspector.h"
+#include "views/panels/operations/operation_model.h"
+#include "views/panels/operations/operations.h"
 #include "views/panels/strip/fault_strip.h"
+#include "views/panels/timeline/canvas.h"
 #include "views/panels/timeline/strand_view.h"
+#include "views/panels/timeline/timeline.h"
 #include "views/panels/topology/board_view.h"
 
 #include <QHeaderView>
+#include <QTableView>
 #include <QTest>
 #include <QTextDocumentFragment>
+#include <QToolButton>
 
 #include <gmock/gmock.h>
 

@@ -8,10 +8,17 @@
 #include "tests/views/window/real_window.h"
 #include "views/common/run/selection.h"
 #include "views/dialogs/exports/export_dialog.h"
+#include "views/pages/lesson/strip.h"
+#include "views/panels/charts/charts.h"
 #include "views/panels/episodes/episode_list.h"
 #include "views/panels/episodes/episode_row.h"
+#include "views/panels/inspector/inspector.h"
+#include "views/panels/timeline/canvas.h"
 #include "views/panels/timeline/strand_view.h"
+#include "views/panels/timeline/timeline.h"
 #include "views/panels/topology/board_view.h"
+#include "views/panels/topology/topology.h"
+#include "views/window/parts/notice.h"
 
 #include <QClipboard>
 #include <QDialogButtonBox>
@@ -19,6 +26,7 @@
 #include <QTabBar>
 #include <QTest>
 #include <QTextDocumentFragment>
+#include <QToolButton>
 
 #include <gmock/gmock.h>
 

@@ -5,6 +5,8 @@
 #include "tests/views/window/opened.h"
 #include "views/panels/timeline/canvas.h"
 #include "views/panels/topology/board_view.h"
+#include "views/panels/topology/topology.h"
+#include "views/window/lesson/lesson_stage.h"
 
 #include <QFile>
 #include <QMenu>

@@ -4,6 +4,7 @@
 #include "tests/views/window/opened.h"
 #include "views/dialogs/general/find_dialog.h"
 #include "views/pages/compare/compare_page.h"
+#include "views/pages/lesson/panel.h"
 #include "views/window/lesson/lesson_writer.h"
 
 #include <QFile>

@@ -6,6 +6,7 @@
 #include "views/panels/strip/fault_strip.h"
 #include "views/panels/timeline/strips.h"
 #include "views/panels/topology/board_view.h"
+#include "views/panels/topology/topology.h"
 
 #include <QLabel>
 #include <QMenu>

@@ -3,9 +3,14 @@
 #include "tests/views/real_run.h"
 #include "tests/views/window/opened.h"
 #include "views/dialogs/connect/connect_dialog.h"
+#include "views/dialogs/connect/node_model.h"
+#include "views/dialogs/connect/nodes.h"
 #include "views/dialogs/connect/program_log.h"
 #include "views/dialogs/connect/start_dialog.h"
 #include "views/dialogs/general/fault_dialogs.h"
+#include "views/panels/charts/charts.h"
+#include "views/panels/episodes/episode_list.h"
+#include "views/panels/topology/topology.h"
 #include "views/window/stage/run_heading.h"
 
 #include <QApplication>
@@ -13,6 +18,7 @@
 #include <QMessageBox>
 #include <QPointer>
 #include <QTest>
+#include <QVariant>
 
 #include <gmock/gmock.h>
 

@@ -3,13 +3,18 @@
 #include "tests/views/window/real_window.h"
 #include "views/common/run/glossary.h"
 #include "views/common/run/selection.h"
+#include "views/dialogs/exports/export_dialog.h"
+#include "views/panels/episodes/episode_list.h"
 #include "views/panels/episodes/episode_row.h"
 #include "views/panels/events/event_list.h"
+#include "views/panels/events/events.h"
 #include "views/panels/timeline/strand_view.h"
+#include "views/window/parts/notice.h"
 #include "views/window/stage/filter_bar.h"
 
 #include <QClipboard>
 #include <QDialogButtonBox>
+#include <QImage>
 #include <QListWidget>
 #include <QTest>
 #include <QToolButton>

@@ -4,6 +4,7 @@
 #include "engine/node/catalog.h"
 #include "engine/node/parameters.h"
 #include "engine/search/find/module.h"
+#include "engine/session/runner/recording.h"
 #include "tests/views/window/opened.h"
 #include "views/common/run/glossary.h"
 #include "views/common/run/lesson_search.h"

@@ -6,6 +6,7 @@
 #include "views/pages/compare/compare_page.h"
 #include "views/pages/compare/node_diff.h"
 #include "views/window/main_window.h"
+#include "views/window/parts/notice.h"
 
 #include <QAbstractItemModelTester>
 #include <QCoreApplication>

@@ -19,7 +19,11 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions
     , m_stage(stage)
     , m_pane(new panels::editor::ScenarioPane(shared.theme, shared.run, &stage))
 {
-    stage.add(PanelId::Scenario, tr("Scenario"), m_pane);
+    stage.add({.id = PanelId::Scenario,
+               .area = PanelArea::LowerOrSide,
+               .title = tr("Scenario"),
+               .content = m_pane,
+               .offered = true});
     stage.setOffered(PanelId::Scenario, false);
     actions.begin(tr("View"));
     auto* action = actions.add("scenarioText", tr("Scenario te&xt"), {Qt::Key_F3}, [this] {

@@ -129,6 +129,7 @@ void LessonStage::takeOver(const LessonStage& old)
 
 void LessonStage::setLarge(bool large)
 {
+    m_topology.showLegend(false);
     m_large = large;
     sizeColumn();
     showLegend();

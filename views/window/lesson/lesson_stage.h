@@ -36,7 +36,7 @@ public:
     /// Goes on where the lesson of a replaced window is.
     void takeOver(const LessonStage& old);
 
-    /// Shows texts that can be read from the back of a room.
+    /// Shows texts that can be read from the back of a room. Closes the picture's own legend.
     void setLarge(bool large);
 
     /// Reads title, order and translation of the open scenario.

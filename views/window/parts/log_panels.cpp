@@ -29,8 +29,14 @@ LogPanels::LogPanels(const WindowContext& shared, Stage& stage,
     , m_findings(new panels::logs::Findings(shared.theme, shared.run, m_digester, &stage))
     , m_lines(new panels::logs::LogLines(shared.theme, shared.run, m_digester, &stage))
 {
-    stage.add(PanelId::Findings, tr("Findings"), m_findings);
-    stage.add(PanelId::Lines, tr("Lines"), m_lines);
+    stage.add({.id = PanelId::Findings,
+               .area = PanelArea::Column,
+               .title = tr("Findings"),
+               .content = m_findings});
+    stage.add({.id = PanelId::Lines,
+               .area = PanelArea::LowerOrSide,
+               .title = tr("Lines"),
+               .content = m_lines});
     connect(m_findings, &panels::logs::Findings::eventWanted, this, &LogPanels::look);
     connect(m_findings, &panels::logs::Findings::filterWanted, &timeline,
             &panels::timeline::Timeline::filterBy);

@@ -25,7 +25,10 @@ ProgramPanels::ProgramPanels(const WindowContext& shared, Actions& actions,
 
     , m_strip(new pages::programs::ResultStrip(shared.theme, &window))
 {
-    stage.add(PanelId::Follow, tr("Follow a value"), m_follow);
+    stage.add({.id = PanelId::Follow,
+               .area = PanelArea::Upper,
+               .title = tr("Follow a value"),
+               .content = m_follow});
     stage.addHeader(*m_strip);
     m_strip->hide();
     actions.begin(tr("Run"));

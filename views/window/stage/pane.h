@@ -12,7 +12,7 @@ class QToolButton;
 
 namespace lightcone::window {
 
-/// Everything that the stage can show, in the order of the tabs.
+/// Everything that the stage can show, in the order of the tabs. `Scenario` stays the last.
 enum class PanelId {
     Happened,
     Findings,
@@ -31,10 +31,20 @@ enum class PanelId {
     Scenario, ///< always beside the timeline
 };
 
+/// The pane that holds a panel. Some panels change their pane with the layout.
+enum class PanelArea {
+    Column,
+    ColumnOrAside, ///< in a wide window, a pane at the right edge
+    Upper,
+    Lower,
+    LowerOrSide, ///< behind the timeline, or beside it while the stage is split
+};
+
 /// A view with its tab.
 struct StagePanel
 {
     PanelId id = PanelId::Happened;
+    PanelArea area = PanelArea::Column;
     QString title{};
     QWidget* content = nullptr;
     QWidget* tools = nullptr; ///< stand in the tab row while the panel is in front

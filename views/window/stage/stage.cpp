@@ -41,13 +41,6 @@ QBoxLayout* fillWithRows(QWidget& widget, const QMargins& margins = {})
     return rows;
 }
 
-/// Whether every run has this panel.
-bool isPermanent(PanelId id)
-{
-    return id != PanelId::Findings && id != PanelId::Library && id != PanelId::Follow
-        && id != PanelId::Lines && id != PanelId::Nodes && id != PanelId::Flights;
-}
-
 int percentOf(int part, int whole)
 {
     return std::clamp((100 * part + whole / 2) / std::max(whole, 1), 1, 99);
@@ -122,9 +115,9 @@ void Stage::connectPanes()
     QCoreApplication::instance()->installEventFilter(this);
 }
 
-void Stage::add(PanelId id, const QString& title, QWidget* content, QWidget* tools)
+void Stage::add(const StagePanel& panel)
 {
-    at(id) = {id, title, content, tools, isPermanent(id)};
+    at(panel.id) = panel;
     arrange();
 }
 
@@ -181,15 +174,21 @@ std::vector<PanelId> Stage::offered() const
 
 Stage::Place Stage::placeOf(PanelId id) const
 {
-    if (id == PanelId::Details && m_wide) {
-        return Place::Aside;
-    }
-    if (id < PanelId::Timeline) {
-        return id < PanelId::Cluster ? Place::Column : Place::Upper;
+    switch (panel(id).area) {
+    case PanelArea::Column:
+        return Place::Column;
+    case PanelArea::ColumnOrAside:
+        return m_wide ? Place::Aside : Place::Column;
+    case PanelArea::Upper:
+        return Place::Upper;
+    case PanelArea::Lower:
+        return Place::Lower;
+    case PanelArea::LowerOrSide:
+        break;
     }
     // Beside the scenario, the timeline has no room for the tabs of the lists.
     const bool isBeside = isSplit() || (panel(PanelId::Scenario).offered && !m_narrow);
-    return id != PanelId::Timeline && isBeside ? Place::Side : Place::Lower;
+    return isBeside ? Place::Side : Place::Lower;
 }
 
 const StagePanel* Stage::frontOf(Place place) const
@@ -318,7 +317,8 @@ void Stage::setOffered(PanelId id, bool offered)
 
 void Stage::reveal(PanelId id)
 {
-    if (m_lesson && id < PanelId::Cluster) {
+    const auto area = panel(id).area;
+    if (m_lesson && (area == PanelArea::Column || area == PanelArea::ColumnOrAside)) {
         emit columnWanted();
     }
     if (m_filled != placeOf(id)) {

@@ -26,8 +26,8 @@ public:
     /// 330 pixels of a window of 1280, and 420 of 1920.
     static int columnWidthFor(int window);
 
-    /// A panel that only some runs have starts without a tab; see setOffered().
-    void add(PanelId id, const QString& title, QWidget* content, QWidget* tools = nullptr);
+    /// A panel that only some runs have starts with `offered` false; see setOffered().
+    void add(const StagePanel& panel);
     /// What stands above and below the column's tabs.
     void frameColumn(QWidget& head, QWidget& path, QWidget& foot);
     /// Takes the column's place while a lesson is told.

@@ -1,0 +1,86 @@
+#include "views/window/commands/branch_commands.h"
+
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+#include "views/window/commands/fault_commands.h"
+#include "views/window/commands/file_commands.h"
+
+#include <QInputDialog>
+#include <QMessageBox>
+
+namespace lightcone::window {
+
+BranchCommands::BranchCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+                               const FaultCommands& faults, QWidget& window)
+    : QObject(&window)
+    , m_shared(shared)
+    , m_actions(actions)
+    , m_files(files)
+    , m_faults(faults)
+    , m_window(window)
+{
+    m_actions.begin(tr("Timeline"));
+    m_actions.add(
+        "fork", tr("Fork here"), {Qt::CTRL | Qt::Key_B}, [this] { fork(); },
+        QStringLiteral("fork"));
+    m_actions.add("renameBranch", tr("Re&name the branch…"), {Qt::Key_F2},
+                  [this] { renameBranch(); });
+    m_actions.add("removeBranch", tr("Remove the branch"), {}, [this] { removeBranch(); });
+}
+
+void BranchCommands::refresh()
+{
+    const auto& run = m_shared.run;
+    const bool open = run.isOpen() && run.trace();
+    m_actions["renameBranch"]->setEnabled(open);
+    // A recording that cannot continue cannot be forked.
+    m_actions.allow(QStringLiteral("fork"), open && !run.showsRealNodes(),
+                    run.takesActs() ? QString() : m_faults.whyNot());
+    m_actions["removeBranch"]->setEnabled(open && run.snapshot().branches.size() > 1);
+}
+
+void BranchCommands::fork()
+{
+    const auto at = m_shared.cursor.event();
+    bool accepted = false;
+    const auto suggested = tr("what if %1").arg(m_shared.run.snapshot().branches.size());
+    const auto name = QInputDialog::getText(
+        &m_window, tr("Fork here"),
+        tr("Name of the new branch after event %1:").arg(common::run::Wording::count(at.value)),
+        QLineEdit::Normal, suggested, &accepted);
+    if (accepted) {
+        if (name != suggested) {
+            m_files.keep();
+        }
+        m_shared.cursor.setFollowsEnd(true);
+        m_shared.run.session().fork(at, name.trimmed().toStdString());
+        m_shared.run.soon();
+    }
+}
+
+void BranchCommands::renameBranch()
+{
+    const auto branch = m_shared.run.snapshot().branch(); // a copy: the run goes on meanwhile
+    bool accepted = false;
+    const auto name = QInputDialog::getText(&m_window, tr("Rename the branch"), tr("Its new name:"),
+                                            QLineEdit::Normal, q(branch.name), &accepted);
+    if (accepted && !name.trimmed().isEmpty()) {
+        m_files.keep();
+        m_shared.run.session().rename(branch.id, name.trimmed().toStdString());
+        m_shared.run.soon();
+    }
+}
+
+void BranchCommands::removeBranch()
+{
+    const auto branch = m_shared.run.snapshot().branch();
+    const auto answer = QMessageBox::question(
+        &m_window, tr("Remove the branch"),
+        tr("Remove the branch %1 and all events that only it has?").arg(q(branch.name)));
+    if (answer == QMessageBox::Yes) {
+        m_shared.run.session().remove(branch.id);
+        m_shared.run.soon();
+    }
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,105 @@
+#include "views/window/commands/export_commands.h"
+
+#include "views/dialogs/exports/export_dialog.h"
+#include "views/panels/charts/panel.h"
+#include "views/panels/charts/topic.h"
+#include "views/panels/timeline/timeline.h"
+#include "views/window/commands/figure_commands.h"
+#include "views/window/commands/file_commands.h"
+#include "views/window/panels/panel_set.h"
+#include "views/window/parts/notice.h"
+#include "views/window/stage/filter_bar.h"
+
+#include <QPointer>
+
+#include <algorithm>
+#include <iterator>
+
+namespace lightcone::window {
+
+ExportCommands::ExportCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+                               PanelSet& panels, QWidget& window)
+    : QObject(&window)
+    , m_shared(shared)
+    , m_actions(actions)
+    , m_files(files)
+    , m_panels(panels)
+    , m_window(window)
+{
+    actions.add("export", tr("&Export…"),
+                // Text fields use Ctrl+E to go to the end.
+                {Qt::CTRL | Qt::SHIFT | Qt::Key_E, Qt::CTRL | Qt::Key_E}, [this] { askExport(); });
+}
+
+void ExportCommands::refresh()
+{
+    m_actions["export"]->setEnabled(m_shared.run.isOpen() && m_shared.run.trace());
+}
+
+QString ExportCommands::allChartsTitle()
+{
+    return tr("All charts");
+}
+
+dialogs::exports::ExportDialog& ExportCommands::askExport()
+{
+    const dialogs::exports::Offers make(m_shared.theme, m_shared.run);
+    std::vector offers{make.allEpisodes(), make.events()};
+    if (auto selected = make.selection()) {
+        offers.insert(offers.begin(), std::move(*selected));
+    }
+    for (const auto& view : m_panels.exportViews()) {
+        offers.push_back(make.view(view));
+    }
+    std::ranges::move(make.pages(m_shared.services.resources, m_files.path()),
+                      std::back_inserter(offers));
+    offers.push_back(make.recording([this](const QString& path) -> Result<void> {
+        const auto done = m_files.record(session::Branch(m_shared.run.snapshot().branch()), path);
+        if (done && !*done) {
+            return fail(dialogs::exports::ExportDialog::tr("Cancelled; nothing was written.")
+                            .toStdString());
+        }
+        return done ? Result<void>() : done.error();
+    }));
+    std::ranges::move(m_panels.exportOffers(), std::back_inserter(offers));
+    const auto& scale = m_panels.timeline().canvas().scale();
+    auto* dialog =
+        new dialogs::exports::ExportDialog(m_shared.theme, m_shared.run, std::move(offers),
+                                           std::pair(scale.first, scale.last()), &m_window);
+    connect(dialog, &dialogs::exports::ExportDialog::copied, this, [this] {
+        m_panels.notice().tell(FigureCommands::tr("The figure is on the clipboard."));
+    });
+    dialog->suggest(suggestedFile(m_files.path()));
+    connect(dialog, &dialogs::exports::ExportDialog::written, this, [this](const QString& path) {
+        m_panels.notice().tell(tr("Written to %1.").arg(path));
+    });
+    dialog->suggestFilter(m_panels.filter().query());
+    dialog->show();
+    return *dialog;
+}
+
+void ExportCommands::askExportOfChart(panels::charts::Panel* chart)
+{
+    if (!m_shared.run.trace()) {
+        return;
+    }
+    auto& dialog = askExport();
+    const auto title =
+        chart != nullptr ? panels::charts::TopicWords::title(chart->topic()) : allChartsTitle();
+    if (const QPointer kept(chart); kept) {
+        dialog.offer({dialogs::exports::Offers::chart(
+            title,
+            [this, kept] {
+                if (m_panels.stage().panel(PanelId::Charts).content->isAncestorOf(kept)) {
+                    m_panels.stage().reveal(PanelId::Charts);
+                }
+                return kept ? kept->grab().toImage() : QImage();
+            },
+            [kept](const QString& path) -> Result<void> {
+                return kept ? kept->write(path) : fail(tr("This chart was closed.").toStdString());
+            })});
+    }
+    dialog.choose(title);
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "views/window/commands/actions.h"
+#include "views/window/window_context.h"
+
+#include <QObject>
+#include <QWidget>
+
+namespace lightcone::panels::charts {
+class Panel;
+}
+
+namespace lightcone::dialogs::exports {
+class ExportDialog;
+}
+
+namespace lightcone::window {
+
+class FileCommands;
+class PanelSet;
+
+/// The export dialog, with the exports of the run and those that the panels offer.
+class ExportCommands final : public QObject
+{
+    Q_OBJECT
+
+public:
+    ExportCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+                   PanelSet& panels, QWidget& window);
+
+    /// Opens the dialog with this chart chosen; nullptr chooses all charts.
+    void askExportOfChart(panels::charts::Panel* chart);
+
+    /// The title of the export that has all charts.
+    static QString allChartsTitle();
+
+    void refresh();
+
+private:
+    dialogs::exports::ExportDialog& askExport();
+
+    WindowContext m_shared;
+    Actions& m_actions;
+    FileCommands& m_files;
+    PanelSet& m_panels;
+    QWidget& m_window;
+};
+
+} // namespace lightcone::window

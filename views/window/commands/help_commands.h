@@ -1,0 +1,29 @@
+#pragma once
+
+#include "views/window/commands/actions.h"
+#include "views/window/window_context.h"
+
+#include <QObject>
+#include <QWidget>
+
+namespace lightcone::window {
+
+/// The commands that show the manual, the keyboard help, the query language and the version.
+class HelpCommands final : public QObject
+{
+    Q_OBJECT
+
+public:
+    HelpCommands(const WindowContext& shared, Actions& actions, QWidget& window);
+
+private:
+    void showKeys();
+    void showQuestions();
+    void showAbout();
+
+    WindowContext m_shared;
+    Actions& m_actions;
+    QWidget& m_window;
+};
+
+} // namespace lightcone::window

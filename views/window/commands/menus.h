@@ -1,0 +1,44 @@
+#pragma once
+
+#include "views/window/commands/actions.h"
+
+#include <QHash>
+#include <QMainWindow>
+#include <QMenu>
+#include <QStringList>
+
+namespace lightcone::window {
+
+class FileCommands;
+class PanelSet;
+
+/// The menu bar. It has the commands that most users need; the palette has every command.
+class Menus final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// Needs all actions.
+    Menus(Actions& actions, FileCommands& files, const PanelSet& panels, QMainWindow& window);
+
+    /// Removes the commands that act on the open run from the menus and the palette, with their
+    /// shortcuts, and disables the menus that become empty.
+    void hideRunCommands();
+    void showAllCommands();
+
+signals:
+    void paletteWanted();
+
+private:
+    void addSubmenus(FileCommands& files);
+    void addMenus(const PanelSet& panels);
+    void addPaletteButton();
+    void addMenu(const QString& title, const QStringList& entries);
+    void fillMenu(QMenu& menu, const QStringList& entries);
+
+    Actions& m_actions;
+    QMainWindow& m_window;
+    QHash<QString, QMenu*> m_submenus; ///< by their names in fillMenu()
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,81 @@
+#include "views/window/commands/navigation_commands.h"
+
+#include "views/common/run/wording.h"
+#include "views/window/lesson/lesson_stage.h"
+#include "views/window/panels/panel_set.h"
+#include "views/window/stage/filter_bar.h"
+
+#include <QInputDialog>
+#include <QToolButton>
+
+#include <algorithm>
+#include <limits>
+
+namespace lightcone::window {
+
+NavigationCommands::NavigationCommands(const WindowContext& shared, Actions& actions,
+                                       PanelSet& panels, QWidget& window)
+    : QObject(&window)
+    , m_shared(shared)
+    , m_actions(actions)
+    , m_panels(panels)
+    , m_window(window)
+{
+    auto& transport = m_shared.transport;
+    m_actions.begin(tr("Timeline"));
+    m_actions.add("back", tr("Leave the selection"), {Qt::ALT | Qt::Key_Left, Qt::Key_Back},
+                  [this] { leaveSelection(); });
+    m_actions.add("goTo", tr("&Go to event…"), {Qt::CTRL | Qt::Key_G}, [this] { askGoTo(); });
+    m_actions.add("nextOfNode", tr("Next event of the selected node"), {Qt::CTRL | Qt::Key_Right},
+                  [&transport] { transport.nextOfNode(); });
+    m_actions.add("previousOfNode", tr("Previous event of the selected node"),
+                  {Qt::CTRL | Qt::Key_Left}, [&transport] { transport.previousOfNode(); });
+    auto* cone = m_actions.add("cone", tr("Causal c&one"), {Qt::CTRL | Qt::Key_J},
+                               [this] { m_shared.cursor.setCone(m_actions["cone"]->isChecked()); });
+    cone->setCheckable(true);
+    panels.addCommands(PanelCommand::Kind::Navigate);
+    m_actions.add("filter", tr("&Filter the events"), {QKeySequence::Find}, [this] {
+        if (!m_panels.filter().button().isVisible()) {
+            m_panels.stage().reveal(PanelId::Timeline);
+        }
+        m_panels.filter().focusField();
+    });
+    connect(&panels.stage(), &Stage::backWanted, this, &NavigationCommands::leaveSelection);
+}
+
+void NavigationCommands::refresh()
+{
+    const bool open = m_shared.run.isOpen() && m_shared.run.trace();
+    for (const auto* id : {"goTo", "filter", "cone"}) {
+        m_actions[QString::fromLatin1(id)]->setEnabled(open);
+    }
+    for (const auto* id : {"nextOfNode", "previousOfNode"}) {
+        m_actions[QString::fromLatin1(id)]->setEnabled(open && m_shared.cursor.node());
+    }
+    m_actions["cone"]->setChecked(m_shared.cursor.cone());
+}
+
+void NavigationCommands::leaveSelection()
+{
+    auto& selection = m_shared.run.selection();
+    const bool isNarrating = m_panels.lesson().player().isNarrating();
+    isNarrating ? selection.clear() : selection.leave(); // a lesson owns the cursor
+}
+
+void NavigationCommands::askGoTo()
+{
+    const auto maxEvent = static_cast<int>(
+        std::min<std::uint64_t>(m_shared.run.events(), std::numeric_limits<int>::max()));
+    bool accepted = false;
+    const auto now = static_cast<int>(m_shared.cursor.event().value);
+    const int event = QInputDialog::getInt(
+        &m_window, tr("Go to event"),
+        tr("Its number, from 1 to %1:")
+            .arg(common::run::Wording::count(static_cast<std::uint64_t>(maxEvent))),
+        std::max(now, 1), 1, std::max(maxEvent, 1), 1, &accepted);
+    if (accepted) {
+        m_shared.transport.goTo(EventId(static_cast<std::uint64_t>(event)));
+    }
+}
+
+} // namespace lightcone::window

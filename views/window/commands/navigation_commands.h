@@ -1,0 +1,34 @@
+#pragma once
+
+#include "views/window/commands/actions.h"
+#include "views/window/window_context.h"
+
+#include <QObject>
+#include <QWidget>
+
+namespace lightcone::window {
+
+class PanelSet;
+
+/// The commands that move through the run's events, leave the selection, and open the filter.
+class NavigationCommands final : public QObject
+{
+    Q_OBJECT
+
+public:
+    NavigationCommands(const WindowContext& shared, Actions& actions, PanelSet& panels,
+                       QWidget& window);
+
+    void refresh();
+
+private:
+    void leaveSelection();
+    void askGoTo();
+
+    WindowContext m_shared;
+    Actions& m_actions;
+    PanelSet& m_panels;
+    QWidget& m_window;
+};
+
+} // namespace lightcone::window

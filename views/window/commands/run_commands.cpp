@@ -1,0 +1,211 @@
+#include "views/window/commands/run_commands.h"
+
+#include "engine/modules/modules.h"
+#include "engine/scenario/parser/scenario.h"
+#include "engine/search/find/module.h"
+#include "views/common/theme/text.h"
+#include "views/dialogs/general/find_dialog.h"
+#include "views/dialogs/general/until_dialog.h"
+#include "views/panels/timeline/timeline.h"
+#include "views/window/commands/file_commands.h"
+#include "views/window/lesson/lesson_stage.h"
+#include "views/window/panels/panel_set.h"
+#include "views/window/parts/program_panels.h"
+#include "views/window/stage/controls.h"
+
+#include <QInputDialog>
+#include <QMessageBox>
+
+namespace lightcone::window {
+
+RunCommands::RunCommands(const WindowContext& shared, Actions& actions, FileCommands& files,
+                         PanelSet& panels, ProgramPanels& programs, QWidget& window)
+    : QObject(&window)
+    , m_shared(shared)
+    , m_actions(actions)
+    , m_files(files)
+    , m_panels(panels)
+    , m_programs(programs)
+    , m_window(window)
+{
+    actions.begin(tr("Run"));
+    addPlayback();
+    addSearches();
+    addRequests();
+}
+
+void RunCommands::addPlayback()
+{
+    auto& transport = m_shared.transport;
+    auto* play = m_actions.add(
+        "play", tr("Play"), {Qt::Key_Space, Qt::Key_F5}, [this] { m_panels.lesson().space(); },
+        QStringLiteral("play"), render::Ink::Cursor);
+    play->setAutoRepeat(false);
+    m_actions.add(
+        "step", tr("Step"), {Qt::Key_F8, Qt::CTRL | Qt::Key_Period},
+        [&transport] { transport.stepForward(); }, QStringLiteral("step"));
+    m_actions.add(
+        "stepBack", tr("Step back"), {Qt::SHIFT | Qt::Key_F8, Qt::CTRL | Qt::Key_Comma},
+        [&transport] { transport.stepBack(); }, QStringLiteral("step-back"));
+    m_actions.add(
+        "toStart", tr("To the start"), {Qt::CTRL | Qt::Key_Home},
+        [&transport] { transport.toStart(); }, QStringLiteral("to-start"));
+    m_actions.add(
+        "toEnd", tr("To the end"), {Qt::CTRL | Qt::Key_End}, [&transport] { transport.toEnd(); },
+        QStringLiteral("to-end"));
+    m_actions
+        .add("lesson", tr("Tell the &lesson"), {Qt::Key_F7},
+             [this] { m_panels.lesson().tell(m_actions["lesson"]->isChecked()); })
+        ->setCheckable(true);
+    m_actions.add("faster", tr("Faster"), {Qt::CTRL | Qt::Key_BracketRight},
+                  [&transport] { transport.setPace(transport.pace() + 1); });
+    m_actions.add("slower", tr("Slower"), {Qt::CTRL | Qt::Key_BracketLeft},
+                  [&transport] { transport.setPace(transport.pace() - 1); });
+    m_actions.add("fastest", tr("As fast as possible"), {Qt::CTRL | Qt::Key_Backslash},
+                  [&transport] { transport.setPace(common::run::Transport::paceCount - 1); });
+    auto* byHand = m_actions.add("byHand", tr("By &hand: pick the next event"),
+                                 {Qt::CTRL | Qt::Key_H}, [this] {
+                                     const bool on = m_actions["byHand"]->isChecked();
+                                     m_shared.transport.setByHand(on);
+                                     if (on) {
+                                         m_panels.stage().revealBeside(PanelId::Flights);
+                                     }
+                                 });
+    byHand->setCheckable(true);
+}
+
+void RunCommands::addSearches()
+{
+    m_actions.add("until", tr("Run &until…"), {Qt::Key_F6}, [this] { askUntil({}); });
+    m_actions.add("runFor", tr("Run &for a time…"), {Qt::SHIFT | Qt::Key_F6},
+                  [this] { askRunFor(); });
+    m_actions.add("find", tr("Find a run &where…"), {Qt::CTRL | Qt::Key_F6}, [this] { askFind(); });
+    m_actions.add("shrink", tr("Shrink this failing run"), {}, [this] { shrinkRun(); });
+    m_actions.need(search::find::Module::name, {"find", "shrink"});
+}
+
+void RunCommands::addRequests()
+{
+    m_actions.add("request", tr("Write a re&quest"), {Qt::CTRL | Qt::Key_L}, [this] {
+        if (!m_panels.controls().isVisible()) {
+            m_panels.stage().reveal(PanelId::Happened);
+        }
+        m_panels.controls().focusRequest();
+    });
+    m_actions.add("send", tr("Send the request"), {Qt::CTRL | Qt::Key_Return},
+                  [this] { m_panels.controls().sendRequest(); });
+}
+
+void RunCommands::refresh()
+{
+    const auto& run = m_shared.run;
+    const bool open = run.isOpen() && run.trace();
+    const bool acts = run.takesActs();
+    for (const auto* id : {"toStart", "toEnd", "step", "stepBack", "until"}) {
+        m_actions[QString::fromLatin1(id)]->setEnabled(open);
+    }
+    m_actions["runFor"]->setEnabled(acts);
+    m_actions["find"]->setEnabled((acts && run.can().repeat) || (open && run.can().judgeAtEnd));
+    m_actions["shrink"]->setEnabled(open && (run.can().simulate || m_programs.hasFailed()));
+    for (const auto* id : {"request", "send"}) {
+        m_actions.allow(QString::fromLatin1(id), true, m_shared.transport.whyNotRequest());
+    }
+    const auto& player = m_panels.lesson().player();
+    m_actions["lesson"]->setEnabled(open && player.hasTexts());
+    m_actions["lesson"]->setChecked(player.isNarrating());
+    m_actions["byHand"]->setEnabled(acts && !run.showsRealNodes());
+    m_actions["byHand"]->setChecked(m_shared.transport.isByHand());
+}
+
+void RunCommands::askUntil(const QString& question)
+{
+    auto* dialog =
+        new dialogs::general::UntilDialog(m_shared.theme, m_shared.cursor, m_shared.run,
+                                          m_shared.settings.questions(), question, &m_window);
+    connect(dialog, &dialogs::general::UntilDialog::reached, this,
+            [this](const QString& asked, EventId event) {
+                m_shared.settings.asked(asked);
+                m_shared.transport.goTo(event);
+            });
+    connect(dialog, &dialogs::general::UntilDialog::watched, this, [this](const QString& asked) {
+        m_shared.settings.asked(asked);
+        (void)m_panels.timeline().watch(asked.toStdString());
+        m_panels.stage().reveal(PanelId::Timeline);
+    });
+    connect(dialog, &dialogs::general::UntilDialog::started, this, [this](const QString& asked) {
+        m_shared.settings.asked(asked);
+        m_shared.transport.toEnd();
+    });
+    dialog->show();
+}
+
+void RunCommands::askRunFor()
+{
+    bool accepted = false;
+    const auto text = QInputDialog::getText(&m_window, tr("Run for a time"),
+                                            tr("Virtual time, such as 200ms or 5s:"),
+                                            QLineEdit::Normal, QStringLiteral("1s"), &accepted);
+    if (!accepted) {
+        return;
+    }
+    const auto time = parseDuration(text.toStdString());
+    if (!time) {
+        QMessageBox::warning(&m_window, tr("Run for a time"), q(time.error().message));
+        return;
+    }
+    m_shared.transport.toEnd();
+    m_shared.run.session().runFor(*time);
+    m_shared.run.soon();
+}
+
+void RunCommands::askFind()
+{
+    if (m_shared.run.can().judgeAtEnd) {
+        m_programs.findSeeds();
+        return;
+    }
+    m_shared.transport.pause();
+    auto* dialog = new dialogs::general::FindDialog(m_shared.theme, m_shared.run,
+                                                    m_shared.cursor.instant(), &m_window);
+    connect(dialog, &dialogs::general::FindDialog::wanted, this,
+            [this, dialog](const QString& scenario) {
+                const auto open = [&](const Progress&) {
+                    return m_shared.services.openText(scenario.toStdString());
+                };
+                dialog->hide();
+                if (m_shared.run.addBranch(scenario.toStdString(), tr("found run"))
+                    || m_files.replaceRun(
+                        {{}, tr("Starting the run…"), tr("The run cannot start"), open})) {
+                    dialog->deleteLater();
+                    emit m_files.opened();
+                } else {
+                    dialog->show();
+                }
+            });
+    dialog->show();
+}
+
+void RunCommands::shrinkRun()
+{
+    if (m_shared.run.can().judgeAtEnd) {
+        m_programs.shrink();
+        return;
+    }
+    m_shared.transport.pause();
+    const auto text = m_shared.run.session().asScenario();
+    const auto trace = m_shared.run.trace();
+    const EventId last(m_shared.run.events());
+    const auto open = [&](const Progress& progress) {
+        auto parsed = text ? scenario::parser::parseScenario(*text) : text.error();
+        const auto plan = parsed ? prepare(std::move(*parsed)) : parsed.error();
+        const auto lesson = plan
+            ? modules::loaded<search::find::Module>().shrink(*plan, progress)
+            : modules::loaded<search::find::Module>().reenact(trace, last, progress);
+        return lesson ? m_shared.services.openText(lesson->scenario) : lesson.error();
+    };
+    if (m_files.replaceRun({{}, tr("Shrinking the run…"), tr("The run cannot be shrunk"), open})) {
+        emit m_files.opened();
+    }
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "views/window/commands/actions.h"
+#include "views/window/window_context.h"
+
+#include <QObject>
+#include <QWidget>
+
+namespace lightcone::window {
+
+class PanelSet;
+
+/// The commands for the window's layout, theme, text size and language.
+class ViewCommands final : public QObject
+{
+    Q_OBJECT
+
+public:
+    ViewCommands(const WindowContext& shared, Actions& actions, PanelSet& panels, QWidget& window);
+
+signals:
+    void paletteWanted();
+    void defaultLayoutWanted();
+    void presentationToggled();
+    void languageChosen(const QString& language);
+    void textSizeChosen(int steps); ///< larger by so many; 0: as on the desktop
+
+private:
+    void addLayout();
+    void addAppearance();
+
+    WindowContext m_shared;
+    Actions& m_actions;
+    PanelSet& m_panels;
+    QWidget& m_window;
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,63 @@
+#include "views/window/panels/charts_panel.h"
+
+#include "views/panels/charts/panel.h"
+#include "views/panels/timeline/timeline.h"
+#include "views/window/commands/commands.h"
+#include "views/window/commands/export_commands.h"
+#include "views/window/panels/panel_set.h"
+#include "views/window/panels/requests_panel.h"
+#include "views/window/parts/notice.h"
+
+#include <QScrollArea>
+
+namespace lightcone::window {
+
+ChartsPanel::ChartsPanel(PanelSet& panels, RequestsPanel& requests)
+    : WindowPanel(panels)
+    , m_requests(requests)
+    , m_view(new panels::charts::Charts(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
+{
+    m_view->choose(m_shared.settings.charts());
+    setTab({.id = PanelId::Charts,
+            .area = PanelArea::LowerOrSide,
+            .title = tr("Charts"),
+            .content = m_view,
+            .offered = true});
+    const auto reveal = [this] {
+        m_stage.reveal(PanelId::Charts);
+        m_view->setFocus();
+    };
+    setCommand({.kind = PanelCommand::Kind::Show,
+                .id = "charts",
+                .text = tr("The run in &charts"),
+                .keys = {Qt::CTRL | Qt::SHIFT | Qt::Key_G},
+                .run = reveal});
+}
+
+void ChartsPanel::connectTo(WindowCommands& commands)
+{
+    using panels::charts::Charts;
+    connect(m_view, &Charts::told, &m_panels.notice(), &Notice::tell);
+    connect(m_view, &Charts::exportWanted, &commands.exports(), &ExportCommands::askExportOfChart);
+    connect(m_view, &Charts::chosenChanged, this,
+            [this] { m_shared.settings.setCharts(m_view->chosen()); });
+    connect(m_view, &Charts::percentileChosen, &m_requests, &RequestsPanel::showSlowest);
+    connect(&m_panels.timeline().canvas(), &panels::timeline::Canvas::shownChanged, m_view, [this] {
+        const auto& scale = m_panels.timeline().canvas().scale();
+        m_view->setTimeline(scale.first, scale.last());
+    });
+}
+
+std::vector<dialogs::exports::Offer> ChartsPanel::exportOffers() const
+{
+    const auto grab = [this] {
+        m_stage.reveal(PanelId::Charts);
+        return m_view->settled() || m_shared.run.snapshot().running
+            ? m_view->findChild<QScrollArea*>()->widget()->grab().toImage()
+            : QImage();
+    };
+    const auto write = [this](const QString& path) { return m_view->write(path); };
+    return {dialogs::exports::Offers::chart(ExportCommands::allChartsTitle(), grab, write)};
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "views/panels/charts/charts.h"
+#include "views/window/panels/window_panel.h"
+
+namespace lightcone::window {
+
+class RequestsPanel;
+
+/// The charts of the run's metrics.
+class ChartsPanel final : public WindowPanel
+{
+    Q_OBJECT
+
+public:
+    ChartsPanel(PanelSet& panels, RequestsPanel& requests);
+
+    void connectTo(WindowCommands& commands) override;
+    [[nodiscard]] bool settled() const override { return m_view->settled(); }
+    [[nodiscard]] std::vector<dialogs::exports::Offer> exportOffers() const override;
+
+private:
+    RequestsPanel& m_requests;
+    panels::charts::Charts* m_view;
+};
+
+} // namespace lightcone::window

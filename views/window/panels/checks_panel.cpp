@@ -1,0 +1,43 @@
+#include "views/window/panels/checks_panel.h"
+
+#include "views/window/commands/commands.h"
+#include "views/window/panels/happened_panel.h"
+#include "views/window/parts/program_panels.h"
+
+namespace lightcone::window {
+
+ChecksPanel::ChecksPanel(PanelSet& panels, HappenedPanel& happened)
+    : WindowPanel(panels)
+    , m_happened(happened)
+    , m_view(
+          new panels::inspector::Checks(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
+{
+    setTab({.id = PanelId::Checks,
+            .area = PanelArea::Column,
+            .title = tr("Checks"),
+            .content = m_view,
+            .offered = true});
+}
+
+void ChecksPanel::connectTo(WindowCommands& commands)
+{
+    connect(m_view, &panels::inspector::Checks::findingChosen, &commands.programPanels(),
+            &ProgramPanels::followFinding);
+    connect(m_view, &panels::inspector::Checks::counted, this, &WindowPanel::countsChanged);
+}
+
+/// The title has counts only if some check has not passed.
+void ChecksPanel::refreshTab()
+{
+    const auto& checks = m_view->model();
+    m_happened.view().showChecks(checks.held(), checks.settled() - checks.held(),
+                                 checks.count(panels::inspector::CheckModel::State::Suspect));
+    const auto counted = tr("Checks %1/%2").arg(checks.held()).arg(checks.settled());
+    m_stage.setTitle(PanelId::Checks,
+                     checks.held() == checks.settled() ? tr("Checks")
+                         : checks.notJudged() > 0
+                         ? tr("%1, %2?").arg(counted).arg(checks.notJudged())
+                         : counted);
+}
+
+} // namespace lightcone::window

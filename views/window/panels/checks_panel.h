@@ -1,0 +1,26 @@
+#pragma once
+
+#include "views/panels/inspector/checks.h"
+#include "views/window/panels/window_panel.h"
+
+namespace lightcone::window {
+
+class HappenedPanel;
+
+/// The checks of the run. Their counts also appear in the list of episodes.
+class ChecksPanel final : public WindowPanel
+{
+    Q_OBJECT
+
+public:
+    ChecksPanel(PanelSet& panels, HappenedPanel& happened);
+
+    void connectTo(WindowCommands& commands) override;
+    void refreshTab() override;
+
+private:
+    HappenedPanel& m_happened;
+    panels::inspector::Checks* m_view;
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,166 @@
+#include "views/window/panels/cluster_panel.h"
+
+#include "engine/scenario/parser/scenario.h"
+#include "engine/session/library/rule_code.h"
+#include "engine/trace/capabilities.h"
+#include "views/common/run/wording.h"
+#include "views/common/theme/text.h"
+#include "views/panels/inspector/code_dialog.h"
+#include "views/window/commands/commands.h"
+#include "views/window/commands/compare_commands.h"
+#include "views/window/commands/fault_commands.h"
+#include "views/window/commands/file_commands.h"
+#include "views/window/lesson/lesson_stage.h"
+#include "views/window/panels/panel_set.h"
+#include "views/window/parts/notice.h"
+#include "views/window/stage/controls.h"
+#include "views/window/stage/picture_corners.h"
+
+#include <filesystem>
+
+namespace lightcone::window {
+
+ClusterPanel::ClusterPanel(PanelSet& panels, panels::topology::Topology& topology)
+    : WindowPanel(panels)
+    , m_view(topology)
+    , m_lesson(new LessonStage(m_shared, topology, panels.notice(), m_stage))
+{
+    new PictureCorners(m_shared.theme, m_stage, topology);
+    setTab({.id = PanelId::Cluster,
+            .area = PanelArea::Upper,
+            .title = tr("Topology"),
+            .content = m_lesson,
+            .offered = true});
+    setCommand({.kind = PanelCommand::Kind::Navigate,
+                .id = "algorithm",
+                .text = tr("The algorithm"),
+                .keys = {Qt::CTRL | Qt::SHIFT | Qt::Key_A},
+                .run = [this] { showAlgorithm({}); }});
+}
+
+panels::topology::BoardView& ClusterPanel::board() const
+{
+    return *m_view.findChild<panels::topology::BoardView*>();
+}
+
+void ClusterPanel::connectTo(WindowCommands& commands)
+{
+    connect(m_lesson, &LessonStage::lessonWanted, &commands.files(), &FileCommands::open);
+    connect(m_lesson, &LessonStage::twinWanted, this,
+            [&commands] { commands.compare().compareWithTwin(); });
+    connect(&m_stage, &Stage::columnWanted, this, [this] { m_lesson->tell(false); });
+    connectBoard(commands);
+    connectFaults(commands.faults());
+    connectPlacement();
+}
+
+void ClusterPanel::connectBoard(WindowCommands& commands)
+{
+    using panels::topology::BoardView;
+    auto* view = &board();
+    connect(
+        view, &BoardView::stepChosen, this, [this] { m_stage.bringForward(PanelId::Details); },
+        Qt::QueuedConnection);
+    connect(&m_shared.transport, &common::run::Transport::changed, this,
+            [this, view] { view->setPlaying(m_shared.transport.isPlaying()); });
+    connect(m_actions["step"], &QAction::triggered, this,
+            [this] { m_shared.cursor.setMessage({}); });
+    connect(view, &BoardView::mistakeWanted, &commands.compare(), &CompareCommands::breakRule);
+    connect(view, &BoardView::codeWanted, this, &ClusterPanel::showCode);
+}
+
+void ClusterPanel::connectFaults(FaultCommands& faults)
+{
+    using panels::topology::Topology;
+    connect(&m_view, &Topology::clockWanted, this, [this, &faults](NodeId node) {
+        m_shared.cursor.setNode(node);
+        faults.askClock();
+    });
+    connect(&m_view, &Topology::diskWanted, this, [this, &faults](NodeId node) {
+        m_shared.cursor.setNode(node);
+        faults.askDisk();
+    });
+    connect(&m_view, &Topology::requestWanted, &faults, &FaultCommands::askRequestOf);
+    connect(&m_view, &Topology::linkWanted, &faults, &FaultCommands::askLinkBetween);
+}
+
+/// The settings keep the positions of the nodes for each protocol.
+void ClusterPanel::connectPlacement()
+{
+    const auto protocol = [this] { return q(m_shared.run.trace()->about().card.id); };
+    connect(&m_view, &panels::topology::Topology::placementChanged, this, [this, protocol] {
+        if (m_shared.run.isOpen()) {
+            m_shared.settings.setPlacement(protocol(), m_view.placement());
+        }
+    });
+    connect(&m_shared.run, &common::run::RunView::opened, this, [this, protocol] {
+        if (m_shared.run.isOpen()) {
+            m_view.setPlacement(m_shared.settings.placement(protocol()));
+        }
+    });
+}
+
+void ClusterPanel::setPath(const QString& path)
+{
+    m_lesson->setPath(path);
+    showToolsOfLesson();
+}
+
+/// A lesson that sends requests, or picks messages by hand, shows the tools for that.
+void ClusterPanel::showToolsOfLesson()
+{
+    const auto& trace = m_shared.run.trace();
+    const bool isLesson =
+        trace && m_lesson->player().hasTexts() && !trace::capabilitiesOf(trace->about()).readsLines;
+    bool sends = false;
+    bool picks = false;
+    if (const auto parsed =
+            scenario::parser::parseScenario(isLesson ? m_lesson->player().scenario() : "")) {
+        for (const auto& line : parsed->lines) {
+            const auto* act = std::get_if<faults::actions::Act>(&line.statement);
+            sends = sends || std::get_if<faults::actions::Request>(act) != nullptr;
+            picks = picks || std::get_if<faults::actions::MessageAction>(act) != nullptr;
+        }
+    }
+    m_panels.controls().showRequestRow(sends);
+    m_stage.setOffered(PanelId::Flights, picks);
+    m_stage.setNarrated(isLesson);
+}
+
+std::vector<dialogs::exports::View> ClusterPanel::exportViews() const
+{
+    std::vector<dialogs::exports::View> views;
+    views.push_back({tr("Topology"), [this] { return m_view.drawing(); }});
+    return views;
+}
+
+void ClusterPanel::showAlgorithm(const QString& rule)
+{
+    auto& view = board();
+    m_stage.reveal(PanelId::Cluster);
+    if (view.showAlgorithm(rule) && view.isHidden()) {
+        m_stage.fill(PanelId::Cluster); // a small window has no other room for a board
+    }
+    if (view.showAlgorithm(rule)) {
+        view.setFocus(Qt::TabFocusReason);
+    } else {
+        m_panels.notice().tell(tr("This run shows no algorithm here."));
+    }
+}
+
+void ClusterPanel::showCode(const node::RuleCard& rule)
+{
+    const auto& about = m_shared.run.trace()->about();
+    const std::filesystem::path manual = m_shared.services.manual.toStdString();
+    auto places =
+        session::codeOfRule(session::codeFolderOf(manual.parent_path(), about.card.id), rule.name);
+    if (places.empty()) {
+        m_panels.notice().tell(tr("The code of this rule is not on this machine."));
+        return;
+    }
+    (new panels::inspector::CodeDialog(m_shared.theme, common::run::Wording::said(about, rule.text),
+                                       std::move(places), &m_window))
+        ->show();
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,95 @@
+#include "views/window/panels/details_panel.h"
+
+#include "views/panels/inspector/account_view.h"
+#include "views/panels/timeline/timeline.h"
+#include "views/window/commands/commands.h"
+#include "views/window/commands/compare_commands.h"
+#include "views/window/commands/run_commands.h"
+#include "views/window/lesson/lesson_stage.h"
+#include "views/window/panels/cluster_panel.h"
+#include "views/window/panels/panel_set.h"
+#include "views/window/stage/filter_bar.h"
+#include "views/window/stage/selection_watch.h"
+
+#include <chrono>
+#include <utility>
+
+namespace lightcone::window {
+
+DetailsPanel::DetailsPanel(PanelSet& panels, panels::inspector::Inspector& inspector,
+                           panels::strip::RangeDetails& range, ClusterPanel& cluster)
+    : WindowPanel(panels)
+    , m_inspector(inspector)
+    , m_cluster(cluster)
+    , m_view(new panels::operations::RequestDetails(
+          m_shared.theme, m_shared.run, range,
+          [&panels](EventId act) { return panels.canRerunWithout(act); }, &m_window))
+{
+    setTab({.id = PanelId::Details,
+            .area = PanelArea::ColumnOrAside,
+            .title = tr("Details"),
+            .content = m_view,
+            .offered = true});
+}
+
+void DetailsPanel::connectTo(WindowCommands& commands)
+{
+    followSelection();
+    connectInspector(commands);
+    connectRequest(commands);
+}
+
+/// The panel comes to the front with a selection in a picture, and goes back when a selection ends.
+void DetailsPanel::followSelection()
+{
+    auto& run = m_shared.run;
+    auto* watch = new SelectionWatch(m_stage, run);
+    watch->watch(m_cluster.view());
+    watch->watch(m_cluster.board());
+    watch->watch(m_panels.timeline().canvas());
+    connect(&run, &common::run::RunView::selectionChanged, this,
+            [this, &run, had = false]() mutable {
+                const auto& selection = run.selection();
+                const bool has =
+                    selection.request() || (selection.range() && selection.incident() == nullptr);
+                if (std::exchange(had, has) && !has) {
+                    m_stage.sendBack(PanelId::Details);
+                }
+            });
+}
+
+void DetailsPanel::connectInspector(WindowCommands& commands)
+{
+    using panels::inspector::AccountView;
+    using panels::inspector::Inspector;
+    connect(&m_panels.lesson(), &LessonStage::coveredChanged, &m_inspector, &Inspector::setCovered);
+    connect(&m_shared.transport, &common::run::Transport::changed, this,
+            [this] { m_inspector.setPlaying(m_shared.transport.isPlaying()); });
+    connect(m_inspector.findChild<AccountView*>(), &AccountView::ruleWanted, &m_cluster,
+            &ClusterPanel::showAlgorithm);
+    connect(&m_inspector, &Inspector::untilAsked, &commands.runCommands(), &RunCommands::askUntil);
+    connect(&m_inspector, &Inspector::allFieldsChanged, this,
+            [this](bool all) { m_shared.settings.setAllFields(all); });
+}
+
+void DetailsPanel::connectRequest(WindowCommands& commands)
+{
+    using panels::operations::RequestDetails;
+    connect(m_view, &RequestDetails::faultWanted, this, [this](EventId event) {
+        using namespace std::chrono_literals;
+        const auto at = m_shared.run.timeOf(event);
+        m_shared.transport.goTo(trace::eventAt(*m_shared.run.trace(), at));
+        m_stage.reveal(PanelId::Timeline);
+        m_panels.timeline().showMessages(at - 25ms, at + 300ms);
+    });
+    connect(m_view, &RequestDetails::whatIfWanted, this,
+            [&commands](EventId act) { commands.compare().whatIfNot(act); });
+    connect(m_view, &RequestDetails::copyWanted, this,
+            [this] { m_actions["copyFigure"]->trigger(); });
+    connect(m_view, &RequestDetails::eventsWanted, this, [this](const QString& query) {
+        m_panels.filter().setQuery(query);
+        m_stage.reveal(PanelId::Events);
+    });
+}
+
+} // namespace lightcone::window

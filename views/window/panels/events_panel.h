@@ -1,0 +1,22 @@
+#pragma once
+
+#include "views/panels/events/events.h"
+#include "views/window/panels/window_panel.h"
+
+namespace lightcone::window {
+
+/// The table of all events.
+class EventsPanel final : public WindowPanel
+{
+    Q_OBJECT
+
+public:
+    explicit EventsPanel(PanelSet& panels);
+
+    void connectTo(WindowCommands& commands) override;
+
+private:
+    panels::events::Events* m_view;
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,23 @@
+#pragma once
+
+#include "views/panels/inspector/flights.h"
+#include "views/window/panels/window_panel.h"
+
+namespace lightcone::window {
+
+/// The messages in flight. The panel has a tab on demand, and in lessons that pick messages.
+class FlightsPanel final : public WindowPanel
+{
+    Q_OBJECT
+
+public:
+    explicit FlightsPanel(PanelSet& panels);
+
+    void connectTo(WindowCommands& commands) override;
+    void refreshTab() override;
+
+private:
+    panels::inspector::Flights* m_view;
+};
+
+} // namespace lightcone::window

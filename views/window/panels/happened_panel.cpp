@@ -1,0 +1,46 @@
+#include "views/window/panels/happened_panel.h"
+
+#include "views/panels/timeline/timeline.h"
+#include "views/window/commands/commands.h"
+#include "views/window/commands/compare_commands.h"
+#include "views/window/commands/experiment_commands.h"
+#include "views/window/panels/panel_set.h"
+
+namespace lightcone::window {
+
+HappenedPanel::HappenedPanel(PanelSet& panels)
+    : WindowPanel(panels)
+    , m_view(new panels::episodes::EpisodeList(
+          m_shared.theme, m_shared.run,
+          [&panels](EventId act) { return panels.canRerunWithout(act); }, &m_window))
+{
+    setTab({.id = PanelId::Happened,
+            .area = PanelArea::Column,
+            .title = tr("What happened"),
+            .content = m_view,
+            .offered = true});
+}
+
+void HappenedPanel::connectTo(WindowCommands& commands)
+{
+    using panels::episodes::EpisodeList;
+    connect(m_view, &EpisodeList::messagesWanted, this, [this](Instant from, Instant to) {
+        auto& timeline = m_panels.timeline();
+        m_stage.reveal(PanelId::Timeline);
+        timeline.showMessages(from, to);
+        if (timeline.canvas().showsSteps()) { // not all of them may fit
+            timeline.canvas().centreOn(m_shared.cursor.instant());
+        }
+    });
+    connect(
+        m_view, &EpisodeList::whatIfWanted, this,
+        [&commands](EventId act) { commands.compare().whatIfNot(act); }, Qt::QueuedConnection);
+    connect(m_view, &EpisodeList::remediesWanted, this,
+            [&commands](const explain::incidents::Incident& incident) {
+                commands.experiments().findRemedies(incident);
+            });
+    connect(m_view, &EpisodeList::copyWanted, m_actions["copyFigure"], &QAction::trigger);
+    connect(m_view, &EpisodeList::checksWanted, this, [this] { m_stage.reveal(PanelId::Checks); });
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,63 @@
+#include "views/window/panels/requests_panel.h"
+
+#include "views/panels/timeline/timeline.h"
+#include "views/window/commands/commands.h"
+#include "views/window/commands/file_commands.h"
+#include "views/window/lesson/lesson_stage.h"
+#include "views/window/panels/panel_set.h"
+#include "views/window/stage/filter_bar.h"
+
+namespace lightcone::window {
+
+RequestsPanel::RequestsPanel(PanelSet& panels)
+    : WindowPanel(panels)
+    , m_view(new panels::operations::Operations(m_shared.theme, m_shared.run, &m_window))
+{
+    setTab({.id = PanelId::Requests,
+            .area = PanelArea::LowerOrSide,
+            .title = tr("Requests"),
+            .content = m_view,
+            .offered = true});
+    setCommand({.kind = PanelCommand::Kind::Navigate,
+                .id = "operations",
+                .text = tr("The clients' operations"),
+                .keys = {Qt::CTRL | Qt::SHIFT | Qt::Key_O},
+                .run = [this] { reveal(); }});
+}
+
+void RequestsPanel::connectTo(WindowCommands& commands)
+{
+    connect(&m_shared.run, &common::run::RunView::requestPicked, this, [this] {
+        if (!m_panels.lesson().player().isNarrating()) { // that would end the lesson
+            m_stage.reveal(PanelId::Details);
+        }
+        m_stage.reveal(PanelId::Timeline);
+        if (!m_view->isVisible()) {
+            m_panels.timeline().setFocus();
+        }
+    });
+    auto* filter = &m_panels.filter();
+    connect(filter, &FilterBar::changed, this,
+            [this](const QString& query) { m_view->filterBy(query); });
+    // An operation's name means nothing in another run.
+    connect(&commands.files(), &FileCommands::replacing, this, [filter] {
+        if (filter->query().startsWith(QStringLiteral("operation =="))) {
+            filter->setQuery({});
+        }
+    });
+}
+
+void RequestsPanel::showSlowest(double percentile)
+{
+    m_panels.filter().setQuery({});
+    reveal();
+    m_view->showSlowest(percentile);
+}
+
+void RequestsPanel::reveal()
+{
+    m_stage.reveal(PanelId::Requests);
+    m_view->setFocus();
+}
+
+} // namespace lightcone::window

@@ -1,0 +1,27 @@
+#pragma once
+
+#include "views/panels/operations/operations.h"
+#include "views/window/panels/window_panel.h"
+
+namespace lightcone::window {
+
+/// The table of the clients' operations.
+class RequestsPanel final : public WindowPanel
+{
+    Q_OBJECT
+
+public:
+    explicit RequestsPanel(PanelSet& panels);
+
+    void connectTo(WindowCommands& commands) override;
+
+    /// Clears the filter, and shows the operations behind a percentile of the charts.
+    void showSlowest(double percentile);
+
+private:
+    void reveal();
+
+    panels::operations::Operations* m_view;
+};
+
+} // namespace lightcone::window

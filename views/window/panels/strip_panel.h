@@ -1,0 +1,23 @@
+#pragma once
+
+#include "views/panels/strip/fault_strip.h"
+#include "views/panels/topology/topology.h"
+#include "views/window/panels/window_panel.h"
+
+namespace lightcone::window {
+
+/// The strip of faults. It has no tab: StripPane places itself below the pictures.
+class StripPanel final : public WindowPanel
+{
+    Q_OBJECT
+
+public:
+    StripPanel(PanelSet& panels, panels::topology::Topology& topology);
+
+    [[nodiscard]] bool settled() const override { return m_view->settled(); }
+
+private:
+    panels::strip::FaultStrip* m_view = nullptr;
+};
+
+} // namespace lightcone::window

@@ -1,0 +1,64 @@
+#include "views/window/panels/timeline_panel.h"
+
+#include "views/panels/timeline/strand_view.h"
+#include "views/window/commands/commands.h"
+#include "views/window/lesson/lesson_stage.h"
+#include "views/window/panels/panel_set.h"
+#include "views/window/parts/program_panels.h"
+#include "views/window/stage/filter_bar.h"
+
+namespace lightcone::window {
+
+TimelinePanel::TimelinePanel(PanelSet& panels)
+    : WindowPanel(panels)
+    , m_view(
+          new panels::timeline::Timeline(m_shared.theme, m_shared.cursor, m_shared.run, &m_window))
+{
+    m_view->hideFilter();
+    setTab({.id = PanelId::Timeline,
+            .area = PanelArea::Lower,
+            .title = tr("Timeline"),
+            .content = m_view,
+            .tools = m_view->head(),
+            .offered = true});
+}
+
+void TimelinePanel::connectTo(WindowCommands& commands)
+{
+    const auto* programs = &commands.programPanels();
+    const auto* lesson = &m_panels.lesson();
+    connect(programs, &ProgramPanels::litChanged, m_view, &panels::timeline::Timeline::setLit);
+    connect(lesson, &LessonStage::litChanged, this, [this, programs](const render::Lit& lit) {
+        m_view->setLit(lit.empty() ? programs->lit() : lit);
+    });
+    connect(lesson, &LessonStage::eventWanted, this, [this](EventId event) {
+        m_stage.reveal(PanelId::Timeline);
+        m_shared.transport.goTo(event);
+        m_view->canvas().centreOn(m_shared.cursor.instant());
+    });
+
+    const auto* filter = &m_panels.filter();
+    connect(filter, &FilterBar::changed, this,
+            [this](const QString& query) { m_view->filterBy(query); });
+    connect(filter, &FilterBar::dismissed, m_view, qOverload<>(&QWidget::setFocus));
+    connect(m_view, &panels::timeline::Timeline::filtered, &m_panels, &PanelSet::adoptFilter);
+}
+
+std::vector<dialogs::exports::View> TimelinePanel::exportViews() const
+{
+    std::vector<dialogs::exports::View> views;
+    const auto& selection = m_shared.run.selection();
+    const auto& canvas = m_view->canvas();
+    if (selection.isAlone()) {
+        const auto* strand = m_view->findChild<panels::timeline::StrandView*>();
+        views.push_back({tr("Timeline"), [drawing = strand->drawing()] { return drawing; }});
+    } else if (const auto& prepared = canvas.prepared()) {
+        views.push_back({tr("Timeline"), [prepared] { return prepared->drawing; }});
+        if (!selection.innerRange() && !canvas.showsOverview()) {
+            views.back().timeline = canvas.pictureOptions();
+        }
+    }
+    return views;
+}
+
+} // namespace lightcone::window

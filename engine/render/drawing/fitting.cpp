@@ -67,17 +67,19 @@ std::string fitted(const TextMeasure& measure, const std::string& text, Typeface
     if (measure.width(text, face, size) <= room) {
         return text;
     }
-    for (auto end = text.size(); end > 0; --end) {
-        if ((static_cast<unsigned char>(text[end - 1]) & 0xC0U) == 0x80U
-            || (end < text.size() && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U)) {
-            continue;
-        }
-        const auto shorter = text.substr(0, end) + "…";
-        if (measure.width(shorter, face, size) <= room) {
-            return shorter;
+    const auto continuesCharacter = [&](std::size_t at) {
+        return at < text.size() && (static_cast<unsigned char>(text[at]) & 0xC0U) == 0x80U;
+    };
+    std::vector<std::size_t> ends;
+    for (std::size_t end = 1; end <= text.size(); ++end) {
+        if (!continuesCharacter(end - 1) && !continuesCharacter(end)) {
+            ends.push_back(end);
         }
     }
-    return {};
+    const auto cutAt = [&](std::size_t end) { return text.substr(0, end) + "…"; };
+    const auto tooWide = std::ranges::partition_point(
+        ends, [&](std::size_t end) { return measure.width(cutAt(end), face, size) <= room; });
+    return tooWide == ends.begin() ? std::string() : cutAt(*std::prev(tooWide));
 }
 
 TextItem fit(const TextMeasure& measure, TextItem item, double room, double least)

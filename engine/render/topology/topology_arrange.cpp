@@ -1,6 +1,7 @@
 #include "engine/render/topology/topology_arrange.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <numbers>
 
@@ -78,23 +79,34 @@ Centres onPolygon(const CardArea& space, double widest)
     return centres;
 }
 
-/// A closed curve between an ellipse (power 2) and a rectangle, measured in cards, so that cards do
-/// not touch.
+/// A closed curve between a circle (power 2) and a square, from -1 to 1, clockwise from the top.
+Centres unitCurve(double power)
+{
+    constexpr int steps = 2000;
+    const auto bent = [&](double value) {
+        return std::copysign(std::pow(std::abs(value), 2 / power), value);
+    };
+    Centres points;
+    for (int i = 0; i <= steps; ++i) {
+        const double angle = 2 * std::numbers::pi * i / steps;
+        points.push_back({bent(std::sin(angle)), -bent(std::cos(angle))});
+    }
+    return points;
+}
+
+/// A unit curve, stretched to an area and measured in cards, so that cards do not touch.
 class Track
 {
 public:
-    Track(const Rect& inner, Extent card, double power)
+    Track(const Rect& inner, Extent card, const Centres& curve)
     {
         const auto middle = inner.centre();
-        const auto bent = [&](double value) {
-            return std::copysign(std::pow(std::abs(value), 2 / power), value);
-        };
-        m_points.reserve(steps + 1);
-        for (int i = 0; i <= steps; ++i) {
-            const double angle = 2 * std::numbers::pi * i / steps;
-            m_points.push_back({middle.x + inner.width / 2 * bent(std::sin(angle)),
-                                middle.y - inner.height / 2 * bent(std::cos(angle))});
-            if (i > 0) {
+        m_points.reserve(curve.size());
+        m_upTo.reserve(curve.size());
+        for (const auto& point : curve) {
+            m_points.push_back(
+                {middle.x + inner.width / 2 * point.x, middle.y + inner.height / 2 * point.y});
+            if (m_points.size() > 1) {
                 const auto& a = m_points[m_points.size() - 2];
                 const auto& b = m_points.back();
                 m_cards += std::max(std::abs(b.x - a.x) / (card.width + cardGap + 1),
@@ -115,17 +127,16 @@ public:
     }
 
 private:
-    static constexpr int steps = 2000;
     Centres m_points;
     std::vector<double> m_upTo;
     double m_cards = 0;
 };
 
-std::optional<Centres> onTracks(const CardArea& space, double power)
+std::optional<Centres> onTracks(const CardArea& space, const Centres& curve)
 {
     const auto count = static_cast<double>(space.count);
     auto inner = space.inner();
-    const Track outer(inner, space.card, power);
+    const Track outer(inner, space.card, curve);
     if (outer.cards() < 4) {
         return std::nullopt;
     }
@@ -144,7 +155,7 @@ std::optional<Centres> onTracks(const CardArea& space, double power)
     if (inner.width < 0 || inner.height < 0) {
         return std::nullopt;
     }
-    const Track within(inner, space.card, power);
+    const Track within(inner, space.card, curve);
     const double outside =
         std::min(count, std::ceil(count * outer.cards() / (outer.cards() + within.cards())));
     for (int place = 0; place < static_cast<int>(outside); ++place) {
@@ -238,8 +249,9 @@ std::optional<CardPlaces> placeOnRing(const Rect& area, Extent card, std::size_t
             return cardsAround(centres, card);
         }
     }
-    for (const double power : {2.0, 3.0, 5.0, 12.0}) {
-        if (const auto centres = onTracks(space, power)) {
+    static const std::array curves{unitCurve(2), unitCurve(3), unitCurve(5), unitCurve(12)};
+    for (const auto& curve : curves) {
+        if (const auto centres = onTracks(space, curve)) {
             return cardsAround(*centres, card);
         }
     }

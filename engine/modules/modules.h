@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-/// Loads the parts of Lightcone that the first lesson does not need. Any thread may call these
-/// functions. No module is ever unloaded. node/catalog.h lists the protocols.
+/// Loads the protocols and the other plug-ins, which the window does not link. Any thread may call
+/// these functions. No module is ever unloaded. node/catalog.h lists the protocols.
 namespace lightcone::modules {
 
 /// What a program does first. Loads the file of each `--protocol-module FILE` among the arguments,

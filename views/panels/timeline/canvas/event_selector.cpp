@@ -156,10 +156,10 @@ void EventSelector::stepEvents(int by, NodeId on)
 
 void EventSelector::stepLanes(int by, std::vector<NodeId> lanes)
 {
+    std::erase(lanes, render::clientsLane);
     if (lanes.empty()) {
         return;
     }
-    std::erase(lanes, render::clientsLane);
     const auto count = static_cast<int>(lanes.size());
     const auto selected = std::ranges::find(lanes, m_cursor.node());
     const int index = selected == lanes.end() ? (by > 0 ? 0 : count - 1)

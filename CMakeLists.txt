@@ -17,7 +17,7 @@ endif()
 
 list(APPEND CMAKE_MODULE_PATH "${PROJECT_SOURCE_DIR}/.cmake")
 include(toolchain)
-include(rooms)
+include(targets)
 include(protocol)
 
 include(.cmake/dependencies.cmake) # by its path: a project around ours may have one too

@@ -1,4 +1,4 @@
-# Writes the one source that knows the commit; see app/version.h. The file changes only if the commit
+# Writes the one source that knows the commit; see app/common/version.h. The file changes only if the commit
 # does. Run as: cmake -DSOURCE=FOLDER -DVERSION=NUMBER -DOUTPUT=FILE -P version.cmake
 
 cmake_minimum_required(VERSION 3.23)

@@ -111,6 +111,7 @@ def main(build: str, seconds: str, *named: str) -> int:
     targets = output_of("ninja", "-C", build, "-t", "targets", "all")
     rooms = list(named) or sorted(set(re.findall(r"^test_(\w+): phony$", targets, re.M)) - {"tidy"})
     turn = int(output_of("git", "rev-list", "--count", "HEAD"))
+    os.environ.setdefault("LIGHTCONE_TURN", str(turn))  # for the samples of sweeps
     queue = schedule(rooms, 0 if named else turn, lambda: time.monotonic() < deadline)
     finished = []
     failed = False

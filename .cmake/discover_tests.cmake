@@ -12,7 +12,13 @@ if(NOT EXISTS "${program}")
 endif()
 
 set(listing "${program}_tests.cmake")
-if(NOT EXISTS "${listing}" OR "${program}" IS_NEWER_THAN "${listing}"
+# Sweeps take a sample, so the list also depends on these variables.
+set(heading "# seeds $ENV{LIGHTCONE_SEEDS} turn $ENV{LIGHTCONE_TURN}.")
+set(listedHeading "")
+if(EXISTS "${listing}")
+    file(STRINGS "${listing}" listedHeading LIMIT_COUNT 1)
+endif()
+if(NOT listedHeading STREQUAL heading OR "${program}" IS_NEWER_THAN "${listing}"
    OR "${CMAKE_CURRENT_LIST_FILE}" IS_NEWER_THAN "${listing}")
     set(json "${program}_tests.json")
     set(ENV{QT_QPA_PLATFORM} offscreen)
@@ -26,7 +32,7 @@ if(NOT EXISTS "${listing}" OR "${program}" IS_NEWER_THAN "${listing}"
     set(suite "")
     set(test "")
     set(seen "")
-    set(script "")
+    set(script "${heading}\n")
     foreach(line IN LISTS lines)
         string(REPLACE "\\/" "/" line "${line}")
         if(line MATCHES "^      \"name\": \"(.*)\",$")

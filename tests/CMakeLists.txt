@@ -36,8 +36,12 @@ lightcone_test(engine/search/support LIBRARIES lightcone_search_support)
 lightcone_test(engine/trace LIBRARIES lightcone_test_support)
 set(protocols lightcone_test_support lightcone_catalog)
 set(everything lightcone_test_support lightcone_modules)
-foreach(folder node modules faults sim analysis render scenario session explain lessons)
+foreach(folder node modules faults sim scenario session)
     lightcone_test(engine/${folder} LIBRARIES ${protocols})
+endforeach()
+# These tests allocate much, so they get the allocator of the command line.
+foreach(folder analysis render explain lessons)
+    lightcone_test(engine/${folder} LIBRARIES lightcone_allocator ${protocols})
 endforeach()
 foreach(folder search/find search/experiment web real/logs real/programs real/systems real/cluster)
     cmake_path(GET folder FILENAME module)
@@ -45,14 +49,18 @@ foreach(folder search/find search/experiment web real/logs real/programs real/sy
     lightcone_test(engine/${folder} LIBRARIES ${protocols} lightcone_${module})
     add_dependencies(${name} module_${module})
 endforeach()
+foreach(name test_search_find test_search_experiment test_web)
+    target_link_libraries(${name} PRIVATE lightcone_allocator)
+endforeach()
 target_link_libraries(test_search_find PRIVATE lightcone_cluster) # it shrinks a run of real nodes
 get_property(names GLOBAL PROPERTY LIGHTCONE_PROTOCOLS)
 foreach(name IN LISTS names)
-    lightcone_test(engine/protocols/${name} LIBRARIES ${protocols} lightcone_protocol_${name})
+    lightcone_test(engine/protocols/${name}
+                   LIBRARIES lightcone_allocator ${protocols} lightcone_protocol_${name})
 endforeach()
 lightcone_test(tidy LABEL tidy LIBRARIES lightcone_engine PkgConfig::pcre2)
 # Shipped scenarios and documents, from outside.
-lightcone_test(resources LIBRARIES ${protocols})
+lightcone_test(resources LIBRARIES lightcone_allocator ${protocols})
 lightcone_test(app/cli PROGRAM lightcone-cli DEFINE LIGHTCONE_CLI_PATH
                LIBRARIES ${everything} lightcone_cluster)
 lightcone_test(app/node PROGRAM lightcone-node DEFINE LIGHTCONE_NODE_PATH

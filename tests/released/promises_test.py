@@ -17,6 +17,9 @@ import tempfile
 import time
 import unittest
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+from sample import sample_of  # noqa: E402
+
 BIN, STORED = (Path(each).resolve() for each in sys.argv[1:3])
 LESSON = "scenarios/raft/the_leader_crashes.scenario"
 RUN = "traces/the_leader_crashes.lightcone"
@@ -130,9 +133,9 @@ class Promises(unittest.TestCase):
                 self.assertTrue(any(each.get("state") for each in json.loads(done.stdout)), file)
 
     def test_lessons_and_sessions_pass(self):
-        files = list(Path().glob("scenarios/*/*.scenario"))
+        files = sorted(Path().glob("scenarios/*/*.scenario"))
         self.assertGreater(len(files), 50)
-        for file in files:
+        for file in {*sample_of(files), *Path().glob("scenarios/saved/*.scenario")}:
             done = run("lightcone-cli", "run", file)
             self.assertEqual(done.returncode, 0, f"{file}\n{done.stdout}{done.stderr}")
 

@@ -2,6 +2,7 @@
 #include "engine/real/cluster/storage/log_format.h"
 #include "engine/real/cluster/wire/link.h"
 #include "tests/app/node/bad_day.h"
+#include "tests/support/sample.h"
 
 #include <boost/json.hpp>
 #include <gmock/gmock.h>
@@ -110,7 +111,8 @@ protected:
 };
 
 INSTANTIATE_TEST_SUITE_P(All, MistakeWithALog,
-                         ::testing::Values("raft", "paxos", "replication", "chain", "async"),
+                         ::testing::ValuesIn(test::sampleOf({"raft", "paxos", "replication",
+                                                             "chain", "async"})),
                          [](const auto& each) { return each.param; });
 
 TEST_P(MistakeWithALog, ADirectoryRefusesFewerMembers)
@@ -417,7 +419,8 @@ class UnfinishedRestore : public MistakeWithALog
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(All, UnfinishedRestore, ::testing::Values("raft", "paxos"),
+INSTANTIATE_TEST_SUITE_P(All, UnfinishedRestore,
+                         ::testing::ValuesIn(test::sampleOf({"raft", "paxos"})),
                          [](const auto& each) { return each.param; });
 
 TEST_P(UnfinishedRestore, ServesNobodyUntilItEndsOrIsGivenUp)

@@ -2,6 +2,7 @@
 #include "engine/real/cluster/storage/log_format.h"
 #include "engine/real/cluster/storage/peer_records.h"
 #include "tests/app/node/bad_day.h"
+#include "tests/support/sample.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -111,7 +112,8 @@ class OlderMajority : public OlderCopies, public ::testing::WithParamInterface<s
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(All, OlderMajority, ::testing::Values("raft", "paxos", "replication"),
+INSTANTIATE_TEST_SUITE_P(All, OlderMajority,
+                         ::testing::ValuesIn(test::sampleOf({"raft", "paxos", "replication"})),
                          [](const auto& each) { return each.param; });
 
 TEST_P(OlderMajority, ErasesNothingAfterARestartOfAll)

@@ -6,6 +6,7 @@ storm. After an alarm, the manual's way out must work.
 
 usage: older_disks_storm.py BIN [MODE…]
 LIGHTCONE_SEEDS is the number of storms for each mode (1), and LIGHTCONE_SEED runs only that one.
+Below 1, it is the share of the modes.
 A seed fixes the acts, but not their timing.
 """
 
@@ -22,6 +23,9 @@ import subprocess
 import sys
 import tempfile
 import time
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "support"))
+from sample import sample_of  # noqa: E402
 
 SAGA = ("script=service left n=0 service right m=0 saga mark(key) "
         "step one on left: add key 1 undo take key 1 step two on right: add key 1 pivot")
@@ -331,7 +335,7 @@ def main(programs, *modes):
     count = math.ceil(float(os.environ.get("LIGHTCONE_SEEDS", 1)))
     failures = 0
     for seed in [int(only)] if only else range(1, count + 1):
-        for mode in modes or MODES:
+        for mode in modes or sample_of(MODES):
             with contextlib.ExitStack() as stack:
                 storm = Storm(Cluster(stack, pathlib.Path(programs).resolve(), mode), seed)
                 try:

@@ -1,6 +1,7 @@
 #include "engine/real/cluster/storage/folder.h"
 #include "engine/real/cluster/storage/log_format.h"
 #include "tests/app/node/bad_day.h"
+#include "tests/support/sample.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -30,7 +31,8 @@ protected:
 };
 
 INSTANTIATE_TEST_SUITE_P(All, BadDayOfALog,
-                         ::testing::Values("raft", "paxos", "replication", "chain"),
+                         ::testing::ValuesIn(test::sampleOf({"raft", "paxos", "replication",
+                                                             "chain"})),
                          [](const auto& each) { return each.param; });
 
 TEST_P(BadDayOfALog, EachMemberCanBeReplacedInTurn)

@@ -1,5 +1,6 @@
 #include "engine/render/drawing/label.h"
 #include "tests/engine/lessons/stops.h"
+#include "tests/support/sample.h"
 
 #include <cstdlib>
 #include <fstream>
@@ -170,7 +171,8 @@ TEST_P(LessonPictures, HaveRunningNodesFromTheSecondTextOn)
     EXPECT_LE(texts, 1U);
 }
 
-INSTANTIATE_TEST_SUITE_P(Shipped, LessonPictures, testing::ValuesIn(session::lessonNames()),
+INSTANTIATE_TEST_SUITE_P(Shipped, LessonPictures,
+                         testing::ValuesIn(test::sampleOf(session::lessonNames())),
                          [](const auto& each) { return session::testName(each.param); });
 
 } // namespace

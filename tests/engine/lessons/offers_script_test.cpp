@@ -2,6 +2,7 @@
 #include "engine/lessons/controls.h"
 #include "engine/lessons/offer_checks.h"
 #include "tests/resources/lessons.h"
+#include "tests/support/sample.h"
 
 #include <gmock/gmock.h>
 
@@ -38,7 +39,8 @@ TEST_P(LessonOffers, DoWhatTheySay)
     EXPECT_THAT(flawsIn(plan), IsEmpty());
 }
 
-INSTANTIATE_TEST_SUITE_P(Shipped, LessonOffers, testing::ValuesIn(onlySimulated(lessonNames())),
+INSTANTIATE_TEST_SUITE_P(Shipped, LessonOffers,
+                         testing::ValuesIn(test::sampleOf(onlySimulated(lessonNames()))),
                          [](const auto& each) { return testName(each.param); });
 
 constexpr std::string_view threeNodes = "cluster raft nodes=3 seed=1\n"

@@ -1,6 +1,7 @@
 #include "engine/lessons/variation.h"
 #include "engine/scenario/parser/stage_steps.h"
 #include "tests/engine/lessons/staged_stops.h"
+#include "tests/support/sample.h"
 
 #include <cstdlib>
 #include <fstream>
@@ -78,7 +79,8 @@ TEST_P(StagedPictures, KeepTheirLastStageUnderEachSettingOfAControl)
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Shipped, StagedPictures, testing::ValuesIn(stagedLessonNames()),
+INSTANTIATE_TEST_SUITE_P(Shipped, StagedPictures,
+                         testing::ValuesIn(test::sampleOf(stagedLessonNames())),
                          [](const auto& each) { return session::testName(each.param); });
 
 TEST(StagedLessons, DrawTheirPoints)

@@ -1,6 +1,7 @@
 #include "engine/lessons/offer_checks.h"
 #include "engine/scenario/parser/line_kind.h"
 #include "tests/resources/lessons.h"
+#include "tests/support/sample.h"
 #include "tests/support/seeds.h"
 
 #include <gmock/gmock.h>
@@ -129,7 +130,7 @@ protected:
     ListedAttempts listed = readAttempts()[GetParam()];
 };
 
-INSTANTIATE_TEST_SUITE_P(Shipped, ShippedTask, testing::ValuesIn(shippedTasks()),
+INSTANTIATE_TEST_SUITE_P(Shipped, ShippedTask, testing::ValuesIn(test::sampleOf(shippedTasks())),
                          [](const auto& each) {
                              return fmt::format("{}_{}", testName(each.param.first),
                                                 each.param.second);

@@ -1,5 +1,6 @@
 #include "engine/render/drawing/legend.h"
 #include "tests/engine/lessons/staged_stops.h"
+#include "tests/support/sample.h"
 
 #include <cctype>
 #include <fstream>
@@ -218,7 +219,7 @@ TEST_P(FirstLessons, HaveShortSteps)
     EXPECT_LE(allWords, 14 * steps) << "more than 14 words a step on average";
 }
 
-INSTANTIATE_TEST_SUITE_P(Shipped, FirstLessons, testing::ValuesIn(allPathNames()),
+INSTANTIATE_TEST_SUITE_P(Shipped, FirstLessons, testing::ValuesIn(test::sampleOf(allPathNames())),
                          [](const auto& each) { return each.param; });
 
 TEST(TermsOfLessons, AreFoundInALessonWithoutStageLines)

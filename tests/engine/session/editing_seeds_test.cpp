@@ -1,12 +1,13 @@
 #include "engine/scenario/parser/new_run.h"
 #include "engine/trace/event_text.h"
 #include "tests/engine/session/edited_session.h"
+#include "tests/support/sample.h"
 #include "tests/support/seeds.h"
 
 namespace lightcone::session {
 namespace {
 
-class RandomEdits : public testing::TestWithParam<const char*>
+class RandomEdits : public testing::TestWithParam<std::string>
 {
 protected:
     const node::Member& anyMember() { return m_members[m_dice.below(m_members.size())]; }
@@ -122,8 +123,9 @@ TEST_P(RandomEdits, GiveTheSameHashOnTheCommandLine)
 }
 
 INSTANTIATE_TEST_SUITE_P(Protocols, RandomEdits,
-                         testing::Values("raft", "paxos", "replication", "partitioning",
-                                         "two_phase_commit", "saga", "load_balancer"),
+                         testing::ValuesIn(test::sampleOf({"raft", "paxos", "replication",
+                                                           "partitioning", "two_phase_commit",
+                                                           "saga", "load_balancer"})),
                          [](const auto& each) { return std::string(each.param); });
 
 } // namespace

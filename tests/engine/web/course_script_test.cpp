@@ -3,6 +3,7 @@
 #include "engine/web/site.h"
 #include "engine/web/slides.h"
 #include "tests/engine/web/stories.h"
+#include "tests/support/sample.h"
 
 #include <fmt/format.h>
 #include <unistd.h>
@@ -10,20 +11,36 @@
 namespace lightcone::web {
 namespace {
 
+/// Copies the shipped scenarios, and keeps a sample of them and those that the test asks about.
+void copySampleOfScenarios(const std::filesystem::path& to)
+{
+    std::filesystem::copy(session::scenarioFolder(), to, std::filesystem::copy_options::recursive);
+    const auto all = session::scenarioNames();
+    auto kept = test::sampleOf(all);
+    kept.insert(kept.end(), {"load_balancer/a_retry_storm", "time/happens_before"});
+    for (const auto& name : all) {
+        if (std::ranges::count(kept, name) == 0) {
+            std::filesystem::remove(to / (name + ".scenario"));
+        }
+    }
+}
+
 TEST(Course, IsASiteOfSmallPagesThatLinkToEachOther)
 {
     const auto folder =
         std::filesystem::temp_directory_path() / fmt::format("lightcone_site_{}", getpid());
+    const auto scenarios = folder / "scenarios";
+    std::filesystem::create_directories(folder);
+    copySampleOfScenarios(scenarios);
     std::vector<std::string> names;
-    for (const auto& path : session::learningPaths(session::scenarioFolder())) {
+    for (const auto& path : session::learningPaths(scenarios)) {
         for (const auto& lesson : path.lessons) {
             names.push_back((lesson.folder != path.id ? path.id + "/" : "")
                             + session::scenarioName(lesson));
         }
     }
     EXPECT_EQ(std::ranges::count(names, "incidents/load_balancer/a_retry_storm"), 1);
-    const SiteOptions options{session::scenarioFolder(), LIGHTCONE_SOURCE_DIR "/resources",
-                              "zh_CN"};
+    const SiteOptions options{scenarios, LIGHTCONE_SOURCE_DIR "/resources", "zh_CN"};
     ASSERT_EQ(writeSite(options, folder, {}).value(), names.size());
     const auto index = language::readText(folder / "index.html");
     EXPECT_NE(index.find(">时间与顺序</h2>"), std::string::npos);
@@ -41,14 +58,16 @@ TEST(Course, IsASiteOfSmallPagesThatLinkToEachOther)
     }
     std::filesystem::remove_all(folder);
     std::ranges::sort(sizes);
-    EXPECT_LT(sizes[sizes.size() / 2], 1'000'000);
+    if (test::sampleStride() == 1) { // a sample has another median
+        EXPECT_LT(sizes[sizes.size() / 2], 1'000'000);
+    }
     EXPECT_LT(sizes.back(), 10'000'000);
 }
 
 TEST(Course, EveryTextFitsItsSlideInTypeThatCanBeRead)
 {
     const render::SvgMeasure measure;
-    for (const auto& name : session::lessonNames()) {
+    for (const auto& name : test::sampleOf(session::lessonNames())) {
         auto source = sourceFor(session::performScenario(name));
         for (const auto* language : {"en", "zh_CN"}) {
             source.language = language;

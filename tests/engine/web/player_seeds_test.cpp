@@ -3,6 +3,7 @@
 #include "engine/session/library/real_lesson.h"
 #include "engine/web/play/page_session.h"
 #include "tests/engine/web/reader.h"
+#include "tests/support/sample.h"
 #include "tests/support/seeds.h"
 
 namespace lightcone::web {
@@ -25,7 +26,7 @@ Source sourceOfLesson(const session::LibraryEntry& lesson)
 TEST(PlayedLessons, EndWhereTheirStillsDoAndShowTheirMistakes)
 {
     int mistakes = 0;
-    for (const auto& lesson : simulatedLessons()) {
+    for (const auto& lesson : test::sampleOf(simulatedLessons())) {
         SCOPED_TRACE(lesson.file.string());
         const auto source = sourceOfLesson(lesson);
         Reader reader(source);
@@ -42,7 +43,7 @@ TEST(PlayedLessons, EndWhereTheirStillsDoAndShowTheirMistakes)
             }
         }
     }
-    EXPECT_GT(mistakes, 10);
+    EXPECT_GE(mistakes, static_cast<int>(11 / test::sampleStride()));
 }
 
 /// Whatever a reader presses, the session that the page saves opens again as it was.

@@ -2,6 +2,7 @@
 // window is photographed at each stop, in both languages and themes.
 
 #include "engine/node/catalog.h"
+#include "tests/support/sample.h"
 #include "tests/views/real_run.h"
 #include "views/common/run/glossary.h"
 #include "views/pages/compare/compare_page.h"
@@ -30,6 +31,18 @@ using WalkPhase = pages::lesson::Player::Phase;
 
 /// A path's folder, and a language.
 using Walk = std::tuple<std::string, std::string>;
+
+/// Each path in each language. The languages come one after the other, so a sample can have both.
+std::vector<Walk> walksOf(const std::vector<std::string>& paths)
+{
+    std::vector<Walk> walks;
+    for (const auto* language : {"en", "zh_CN"}) {
+        for (const auto& path : paths) {
+            walks.emplace_back(path, language);
+        }
+    }
+    return walks;
+}
 
 class PathWalk : public testing::TestWithParam<Walk>
 {
@@ -281,12 +294,13 @@ TEST_P(PathWalk, TellsItsDeeperLessonsToTheirEnds)
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(
-    Shipped, PathWalk,
-    testing::Combine(testing::Values("raft", "paxos", "two_phase_commit", "saga", "replication",
-                                     "partitioning", "load_balancer", "time", "incidents"),
-                     testing::Values("en", "zh_CN")),
-    [](const auto& each) { return std::get<0>(each.param) + "_" + std::get<1>(each.param); });
+INSTANTIATE_TEST_SUITE_P(Shipped, PathWalk,
+                         testing::ValuesIn(test::sampleOf(
+                             walksOf({"raft", "paxos", "two_phase_commit", "saga", "replication",
+                                      "partitioning", "load_balancer", "time", "incidents"}))),
+                         [](const auto& each) {
+                             return std::get<0>(each.param) + "_" + std::get<1>(each.param);
+                         });
 
 class RealPathWalk : public PathWalk
 {
@@ -354,17 +368,15 @@ TEST_P(RealPathRun, RunsALessonHereOrNamesThePackage)
     EXPECT_NE((*player().storyBranch()->trace)[EventId(20)].at, (*kept)[EventId(20)].at);
 }
 
-INSTANTIATE_TEST_SUITE_P(Shipped, RealPathWalk,
-                         testing::Values(Walk("etcd", "en"), Walk("etcd", "zh_CN"),
-                                         Walk("redis", "en"), Walk("redis", "zh_CN"),
-                                         Walk("postgres", "en"), Walk("haproxy", "zh_CN")),
-                         [](const auto& each) {
-                             return std::get<0>(each.param) + "_" + std::get<1>(each.param);
-                         });
+INSTANTIATE_TEST_SUITE_P(
+    Shipped, RealPathWalk,
+    testing::ValuesIn(test::sampleOf(std::vector{
+        Walk("etcd", "en"), Walk("etcd", "zh_CN"), Walk("redis", "en"), Walk("redis", "zh_CN"),
+        Walk("postgres", "en"), Walk("haproxy", "zh_CN")})),
+    [](const auto& each) { return std::get<0>(each.param) + "_" + std::get<1>(each.param); });
 
 INSTANTIATE_TEST_SUITE_P(Shipped, RealPathRun,
-                         testing::Combine(testing::Values("etcd", "redis"),
-                                          testing::Values("en", "zh_CN")),
+                         testing::ValuesIn(test::sampleOf(walksOf({"etcd", "redis"}))),
                          [](const auto& each) {
                              return std::get<0>(each.param) + "_" + std::get<1>(each.param);
                          });

@@ -1,5 +1,6 @@
 // A playing run paints only what has changed. The screen must equal a picture painted at once.
 
+#include "tests/support/sample.h"
 #include "tests/views/window/real_window.h"
 #include "views/common/theme/damage.h"
 #include "views/panels/timeline/timeline.h"
@@ -27,7 +28,7 @@ int stalePixels(const QImage& shown, const QImage& fresh)
     return count;
 }
 
-class Repainting : public RealWindow, public testing::WithParamInterface<const char*>
+class Repainting : public RealWindow, public testing::WithParamInterface<std::string>
 {
 };
 
@@ -39,9 +40,9 @@ TEST_P(Repainting, LeavesNoStalePixels)
     common::theme::Theme dark;
     dark.setMode(common::theme::Mode::Dark);
     common::theme::Painter painter(dark);
-    run().open(session::openScenario(std::string("cluster ") + GetParam()
-                                     + " clients=3 loss=5%\nload rate=50/s\n")
-                   .value());
+    run().open(
+        session::openScenario("cluster " + GetParam() + " clients=3 loss=5%\nload rate=50/s\n")
+            .value());
     runFor(std::chrono::seconds(2));
     auto& nodes = *window().findChild<panels::topology::Topology*>();
     const auto& canvas = window().findChild<panels::timeline::Timeline*>()->canvas();
@@ -62,8 +63,9 @@ TEST_P(Repainting, LeavesNoStalePixels)
 }
 
 INSTANTIATE_TEST_SUITE_P(Protocols, Repainting,
-                         testing::Values("partitioning", "load_balancer", "raft"),
-                         [](const auto& each) { return std::string(each.param); });
+                         testing::ValuesIn(test::sampleOf({"partitioning", "load_balancer",
+                                                           "raft"})),
+                         [](const auto& each) { return each.param; });
 
 TEST(Damage, HoldsOnlyWhatHasChangedOrIsNowCovered)
 {

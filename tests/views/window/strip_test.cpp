@@ -1,4 +1,5 @@
 #include "engine/trace/hash.h"
+#include "tests/support/sample.h"
 #include "tests/views/window/painting.h"
 #include "tests/views/window/real_window.h"
 #include "views/common/run/selection.h"
@@ -400,13 +401,14 @@ TEST_F(Strip, ARangeOfAForeignHistoryHasFiguresAndRequests)
     EXPECT_EQ(run().selection().path().size(), 2U);
 }
 
-class StripOfProtocol : public Strip, public testing::WithParamInterface<const char*>
+class StripOfProtocol : public Strip, public testing::WithParamInterface<std::string>
 {
 };
 
 INSTANTIATE_TEST_SUITE_P(All, StripOfProtocol,
-                         testing::Values("raft", "paxos", "two_phase_commit", "saga", "replication",
-                                         "partitioning", "load_balancer"));
+                         testing::ValuesIn(test::sampleOf({"raft", "paxos", "two_phase_commit",
+                                                           "saga", "replication", "partitioning",
+                                                           "load_balancer"})));
 
 TEST_P(StripOfProtocol, TwoFaultsAreMadeDraggedApartSavedAndReopened)
 {

@@ -4,6 +4,7 @@
 #include "engine/node/effects.h"
 #include "engine/trace/event_text.h"
 #include "tests/engine/explain/episodes/explained_run.h"
+#include "tests/support/sample.h"
 #include "tests/support/seeds.h"
 
 namespace lightcone::explain::episodes {
@@ -244,7 +245,7 @@ class SeededCauses : public testing::TestWithParam<Subject>
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(Protocols, SeededCauses, testing::ValuesIn(subjects()),
+INSTANTIATE_TEST_SUITE_P(Protocols, SeededCauses, testing::ValuesIn(test::sampleOf(subjects())),
                          [](const auto& each) { return each.param.name; });
 
 TEST_P(SeededCauses, HaveEvidenceInTheTrace)

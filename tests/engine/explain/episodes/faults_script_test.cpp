@@ -1,5 +1,6 @@
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/support/golden.h"
+#include "tests/support/sample.h"
 
 namespace lightcone::explain::episodes {
 namespace {
@@ -10,7 +11,7 @@ class SingleFaults : public testing::TestWithParam<Subject>
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(Protocols, SingleFaults, testing::ValuesIn(subjects()),
+INSTANTIATE_TEST_SUITE_P(Protocols, SingleFaults, testing::ValuesIn(test::sampleOf(subjects())),
                          [](const auto& each) { return each.param.name; });
 
 TEST_P(SingleFaults, AHealthyRunHasOnlyItsStart)

@@ -3,6 +3,7 @@
 #include "engine/render/drawing/svg.h"
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/support/flaws.h"
+#include "tests/support/sample.h"
 
 namespace lightcone::explain::episodes {
 namespace {
@@ -105,7 +106,7 @@ TEST_P(FiguresOfEach, FitAPageInBothLanguages)
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(Protocols, FiguresOfEach, testing::ValuesIn(subjects()),
+INSTANTIATE_TEST_SUITE_P(Protocols, FiguresOfEach, testing::ValuesIn(test::sampleOf(subjects())),
                          testing::PrintToStringParamName());
 
 TEST(FigureOfEpisode, FoldsTheTriesOfOneRequest)

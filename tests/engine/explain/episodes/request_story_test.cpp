@@ -5,6 +5,7 @@
 #include "tests/engine/explain/episodes/explained_run.h"
 #include "tests/engine/render/free_run.h"
 #include "tests/resources/words.h"
+#include "tests/support/sample.h"
 
 #include <fmt/ranges.h>
 
@@ -168,7 +169,8 @@ const std::vector<TwoFaults> twoFaults{
     {"chain", "replication strategy=chain", "n1", "n2"},
     {"quorum", "replication strategy=quorum", "n1", "n2"},
 };
-INSTANTIATE_TEST_SUITE_P(AfterTwoFaults, RequestStories, testing::ValuesIn(twoFaults),
+INSTANTIATE_TEST_SUITE_P(AfterTwoFaults, RequestStories,
+                         testing::ValuesIn(test::sampleOf(twoFaults)),
                          [](const auto& each) { return each.param.name; });
 
 ToldRun toldRun(const std::string& name)

@@ -1,6 +1,7 @@
 /// Holds what `explain` prints against the events, under up to three random faults.
 
 #include "tests/engine/explain/incidents/recount.h"
+#include "tests/support/sample.h"
 
 #include <fmt/ranges.h>
 
@@ -150,7 +151,8 @@ TEST(PrintedStories, OfTwoOrThreeFaultsHaveAMedianOfAtMostEightyWords)
     EXPECT_LE(lengths.at(lengths.size() / 2), 80U);
 }
 
-INSTANTIATE_TEST_SUITE_P(Protocols, PrintedNumbers, testing::ValuesIn(test::trialProtocols),
+INSTANTIATE_TEST_SUITE_P(Protocols, PrintedNumbers,
+                         testing::ValuesIn(test::sampleOf(test::trialProtocols)),
                          [](const auto& each) { return each.param; });
 
 } // namespace

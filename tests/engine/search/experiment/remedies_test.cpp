@@ -4,6 +4,7 @@
 #include "engine/trace/index.h"
 #include "tests/engine/explain/incidents/told_run.h"
 #include "tests/engine/search/experiment/studied.h"
+#include "tests/support/sample.h"
 
 #include <regex>
 
@@ -64,18 +65,17 @@ class RemediesIn : public testing::TestWithParam<ClickedFault>
 
 INSTANTIATE_TEST_SUITE_P(
     Shipped, RemediesIn,
-    testing::Values(ClickedFault{"raft",
-                                 "nodes=3 electionTimeoutLow=300ms electionTimeoutHigh=400ms", "",
-                                 "leader"},
-                    ClickedFault{"paxos",
-                                 "nodes=3 electionTimeoutLow=300ms electionTimeoutHigh=400ms", "",
-                                 "leader"},
-                    ClickedFault{"replication", "", "", "n1"},
-                    ClickedFault{"partitioning", "", "keys=64", "s1"},
-                    ClickedFault{"two_phase_commit", "", "keys=300", "tm1"},
-                    ClickedFault{"saga", "latency=100us..500us", "", "orchestrator",
-                                 "clients=2 clientTimeout=1100ms"},
-                    ClickedFault{"load_balancer", "attempts=1 backends=2", "", "b1"}),
+    testing::ValuesIn(test::sampleOf(std::vector{
+        ClickedFault{"raft", "nodes=3 electionTimeoutLow=300ms electionTimeoutHigh=400ms", "",
+                     "leader"},
+        ClickedFault{"paxos", "nodes=3 electionTimeoutLow=300ms electionTimeoutHigh=400ms", "",
+                     "leader"},
+        ClickedFault{"replication", "", "", "n1"},
+        ClickedFault{"partitioning", "", "keys=64", "s1"},
+        ClickedFault{"two_phase_commit", "", "keys=300", "tm1"},
+        ClickedFault{"saga", "latency=100us..500us", "", "orchestrator",
+                     "clients=2 clientTimeout=1100ms"},
+        ClickedFault{"load_balancer", "attempts=1 backends=2", "", "b1"}})),
     [](const auto& each) { return std::string(each.param.protocol); });
 
 TEST_P(RemediesIn, AClickedFaultHaveTheFiguresOfPlainRuns)

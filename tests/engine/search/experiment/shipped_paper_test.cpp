@@ -1,4 +1,5 @@
 #include "tests/engine/search/experiment/studied.h"
+#include "tests/support/sample.h"
 
 #include <fstream>
 #include <regex>
@@ -23,7 +24,7 @@ class Shipped : public testing::TestWithParam<std::string>
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(Experiments, Shipped, testing::ValuesIn(shippedNames()),
+INSTANTIATE_TEST_SUITE_P(Experiments, Shipped, testing::ValuesIn(test::sampleOf(shippedNames())),
                          [](const auto& each) { return each.param; });
 
 TEST_P(Shipped, ShowsWhatItSaysAndWhatIsPublished)

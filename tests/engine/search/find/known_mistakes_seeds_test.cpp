@@ -1,5 +1,6 @@
 #include "engine/node/catalog.h"
 #include "tests/engine/search/find/plans.h"
+#include "tests/support/sample.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -24,7 +25,8 @@ class KnownMistake : public testing::TestWithParam<std::string>
 {
 };
 
-INSTANTIATE_TEST_SUITE_P(OfAllProtocols, KnownMistake, testing::ValuesIn(clustersWithMistakes()),
+INSTANTIATE_TEST_SUITE_P(OfAllProtocols, KnownMistake,
+                         testing::ValuesIn(test::sampleOf(clustersWithMistakes())),
                          [](const auto& each) {
                              const auto& text = each.param;
                              return text.substr(0, text.find(' ')) + "_"

@@ -3,6 +3,7 @@
 #include "engine/session/runner/recording.h"
 #include "engine/sim/lines.h"
 #include "tests/engine/search/find/plans.h"
+#include "tests/support/sample.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -24,16 +25,16 @@ class FindMistake : public testing::TestWithParam<Known>
 
 INSTANTIATE_TEST_SUITE_P(
     OfSeveralProtocols, FindMistake,
-    testing::Values(Known{"raft", "raft nodes=3 mistake=acknowledgesBeforeDurable"},
-                    Known{"raftClients", "raft nodes=3 mistake=forgetsClients"},
-                    Known{"paxos", "paxos nodes=3 mistake=acceptsBeforeDurable"},
-                    Known{"twoPhaseCommit",
-                          "two_phase_commit participants=2 mistake=forgetsTooEarly"},
-                    Known{"saga", "saga mistake=notIdempotent"},
-                    Known{"chain",
-                          "replication strategy=chain mistake=trustsOldHeartbeats reorder=5% "
-                          "reorderBy=200ms latency=1ms..10ms"},
-                    Known{"replication", "replication mistake=acknowledgesOnReceipt sync=5ms"}),
+    testing::ValuesIn(test::sampleOf(std::vector{
+        Known{"raft", "raft nodes=3 mistake=acknowledgesBeforeDurable"},
+        Known{"raftClients", "raft nodes=3 mistake=forgetsClients"},
+        Known{"paxos", "paxos nodes=3 mistake=acceptsBeforeDurable"},
+        Known{"twoPhaseCommit", "two_phase_commit participants=2 mistake=forgetsTooEarly"},
+        Known{"saga", "saga mistake=notIdempotent"},
+        Known{"chain",
+              "replication strategy=chain mistake=trustsOldHeartbeats reorder=5% "
+              "reorderBy=200ms latency=1ms..10ms"},
+        Known{"replication", "replication mistake=acknowledgesOnReceipt sync=5ms"}})),
     [](const auto& each) { return each.param.name; });
 
 // The scenario that the search finds fails when it is run. None of its lines can be left out.

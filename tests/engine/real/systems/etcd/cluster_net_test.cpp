@@ -1,6 +1,7 @@
 #include "engine/real/systems/proxy/run.h"
 #include "engine/session/library/library.h"
 #include "engine/session/runner/recording.h"
+#include "tests/support/sample.h"
 
 #include <gmock/gmock.h>
 
@@ -54,7 +55,7 @@ std::vector<std::string> etcdLessonNames()
     return names;
 }
 
-INSTANTIATE_TEST_SUITE_P(Shipped, EtcdLesson, testing::ValuesIn(etcdLessonNames()),
+INSTANTIATE_TEST_SUITE_P(Shipped, EtcdLesson, testing::ValuesIn(test::sampleOf(etcdLessonNames())),
                          [](const auto& each) { return each.param; });
 
 // A member that misreads an append after a lost one ends with a panic, or has another log.

@@ -28,7 +28,7 @@ inline constexpr std::array actionNames{
 
 inline Action actionOf(std::string_view name)
 {
-    const auto* const known = std::ranges::find(actionNames, name, &ActionName::name);
+    const auto known = std::ranges::find(actionNames, name, &ActionName::name);
     return known == actionNames.end() ? Action::Other : known->action;
 }
 

@@ -57,8 +57,7 @@ private:
     /// The name that other checkers know.
     [[nodiscard]] static std::string functionOf(const Operation& operation)
     {
-        const auto* const known =
-            std::ranges::find(actionNames, operation.action, &ActionName::action);
+        const auto known = std::ranges::find(actionNames, operation.action, &ActionName::action);
         return known == actionNames.end() ? operation.name.str() : std::string(known->name);
     }
 

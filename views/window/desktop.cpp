@@ -7,8 +7,8 @@
 #include "views/dialogs/exports/errand.h"
 #include "views/dialogs/exports/offers.h"
 #include "views/window/commands/experiment_commands.h"
-#include "views/window/commands/live_commands.h"
-#include "views/window/commands/log_commands.h"
+#include "views/window/commands/opening/live_commands.h"
+#include "views/window/commands/opening/log_commands.h"
 #include "views/window/recovery/recovery_dialog.h"
 
 #include <QApplication>

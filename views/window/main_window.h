@@ -3,8 +3,8 @@
 #include "views/pages/compare/compare_choice.h"
 #include "views/pages/lesson/player.h"
 #include "views/window/commands/actions.h"
-#include "views/window/commands/command_palette.h"
-#include "views/window/commands/start_commands.h"
+#include "views/window/commands/opening/start_commands.h"
+#include "views/window/menus/command_palette.h"
 #include "views/window/stage/stage.h"
 #include "views/window/window_context.h"
 

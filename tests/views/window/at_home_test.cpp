@@ -7,7 +7,7 @@
 #include "views/panels/timeline/timeline.h"
 #include "views/panels/topology/board_view.h"
 #include "views/panels/topology/topology.h"
-#include "views/window/commands/command_palette.h"
+#include "views/window/menus/command_palette.h"
 #include "views/window/parts/first_size.h"
 
 #include <QAccessible>

@@ -5,7 +5,7 @@
 #include "views/dialogs/general/program_dialogs.h"
 #include "views/pages/programs/seed_dialog.h"
 #include "views/panels/inspector/checks.h"
-#include "views/window/commands/start_commands.h"
+#include "views/window/commands/opening/start_commands.h"
 #include "views/window/parts/program_panels.h"
 
 #include <QTabBar>

@@ -13,7 +13,7 @@
 #include "views/dialogs/connect/health_dialog.h"
 #include "views/dialogs/connect/recorder_dialog.h"
 #include "views/panels/timeline/canvas.h"
-#include "views/window/commands/live_commands.h"
+#include "views/window/commands/opening/live_commands.h"
 #include "views/window/long_watch.h"
 #include "views/window/stage/injected_faults.h"
 

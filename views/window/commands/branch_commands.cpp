@@ -3,7 +3,7 @@
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
 #include "views/window/commands/fault_commands.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 
 #include <QInputDialog>
 #include <QMessageBox>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "views/window/commands/actions.h"
-#include "views/window/commands/command_palette.h"
+#include "views/window/menus/command_palette.h"
 #include "views/window/window_context.h"
 
 #include <QMainWindow>

@@ -4,7 +4,7 @@
 #include "engine/session/replay/run_so_far.h"
 #include "views/pages/compare/compare_choice.h"
 #include "views/window/commands/actions.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/window_context.h"
 
 #include <QObject>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "views/pages/start/path.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 
 #include <QPointer>
 

@@ -5,7 +5,7 @@
 #include "views/panels/charts/topic.h"
 #include "views/panels/timeline/timeline.h"
 #include "views/window/commands/figure_commands.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/parts/notice.h"
 #include "views/window/stage/filter_bar.h"

@@ -7,7 +7,7 @@
 #include "views/dialogs/general/find_dialog.h"
 #include "views/dialogs/general/until_dialog.h"
 #include "views/panels/timeline/timeline.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/parts/program_panels.h"

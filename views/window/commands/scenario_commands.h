@@ -1,7 +1,7 @@
 #pragma once
 
 #include "views/panels/editor/scenario_pane.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/stage/stage.h"
 
 namespace lightcone::window {

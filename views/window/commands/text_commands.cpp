@@ -3,7 +3,7 @@
 #include "engine/session/saving/saved_marks.h"
 #include "views/common/run/wording.h"
 #include "views/common/theme/text.h"
-#include "views/window/commands/log_commands.h"
+#include "views/window/commands/opening/log_commands.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

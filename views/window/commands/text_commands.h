@@ -1,6 +1,6 @@
 #pragma once
 
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 
 #include <QObject>
 

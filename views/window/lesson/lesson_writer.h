@@ -3,7 +3,7 @@
 #include "views/common/run/files/file_watch.h"
 #include "views/pages/lesson/player.h"
 #include "views/window/commands/actions.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/parts/notice.h"
 #include "views/window/window_context.h"
 

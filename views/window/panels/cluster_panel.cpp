@@ -9,7 +9,7 @@
 #include "views/window/commands/commands.h"
 #include "views/window/commands/compare_commands.h"
 #include "views/window/commands/fault_commands.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/parts/notice.h"

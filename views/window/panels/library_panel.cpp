@@ -1,7 +1,7 @@
 #include "views/window/panels/library_panel.h"
 
 #include "views/window/commands/commands.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 
 #include <QLocale>
 

@@ -2,7 +2,7 @@
 
 #include "views/panels/timeline/timeline.h"
 #include "views/window/commands/commands.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/lesson/lesson_stage.h"
 #include "views/window/panels/panel_set.h"
 #include "views/window/stage/filter_bar.h"

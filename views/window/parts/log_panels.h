@@ -3,7 +3,7 @@
 #include "views/panels/logs/findings.h"
 #include "views/panels/logs/log_lines.h"
 #include "views/panels/timeline/timeline.h"
-#include "views/window/commands/log_commands.h"
+#include "views/window/commands/opening/log_commands.h"
 #include "views/window/stage/stage.h"
 
 namespace lightcone::window {

@@ -3,7 +3,7 @@
 #include "views/common/run/of_trace.h"
 #include "views/pages/programs/follow_panel.h"
 #include "views/pages/programs/result_strip.h"
-#include "views/window/commands/program_commands.h"
+#include "views/window/commands/opening/program_commands.h"
 #include "views/window/stage/stage.h"
 
 #include <QTimer>

@@ -2,7 +2,7 @@
 
 #include "engine/session/saving/saved_selection.h"
 #include "views/common/run/run_view.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/recovery/unsaved_copy.h"
 
 #include <QDeadlineTimer>

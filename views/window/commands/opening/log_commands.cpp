@@ -1,4 +1,4 @@
-#include "views/window/commands/log_commands.h"
+#include "views/window/commands/opening/log_commands.h"
 
 #include "engine/modules/modules.h"
 #include "engine/session/sources/recorded/recorded_source.h"

@@ -2,7 +2,7 @@
 
 #include "engine/real/programs/module.h"
 #include "views/window/commands/actions.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/parts/notice.h"
 #include "views/window/window_context.h"
 

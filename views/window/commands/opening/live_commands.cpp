@@ -1,4 +1,4 @@
-#include "views/window/commands/live_commands.h"
+#include "views/window/commands/opening/live_commands.h"
 
 #include "engine/modules/modules.h"
 #include "engine/trace/capabilities.h"

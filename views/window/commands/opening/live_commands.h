@@ -3,7 +3,7 @@
 #include "engine/real/cluster/module.h"
 #include "views/dialogs/connect/start_dialog.h"
 #include "views/window/commands/actions.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/window_context.h"
 
 #include <QObject>

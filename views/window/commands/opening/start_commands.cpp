@@ -1,4 +1,4 @@
-#include "views/window/commands/start_commands.h"
+#include "views/window/commands/opening/start_commands.h"
 
 #include "engine/modules/modules.h"
 #include "views/common/run/glossary.h"

@@ -1,4 +1,4 @@
-#include "views/window/commands/command_palette.h"
+#include "views/window/menus/command_palette.h"
 
 #include "views/common/run/lesson_search.h"
 

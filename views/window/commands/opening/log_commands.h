@@ -2,7 +2,7 @@
 
 #include "views/panels/logs/digest.h"
 #include "views/window/commands/actions.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/window_context.h"
 
 #include <QMimeData>

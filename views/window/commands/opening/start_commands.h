@@ -2,7 +2,7 @@
 
 #include "views/pages/start/start_page.h"
 #include "views/window/commands/actions.h"
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/lesson/lesson_paths.h"
 #include "views/window/window_context.h"
 

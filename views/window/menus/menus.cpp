@@ -1,6 +1,6 @@
-#include "views/window/commands/menus.h"
+#include "views/window/menus/menus.h"
 
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 #include "views/window/panels/panel_set.h"
 
 #include <QMenuBar>

@@ -1,4 +1,4 @@
-#include "views/window/commands/file_commands.h"
+#include "views/window/commands/opening/file_commands.h"
 
 #include "engine/core/output_file.h"
 #include "engine/modules/modules.h"
@@ -16,7 +16,7 @@
 #include "views/dialogs/general/progress_task.h"
 #include "views/dialogs/general/system_consent.h"
 #include "views/window/commands/experiment_commands.h"
-#include "views/window/commands/log_commands.h"
+#include "views/window/commands/opening/log_commands.h"
 #include "views/window/stage/injected_faults.h"
 
 #include <QApplication>

@@ -1,4 +1,4 @@
-#include "views/window/commands/program_commands.h"
+#include "views/window/commands/opening/program_commands.h"
 
 #include "engine/modules/modules.h"
 #include "views/common/theme/text.h"

@@ -38,7 +38,10 @@ public:
     std::string run()
     {
         while (m_at < m_text.size()) {
-            if (startsWith("//")) {
+            const char next = m_text[m_at];
+            if (next != '/' && next != 'R' && next != '"' && next != '\'') {
+                ++m_at;
+            } else if (startsWith("//")) {
                 blankTo(m_text.find('\n', m_at));
             } else if (startsWith("/*")) {
                 const auto end = m_text.find("*/", m_at + 2);

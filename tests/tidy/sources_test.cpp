@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
-#include <iterator>
 #include <map>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -17,44 +17,46 @@ namespace {
 
 std::string readFile(const std::filesystem::path& path)
 {
-    std::ifstream in(path, std::ios::binary);
-    return {std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
+    std::ostringstream text;
+    text << std::ifstream(path, std::ios::binary).rdbuf();
+    return text.str();
 }
 
-std::vector<Source> allSources()
+const std::filesystem::path root = LIGHTCONE_SOURCE_DIR;
+
+/// The paths of all sources and headers, from the project's root.
+std::vector<std::string> allPaths()
 {
-    const std::filesystem::path root = LIGHTCONE_SOURCE_DIR;
-    std::vector<Source> sources;
+    std::vector<std::string> paths;
     for (const char* side : {"engine", "views", "app", "tests"}) {
-        if (!std::filesystem::exists(root / side)) {
-            continue;
-        }
         for (const auto& entry : std::filesystem::recursive_directory_iterator(root / side)) {
             const auto extension = entry.path().extension();
             if (extension == ".h" || extension == ".cpp") {
-                sources.push_back(
-                    parseSource(entry.path().lexically_relative(root).generic_string(),
-                                readFile(entry.path())));
+                paths.push_back(entry.path().lexically_relative(root).generic_string());
             }
         }
     }
-    std::ranges::sort(sources, {}, &Source::path);
-    return sources;
+    std::ranges::sort(paths);
+    return paths;
+}
+
+Source sourceAt(const std::string& path)
+{
+    return parseSource(path, readFile(root / path));
 }
 
 TEST(Sources, AreFound)
 {
-    const auto sources = allSources();
-    EXPECT_TRUE(std::ranges::any_of(sources, [](const Source& source) {
-        return source.path == "tests/tidy/sources_test.cpp" && source.lines.size() > 50;
-    }));
+    const std::string thisFile = "tests/tidy/sources_test.cpp";
+    EXPECT_EQ(std::ranges::count(allPaths(), thisFile), 1);
+    EXPECT_GT(sourceAt(thisFile).lines.size(), 50U);
 }
 
 TEST(Sources, OfLargeModulesStandInSubfolders)
 {
     std::map<std::string, int> files;
-    for (const Source& source : allSources()) {
-        ++files[std::filesystem::path(source.path).parent_path().string()];
+    for (const auto& path : allPaths()) {
+        ++files[std::filesystem::path(path).parent_path().string()];
     }
     for (const auto& [folder, count] : files) {
         for (const auto* module :
@@ -66,8 +68,8 @@ TEST(Sources, OfLargeModulesStandInSubfolders)
 
 TEST(Sources, FollowTheProjectsRules)
 {
-    for (const Source& source : allSources()) {
-        for (const Finding& finding : checkAll(source)) {
+    for (const auto& path : allPaths()) {
+        for (const Finding& finding : checkAll(sourceAt(path))) {
             ADD_FAILURE() << finding.path << ":" << finding.line << ": " << finding.sentence;
         }
     }

@@ -20,7 +20,9 @@ void copySampleOfScenarios(const std::filesystem::path& to)
     kept.insert(kept.end(), {"load_balancer/a_retry_storm", "time/happens_before"});
     for (const auto& name : all) {
         if (std::ranges::count(kept, name) == 0) {
-            std::filesystem::remove(to / (name + ".scenario"));
+            const auto file = to / (name + ".scenario");
+            std::filesystem::remove(file);
+            std::filesystem::remove(file.parent_path() / "twins" / file.filename());
         }
     }
 }

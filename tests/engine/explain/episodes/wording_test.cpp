@@ -45,7 +45,8 @@ TEST(EpisodeWording, EachPatternHasItsChinese)
          {"episodes/wording/wording", "episodes/wording/effects", "episodes/wording/faults",
           "episodes/wording/request", "episodes/wording/logs", "episodes/wording/symptoms",
           "episodes/wording/causes", "incidents/wording", "incidents/table_wording"}) {
-        const auto source = readFile(fmt::format("{}/engine/{}.cpp", LIGHTCONE_SOURCE_DIR, file));
+        const auto source =
+            readFile(fmt::format("{}/engine/explain/{}.cpp", LIGHTCONE_SOURCE_DIR, file));
         const auto code = std::regex_replace(std::regex_replace(source, comment, ""), joint, "");
         for (const auto& text : matchesIn(code, literal)) {
             if (std::regex_search(text, isPattern)) {

@@ -142,7 +142,7 @@ function(lightcone_library name)
         target_link_libraries(${target} PUBLIC ${LIGHTCONE_BASICS} ${ARG_LIBRARIES})
         lightcone_compile_as(${target} ${profile})
         # A fuzzer watches comparisons to guess keywords. That slows down code that parses nothing.
-        if(LIGHTCONE_FUZZ AND ARG_FOLDERS MATCHES "engine/(protocols|sim|search/find)")
+        if(LIGHTCONE_FUZZ AND ARG_FOLDERS MATCHES "engine/(protocols|search/find)")
             target_compile_options(${target} PRIVATE
                                    -fno-sanitize-coverage=trace-cmp,indirect-calls,stack-depth)
         endif()

@@ -93,6 +93,10 @@ class WithoutApt(unittest.TestCase):
         for folder in ("tests/engine/analysis/query", "tests/engine/real/logs",
                        "engine/real/logs/text", "tests/views/window", "tests/manual"):
             (self.tree / folder).mkdir(parents=True)
+        (self.tree / "tests/engine/real/logs/input_test.cpp").touch()
+        (self.tree / "engine/analysis/untested").mkdir(parents=True)
+        self.assertEqual(self.start("test", "engine/analysis/untested", status=2), "")
+        self.assertIn("has no tests of its own", self.said)
         for given, targets, tested in (
                 ("engine/analysis/query/", "test_analysis", "engine/analysis/query"),
                 ("engine/real", "test_real_logs test_real_cluster", "engine/real"),

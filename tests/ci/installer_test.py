@@ -52,7 +52,7 @@ class WithoutApt(unittest.TestCase):
     def start(self, script, *arguments, status):
         (self.tree / "calls").write_text("")
         done = subprocess.run([self.tree / "installer" / script, *arguments], env=self.environment,
-                              capture_output=True, text=True)
+                              cwd=self.tree, capture_output=True, text=True)
         self.assertEqual(done.returncode, status, done.stderr)
         self.said = done.stderr
         return (self.tree / "calls").read_text()

@@ -5,6 +5,7 @@
 #include "engine/sim/chaos.h"
 #include "engine/trace/hash.h"
 #include "engine/trace/trace.h"
+#include "tests/engine/sim/ring_run.h"
 #include "tests/support/keyframes.h"
 
 #include <gtest/gtest.h>
@@ -18,11 +19,6 @@ namespace {
 
 using namespace std::chrono_literals;
 using trace::Trace;
-
-constexpr Instant at(Duration time)
-{
-    return Instant(time);
-}
 
 node::SetupPtr defaultSetup(const node::Protocol& protocol)
 {

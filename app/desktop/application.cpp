@@ -24,10 +24,10 @@ void sayNoDisplay(QtMsgType type, const QMessageLogContext& context, const QStri
     if (type == QtFatalMsg) {
         // Qt's message lists the plug-ins that it has.
         const bool lacksPlugin = wantsWayland() && !text.contains(QStringLiteral("wayland"));
-        std::fprintf(stderr, "lightcone: %s; --picture OUT needs none\n",
-                     lacksPlugin ? "a window on Wayland needs Qt's Wayland plug-in, which is "
-                                   "missing (the package qt6-wayland)"
-                                 : "there is no display to open a window on");
+        std::fprintf(stderr, "lightcone: %s; --picture OUT works without a display\n",
+                     lacksPlugin
+                         ? "Qt's Wayland plug-in is missing (install the package qt6-wayland)"
+                         : "there is no display to open a window on");
         std::_Exit(noDisplay);
     }
     if (type == QtCriticalMsg) {

@@ -100,25 +100,28 @@ struct Options
 {
     const QCommandLineOption picture{
         QStringLiteral("picture"),
-        QStringLiteral("Run FILE to its end, write the window as it then looks to OUT (.png, .pdf "
-                       "or .svg), and quit. Needs no display."),
+        QStringLiteral("Run FILE to its end, save a screenshot of the window to OUT (.png, .pdf or "
+                       ".svg), and quit. Needs no display."),
         QStringLiteral("OUT")};
-    const QCommandLineOption look{QStringLiteral("theme"), QStringLiteral("light or dark."),
+    const QCommandLineOption look{QStringLiteral("theme"),
+                                  QStringLiteral("Colour theme: light or dark."),
                                   QStringLiteral("NAME")};
-    const QCommandLineOption size{QStringLiteral("size"),
-                                  QStringLiteral("Of the picture, such as 1680x1050."),
-                                  QStringLiteral("WxH")};
-    const QCommandLineOption at{QStringLiteral("at"), QStringLiteral("The event to look at."),
+    const QCommandLineOption size{
+        QStringLiteral("size"), QStringLiteral("Size of the picture in pixels, such as 1680x1050."),
+        QStringLiteral("WxH")};
+    const QCommandLineOption at{QStringLiteral("at"),
+                                QStringLiteral("Place the cursor at this event number."),
                                 QStringLiteral("EVENT")};
     const QCommandLineOption request{
         QStringLiteral("request"),
-        QStringLiteral("The picture is the figure of this request, such as c2#4."),
+        QStringLiteral("With --picture, draw only this request, such as c2#4."),
         QStringLiteral("NAME")};
     const QCommandLineOption episode{
         QStringLiteral("episode"),
-        QStringLiteral("The same for an episode: its number, its time, or all."),
+        QStringLiteral("With --picture, draw only this episode: a number, a time, or all."),
         QStringLiteral("WHICH")};
-    const QCommandLineOption language{QStringLiteral("language"), QStringLiteral("en or zh_CN."),
+    const QCommandLineOption language{QStringLiteral("language"),
+                                      QStringLiteral("Interface language: en or zh_CN."),
                                       QStringLiteral("NAME")};
     const QCommandLineOption module{QStringLiteral("protocol-module"),
                                     QStringLiteral("Load the module of your own protocol."),
@@ -140,7 +143,8 @@ QString understand(const QCommandLineParser& parser, const Options& options,
             || file.endsWith(QStringLiteral(".lightcone"));
     };
     if (files.size() > 1 && std::ranges::any_of(files, isOwn)) {
-        return QStringLiteral("one file at a time, unless they are logs, but %1 were given.")
+        return QStringLiteral(
+                   "expected one file, but %1 were given; only logs can be opened together.")
             .arg(files.size());
     }
     commandLine.file = common::run::fileSetOf(files);
@@ -151,18 +155,18 @@ QString understand(const QCommandLineParser& parser, const Options& options,
         && (commandLine.picture.isEmpty()
             || commandLine.request.isEmpty() == commandLine.episode.isEmpty()
             || parser.isSet(options.size) || parser.isSet(options.at))) {
-        return QStringLiteral("a figure needs --picture with either --request or --episode, and "
-                              "takes no --size or --at.");
+        return QStringLiteral("--request and --episode need --picture, and cannot be combined with "
+                              "each other, --size or --at.");
     }
     commandLine.language = parser.value(options.language);
     if (!commandLine.language.isEmpty() && commandLine.language != QStringLiteral("en")
         && commandLine.language != QStringLiteral("zh_CN")) {
-        return QStringLiteral("--language is en or zh_CN, not %1.").arg(commandLine.language);
+        return QStringLiteral("--language must be en or zh_CN, not %1.").arg(commandLine.language);
     }
     if (parser.isSet(options.look)) {
         const auto name = parser.value(options.look);
         if (name != QStringLiteral("light") && name != QStringLiteral("dark")) {
-            return QStringLiteral("--theme is light or dark, not %1.").arg(name);
+            return QStringLiteral("--theme must be light or dark, not %1.").arg(name);
         }
         commandLine.mode = name == QStringLiteral("light") ? common::theme::Mode::Light
                                                            : common::theme::Mode::Dark;
@@ -172,15 +176,15 @@ QString understand(const QCommandLineParser& parser, const Options& options,
         commandLine.size = QSize(parts.value(0).toInt(), parts.value(1).toInt());
         if (parts.size() != 2 || commandLine.size.width() < 320 || commandLine.size.height() < 240
             || commandLine.size.width() > 16384 || commandLine.size.height() > 16384) {
-            return QStringLiteral("--size is a width and a height from 320x240 to 16384x16384, "
-                                  "such as 1680x1050.");
+            return QStringLiteral("--size must be a width and a height from 320x240 to "
+                                  "16384x16384, such as 1680x1050.");
         }
     }
     if (parser.isSet(options.at)) {
         bool number = false;
         commandLine.at = parser.value(options.at).toULongLong(&number);
         if (!number) {
-            return QStringLiteral("--at takes an event's number.");
+            return QStringLiteral("--at must be an event number.");
         }
     }
     return {};
@@ -199,8 +203,8 @@ public:
         parser.addVersionOption();
         parser.addPositionalArgument(
             QStringLiteral("FILE"),
-            QStringLiteral("A .scenario or .lightcone file to open; a cluster.toml to connect; or "
-                           "logs, a folder of them, and their .mapping."),
+            QStringLiteral("A .scenario or .lightcone file to open, a cluster.toml to connect to, "
+                           "or log files or folders with an optional .mapping file."),
             QStringLiteral("[FILE...]"));
         parser.addOptions({options.picture, options.look, options.size, options.at, options.request,
                            options.episode, options.language, options.module});

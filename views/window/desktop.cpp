@@ -237,7 +237,7 @@ void Desktop::start()
         }
         auto* box =
             new QMessageBox(QMessageBox::Warning,
-                            refusals.empty() ? tr("The pictures of a protocol have mistakes")
+                            refusals.empty() ? tr("A protocol's picture definitions have errors")
                                              : tr("A protocol was not loaded"),
                             sentences.join(u'\n'), QMessageBox::Ok, m_window.get());
         box->setTextFormat(Qt::PlainText);

@@ -50,13 +50,13 @@ panels::library::ProtocolGroup realSystemsShelf(const std::vector<session::Libra
 {
     panels::library::ProtocolGroup shelf{
         QStringLiteral("Real systems"),
-        QCoreApplication::translate("lightcone::window::RealShelf", "Real programs"),
+        QCoreApplication::translate("lightcone::window::RealShelf", "Real systems"),
         QCoreApplication::translate(
             "lightcone::window::RealShelf",
-            "The unchanged programs on this machine, with all their messages."),
+            "Run the unmodified systems on this machine and see all their messages."),
         {},
         QCoreApplication::translate("lightcone::window::RealShelf",
-                                    "The real thing, beside its simulation"),
+                                    "A real system beside its simulation"),
         QStringLiteral("real systems")};
     for (const auto& entry : entries) {
         if (std::ranges::count(scenario::parser::realSystems, entry.folder) > 0) {

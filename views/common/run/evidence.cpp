@@ -16,7 +16,7 @@ QString Evidence::guessedCause(const trace::Trace& trace, EventId id)
         return {};
     }
     const auto& cause = trace[trace[id].cause];
-    return tr("Its cause is a guess: %1 from %2 is only the newest message that %3 had received.")
+    return tr("The cause is a guess: %1 from %2 is merely the last message that %3 had received.")
         .arg(cause.payload ? q(std::string(cause.payload->name())) : QString(),
              q(trace.about().nameOf(cause.peer)), q(trace.about().nameOf(cause.node)));
 }
@@ -38,9 +38,8 @@ QString Evidence::place(const trace::Trace& trace, EventId id)
         return text;
     }
     const auto by = Wording::time(std::chrono::abs(logged->moved));
-    return logged->moved > Duration{}
-        ? tr("%1, drawn %2 later than its time stamp").arg(text, by)
-        : tr("%1, drawn %2 earlier than its time stamp").arg(text, by);
+    return logged->moved > Duration{} ? tr("%1, drawn %2 later than its timestamp").arg(text, by)
+                                      : tr("%1, drawn %2 earlier than its timestamp").arg(text, by);
 }
 
 QStringList Evidence::linesOf(const trace::Trace& trace, EventId id, EventId end)
@@ -50,7 +49,8 @@ QStringList Evidence::linesOf(const trace::Trace& trace, EventId id, EventId end
         lines << place(trace, end);
     }
     if (trace[id].kind == trace::Kind::Send && trace::isInferred(trace, id)) {
-        lines << tr("This arrow is inferred: the log does not state both of its ends.");
+        lines << tr(
+            "This message is inferred: the log does not record both its send and its delivery.");
     }
     lines.removeAll(QString());
     lines.removeDuplicates();
@@ -60,13 +60,11 @@ QStringList Evidence::linesOf(const trace::Trace& trace, EventId id, EventId end
 QString Evidence::whyFixed(const trace::TracePtr& trace)
 {
     if (trace && !trace::capabilitiesOf(trace->about()).seesRequests) {
-        return tr(
-            "Lightcone only reads the status of this cluster. It causes no fault and sends no "
-            "request.");
+        return tr("Lightcone only reads the status of this cluster. It injects no faults and sends "
+                  "no requests.");
     }
     return trace && trace::capabilitiesOf(trace->about()).readsLines
-        ? tr("This run was read from files. Its nodes do not run here, so it cannot go on or be "
-             "changed.")
+        ? tr("This run was imported from logs, so it cannot be continued or changed.")
         : QString();
 }
 

@@ -9,12 +9,9 @@ QString Wording::status(const session::Snapshot& snapshot)
 {
     using Is = session::Status::Kind;
     const auto& status = snapshot.status;
-    const auto withNodes = [&](const QString& sentence) {
-        return sentence
-            .arg(std::ranges::count(snapshot.nodes, session::LiveNode::State::Connected,
-                                    &session::LiveNode::state))
-            .arg(snapshot.nodes.size());
-    };
+    const auto nodes = static_cast<int>(snapshot.nodes.size());
+    const auto connected = std::ranges::count(snapshot.nodes, session::LiveNode::State::Connected,
+                                              &session::LiveNode::state);
     const auto factor = snapshot.pace.factor;
     switch (status.kind) {
     case Is::Ready:
@@ -24,7 +21,7 @@ QString Wording::status(const session::Snapshot& snapshot)
     case Is::PausedWhileRecording:
         return tr("Paused: events are still recorded");
     case Is::ByHand:
-        return tr("By hand: pick the next event");
+        return tr("Manual stepping: pick the next event");
     case Is::Running:
         return tr("Running");
     case Is::RunningAtPace:
@@ -34,17 +31,18 @@ QString Wording::status(const session::Snapshot& snapshot)
     case Is::RunningUnbounded:
         return tr("Running as fast as possible");
     case Is::RunningOnNodes:
-        return withNodes(tr("Running: %1 of %2 nodes connected"));
+        return tr("Running: %1 of %n nodes connected", nullptr, nodes).arg(connected);
     case Is::Following:
         if (const auto& following = snapshot.following;
             following.kind == session::Following::Kind::Steps
             && following.behind > Duration::zero()) {
-            return withNodes(tr("%3 s behind: %1 of %2 nodes connected"))
+            return tr("%2 s behind: %1 of %n nodes connected", nullptr, nodes)
+                .arg(connected)
                 .arg(following.behind / std::chrono::seconds(1));
         }
-        return withNodes(tr("Live: %1 of %2 nodes connected"));
+        return tr("Live: %1 of %n nodes connected", nullptr, nodes).arg(connected);
     case Is::Repeating:
-        return tr("Repeating the run: %1 %").arg(status.percent);
+        return tr("Replaying the run: %1 %").arg(status.percent);
     case Is::Stopped:
         return tr("Stopped: %1").arg(q(status.detail));
     case Is::NothingLeft:
@@ -52,26 +50,26 @@ QString Wording::status(const session::Snapshot& snapshot)
     case Is::WaitingForAnswer:
         return tr("Waiting for an answer");
     case Is::WaitingForReader:
-        return tr("Waiting for you");
+        return tr("Waiting for you to continue");
     case Is::WaitingForInit:
-        return tr("Waiting for the nodes to answer init");
+        return tr("Waiting for the nodes to respond to init");
     case Is::WaitingForAgreement:
         return tr("Waiting for the nodes to agree");
     case Is::Over:
-        return tr("The scenario is over");
+        return tr("Scenario finished");
     case Is::OverWithFailure:
-        return tr("The scenario is over: something failed");
+        return tr("Scenario finished: a check failed");
     case Is::JudgedGood:
-        return tr("Judged good");
+        return tr("Passed");
     case Is::JudgedBad:
-        return tr("Judged not good");
+        return tr("Failed");
     case Is::JudgedBadAfterRepeating:
-        return tr("Not good, but the repeated nodes had answered differently");
+        return tr("Failed, but the nodes responded differently during replay");
     case Is::EndedEarly:
-        return tr("The run has ended early");
+        return tr("The run ended early");
     case Is::Recorded:
-        return status.detail.empty() ? tr("Recorded run")
-                                     : tr("Recorded run, incomplete: %1").arg(q(status.detail));
+        return status.detail.empty() ? tr("Trace")
+                                     : tr("Incomplete trace: %1").arg(q(status.detail));
     }
     return {};
 }

@@ -10,9 +10,9 @@ namespace lightcone::common::run {
 
 QString SystemWords::cut(bool loses)
 {
-    return loses ? tr("A cut loses messages: they never arrive.")
-                 : tr("A cut holds bytes back: they arrive when it heals, unless a node has closed "
-                      "the connection.");
+    return loses ? tr("A cut link drops messages: they never arrive.")
+                 : tr("A cut link buffers data and delivers it after healing, unless a node has "
+                      "closed the connection.");
 }
 
 QString SystemWords::cut(const trace::About& about)

@@ -99,7 +99,7 @@ QString Transport::paceText(int place)
         return tr("as fast as possible");
     }
     const auto index = static_cast<std::size_t>(std::max(place, 0));
-    return place == defaultPace ? tr("as in lessons")
+    return place == defaultPace ? tr("lesson speed")
                                 : tr("×%1 speed").arg(QString::fromLatin1(steps[index].text));
 }
 
@@ -191,10 +191,10 @@ QString Transport::whyNotPlay() const
         return tr("Answer the question first.");
     }
     if (m_run.isRecorded()) {
-        return tr("This is the end of the recording.");
+        return tr("This is the end of the trace.");
     }
     if (snapshot.finished && m_run.can().judgeAtEnd) {
-        return tr("The run is over: step back and fork, or run it again.");
+        return tr("The run has finished: step back and fork, or run it again.");
     }
     return snapshot.finished ? tr("No further events are possible: send a request or step back.")
                              : QString();
@@ -210,7 +210,7 @@ QString Transport::whyNotRequest() const
     }
     const auto& requests = m_run.trace()->about().card.requests;
     if (requests.empty()) {
-        return tr("This protocol takes no requests.");
+        return tr("This protocol accepts no client requests.");
     }
     const auto why = m_run.session().whyNot("request " + requests.front().sample);
     return why ? Wording::said(m_run.trace()->about(), *why) : QString();

@@ -90,9 +90,9 @@ QString Wording::kind(Kind kind)
     case Kind::Disk:
         return tr("disk");
     case Kind::Cpu:
-        return tr("processor");
+        return tr("CPU");
     case Kind::Act:
-        return tr("act");
+        return tr("action");
     case Kind::Say:
         return tr("say");
     case Kind::Ask:
@@ -160,25 +160,25 @@ QString Wording::life(trace::Life life)
 QString Wording::reason(const trace::Event& drop)
 {
     if (trace::hasUnknownFate(drop)) {
-        return tr("not known whether it arrived");
+        return tr("delivery unknown");
     }
     if (drop.detail == trace::droppedUnsent) {
-        return tr("the sender crashed before it had left");
+        return tr("the sender crashed before transmitting it");
     }
     if (drop.detail == trace::droppedByOverflow) {
         return tr("the receiver's queue is full");
     }
     switch (static_cast<trace::DropReason>(drop.detail)) {
     case trace::DropReason::Loss:
-        return tr("lost on the way");
+        return tr("packet loss");
     case trace::DropReason::Cut:
         return tr("the link is cut");
     case trace::DropReason::Down:
         return tr("the receiver is down");
     case trace::DropReason::Rule:
-        return tr("a message rule");
+        return tr("dropped by a message rule");
     case trace::DropReason::Hand:
-        return tr("dropped by hand");
+        return tr("dropped manually");
     }
     return {};
 }
@@ -257,43 +257,43 @@ QString Wording::sentenceIn(const render::Words* words, const trace::Trace& trac
     case Kind::Crash:
         return tr("%1 crashes").arg(node);
     case Kind::Restart:
-        return tr("%1 restarts from its disk").arg(node);
+        return tr("%1 restarts from disk").arg(node);
     case Kind::Pause:
         return tr("%1 is paused").arg(node);
     case Kind::Resume:
-        return tr("%1 goes on").arg(node);
+        return tr("%1 resumes").arg(node);
     case Kind::Send:
         return tr("%1 sends %2 to %3").arg(node, what, peer);
     case Kind::Deliver:
-        return tr("%1 gets %2 from %3").arg(node, what, peer);
+        return tr("%1 receives %2 from %3").arg(node, what, peer);
     case Kind::Drop:
         return trace::hasUnknownFate(event)
             ? tr("%1 from %2 to %3 may have arrived").arg(what, node, peer)
             : tr("%1 from %2 to %3 is lost: %4").arg(what, node, peer, reason(event));
     case Kind::Duplicate:
-        return tr("a second copy of %1 from %2 to %3").arg(what, node, peer);
+        return tr("%1 from %2 to %3 is duplicated").arg(what, node, peer);
     case Kind::Timer:
         return !trace::capabilitiesOf(about).seesRequests
-            ? tr("%1 is asked for its status").arg(node)
+            ? tr("%1 is polled for its status").arg(node)
             : tr("%1: the %2 timer fires").arg(node, what);
     case Kind::Write:
         return tr("%1 writes %2").arg(node, what);
     case Kind::Sync:
-        return tr("%1: its writes are durable").arg(node);
+        return tr("%1 syncs its writes to disk").arg(node);
     case Kind::Request:
-        return tr("%1 asks %2: %3").arg(node, peer, what);
+        return tr("%1 sends a request to %2: %3").arg(node, peer, what);
     case Kind::Reply:
-        return what.isEmpty() ? tr("%1 gets no answer").arg(node)
-                              : tr("%1 is answered: %2").arg(node, what);
+        return what.isEmpty() ? tr("%1 receives no response").arg(node)
+                              : tr("%1 receives a response: %2").arg(node, what);
     case Kind::Cut:
         return tr("the link from %1 to %2 is cut").arg(node, peer);
     case Kind::Heal:
         return tr("the link from %1 to %2 is healed").arg(node, peer);
     case Kind::Violation:
-        return tr("%1 is broken: %2").arg(what, said(about, textOf(event)));
+        return tr("%1 is violated: %2").arg(what, said(about, textOf(event)));
     case Kind::Note:
         if (trace::isNotJudged(event) && event.tag < about.card.invariants.size()) {
-            return tr("%1 is no longer judged: %2")
+            return tr("%1 is no longer checked: %2")
                 .arg(said(about, about.card.invariants[event.tag].name), what);
         }
         return q(render::noteOf(about, event.node, textOf(event), what.toStdString()));
@@ -302,7 +302,7 @@ QString Wording::sentenceIn(const render::Words* words, const trace::Trace& trac
     case Kind::Disk:
         return tr("the disk of %1: %2").arg(node, what);
     case Kind::Cpu:
-        return tr("the processor of %1: %2").arg(node, what);
+        return tr("the CPU of %1: %2").arg(node, what);
     case Kind::Link:
         return node.isEmpty() ? tr("all links: %1").arg(what)
                               : tr("the link from %1 to %2: %3").arg(node, peer, what);
@@ -324,21 +324,21 @@ QString Wording::because(const trace::Trace& trace, EventId step)
     }
     case Kind::Timer:
         return !trace::capabilitiesOf(about).seesRequests
-            ? tr("it was asked for its status")
+            ? tr("the node was polled for its status")
             : tr("the %1 timer fired").arg(content(about, event));
     case Kind::Start:
-        return tr("it started");
+        return tr("the node started");
     case Kind::Restart:
-        return tr("it restarted from its disk");
+        return tr("the node restarted from disk");
     case Kind::Gap:
         return sentence(trace, step);
     default:
         if (event.kind == Kind::Crash
             && event.detail == static_cast<std::uint8_t>(trace::CrashReason::DiskFull)) {
-            return tr("its disk is full");
+            return tr("the disk is full");
         }
         if (event.cause && trace[event.cause].kind == Kind::Act) {
-            return tr("somebody ran “%1”").arg(content(about, trace[event.cause]));
+            return tr("the action “%1” ran").arg(content(about, trace[event.cause]));
         }
         return event.cause ? sentence(trace, event.cause) : QString();
     }

@@ -37,7 +37,8 @@ Result<Palette> Palette::read(const QByteArray& json, Shade shade)
     QJsonParseError error;
     const auto document = QJsonDocument::fromJson(json, &error);
     if (document.isNull()) {
-        return fail("The theme's tokens are no JSON: " + error.errorString().toStdString() + ".");
+        return fail("The theme's tokens are not valid JSON: " + error.errorString().toStdString()
+                    + ".");
     }
     const QString name = shade == Shade::Dark ? QStringLiteral("dark") : QStringLiteral("light");
     const auto colours = document.object().value(name).toObject();

@@ -19,7 +19,7 @@ constexpr double pointsPerInch = 72;
 
 Error cannotDraw(const QString& path)
 {
-    return Error{"the picture cannot be drawn in this size", path.toStdString()};
+    return Error{"the picture cannot be drawn at this size", path.toStdString()};
 }
 
 Result<void> write(const QString& path, const QByteArray& bytes)

@@ -23,9 +23,8 @@ BranchCommands::BranchCommands(const WindowContext& shared, Actions& actions, Fi
     m_actions.add(
         "fork", tr("Fork here"), {Qt::CTRL | Qt::Key_B}, [this] { fork(); },
         QStringLiteral("fork"));
-    m_actions.add("renameBranch", tr("Re&name the branch…"), {Qt::Key_F2},
-                  [this] { renameBranch(); });
-    m_actions.add("removeBranch", tr("Remove the branch"), {}, [this] { removeBranch(); });
+    m_actions.add("renameBranch", tr("Re&name branch…"), {Qt::Key_F2}, [this] { renameBranch(); });
+    m_actions.add("removeBranch", tr("Remove branch"), {}, [this] { removeBranch(); });
 }
 
 void BranchCommands::refresh()
@@ -62,7 +61,7 @@ void BranchCommands::renameBranch()
 {
     const auto branch = m_shared.run.snapshot().branch(); // a copy: the run goes on meanwhile
     bool accepted = false;
-    const auto name = QInputDialog::getText(&m_window, tr("Rename the branch"), tr("Its new name:"),
+    const auto name = QInputDialog::getText(&m_window, tr("Rename branch"), tr("New name:"),
                                             QLineEdit::Normal, q(branch.name), &accepted);
     if (accepted && !name.trimmed().isEmpty()) {
         m_files.keep();
@@ -75,8 +74,9 @@ void BranchCommands::removeBranch()
 {
     const auto branch = m_shared.run.snapshot().branch();
     const auto answer = QMessageBox::question(
-        &m_window, tr("Remove the branch"),
-        tr("Remove the branch %1 and all events that only it has?").arg(q(branch.name)));
+        &m_window, tr("Remove branch"),
+        tr("Remove the branch %1 and all events that are not shared with another branch?")
+            .arg(q(branch.name)));
     if (answer == QMessageBox::Yes) {
         m_shared.run.session().remove(branch.id);
         m_shared.run.soon();

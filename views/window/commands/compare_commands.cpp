@@ -112,7 +112,8 @@ void CompareCommands::refresh()
     const bool hasRun = run.events() > 0 || m_files.path().endsWith(QStringLiteral(".scenario"));
     m_actions["compare"]->setEnabled(run.isOpen() && run.trace() && hasRun);
     m_actions.allow(QStringLiteral("breakIt"), true,
-                    m_mistakes.isEmpty() ? tr("The open run has no mistake to show.") : QString());
+                    m_mistakes.isEmpty() ? tr("No injected bug is available for this run.")
+                                         : QString());
 }
 
 void CompareCommands::findMistakes(const QString& path)
@@ -133,7 +134,7 @@ QString CompareCommands::chooseMistake(const QStringList& mistakes)
         return mistakes.front();
     }
     QMenu menu(&m_window);
-    menu.addAction(tr("Which mistake?"))->setEnabled(false);
+    menu.addAction(tr("Choose a bug to inject"))->setEnabled(false);
     for (const auto& mistake : mistakes) {
         menu.addAction(sentenceOfMistake(m_shared.run.trace()->about(), mistake))->setData(mistake);
     }
@@ -182,9 +183,9 @@ pages::compare::ComparePage*
 CompareCommands::showMistake(const QString& mistake, const QString& title, const RunMaker& make)
 {
     pages::compare::Compared compared{
-        .names = {tr("Correct"), tr("With the mistake")},
+        .names = {tr("Correct"), tr("With the bug")},
         .heading = title,
-        .lesson = tr("The upper run is correct. The lower run makes this mistake: %1")
+        .lesson = tr("The upper run is correct. The lower run has this injected bug: %1")
                       .arg(sentenceOfMistake(m_shared.run.trace()->about(), mistake))};
     return compare(title, make, compared) ? open(std::move(compared)) : nullptr;
 }
@@ -198,8 +199,8 @@ pages::compare::ComparePage* CompareCommands::compareWithTwin()
     pages::compare::Compared compared{
         .names = {tr("Real"), tr("Simulated")},
         .heading = m_files.titleOf(m_files.path()),
-        .lesson = tr("Above the real system, below the same story in the simulator. Nodes and "
-                     "times differ, but the messages follow the same rules.")};
+        .lesson = tr("The upper run is the real system, and the lower run simulates the same "
+                     "scenario. Nodes and times differ, but the messages follow the same rules.")};
     const auto make = runsFor({{}, q(lesson->twin.string())});
     return compare(compared.heading, make, compared) ? open(std::move(compared)) : nullptr;
 }
@@ -209,19 +210,20 @@ QString CompareCommands::whyNoWhatIf(EventId act) const
     const auto& snapshot = m_shared.run.snapshot();
     const auto why = snapshot.branches.empty() ? session::NoWhatIf::NoAct
                                                : session::whyNoWhatIf(snapshot.branch(), act);
-    return !why                            ? QString()
-        : *why == session::NoWhatIf::NoAct ? tr("No action of this run made it happen.")
-                                           : tr("Only a simulation can be run again without it.");
+    return !why ? QString()
+        : *why == session::NoWhatIf::NoAct
+        ? tr("This fault was not caused by an action in this run.")
+        : tr("Only a simulation can be rerun without a fault.");
 }
 
 pages::compare::ComparePage* CompareCommands::whatIfNot(EventId act)
 {
     if (const auto why = whyNoWhatIf(act); !why.isEmpty()) {
-        QMessageBox::warning(&m_window, tr("What if not?"), why);
+        QMessageBox::warning(&m_window, tr("Rerun without this fault"), why);
         return nullptr;
     }
     const auto branch = m_shared.run.snapshot().branch();
-    pages::compare::Compared compared{.names = {tr("As it was"), tr("What if")}};
+    pages::compare::Compared compared{.names = {tr("Original"), tr("What if")}};
     const auto make = [&](const Progress& progress) -> Result<std::array<RunSoFar, 2>> {
         const auto asItWas = RunSoFar::of(branch);
         auto made = session::runWithout(asItWas, act, progress);
@@ -231,7 +233,7 @@ pages::compare::ComparePage* CompareCommands::whatIfNot(EventId act)
         compared.whatIf = std::make_shared<const session::WhatIf>(std::move(*made));
         return std::array{asItWas, compared.whatIf->run};
     };
-    if (!compare(tr("the what-if"), make, compared)) {
+    if (!compare(tr("the scenario without the fault"), make, compared)) {
         return nullptr;
     }
     const auto whatIf = compared.whatIf;
@@ -242,9 +244,8 @@ pages::compare::ComparePage* CompareCommands::whatIfNot(EventId act)
         [this, page, whatIf, parent = branch.trace] {
             const auto name = tr("without %1").arg(q(toText(whatIf->omitted)));
             if (!session::keepWhatIf(m_shared.run.session(), parent, *whatIf, name.toStdString())) {
-                QMessageBox::warning(
-                    &m_window, tr("What if not?"),
-                    tr("The branch from which it forks has been undone or removed."));
+                QMessageBox::warning(&m_window, tr("Rerun without this fault"),
+                                     tr("The parent branch has been undone or removed."));
                 return;
             }
             m_shared.cursor.setFollowsEnd(true);
@@ -282,7 +283,7 @@ CompareCommands::compareWith(const pages::compare::CompareChoice::Choice& choice
         }
     } else if (choice.path == path && !choice.settings.isEmpty()) {
         compared.heading = names[0];
-        names = {tr("As written"), choice.settings};
+        names = {tr("Original settings"), choice.settings};
     } else if (!choice.settings.isEmpty()) {
         names[1] += QStringLiteral(" · ") + choice.settings;
     } else if (names[0] == names[1]) {

@@ -97,7 +97,7 @@ bool ExperimentCommands::isExperiment(const QString& path)
 pages::start::Path ExperimentCommands::shipped(const Services& services)
 {
     pages::start::Path path{.title = tr("Experiments"),
-                            .summary = tr("Which setting is best, and how sure is that?"),
+                            .summary = tr("Which setting is best, and with what confidence?"),
                             .lessons = {},
                             .cluster = {false, {1, 2, 3, 4}},
                             .ofExperiments = true};
@@ -124,7 +124,7 @@ void ExperimentCommands::refresh()
     m_actions.allow(QStringLiteral("whatIf"), true,
                     run.isOpen() && run.trace() && run.can().repeat
                         ? QString()
-                        : tr("Only a simulation can be run again with other settings."));
+                        : tr("Only a simulation can be rerun with other settings."));
     m_actions["experiment"]->setEnabled(m_study || m_remedies);
 }
 

@@ -67,11 +67,11 @@ dialogs::exports::ExportDialog& ExportCommands::askExport()
         new dialogs::exports::ExportDialog(m_shared.theme, m_shared.run, std::move(offers),
                                            std::pair(scale.first, scale.last()), &m_window);
     connect(dialog, &dialogs::exports::ExportDialog::copied, this, [this] {
-        m_panels.notice().tell(FigureCommands::tr("The figure is on the clipboard."));
+        m_panels.notice().tell(FigureCommands::tr("Copied the diagram to the clipboard."));
     });
     dialog->suggest(suggestedFile(m_files.path()));
     connect(dialog, &dialogs::exports::ExportDialog::written, this, [this](const QString& path) {
-        m_panels.notice().tell(tr("Written to %1.").arg(path));
+        m_panels.notice().tell(tr("Exported to %1.").arg(path));
     });
     dialog->suggestFilter(m_panels.filter().query());
     dialog->show();

@@ -61,8 +61,8 @@ FaultCommands::FaultCommands(const WindowContext& shared, Actions& actions, QWid
                 [this] { act(QStringLiteral("disk %1 full").arg(selectedName())); });
     actions.add("diskOk", {}, {},
                 [this] { act(QStringLiteral("disk %1 ok").arg(selectedName())); });
-    actions.add("line", tr("Run a &line of the scenario language…"),
-                {Qt::CTRL | Qt::SHIFT | Qt::Key_Return}, [this] { askLine(); });
+    actions.add("line", tr("Run a scenario &line…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Return},
+                [this] { askLine(); });
     actions.add("undo", tr("&Undo"), {QKeySequence::Undo}, [this] { undo(); });
     connect(&shared.run, &common::run::RunView::branchChanged, this, &FaultCommands::tellUndone);
     actions.add("redo", tr("&Redo"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z, Qt::CTRL | Qt::Key_Y},
@@ -104,7 +104,7 @@ void FaultCommands::heal()
     const bool isCut = std::ranges::any_of(links, &trace::LinkState::cut);
     act(isChanged && !isCut ? QStringLiteral("network reset") : QStringLiteral("heal"));
     if (isChanged && isCut) {
-        emit told(tr("Slow or lossy links stay. Heal again to restore them too."));
+        emit told(tr("Some links are still slow or lossy. Heal again to restore them too."));
     }
 }
 
@@ -134,13 +134,13 @@ void FaultCommands::repairAt(const trace::ClusterState& state, EventId at)
     }
     for (auto& line : wanted) {
         if (const auto why = run.whyNot(line, at)) {
-            refusal = tr("Not all can be repaired. %1: %2").arg(q(line), translated(*why));
+            refusal = tr("Some faults cannot be repaired. %1: %2").arg(q(line), translated(*why));
         } else {
             lines.push_back(std::move(line));
         }
     }
     if (lines.empty()) {
-        emit told(tr("No fault is known that could be repaired."));
+        emit told(tr("There are no known faults to repair."));
     } else if (const auto done = run.session().actTogether(lines, at)) {
         emit run.acted();
         run.soon();
@@ -175,15 +175,13 @@ void FaultCommands::tellUndone()
     const auto& notes = before->trace->annotations();
     const auto lost = notes.upTo(EventId(before->events)).size() - notes.upTo(kept).size();
     const auto count = before->events - kept.value;
-    const auto events =
-        count == 1 ? tr("1 event") : tr("%1 events").arg(common::run::Wording::count(count));
-    emit undone(
-        lost > 0 ? tr("Your last action is undone, with %1 and %2 of your notes. Redo brings "
-                      "them back, until you act again.")
-                       .arg(events, common::run::Wording::count(lost))
-            : count == 1
-            ? tr("Your last action is undone. Redo brings it back.")
-            : tr("Your last action is undone, with %1. Redo brings them back.").arg(events));
+    const auto events = tr("%Ln events", nullptr, static_cast<int>(count));
+    emit undone(lost > 0 ? tr("Undid your last action, %1 and %2 of your notes. Redo restores "
+                              "them, unless you perform another action first.")
+                               .arg(events, common::run::Wording::count(lost))
+                    : count == 1
+                    ? tr("Undid your last action. Redo restores it.")
+                    : tr("Undid your last action and %1. Redo restores them.").arg(events));
 }
 
 QString FaultCommands::translated(const std::string& reason) const
@@ -213,9 +211,10 @@ void FaultCommands::refresh()
     m_actions["diskSlow"]->setText(tr("Slow down the disk of %1").arg(whose));
     m_actions["diskFull"]->setText(tr("Fill the disk of %1").arg(whose));
     m_actions["diskOk"]->setText(tr("Repair the disk of %1").arg(whose));
-    const auto whyNone = !m_shared.run.can().simulate ? tr("A program has its own clock and disk.")
-        : name.isEmpty()                              ? tr("Select a node first.")
-                                                      : QString();
+    const auto whyNone = !m_shared.run.can().simulate
+        ? tr("Clock and disk faults are available only in simulations.")
+        : name.isEmpty() ? tr("Select a node first.")
+                         : QString();
     for (const auto* id : {"clock", "diskSlow", "diskFull", "diskOk"}) {
         m_actions.allow(QString::fromLatin1(id), acts, why.isEmpty() ? whyNone : why);
     }
@@ -254,7 +253,7 @@ void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
         action->setEnabled(!refused);
         const bool kills = verb == Verb::Crash && m_shared.run.can().endProcesses;
         action->setToolTip(plainTip(refused     ? translated(*refused)
-                                        : kills ? tr("Crash %1: this ends its process").arg(name)
+                                        : kills ? tr("Crash %1 (kills its process)").arg(name)
                                                 : sentenceOf(verb, name)));
     };
     offer("crash", m_crashes);
@@ -264,7 +263,7 @@ void FaultCommands::refreshCrashAndPause(bool acts, const QString& why)
 QString FaultCommands::sentenceOf(Verb verb, const QString& name)
 {
     return verb == Verb::Crash  ? tr("Crash %1").arg(name)
-        : verb == Verb::Restart ? tr("Restart %1 from its disk").arg(name)
+        : verb == Verb::Restart ? tr("Restart %1 from disk").arg(name)
         : verb == Verb::Start   ? tr("Start %1").arg(name)
         : verb == Verb::Pause   ? tr("Pause %1").arg(name)
         : verb == Verb::Resume  ? tr("Resume %1").arg(name)
@@ -340,7 +339,7 @@ void FaultCommands::askClock()
     bool accepted = false;
     const auto text =
         QInputDialog::getText(&m_window, tr("Skew the clock of %1").arg(selectedName()),
-                              tr("How far ahead of the run's time, such as 50ms or -1s:"),
+                              tr("Clock offset, such as 50ms (ahead) or -1s (behind):"),
                               QLineEdit::Normal, QStringLiteral("50ms"), &accepted);
     if (accepted && !text.trimmed().isEmpty()) {
         auto skew = text.trimmed();
@@ -355,8 +354,8 @@ void FaultCommands::askDisk()
 {
     bool accepted = false;
     const auto text = QInputDialog::getText(
-        &m_window, tr("The disk of %1").arg(selectedName()),
-        tr("slow=10 (times slower), full, forgets=3 (writes that a crash takes) or ok:"),
+        &m_window, tr("Disk of %1").arg(selectedName()),
+        tr("slow=10 (times slower), full, forgets=3 (writes lost in a crash) or ok:"),
         QLineEdit::Normal, QStringLiteral("slow=10"), &accepted);
     if (accepted && !text.trimmed().isEmpty()) {
         act(QStringLiteral("disk %1 %2").arg(selectedName(), text.trimmed()));
@@ -374,8 +373,8 @@ void FaultCommands::askRequestOf(NodeId node)
     bool accepted = false;
     const bool sends = isClient(node);
     const auto title = sends ? tr("Send a request from %1") : tr("Send a request to %1");
-    const auto label =
-        sends ? tr("The client finds the node to ask:") : tr("Only this node is asked:");
+    const auto label = sends ? tr("Request (the client chooses the node):")
+                             : tr("Request (sent only to this node):");
     const auto text =
         QInputDialog::getItem(&m_window, title.arg(name), label, samples, 0, true, &accepted)
             .trimmed();
@@ -393,8 +392,8 @@ void FaultCommands::askLine()
 {
     bool accepted = false;
     const auto line = QInputDialog::getText(
-        &m_window, tr("Run a line of the scenario language"),
-        tr("Such as: cut n1 -> n2 · rule hold Vote from n3 · request put x 1"), QLineEdit::Normal,
+        &m_window, tr("Run a scenario line"),
+        tr("Examples: cut n1 -> n2 · rule hold Vote from n3 · request put x 1"), QLineEdit::Normal,
         {}, &accepted);
     if (accepted && !line.trimmed().isEmpty()) {
         act(line.trimmed());

@@ -18,8 +18,9 @@ HelpCommands::HelpCommands(const WindowContext& shared, Actions& actions, QWidge
         dialogs::general::showManual(m_shared.services.manual, QStringLiteral("start.md"),
                                      m_window);
     });
-    m_actions.add("keys", tr("&Keyboard"), {QKeySequence::HelpContents}, [this] { showKeys(); });
-    m_actions.add("questions", tr("The &query language"), {Qt::SHIFT | Qt::Key_F1},
+    m_actions.add("keys", tr("&Keyboard shortcuts"), {QKeySequence::HelpContents},
+                  [this] { showKeys(); });
+    m_actions.add("questions", tr("&Query language"), {Qt::SHIFT | Qt::Key_F1},
                   [this] { showQuestions(); });
     m_actions.add("about", tr("&About Lightcone"), {}, [this] { showAbout(); });
 }

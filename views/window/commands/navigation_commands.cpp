@@ -23,7 +23,7 @@ NavigationCommands::NavigationCommands(const WindowContext& shared, Actions& act
 {
     auto& transport = m_shared.transport;
     m_actions.begin(tr("Timeline"));
-    m_actions.add("back", tr("Leave the selection"), {Qt::ALT | Qt::Key_Left, Qt::Key_Back},
+    m_actions.add("back", tr("Clear selection"), {Qt::ALT | Qt::Key_Left, Qt::Key_Back},
                   [this] { leaveSelection(); });
     m_actions.add("goTo", tr("&Go to event…"), {Qt::CTRL | Qt::Key_G}, [this] { askGoTo(); });
     m_actions.add("nextOfNode", tr("Next event of the selected node"), {Qt::CTRL | Qt::Key_Right},
@@ -34,7 +34,7 @@ NavigationCommands::NavigationCommands(const WindowContext& shared, Actions& act
                                [this] { m_shared.cursor.setCone(m_actions["cone"]->isChecked()); });
     cone->setCheckable(true);
     panels.addCommands(PanelCommand::Kind::Navigate);
-    m_actions.add("filter", tr("&Filter the events"), {QKeySequence::Find}, [this] {
+    m_actions.add("filter", tr("&Filter events"), {QKeySequence::Find}, [this] {
         if (!m_panels.filter().button().isVisible()) {
             m_panels.stage().reveal(PanelId::Timeline);
         }
@@ -70,7 +70,7 @@ void NavigationCommands::askGoTo()
     const auto now = static_cast<int>(m_shared.cursor.event().value);
     const int event = QInputDialog::getInt(
         &m_window, tr("Go to event"),
-        tr("Its number, from 1 to %1:")
+        tr("Event number (1 to %1):")
             .arg(common::run::Wording::count(static_cast<std::uint64_t>(maxEvent))),
         std::max(now, 1), 1, std::max(maxEvent, 1), 1, &accepted);
     if (accepted) {

@@ -48,13 +48,13 @@ void RunCommands::addPlayback()
         "stepBack", tr("Step back"), {Qt::SHIFT | Qt::Key_F8, Qt::CTRL | Qt::Key_Comma},
         [&transport] { transport.stepBack(); }, QStringLiteral("step-back"));
     m_actions.add(
-        "toStart", tr("To the start"), {Qt::CTRL | Qt::Key_Home},
+        "toStart", tr("Go to start"), {Qt::CTRL | Qt::Key_Home},
         [&transport] { transport.toStart(); }, QStringLiteral("to-start"));
     m_actions.add(
-        "toEnd", tr("To the end"), {Qt::CTRL | Qt::Key_End}, [&transport] { transport.toEnd(); },
+        "toEnd", tr("Go to end"), {Qt::CTRL | Qt::Key_End}, [&transport] { transport.toEnd(); },
         QStringLiteral("to-end"));
     m_actions
-        .add("lesson", tr("Tell the &lesson"), {Qt::Key_F7},
+        .add("lesson", tr("Narrate the &lesson"), {Qt::Key_F7},
              [this] { m_panels.lesson().tell(m_actions["lesson"]->isChecked()); })
         ->setCheckable(true);
     m_actions.add("faster", tr("Faster"), {Qt::CTRL | Qt::Key_BracketRight},
@@ -63,21 +63,20 @@ void RunCommands::addPlayback()
                   [&transport] { transport.setPace(transport.pace() - 1); });
     m_actions.add("fastest", tr("As fast as possible"), {Qt::CTRL | Qt::Key_Backslash},
                   [&transport] { transport.setPace(common::run::Transport::paceCount - 1); });
-    auto* byHand = m_actions.add("byHand", tr("By &hand: pick the next event"),
-                                 {Qt::CTRL | Qt::Key_H}, [this] {
-                                     const bool on = m_actions["byHand"]->isChecked();
-                                     m_shared.transport.setByHand(on);
-                                     if (on) {
-                                         m_panels.stage().revealBeside(PanelId::Flights);
-                                     }
-                                 });
+    auto* byHand = m_actions.add("byHand", tr("&Manual stepping"), {Qt::CTRL | Qt::Key_H}, [this] {
+        const bool on = m_actions["byHand"]->isChecked();
+        m_shared.transport.setByHand(on);
+        if (on) {
+            m_panels.stage().revealBeside(PanelId::Flights);
+        }
+    });
     byHand->setCheckable(true);
 }
 
 void RunCommands::addSearches()
 {
     m_actions.add("until", tr("Run &until…"), {Qt::Key_F6}, [this] { askUntil({}); });
-    m_actions.add("runFor", tr("Run &for a time…"), {Qt::SHIFT | Qt::Key_F6},
+    m_actions.add("runFor", tr("Run &for a duration…"), {Qt::SHIFT | Qt::Key_F6},
                   [this] { askRunFor(); });
     m_actions.add("find", tr("Find a run &where…"), {Qt::CTRL | Qt::Key_F6}, [this] { askFind(); });
     m_actions.add("shrink", tr("Shrink this failing run"), {}, [this] { shrinkRun(); });
@@ -86,7 +85,7 @@ void RunCommands::addSearches()
 
 void RunCommands::addRequests()
 {
-    m_actions.add("request", tr("Write a re&quest"), {Qt::CTRL | Qt::Key_L}, [this] {
+    m_actions.add("request", tr("Enter a re&quest"), {Qt::CTRL | Qt::Key_L}, [this] {
         if (!m_panels.controls().isVisible()) {
             m_panels.stage().reveal(PanelId::Happened);
         }
@@ -142,7 +141,7 @@ void RunCommands::askUntil(const QString& question)
 void RunCommands::askRunFor()
 {
     bool accepted = false;
-    const auto text = QInputDialog::getText(&m_window, tr("Run for a time"),
+    const auto text = QInputDialog::getText(&m_window, tr("Run for a duration"),
                                             tr("Virtual time, such as 200ms or 5s:"),
                                             QLineEdit::Normal, QStringLiteral("1s"), &accepted);
     if (!accepted) {
@@ -150,7 +149,7 @@ void RunCommands::askRunFor()
     }
     const auto time = parseDuration(text.toStdString());
     if (!time) {
-        QMessageBox::warning(&m_window, tr("Run for a time"), q(time.error().message));
+        QMessageBox::warning(&m_window, tr("Run for a duration"), q(time.error().message));
         return;
     }
     m_shared.transport.toEnd();
@@ -173,7 +172,7 @@ void RunCommands::askFind()
                     return m_shared.services.openText(scenario.toStdString());
                 };
                 dialog->hide();
-                if (m_shared.run.addBranch(scenario.toStdString(), tr("found run"))
+                if (m_shared.run.addBranch(scenario.toStdString(), tr("search result"))
                     || m_files.replaceRun(
                         {{}, tr("Starting the run…"), tr("The run cannot start"), open})) {
                     dialog->deleteLater();

@@ -43,8 +43,8 @@ ScenarioCommands::ScenarioCommands(const WindowContext& shared, Actions& actions
         if (m_pane->document().isAhead()) {
             faults->cancel();
             m_stage.reveal(PanelId::Scenario);
-            emit faults->failed(
-                tr("The typed text has not run, and would be lost: correct it first."));
+            emit faults->failed(tr("Your edits to the scenario have not run and would be lost. Fix "
+                                   "their errors first."));
         }
     });
     connect(faults, &panels::strip::FaultEditor::previewChanged, this, [this, faults] {

@@ -18,7 +18,7 @@ TextCommands::TextCommands(const WindowContext& shared, Actions& actions, FileCo
 {
     auto* copies = actions.add("copyText", tr("Copy as text"), {Qt::CTRL | Qt::SHIFT | Qt::Key_C},
                                [this] { copy(); });
-    actions.add("pasteText", tr("Open the copied text"),
+    actions.add("pasteText", tr("Open from clipboard"),
                 {Qt::CTRL | Qt::SHIFT | Qt::Key_V, Qt::CTRL | Qt::Key_V}, [this] { paste(); });
     const auto refresh = [this, copies] {
         copies->setEnabled(m_shared.run.trace() && m_shared.run.can().simulate);
@@ -33,13 +33,13 @@ void TextCommands::copy()
     const auto scenario = run.session().asScenario();
     const auto here = m_shared.cursor.event();
     if (!scenario || here > session::lastMarkedEvent) {
-        emit run.failed(scenario ? tr("A text opens only within the first two million events. Save "
-                                      "the recorded run instead.")
+        emit run.failed(scenario ? tr("Copy as text works only within the first two million "
+                                      "events. Save the trace instead.")
                                  : q(scenario.error().message));
         return;
     }
     QGuiApplication::clipboard()->setText(q(session::openingAt(*scenario, *run.trace(), here)));
-    emit m_files.told(tr("Copied. Edit ▸ Open the copied text shows it at event %1.")
+    emit m_files.told(tr("Copied. Edit ▸ Open from clipboard opens this run at event %1.")
                           .arg(common::run::Wording::count(here.value)));
 }
 

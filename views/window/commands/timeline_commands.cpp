@@ -81,11 +81,11 @@ TimelineCommands::TimelineCommands(const WindowContext& shared, Actions& actions
                 [turn] { turn(render::Clocks::Lamport); });
     actions.add("vectorClocks", tr("Show or hide vector clocks"), {},
                 [turn] { turn(render::Clocks::Vector); });
-    actions.add("hideTypes", tr("Hide types of messages…"), {}, [this] { askTypes(); });
+    actions.add("hideTypes", tr("Hide message types…"), {}, [this] { askTypes(); });
     actions.add("foldNodes", tr("Fold nodes into one lane…"), {}, [this] { askNodes(); });
-    actions.add("foldQuiet", tr("Fold all quiet stretches"), {}, [this] { foldQuiet({}); });
+    actions.add("foldQuiet", tr("Fold all quiet intervals"), {}, [this] { foldQuiet({}); });
     actions.add("showAll", tr("Show everything again"), {}, [this] { m_canvas.showEverything(); });
-    actions.add("note", tr("Write a note at this event…"), {Qt::CTRL | Qt::Key_T},
+    actions.add("note", tr("Add a note at this event…"), {Qt::CTRL | Qt::Key_T},
                 [this] { askText(m_shared.cursor.event(), {}); });
     actions.add("arrow", tr("Draw an arrow from this event"), {Qt::CTRL | Qt::SHIFT | Qt::Key_T},
                 [this] { beginArrow(m_shared.cursor.event()); });
@@ -132,7 +132,7 @@ void TimelineCommands::fill(QMenu& menu, QPoint at)
         menu.addSeparator();
     }
     if (subject.kind == Kind::Annotation) {
-        menu.addAction(tr("Change the text…"), this,
+        menu.addAction(tr("Edit text…"), this,
                        common::run::onThisTrace(m_shared.run, [this, subject] {
                            askText(subject.event, subject.last);
                        }));
@@ -159,7 +159,7 @@ void TimelineCommands::fill(QMenu& menu, QPoint at)
     }
     menu.addActions({m_actions["hideTypes"], m_actions["foldNodes"]});
     if (!m_canvas.showsSteps()) {
-        menu.addAction(tr("Fold this quiet stretch"), this,
+        menu.addAction(tr("Fold this quiet interval"), this,
                        [this, around = m_canvas.scale().at(at.x())] { foldQuiet(around); });
         menu.addAction(m_actions["foldQuiet"]);
     }
@@ -169,8 +169,8 @@ void TimelineCommands::fill(QMenu& menu, QPoint at)
 void TimelineCommands::askTypes()
 {
     const auto chosen =
-        askSome(m_canvas, tr("Hide these types of messages:"),
-                typeNames(m_canvas.prepared()->types), typeNames(m_canvas.hidden()));
+        askSome(m_canvas, tr("Hide these message types:"), typeNames(m_canvas.prepared()->types),
+                typeNames(m_canvas.hidden()));
     if (chosen) {
         render::MessageTypes hidden;
         for (const auto& name : *chosen) {
@@ -210,8 +210,8 @@ void TimelineCommands::foldQuiet(std::optional<Instant> around)
         return !around || (fold.from <= *around && *around <= fold.to);
     };
     if (std::ranges::none_of(folds, isWanted)) {
-        emit told(tr("Nothing to fold: a quiet stretch has 60 ms without a request, fault, note or "
-                     "change of role."));
+        emit told(tr("Nothing to fold: a quiet interval needs 60 ms without a request, fault, note "
+                     "or role change."));
         return;
     }
     std::erase_if(folds, [&](const render::Fold& fold) {
@@ -225,8 +225,7 @@ void TimelineCommands::beginArrow(EventId from)
 {
     *m_arrowFrom = from;
     m_canvas.pick();
-    emit told(
-        tr("Click the event at which the arrow points, or go there and press Enter. Esc cancels."));
+    emit told(tr("Click the arrow's target event, or go to it and press Enter. Esc cancels."));
 }
 
 void TimelineCommands::askText(EventId event, EventId to)
@@ -240,8 +239,7 @@ void TimelineCommands::askText(EventId event, EventId to)
     for (const auto& each : all.upTo(EventId(trace->size()))) {
         text = each.event == event && each.to == to ? q(each.text) : text;
     }
-    auto question =
-        to ? tr("The arrow's text, if it needs one:") : tr("Your note; an empty one is removed:");
+    auto question = to ? tr("Arrow label (optional):") : tr("Note (leave empty to remove it):");
     while (true) {
         bool accepted = false;
         text = QInputDialog::getText(&m_canvas, to ? tr("Arrow") : tr("Note"), question,

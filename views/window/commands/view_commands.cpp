@@ -17,7 +17,7 @@ ViewCommands::ViewCommands(const WindowContext& shared, Actions& actions, PanelS
     , m_window(window)
 {
     actions.begin(tr("View"));
-    actions.add("palette", tr("Do anything…"), {Qt::CTRL | Qt::Key_K},
+    actions.add("palette", tr("Search commands…"), {Qt::CTRL | Qt::Key_K},
                 [this] { emit paletteWanted(); });
     panels.addCommands(PanelCommand::Kind::Show);
     addLayout();
@@ -42,7 +42,9 @@ void ViewCommands::addLayout()
         m_shared.settings.forgetLayout();
         emit defaultLayoutWanted();
     });
-    m_actions.add("present", tr("&Present"), {Qt::Key_F11}, [this] { emit presentationToggled(); })
+    m_actions
+        .add("present", tr("&Presentation mode"), {Qt::Key_F11},
+             [this] { emit presentationToggled(); })
         ->setCheckable(true);
     auto* full = m_actions.add("fullScreen", tr("Full &screen"), {Qt::SHIFT | Qt::Key_F11}, [this] {
         m_window.setWindowState(m_window.windowState() ^ Qt::WindowFullScreen);
@@ -64,7 +66,7 @@ void ViewCommands::addAppearance()
                   [this] { emit textSizeChosen(1); });
     m_actions.add("smallerText", tr("Smaller text"), {Qt::CTRL | Qt::Key_Minus},
                   [this] { emit textSizeChosen(-1); });
-    m_actions.add("systemText", tr("Text size: as the system"), {Qt::CTRL | Qt::Key_0},
+    m_actions.add("systemText", tr("Text size: system default"), {Qt::CTRL | Qt::Key_0},
                   [this] { emit textSizeChosen(0); });
     const auto look = [this](const QString& id, const QString& text, common::theme::Mode mode) {
         auto* action = m_actions.add(id, text, {}, [this, mode] {
@@ -76,7 +78,7 @@ void ViewCommands::addAppearance()
         return action;
     };
     auto* looks = new QActionGroup(&m_window);
-    looks->addAction(look("lookSystem", tr("Theme: as the system"), common::theme::Mode::System));
+    looks->addAction(look("lookSystem", tr("Theme: system default"), common::theme::Mode::System));
     looks->addAction(look("lookDark", tr("Theme: dark"), common::theme::Mode::Dark));
     looks->addAction(look("lookLight", tr("Theme: light"), common::theme::Mode::Light));
     const auto speak = [this](const QString& id, const QString& text, const QString& code) {

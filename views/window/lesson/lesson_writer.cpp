@@ -73,7 +73,8 @@ void LessonWriter::askNew()
         return;
     }
     if (!QDesktopServices::openUrl(QUrl::fromLocalFile(path()))) {
-        m_notice.tell(tr("Open %1 in a text editor. The window follows it.").arg(path()));
+        m_notice.tell(tr("Open %1 in a text editor. Lightcone reloads the file when you save it.")
+                          .arg(path()));
     }
 }
 

@@ -205,7 +205,7 @@ CommandPalette::CommandPalette(const common::theme::Theme& theme, std::vector<Co
     auto* layout = new QVBoxLayout(m_panel);
     layout->setContentsMargins(Space::small, Space::small, Space::small, Space::small);
     layout->setSpacing(Space::small);
-    m_field->setPlaceholderText(tr("Do anything…"));
+    m_field->setPlaceholderText(tr("Search commands…"));
     m_field->setAccessibleName(tr("Command"));
     m_field->installEventFilter(this);
     layout->addWidget(m_field);

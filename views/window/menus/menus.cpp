@@ -59,7 +59,7 @@ void Menus::addPaletteButton()
 {
     auto* anything = new QToolButton(&m_window);
     anything->setText(
-        tr("%1 Do anything…")
+        tr("%1 Commands…")
             .arg(QKeySequence(Qt::CTRL | Qt::Key_K).toString(QKeySequence::NativeText)));
     anything->setProperty("quiet", true);
     anything->setProperty("corner", true);

@@ -29,7 +29,7 @@ ChartsPanel::ChartsPanel(PanelSet& panels, RequestsPanel& requests)
     };
     setCommand({.kind = PanelCommand::Kind::Show,
                 .id = "charts",
-                .text = tr("The run in &charts"),
+                .text = tr("&Charts"),
                 .keys = {Qt::CTRL | Qt::SHIFT | Qt::Key_G},
                 .run = reveal});
 }

@@ -33,7 +33,7 @@ ClusterPanel::ClusterPanel(PanelSet& panels, panels::topology::Topology& topolog
             .offered = true});
     setCommand({.kind = PanelCommand::Kind::Navigate,
                 .id = "algorithm",
-                .text = tr("The algorithm"),
+                .text = tr("Algorithm"),
                 .keys = {Qt::CTRL | Qt::SHIFT | Qt::Key_A},
                 .run = [this] { showAlgorithm({}); }});
 }
@@ -144,7 +144,7 @@ void ClusterPanel::showAlgorithm(const QString& rule)
     if (view.showAlgorithm(rule)) {
         view.setFocus(Qt::TabFocusReason);
     } else {
-        m_panels.notice().tell(tr("This run shows no algorithm here."));
+        m_panels.notice().tell(tr("No algorithm is available at this point of the run."));
     }
 }
 
@@ -155,7 +155,7 @@ void ClusterPanel::showCode(const node::RuleCard& rule)
     auto places =
         session::codeOfRule(session::codeFolderOf(manual.parent_path(), about.card.id), rule.name);
     if (places.empty()) {
-        m_panels.notice().tell(tr("The code of this rule is not on this machine."));
+        m_panels.notice().tell(tr("The source code of this rule is not on this machine."));
         return;
     }
     (new panels::inspector::CodeDialog(m_shared.theme, common::run::Wording::said(about, rule.text),

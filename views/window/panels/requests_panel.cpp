@@ -20,7 +20,7 @@ RequestsPanel::RequestsPanel(PanelSet& panels)
             .offered = true});
     setCommand({.kind = PanelCommand::Kind::Navigate,
                 .id = "operations",
-                .text = tr("The clients' operations"),
+                .text = tr("Client operations"),
                 .keys = {Qt::CTRL | Qt::SHIFT | Qt::Key_O},
                 .run = [this] { reveal(); }});
 }

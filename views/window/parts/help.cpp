@@ -86,52 +86,51 @@ std::vector<KeySheet::Place> KeySheet::placesWithKeys()
          {row("A–Z", tr("Search the lessons")), row("↑  ↓  Enter", tr("Choose and open a lesson")),
           row("Esc", tr("Clear the search, or leave the page"))}},
         {tr("In a lesson"),
-         {row("Space  Enter  →  PgDown", tr("Go on")), row("←  PgUp", tr("Go back")),
+         {row("Space  Enter  →  PgDown", tr("Continue")), row("←  PgUp", tr("Go back")),
           row("1–9  A–I", tr("Answer a question"))}},
-        {tr("On the nodes and their board"),
+        {tr("In the topology and the board"),
          {row("Tab  Shift+Tab", tr("Select the next or previous node")),
           row("Enter  Menu", tr("Open the menu of the selected node")),
-          row("Del  Backspace", tr("Crash the selected node")), row("B", tr("The next board")),
+          row("Del  Backspace", tr("Crash the selected node")), row("B", tr("Show the next board")),
           row("Ctrl++  Ctrl+=  Ctrl+-", tr("Zoom in or out")), row("Ctrl+0", tr("Zoom to fit")),
-          row("?", tr("What the marks mean")), row("Esc", tr("Select nothing"))}},
+          row("?", tr("Show the legend")), row("Esc", tr("Clear selection"))}},
         {tr("In the timeline"),
          {row("←  →", tr("One event backward or forward")),
-          row("Ctrl+←  Ctrl+→", tr("The same among the events of the selected node")),
+          row("Ctrl+←  Ctrl+→", tr("Previous or next event of the selected node")),
           row("↑  ↓", tr("Select the lane above or below")),
-          row("Home  End", tr("The first or last event")),
+          row("Home  End", tr("First or last event")),
           row("PgUp  PgDown", tr("Scroll by a page")),
           row("+  =  -", tr("Zoom in or out")),
           row("0", tr("Zoom to fit")),
           {tr("Wheel"), tr("Zoom at the pointer")},
           row("C", tr("Causal cone")),
-          row("O", tr("Overview or messages")),
+          row("O", tr("Switch between overview and messages")),
           row("G", tr("One lane per client, or one for all")),
-          row("Enter  Esc", tr("End an arrow at the selected event, or give it up"))}},
-        {tr("On the strip of faults"),
+          row("Enter  Esc", tr("End an arrow at the selected event, or cancel it"))}},
+        {tr("In the fault strip"),
          {row("↑  ↓", tr("Select a fault, or none")),
-          row("←  →", tr("Move the fault, or else the cursor")),
+          row("←  →", tr("Move the selected fault, or the cursor")),
           row("Ctrl+←  Ctrl+→", tr("Move the start of the fault or the range")),
           row("Shift+←  Shift+→", tr("Move the end of the fault or the range")),
-          row("Shift+↑  Shift+↓", tr("Give the fault to another node")),
-          row("N  Ins", tr("A new crash; with Shift a pause; Ctrl+Ins isolates")),
-          row("Del", tr("Delete the fault")),
-          row("Enter  Esc", tr("Keep the change, or cancel it"))}},
+          row("Shift+↑  Shift+↓", tr("Move the fault to another node")),
+          row("N  Ins", tr("Add a crash (Shift: pause, Ctrl+Ins: isolation)")),
+          row("Del", tr("Delete the fault")), row("Enter  Esc", tr("Apply or cancel the change"))}},
         {tr("On a watched condition"),
-         {row("←  →", tr("The previous or next time that it holds")),
+         {row("←  →", tr("Previous or next time the condition holds")),
           row("Del", tr("Stop watching"))}},
-        {tr("In the events and in flight"),
+        {tr("In the Events and In flight lists"),
          {row("↑  ↓", tr("One line up or down")), row("PgUp  PgDown", tr("Scroll by a page")),
-          row("Home  End", tr("The first or last event")), row("Ctrl+C", tr("Copy the line")),
+          row("Home  End", tr("First or last event")), row("Ctrl+C", tr("Copy the line")),
           row("Enter", tr("In flight: make this the next event")),
           row("Tab", tr("In a query: complete the word"))}},
         {tr("In the charts"),
-         {row("←  →  Enter", tr("Choose a moment, and go there")), row("Esc", tr("Select nothing")),
+         {row("←  →  Enter", tr("Select a time and go to it")), row("Esc", tr("Clear selection")),
           row("L", tr("Logarithmic scale")),
-          row("T", tr("The time that the timeline shows, or the whole run"))}},
+          row("T", tr("Show the timeline's range or the whole run"))}},
         {tr("In a comparison"),
          {row("Space", tr("Play or pause both runs")),
           row("←  →", tr("One event backward or forward")),
-          row("Home  End", tr("The first or last event")), row("L", tr("Logarithmic scale")),
+          row("Home  End", tr("First or last event")), row("L", tr("Logarithmic scale")),
           row("Esc", tr("Close"))}},
         {tr("In the manual"), {row("Alt+←", tr("Go back"))}}};
 }
@@ -139,7 +138,7 @@ std::vector<KeySheet::Place> KeySheet::placesWithKeys()
 KeySheet::KeySheet(const common::theme::Theme& theme, const Actions& interventions, QWidget* parent)
     : QDialog(parent)
 {
-    setWindowTitle(tr("Keyboard"));
+    setWindowTitle(tr("Keyboard shortcuts"));
     resize(620, 640);
     auto* column = scrolled(this);
     for (const auto& group : interventions.groups()) {
@@ -173,23 +172,23 @@ QuestionSheet::QuestionSheet(const common::theme::Theme& theme, const common::ru
                              QWidget* parent)
     : QDialog(parent)
 {
-    setWindowTitle(tr("The query language"));
+    setWindowTitle(tr("Query language"));
     resize(640, 640);
     auto* column = scrolled(this);
-    auto* intro = new QLabel(
-        tr("The same language filters events, stops a run and defines what a scenario expects."));
+    auto* intro =
+        new QLabel(tr("Queries filter events, stop a run, and define a scenario's expectations."));
     intro->setWordWrap(true);
     column->addWidget(intro);
     auto* grid = gridIn(column);
     const auto examples =
         run.trace() ? common::run::Examples(run.trace()->about()) : common::run::Examples();
     addPair(theme, grid, examples.event, tr("A message was lost"));
-    addPair(theme, grid, examples.either, tr("Whatever concerns a node"));
+    addPair(theme, grid, examples.either, tr("All events that involve a node"));
     addPair(theme, grid, QStringLiteral("note ~ \"time\""), tr("A note that contains the word"));
-    addPair(theme, grid, examples.node, tr("While this is true of a node's state"));
+    addPair(theme, grid, examples.node, tr("A condition on a node's state"));
     addPair(theme, grid, examples.count, tr("The number of matching nodes"));
     addPair(theme, grid, QStringLiteral("kind == send preceded by kind == crash"),
-            tr("Sends in whose causal past there is a crash"));
+            tr("Sends with a crash in their causal past"));
     if (run.trace()) {
         heading(theme, tr("Names in this run"), column);
         QStringList words;

@@ -14,12 +14,12 @@ namespace {
 
 QString titleOfModule(const std::string& name)
 {
-    return name == "find"      ? ModuleWatch::tr("the search")
+    return name == "find"      ? ModuleWatch::tr("search")
         : name == "cluster"    ? ModuleWatch::tr("real nodes")
         : name == "experiment" ? ModuleWatch::tr("experiments")
         : name == "web"        ? ModuleWatch::tr("web pages and slides")
-        : name == "logs"       ? ModuleWatch::tr("reading logs")
-        : name == "programs"   ? ModuleWatch::tr("your own nodes")
+        : name == "logs"       ? ModuleWatch::tr("log import")
+        : name == "programs"   ? ModuleWatch::tr("your programs")
         : name == "systems"    ? ModuleWatch::tr("real systems")
                                : q(name).remove(QStringLiteral("protocol_")).replace(u'_', u' ');
 }
@@ -31,7 +31,7 @@ QString buildFailure()
     const auto file = qEnvironmentVariable("LIGHTCONE_BUILD_FAILED");
     return file.isEmpty() || !QFileInfo::exists(file)
         ? QString()
-        : ModuleWatch::tr("A part of Lightcone could not be built; see build/programs.log.");
+        : ModuleWatch::tr("A Lightcone module could not be built; see build/programs.log.");
 }
 
 } // namespace
@@ -70,7 +70,7 @@ QString ModuleWatch::missingText()
     if (const auto failure = buildFailure(); !failure.isEmpty()) {
         return failure;
     }
-    return tr("Not built yet: %1. Each appears by itself when installer/run has built it.")
+    return tr("Not built yet: %1. Each module loads automatically once installer/run has built it.")
         .arg(titles.join(QStringLiteral(", ")));
 }
 
@@ -86,8 +86,8 @@ QString ModuleWatch::whyNot(const char* module)
     if (const auto failure = buildFailure(); !failure.isEmpty()) {
         return failure;
     }
-    return tr("This needs a part that is not built yet: %1. Try again when installer/run has built "
-              "it.")
+    return tr("This feature needs a module that is not built yet: %1. Try again when installer/run "
+              "has built it.")
         .arg(titleOfModule(module));
 }
 

@@ -39,7 +39,7 @@ Notice::Notice(const common::theme::Theme& theme, QWidget* parent)
     m_text->setTextFormat(Qt::PlainText);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     row->addWidget(m_text, 1);
-    auto* close = quietButton(theme, QStringLiteral("close"), tr("Put away"), this);
+    auto* close = quietButton(theme, QStringLiteral("close"), tr("Dismiss"), this);
     connect(close, &QToolButton::clicked, this, &QWidget::hide);
     row->addWidget(close, 0, Qt::AlignTop);
     m_away.setSingleShot(true);

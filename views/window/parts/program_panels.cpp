@@ -127,7 +127,7 @@ QString ProgramPanels::newsOfChallenge(const pages::programs::ResultStrip::Conte
                 std::ranges::find(*settings, "time", &scenario::parser::Setting::key);
             time = given != settings->end() ? given->value : time;
         }
-        return tr("Clients ask for %1. The verdict follows when the nodes have settled.")
+        return tr("Clients send requests for %1. The verdict follows when the nodes have settled.")
             .arg(q(time));
     }
     // The chip of a further target has no room for its evidence.
@@ -139,7 +139,7 @@ QString ProgramPanels::newsOfChallenge(const pages::programs::ResultStrip::Conte
             .arg(common::run::Glossary::text("program", missed->measured));
     }
     return !real::programs::allMet(content.targets) ? tr("Not solved yet.")
-        : otherSettings ? tr("All targets are met, but with other settings.")
+        : otherSettings ? tr("All targets are met, but not with the challenge's settings.")
                         : tr("All targets are met.");
 }
 
@@ -147,17 +147,17 @@ QString ProgramPanels::newsOfChallenge(const pages::programs::ResultStrip::Conte
 QString ProgramPanels::titleOfSmallRun() const
 {
     if (!m_shared.run.snapshot().finished) {
-        return tr("The small run is under way");
+        return tr("The shrunk run is in progress");
     }
     const auto& again = m_shared.settings.repeated;
     if (again && again->failed > 0) {
-        return tr("The small run failed %1 of %2").arg(again->failed).arg(again->runs);
+        return tr("The shrunk run failed %1 of %2").arg(again->failed).arg(again->runs);
     }
     if (isBroken()) {
-        return tr("The small run fails");
+        return tr("The shrunk run fails");
     }
-    return again ? tr("The small run passed %1 of %2").arg(again->passed).arg(again->runs)
-                 : tr("The small run broke no check this time");
+    return again ? tr("The shrunk run passed %1 of %2").arg(again->passed).arg(again->runs)
+                 : tr("The shrunk run passed this time");
 }
 
 pages::programs::ResultStrip::Content ProgramPanels::content() const
@@ -185,10 +185,10 @@ pages::programs::ResultStrip::Content ProgramPanels::content() const
     } else if (over && m_shared.settings.repeated) {
         content.title = titleOfSmallRun();
     } else if (hasFailed() || !content.figures.empty()) {
-        content.title = isBroken() ? tr("A check is broken") : tr("Figures of this run");
+        content.title = isBroken() ? tr("A check failed") : tr("Metrics of this run");
     }
     if (over && !shrunk && m_shared.settings.programWatch) {
-        content.news = tr("%1 It runs again when the program changes.").arg(content.news);
+        content.news = tr("%1 The run restarts when the program changes.").arg(content.news);
     }
     if (!m_scenario && !content.title.isEmpty() && canFollow()) {
         content.offers.emplace_back(tr("Follow a value"), m_actions["follow"]);

@@ -69,10 +69,11 @@ void RequestAnswer::read()
         const auto ended = model.endedAfter(EventId(m_seen->reply.value - 1));
         const bool done =
             !ended.empty() && ended.front().outcome == analysis::requests::Outcome::Succeeded;
-        say(tr("Answer: %1").arg(common::run::Wording::words(trace, m_seen->reply)),
+        say(tr("Response: %1").arg(common::run::Wording::words(trace, m_seen->reply)),
             done ? Ink::Good : Ink::Bad);
     } else if (m_seen->act) {
-        say(m_run.snapshot().running ? tr("Waiting for the answer…") : tr("Play to get the answer"),
+        say(m_run.snapshot().running ? tr("Waiting for the response…")
+                                     : tr("Play to get the response"),
             Ink::Muted);
     } else {
         say({}, Ink::Muted);

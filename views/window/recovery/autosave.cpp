@@ -145,8 +145,7 @@ void Autosave::report(const Result<void>& done)
     const auto before = std::exchange(m_failure, done ? std::nullopt : std::optional(done.error()));
     // An error of the disk names a file. One of the session does not, and must not hide it.
     if (m_failure && (!before || before->file.empty() != m_failure->file.empty())) {
-        emit failed(tr("Saving in the background has failed, so a crash would lose unsaved "
-                       "work. %1")
+        emit failed(tr("Autosave failed, so a crash would lose unsaved work. %1")
                         .arg(q(done.error().text())));
     }
 }

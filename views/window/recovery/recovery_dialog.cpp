@@ -123,10 +123,10 @@ void RecoveryDialog::addRow(const Offer& offer)
             names << q(branch.name);
         }
     }
-    const auto summary = content.recorded ? tr("The recording, with its notes")
+    const auto summary = content.recorded ? tr("Trace with notes")
         : content.damaged                 ? tr("Damaged")
         : content.simulated               ? tr("Branches: %1").arg(names.join(QStringLiteral(", ")))
-                                          : tr("Only the scenario");
+                                          : tr("Scenario only");
     auto* item = new QTreeWidgetItem(
         m_list,
         QStringList{content.damaged ? tr("Unknown") : content.name,
@@ -150,7 +150,7 @@ void RecoveryDialog::refresh()
     const bool suspect = opens && offer->copy->isMarkedOpening();
     m_heading->setText(m_offers.empty()
                            ? tr("There is no unsaved work to recover.")
-                           : tr("Lightcone ended before this work was saved. You can also recover "
+                           : tr("Lightcone quit before this work was saved. You can also recover "
                                 "it later, under File ▸ Recover unsaved work."));
     m_later->setText(m_offers.empty() ? tr("&Close") : tr("&Later"));
     m_recover->setEnabled(opens);
@@ -163,13 +163,13 @@ void RecoveryDialog::refresh()
         m_detail->setText(tr("This copy is incomplete or was changed. You can save what is left "
                              "of it, and repair it in a text editor."));
     } else if (!opens) {
-        m_detail->setText(tr("This run had real processes, and nothing is started here. Save its "
-                             "scenario, and open that file to run it again."));
+        m_detail->setText(tr("This run used real processes, which recovery does not start. Save "
+                             "the scenario and open it to run them again."));
     } else if (suspect) {
-        m_detail->setText(tr("Lightcone ended while it opened this copy, and that may happen "
-                             "again. You can save the copy without opening it."));
+        m_detail->setText(tr("Lightcone quit while opening this copy, and may do so again. You can "
+                             "save the copy without opening it."));
     } else if (offer->content.recorded) {
-        m_detail->setText(tr("The run opens as it was read, with your notes."));
+        m_detail->setText(tr("The trace opens with your notes."));
     } else {
         m_detail->setText(tr("The session opens with its branches, actions and notes."));
     }
@@ -211,9 +211,9 @@ void RecoveryDialog::saveAs()
     const auto& content = chosen()->content;
     const auto name = suggestedFile(content.path) + "-recovered";
     const auto path = content.recorded
-        ? dialogs::exports::askWhere(this, tr("Save the recorded run"), name + ".lightcone",
-                                     tr("Recorded runs (*.lightcone)"))
-        : dialogs::exports::askWhere(this, tr("Save the session"), name + ".scenario",
+        ? dialogs::exports::askWhere(this, tr("Save trace"), name + ".lightcone",
+                                     tr("Traces (*.lightcone)"))
+        : dialogs::exports::askWhere(this, tr("Save session"), name + ".scenario",
                                      tr("Scenarios (*.scenario)"));
     if (path.isEmpty()) {
         return;

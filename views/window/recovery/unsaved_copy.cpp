@@ -124,7 +124,7 @@ Result<void> UnsavedCopy::write(const Content& content)
                             {"sha256", checksumOf(bytes)}};
     bytes += copyTrailer + QJsonDocument(about).toJson(QJsonDocument::Compact) + '\n';
     if (bytes.size() > mostCopyBytes) {
-        return fail("the session needs more than the 64 MiB that a copy can have");
+        return fail("the session exceeds the 64 MiB limit for autosave");
     }
     auto written = writeFile(file().toStdString(), bytes.toStdString());
     QFile::setPermissions(file(), ownerOnly);

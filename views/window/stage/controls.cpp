@@ -103,7 +103,7 @@ QLayout* Controls::makeRequest()
 {
     m_request = new QLineEdit(this);
     m_request->setFont(m_shared.theme.font(render::Typeface::Data, common::theme::Type::small));
-    m_request->setAccessibleName(tr("A client's request"));
+    m_request->setAccessibleName(tr("Client request"));
     auto* completer = new QCompleter(&m_samples, this);
     completer->setCaseSensitivity(Qt::CaseInsensitive);
     m_request->setCompleter(completer);
@@ -219,9 +219,8 @@ void Controls::refresh()
     const bool isReal = transport.followsRealNodes();
     m_speed->setEnabled(!isReal);
     m_speed->setToolTip(
-        isReal ? tr(
-            "Real nodes run at their own speed; the recorded past can be replayed at any speed")
-            : transport.isByHand() ? tr("by hand")
+        isReal ? tr("Real nodes run in real time; recorded events can be replayed at any speed")
+            : transport.isByHand() ? tr("manual stepping")
                                    : common::run::Transport::paceText(transport.pace()));
 
     m_acting->setVisible(common::run::Evidence::whyFixed(m_shared.run.trace()).isEmpty());
@@ -230,7 +229,7 @@ void Controls::refresh()
         each->setEnabled(whyNot.isEmpty());
         each->setToolTip(
             whyNot.isEmpty()
-                ? tr("Sends a client's request to the cluster; to ask only one node, add: to n2")
+                ? tr("Sends a client request to the cluster; to address one node, add: to n2")
                 : whyNot);
     }
     refreshPlay();

@@ -27,7 +27,7 @@ FilterBar::FilterBar(const common::theme::Theme& theme, common::run::RunView& ru
     m_button->setObjectName(QStringLiteral("openFilter"));
     m_button->setText(tr("Filter…"));
     m_button->setCheckable(true);
-    m_field->setAccessibleName(tr("Filter of the events"));
+    m_field->setAccessibleName(tr("Event filter"));
     m_field->setClearButtonEnabled(true);
     new common::run::WordCompleter(*m_field, run, analysis::query::Scope::Events);
     m_cone->setText(tr("Causal cone"));

@@ -46,7 +46,7 @@ InjectedFaults::InjectedFaults(common::run::RunView& run, QWidget* parent)
 void InjectedFaults::refresh()
 {
     const auto count = m_run.snapshot().injected.size();
-    setText(tr("Injected faults in force: %1").arg(count));
+    setText(tr("Active injected faults: %1").arg(count));
     setHidden(count == 0);
 }
 
@@ -109,7 +109,7 @@ bool InjectedFaults::mayLeave(common::run::RunView& run, QWidget& window)
     box.setTextFormat(Qt::PlainText);
     box.setText(lines.mid(0, mostLines).join(u'\n') + (lines.size() > mostLines ? "\n…" : ""));
     box.button(QMessageBox::Yes)->setText(tr("End all"));
-    box.button(QMessageBox::No)->setText(tr("Leave them"));
+    box.button(QMessageBox::No)->setText(tr("Keep faults"));
     box.button(QMessageBox::Cancel)->setText(tr("Cancel"));
     box.setDefaultButton(QMessageBox::Yes);
     const auto answer = box.exec();

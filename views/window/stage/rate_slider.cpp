@@ -27,7 +27,7 @@ RateSlider::RateSlider(const WindowContext& shared, QWidget* parent)
     , m_label(new QLabel(this))
 {
     m_slider->setObjectName(QStringLiteral("trafficRate"));
-    m_slider->setAccessibleName(tr("The rate of the traffic"));
+    m_slider->setAccessibleName(tr("Request rate"));
     m_slider->setToolTip(m_slider->accessibleName());
     m_slider->setRange(0, static_cast<int>(sliderRates.size()) - 1);
     m_slider->setPageStep(2);

@@ -50,11 +50,11 @@ QString RunHeading::title() const
     const auto& about = m_run.trace()->about();
     const auto sees = trace::capabilitiesOf(about);
     const bool hasSeed = !about.scenario.empty() && !sees.proxiesLinks;
-    const auto live = sees.seesRequests ? tr("live") : tr("live, only read");
+    const auto live = sees.seesRequests ? tr("live") : tr("live, read-only");
     const auto origin = m_run.showsRealNodes()           ? live
-        : sees.readsLines                                ? tr("read from files")
+        : sees.readsLines                                ? tr("from logs")
         : m_run.can().grow && !m_run.can().writeScenario ? tr("simulated")
-        : m_run.isRecorded() && !hasSeed                 ? tr("recorded")
+        : m_run.isRecorded() && !hasSeed                 ? tr("trace")
                                                          : tr("seed %1").arg(about.seed);
     return tr("%1 · %n nodes · %2", nullptr, static_cast<int>(about.members.size()))
         .arg(Wording::said(about, about.card.title), origin);
@@ -78,12 +78,13 @@ void RunHeading::fillBranches()
     m_branches->clear();
     const auto& snapshot = m_run.snapshot();
     for (const auto& branch : snapshot.branches) {
-        auto* action = m_branches->addAction(
-            tr("%1, %2 events").arg(plainEntry(q(branch.name)), Wording::count(branch.events)),
-            this, [this, id = branch.id] {
-                m_run.session().switchTo(id);
-                m_run.soon();
-            });
+        auto* action =
+            m_branches->addAction(tr("%1, %Ln events", nullptr, static_cast<int>(branch.events))
+                                      .arg(plainEntry(q(branch.name))),
+                                  this, [this, id = branch.id] {
+                                      m_run.session().switchTo(id);
+                                      m_run.soon();
+                                  });
         action->setCheckable(true);
         action->setChecked(branch.id == snapshot.current);
     }

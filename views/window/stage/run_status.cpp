@@ -31,16 +31,16 @@ QString limitsOfFollowing(const session::Following& following)
                                            QLocale::DataSizeSIFormat);
     };
     if (following.kind == Kind::PollsOnly) {
-        return following.bytes == 0 ? RunStatus::tr("The steps of a node cannot be repeated. Only "
-                                                    "the status is read: no messages, no checks")
-                                    : RunStatus::tr("The nodes hold %1, more than %2. Only their "
-                                                    "status is read: no messages, no checks")
+        return following.bytes == 0 ? RunStatus::tr("A node's steps cannot be replayed. Showing "
+                                                    "status only, without messages or checks")
+                                    : RunStatus::tr("Node state is %1, over the %2 limit. Showing "
+                                                    "status only, without messages or checks")
                                           .arg(size(following.bytes), size(following.mostBytes));
     }
     if (following.kind == Kind::PollsFirst) {
         return following.behind == Duration::zero()
-            ? RunStatus::tr("This is the nodes' status. Messages and checks follow")
-            : RunStatus::tr("This is the nodes' status. Messages and checks are %1 s behind")
+            ? RunStatus::tr("Showing node status. Messages and checks are loading")
+            : RunStatus::tr("Showing node status. Messages and checks are %1 s behind")
                   .arg(following.behind / std::chrono::seconds(1));
     }
     return following.bytes == 0
@@ -69,7 +69,7 @@ RunStatus::RunStatus(const WindowContext& shared, QWidget* parent)
         label->setMinimumWidth(1);
     }
     m_toEnd->setObjectName(QStringLiteral("toEnd"));
-    m_toEnd->setText(tr("To the end"));
+    m_toEnd->setText(tr("Go to end"));
     m_toEnd->setProperty("link", true);
     m_toEnd->setProperty("small", true);
     m_toEnd->setFocusPolicy(Qt::TabFocus);
@@ -102,7 +102,7 @@ void RunStatus::setOpening(bool opening)
 void RunStatus::showModules()
 {
     const auto missing = static_cast<int>(modules::missing().size());
-    m_missing->setText(tr("Parts that are not built yet: %1").arg(missing));
+    m_missing->setText(tr("Modules not built yet: %1").arg(missing));
     m_missing->setToolTip(plainTip(ModuleWatch::missingText()));
     m_missing->setHidden(missing == 0);
 }
@@ -146,7 +146,7 @@ void RunStatus::showActivity()
         std::ranges::count(snapshot.symptoms, trace::Symptom::Level::Alarm, &trace::Symptom::level);
     m_activity->setText(m_opening                           ? tr("Opening…")
                             : !run.isOpen() || !run.trace() ? tr("No run is open")
-                            : playing && !snapshot.running  ? tr("Replaying the recorded part")
+                            : playing && !snapshot.running  ? tr("Replaying recorded events")
                             : snapshot.question             ? tr("Waiting for your answer")
                             : alarms > 0
                             ? tr("%1 · alarms: %2").arg(Wording::status(snapshot)).arg(alarms)
@@ -175,19 +175,20 @@ QString RunStatus::originText() const
             run.snapshot().nodes, [](const auto& node) { return node.whyNoFaults.empty(); });
         return !trace::capabilitiesOf(about).seesRequests
             ? tr("Live: Lightcone only reads the members' status")
-            : takesFaults || run.snapshot().nodes.empty() ? tr("Live: faults act on the real nodes")
-                                                          : tr("Live: no node takes your faults");
+            : takesFaults || run.snapshot().nodes.empty()
+            ? tr("Live: faults act on the real nodes")
+            : tr("Live: no node accepts injected faults");
     }
     if (run.can().endProcesses) {
         return tr("Requests and faults come from seed %1").arg(about.seed);
     }
     if (trace::capabilitiesOf(about).readsLines) {
-        return tr("Read from files: nothing is running");
+        return tr("Imported from logs: nothing is running");
     }
     if (run.isRecorded()) {
-        return tr("A recording: nothing is running");
+        return tr("Trace: nothing is running");
     }
-    return !run.can().repeat ? tr("A simulation: the real nodes are not touched")
+    return !run.can().repeat ? tr("Simulation: the real nodes are not affected")
                              : tr("Every run replays exactly from seed %1").arg(about.seed);
 }
 

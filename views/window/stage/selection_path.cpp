@@ -29,7 +29,7 @@ SelectionPath::SelectionPath(const common::theme::Theme& theme, common::run::Run
     auto* button = new QToolButton(this);
     button->setObjectName(QStringLiteral("leaveSelection"));
     button->setText(tr("Back"));
-    button->setToolTip(tr("Leaves the selection (Esc)"));
+    button->setToolTip(tr("Clears the selection (Esc)"));
     button->setProperty("link", true);
     button->setFocusPolicy(Qt::TabFocus);
     auto policy = button->sizePolicy();
@@ -88,7 +88,7 @@ void SelectionPath::refresh()
 {
     const auto levels = m_run.selection().path();
     QString html;
-    auto label = !m_run.trace() ? QString() : levels.empty() ? tr("The whole run") : tr("Run");
+    auto label = !m_run.trace() ? QString() : levels.empty() ? tr("Whole run") : tr("Run");
     for (std::size_t depth = 0; depth < levels.size(); ++depth) {
         html += QStringLiteral("<a href=\"%1\" style=\"color:%2; text-decoration:none\">%3</a> › ")
                     .arg(QString::number(depth), m_theme.colour(render::Ink::Calm).name(), label);

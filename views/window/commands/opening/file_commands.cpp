@@ -90,11 +90,11 @@ FileCommands::FileCommands(const WindowContext& shared, Actions& actions, QWidge
     actions.begin(tr("File"));
     actions.add("open", tr("&Open…"), {QKeySequence::Open}, [this] { askOpen(); });
     actions.add("recover", tr("Recover unsaved work…"), {}, [this] { emit recoveryWanted(); });
-    actions.add("reload", tr("Run it from the star&t again"), {Qt::CTRL | Qt::Key_R},
+    actions.add("reload", tr("Rerun from the star&t"), {Qt::CTRL | Qt::Key_R},
                 [this] { reload(); });
-    actions.add("saveScenario", tr("&Save the session"), {QKeySequence::Save}, [this] { save(); });
-    actions.add("saveScenarioAs", tr("Save the session &as…"), {}, [this] { saveSession(true); });
-    actions.add("saveRun", tr("Save the recor&ded run…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_S},
+    actions.add("saveScenario", tr("&Save session"), {QKeySequence::Save}, [this] { save(); });
+    actions.add("saveScenarioAs", tr("Save session &as…"), {}, [this] { saveSession(true); });
+    actions.add("saveRun", tr("Save recor&ded trace…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_S},
                 [this] { saveBranch(session::Branch(m_shared.run.snapshot().branch())); });
 }
 
@@ -121,7 +121,7 @@ void FileCommands::askOpen()
 {
     open(common::run::fileSetOf(QFileDialog::getOpenFileNames(
         &m_window, tr("Open"), folder(),
-        tr("All files (*);;Scenarios (*.scenario);;Recorded runs (*.lightcone *.flight)"))));
+        tr("All files (*);;Scenarios (*.scenario);;Traces (*.lightcone *.flight)"))));
 }
 
 void FileCommands::open(const QString& wanted)
@@ -299,11 +299,11 @@ void FileCommands::fillRecent(QMenu& menu)
         action->setToolTip(plainTip(path));
     }
     if (recent.isEmpty()) {
-        menu.addAction(tr("None yet"))->setEnabled(false);
+        menu.addAction(tr("No recent files"))->setEnabled(false);
         return;
     }
     menu.addSeparator();
-    menu.addAction(tr("Forget them"), this, [this] {
+    menu.addAction(tr("Clear list"), this, [this] {
         m_shared.settings.forgetRecent();
         emit recentChanged();
     });
@@ -338,7 +338,7 @@ bool FileCommands::saveBranches()
 /// Empty if the user cancels.
 QString FileCommands::chooseSessionPath(bool askName)
 {
-    const auto title = tr("Save the session");
+    const auto title = tr("Save session");
     const auto known = m_sessionFile.path;
     auto suggested = known.isEmpty() ? suggestedFile(m_path) + ".scenario" : known;
     if (known.isEmpty() && QFileInfo::exists(suggested)) { // usually the scenario that was opened
@@ -371,14 +371,14 @@ QString FileCommands::chooseSessionPath(bool askName)
 
 bool FileCommands::saveSession(bool askName)
 {
-    const auto title = tr("Save the session");
+    const auto title = tr("Save session");
     auto text = m_shared.run.session().asSession(m_shared.cursor.event());
     if (text) {
         *text = session::withSelection(*text, m_shared.run.selection().saved());
     }
     if (text && text->size() > session::mostScenarioBytes) {
-        text = fail(tr("This session needs more than the 1 MiB that a scenario can have: remove a "
-                       "branch, or save each as a recorded run.")
+        text = fail(tr("This session exceeds the 1 MiB limit for scenario files. Remove a branch, "
+                       "or save each branch as a trace.")
                         .toStdString());
     }
     const auto path = text ? chooseSessionPath(askName) : QString();
@@ -396,12 +396,13 @@ bool FileCommands::saveSession(bool askName)
     if (m_shared.run.can().repeat) {
         announce(path,
                  several ? tr("Saved as %1, with all branches.")
-                         : tr("Saved as %1. It replays exactly this run."));
+                         : tr("Saved as %1. The scenario replays this run exactly."));
     } else {
         announce(path,
-                 several ? tr("Saved as %1. It causes the faults of this branch at the same times. "
-                              "Other branches can only be saved as recorded runs.")
-                         : tr("Saved as %1. It causes the same faults at the same times."));
+                 several
+                     ? tr("Saved as %1. The scenario injects this branch's faults at the same "
+                          "times. Other branches can only be saved as traces.")
+                     : tr("Saved as %1. The scenario injects the same faults at the same times."));
     }
     return true;
 }
@@ -410,13 +411,13 @@ bool FileCommands::saveBranch(const session::Branch& branch)
 {
     auto& run = m_shared.run;
     const auto title = run.snapshot().branches.size() > 1
-        ? tr("Save the recorded run of the branch %1").arg(q(branch.name))
-        : tr("Save the recorded run");
+        ? tr("Save trace of branch %1").arg(q(branch.name))
+        : tr("Save trace");
     const bool isCurrent = branch.id == run.snapshot().current;
     const auto name = suggestedFile(m_path)
         + (isCurrent ? QString() : QStringLiteral("-%1").arg(branch.id.value));
     const auto path = dialogs::exports::askWhere(&m_window, title, name + ".lightcone",
-                                                 tr("Recorded runs (*.lightcone)"));
+                                                 tr("Traces (*.lightcone)"));
     if (path.isEmpty()) {
         return false;
     }
@@ -481,13 +482,12 @@ bool FileCommands::mayLeave()
     const bool records = !UnsavedWork::fitsInAScenario(m_shared.run);
     QMessageBox box(QMessageBox::Question, tr("Unsaved changes"),
                     records && !m_shared.run.isRecorded()
-                        ? tr("A run of real nodes cannot be repeated. Save its recording?")
+                        ? tr("A run of real nodes cannot be reproduced. Save its trace?")
                         : records
-                        ? tr("Your changes to this recording are not saved. Save it?")
+                        ? tr("Your changes to this trace are not saved. Save the trace?")
                         : tr("Your actions, branches or notes are not saved. Save the session?"),
                     QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, &m_window);
-    box.button(QMessageBox::Save)
-        ->setText(records ? tr("Save the recording…") : tr("Save the session"));
+    box.button(QMessageBox::Save)->setText(records ? tr("Save trace…") : tr("Save session"));
     box.button(QMessageBox::Discard)->setText(tr("Discard"));
     box.button(QMessageBox::Cancel)->setText(tr("Cancel"));
     switch (box.exec()) {

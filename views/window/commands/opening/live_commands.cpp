@@ -159,7 +159,7 @@ void LiveCommands::connectTo(real::cluster::ConnectPlan plan, const QString& tit
 /// Asks until the passphrase opens the key. Returns false if the user cancels.
 bool LiveCommands::unlock(const std::string& key, std::string& passphrase)
 {
-    auto question = tr("The key %1 is encrypted. Its passphrase:").arg(q(key));
+    auto question = tr("The key %1 is encrypted. Enter its passphrase:").arg(q(key));
     bool accepted = true;
     while (accepted
            && modules::loaded<real::cluster::Module>().needsPassphrase(
@@ -167,7 +167,7 @@ bool LiveCommands::unlock(const std::string& key, std::string& passphrase)
         passphrase = QInputDialog::getText(&m_window, tr("Passphrase"), question,
                                            QLineEdit::Password, {}, &accepted)
                          .toStdString();
-        question = tr("That passphrase is wrong. Try again:");
+        question = tr("Wrong passphrase. Try again:");
     }
     return accepted;
 }
@@ -197,11 +197,11 @@ void LiveCommands::offerInterrupted()
     }
     QMessageBox box(
         QMessageBox::Question, tr("Flight recorder"),
-        tr("Lightcone ended unexpectedly at %1, while it watched %2. Open what it had seen?")
+        tr("Lightcone quit unexpectedly at %1 while monitoring %2. Open the recorded trace?")
             .arg(dialogs::connect::writtenAt(*entry), q(entry->cluster)),
         QMessageBox::Yes | QMessageBox::No, &m_window);
     box.setTextFormat(Qt::PlainText);
-    box.setInformativeText(tr("You can also open it later under File, Flight recorder."));
+    box.setInformativeText(tr("You can also open the trace later under File ▸ Flight recorder."));
     box.setDefaultButton(QMessageBox::Yes);
     const bool wanted = box.exec() == QMessageBox::Yes;
     session::acknowledge(*entry);
@@ -255,26 +255,26 @@ void LiveCommands::startCluster(const dialogs::connect::StartPlan& plan)
     program = program.isEmpty() ? QStandardPaths::findExecutable(name) : program;
     const auto title = tr("Start a real cluster here");
     if (program.isEmpty()) {
-        QMessageBox::warning(
-            &m_window, title,
-            tr("The program lightcone-node was not found, neither beside this "
-               "program nor in PATH. If installer/run is still building, try again soon."));
+        QMessageBox::warning(&m_window, title,
+                             tr("lightcone-node was not found next to this program or in PATH. If "
+                                "installer/run is still building, try again soon."));
         return;
     }
     m_shared.settings.started(plan);
     const auto onEnded = [self = QPointer(this)](const std::string& node, bool killed,
                                                  const std::string& why) {
         QMetaObject::invokeMethod(qApp, [=] {
-            const auto reason = killed ? tr("it was killed")
-                : why.empty()          ? tr("it said nothing")
+            const auto reason = killed ? tr("the process was killed")
+                : why.empty()          ? tr("no error message")
                                        : q(why);
             if (self) {
-                emit self->warned(tr("%1 ended: %2").arg(q(node), reason));
+                emit self->warned(tr("%1 exited: %2").arg(q(node), reason));
             }
         });
     };
     Result<real::cluster::ConnectPlan> started(fail("not started"));
-    dialogs::general::ProgressTask work(&m_window, tr("Making certificates and configurations…"));
+    dialogs::general::ProgressTask work(&m_window,
+                                        tr("Generating certificates and configuration files…"));
     work.run([&](const Progress&) {
         started = modules::loaded<real::cluster::Module>().startLocalCluster(
             {program.toStdString(), plan.directory.toStdString(), plan.protocol.toStdString(),

@@ -50,9 +50,8 @@ bool complainOfLogs(QWidget& window, const QString& title, const QString& senten
     QMessageBox box(QMessageBox::Warning, title, {}, QMessageBox::Ok, &window);
     box.setTextFormat(Qt::PlainText);
     box.setText(sentence);
-    const auto* mapping = isText
-        ? box.addButton(LogCommands::tr("How this log is read…"), QMessageBox::ActionRole)
-        : nullptr;
+    const auto* mapping =
+        isText ? box.addButton(LogCommands::tr("Log mapping…"), QMessageBox::ActionRole) : nullptr;
     box.setDefaultButton(QMessageBox::Ok);
     box.exec();
     return mapping != nullptr && box.clickedButton() == mapping;
@@ -86,8 +85,8 @@ LogCommands::LogCommands(const WindowContext& shared, Actions& actions, FileComm
     actions.begin(tr("File"));
     actions.add("openLogs", tr("Open &logs…"), {}, [this] { askLogs(); });
     actions.add("openFolder", tr("Open a folder of logs…"), {}, [this] { askFolder(); });
-    actions.add("mapping", tr("How this log is read…"), {}, [this] { changeMapping(); });
-    actions.add("chooseRun", tr("Another run of this log…"), {}, [this] { changeRun(); });
+    actions.add("mapping", tr("Log mapping…"), {}, [this] { changeMapping(); });
+    actions.add("chooseRun", tr("Choose another run in this log…"), {}, [this] { changeRun(); });
     actions.need(real::logs::Module::name, {"openLogs", "openFolder"});
     connect(&files, &FileCommands::logsWanted, this, &LogCommands::open);
     connect(&files, &FileCommands::logPasted, this, &LogCommands::openText);
@@ -141,11 +140,12 @@ void LogCommands::refresh()
     const auto& trace = m_shared.run.trace();
     const auto why = m_open ? QString()
         : trace && trace::capabilitiesOf(trace->about()).readsLines
-        ? (m_digester.isFollowing() ? tr("Read the logs once for that.")
-                                    : tr("Open the log itself, not its saved run."))
+        ? (m_digester.isFollowing()
+               ? tr("Not available while following logs. Reopen them without following.")
+               : tr("Open the original log, not a trace saved from it."))
         : tr("Open a log first.");
     m_actions.allow("mapping", true, why);
-    m_actions.allow("chooseRun", true, runs() == 1 ? tr("These files hold one run.") : why);
+    m_actions.allow("chooseRun", true, runs() == 1 ? tr("These files contain only one run.") : why);
 }
 
 void LogCommands::askLogs()
@@ -232,7 +232,8 @@ Result<void> LogCommands::readFiles(Logs& logs, const Progress& progress)
     }
     if (paths.empty()) {
         return fail(
-            tr("A mapping says how logs are read: open it together with them.").toStdString());
+            tr("A mapping file describes how to parse logs. Open it together with the log files.")
+                .toStdString());
     }
     auto inputs = importModule().readInputs(paths, progress);
     if (!inputs) {
@@ -391,7 +392,7 @@ bool LogCommands::askRun(Logs& logs)
 {
     QDialog dialog(&m_window);
     dialog.setObjectName(QStringLiteral("runs"));
-    dialog.setWindowTitle(tr("Which run?"));
+    dialog.setWindowTitle(tr("Choose a run"));
     auto* list = new QTreeWidget(&dialog);
     list->setAccessibleName(dialog.windowTitle());
     list->setRootIsDecorated(false);
@@ -409,7 +410,7 @@ bool LogCommands::askRun(Logs& logs)
             {each.report.name.empty() ? tr("Run %1").arg(number) : q(each.report.name),
              Wording::count(each.report.lines), Wording::count(each.trace->about().members.size()),
              verdict == analysis::checkers::Standing::Holds
-                 ? tr("nothing found")
+                 ? tr("no findings")
                  : panels::logs::Findings::nameOf(verdict)});
         if (verdict == analysis::checkers::Standing::Broken) {
             row->setForeground(3, m_shared.theme.colour(render::Ink::Bad));

@@ -35,7 +35,7 @@ ProgramCommands::ProgramCommands(const WindowContext& shared, Actions& actions, 
     actions.need(real::programs::Module::name, {"ownNodes"});
     actions.add("firstNode", tr("Your &first node"), {}, [this] { showFirstNode(); });
     actions.begin(tr("Run"));
-    actions.add("judge", tr("Heal and &judge now"), {Qt::CTRL | Qt::SHIFT | Qt::Key_J}, [this] {
+    actions.add("judge", tr("&Heal and check now"), {Qt::CTRL | Qt::SHIFT | Qt::Key_J}, [this] {
         m_shared.transport.toEnd();
         m_shared.run.act("stop");
         m_shared.transport.play();
@@ -150,7 +150,7 @@ bool ProgramCommands::start(const real::programs::ProgramPlan& plan, bool watche
         const auto kept = repeats ? repeated->worst : shrunk ? shrunk->failing : nullptr;
         return kept ? module.openKeptRun(plan, *kept) : module.startPrograms(plan);
     };
-    const auto doing = repeats ? tr("Repeating the small run…") : tr("Starting the run…");
+    const auto doing = repeats ? tr("Repeating the shrunk run…") : tr("Starting the run…");
     if (!m_files.replaceRun({{}, doing, tr("The run cannot start"), open})) {
         return false;
     }

@@ -66,13 +66,12 @@ StartCommands::StartCommands(const WindowContext& shared, Actions& actions, File
         shared.theme,
         std::vector<pages::start::Way>{
             {actions["newRun"], tr("New run"), tr("Choose a protocol, nodes and settings")},
-            {actions["ownNodes"], tr("Run my own nodes"),
-             tr("A program of yours, in any language")},
+            {actions["ownNodes"], tr("Run my own nodes"), tr("Your program, in any language")},
             {actions["startCluster"], tr("Start a real cluster"),
-             tr("Real processes, sockets and disks, here")},
+             tr("Local processes, sockets and disks")},
             {actions["connect"], tr("Connect to nodes"), tr("Watch a cluster on other machines")},
             {actions["openLogs"], tr("Open logs"), tr("etcd, Jepsen, traces, or any text log")},
-            {actions["open"], tr("Open"), tr("A scenario or a recorded run")}},
+            {actions["open"], tr("Open"), tr("A scenario or a trace file")}},
         &window);
     m_page->hide();
     window.installEventFilter(this);

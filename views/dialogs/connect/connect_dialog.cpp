@@ -71,21 +71,20 @@ void ConnectDialog::makeOwnForm(const Remembered& last)
     auto& form = *FormFields::formOf(*m_own);
     m_file =
         FormFields::file(form, tr("Cluster &file"), tr("Clusters (*.toml);;All files (*)"), "file");
-    m_file->setPlaceholderText(tr("operator/cluster.toml, as lightcone-node init writes it"));
+    m_file->setPlaceholderText(tr("operator/cluster.toml, created by lightcone-node init"));
     auto* either =
-        new QLabel(tr("or, without such a file, the address of one node's control port:"), this);
+        new QLabel(tr("Without a cluster file, enter the address of a node's control port:"), this);
     either->setProperty("kind", "muted");
     form.addRow(either);
     m_addresses =
         FormFields::text(form, tr("&Addresses"), QStringLiteral("127.0.0.1:7201"), "addresses");
-    m_authority = FormFields::pemFile(form, tr("A&uthority"), "authority");
+    m_authority = FormFields::pemFile(form, tr("CA cert&ificate"), "authority");
     m_certificate = FormFields::pemFile(form, tr("&Certificate"), "certificate");
     m_key = FormFields::pemFile(form, tr("&Key"), "key");
-    m_token = FormFields::text(
-        form, tr("&Token"),
-        tr("only on this machine and without certificates; it is not remembered"), "token");
+    m_token = FormFields::text(form, tr("&Token"),
+                               tr("for local nodes without certificates; not saved"), "token");
     m_token->setEchoMode(QLineEdit::Password);
-    m_oldest = new QCheckBox(tr("Start with the oldest events that the nodes &remember"), this);
+    m_oldest = new QCheckBox(tr("Start with the oldest events that the nodes &retain"), this);
     form.addRow(m_oldest);
     m_file->setText(last.file);
     m_addresses->setText(last.addresses);
@@ -97,7 +96,7 @@ void ConnectDialog::makeOwnForm(const Remembered& last)
 
 void ConnectDialog::makeWatchForms(const Remembered& last)
 {
-    m_system->setAccessibleName(tr("What the nodes run"));
+    m_system->setAccessibleName(tr("Protocol or system"));
     m_system->addItem(tr("Lightcone's own nodes"));
     const auto module = modules::load<real::systems::Module>();
     const auto environment = [](const std::string& name) {
@@ -176,7 +175,7 @@ QString ConnectDialog::wrong() const
     const int given = static_cast<int>(!now.authority.isEmpty())
         + static_cast<int>(!now.certificate.isEmpty()) + static_cast<int>(!now.key.isEmpty());
     if (given != 0 && given != 3) {
-        return tr("An authority, a certificate and its key are needed together.");
+        return tr("TLS needs a CA certificate, a certificate and its key. Enter all three.");
     }
     return FormFields::whyNoFiles({now.authority, now.certificate, now.key});
 }

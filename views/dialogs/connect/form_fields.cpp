@@ -80,7 +80,7 @@ QString FormFields::whyNoFiles(const QStringList& paths)
 {
     for (const auto& path : paths) {
         if (!path.isEmpty() && !QFileInfo(path).isFile()) {
-            return tr("There is no file %1.").arg(path);
+            return tr("The file %1 does not exist.").arg(path);
         }
     }
     return {};

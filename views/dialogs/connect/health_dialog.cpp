@@ -18,7 +18,7 @@ HealthDialog::HealthDialog(const common::theme::Theme& theme,
     : QDialog(parent)
     , m_theme(theme)
     , m_monitor(modules::loaded<real::cluster::Module>().monitorCluster(plan))
-    , m_verdict(new QLabel(tr("Asking the nodes…"), this))
+    , m_verdict(new QLabel(tr("Querying the nodes…"), this))
     , m_members(new QTreeWidget(this))
     , m_problems(new QLabel(this))
     , m_request(new QLineEdit(this))
@@ -39,7 +39,7 @@ HealthDialog::HealthDialog(const common::theme::Theme& theme,
     m_problems->setObjectName("problems");
     m_answer->setObjectName("answer");
     m_members->setHeaderLabels({tr("Node"), tr("Role"), tr("Term"), tr("Committed"), tr("Lag"),
-                                tr("Data"), tr("Free"), tr("Up for"), tr("Version")});
+                                tr("Data"), tr("Free"), tr("Uptime"), tr("Version")});
     m_members->setAccessibleName(tr("Members"));
     m_members->setRootIsDecorated(false);
     m_members->setSelectionMode(QAbstractItemView::NoSelection);
@@ -75,7 +75,7 @@ void HealthDialog::refresh()
     m_send->setEnabled(!report.asking);
     constexpr int longestAnswer = 500;
     const auto answer = q(report.answer);
-    m_answer->setText(report.asking                       ? tr("Waiting for the answer…")
+    m_answer->setText(report.asking                       ? tr("Waiting for the response…")
                           : answer.size() > longestAnswer ? answer.left(longestAnswer) + u'…'
                                                           : answer);
     if (!report.health) {
@@ -83,14 +83,14 @@ void HealthDialog::refresh()
     }
     const auto& health = *report.health;
     const bool good = health.problems.empty();
-    auto verdict =
-        (!good                          ? tr("Cluster %1 needs attention.")
-             : health.unchecked.empty() ? tr("Cluster %1 is healthy.")
-                                        : tr("Cluster %1 is healthy as far as it was checked."))
-            .arg(q(health.cluster));
+    auto verdict = (!good ? tr("Cluster %1 needs attention.")
+                        : health.unchecked.empty()
+                        ? tr("Cluster %1 is healthy.")
+                        : tr("Cluster %1 is healthy, but some checks were skipped."))
+                       .arg(q(health.cluster));
     if (const auto* leader = health.member(health.leader)) {
         verdict += u' '
-            + tr("%1 has led for %2.")
+            + tr("%1 has been the leader for %2.")
                   .arg(q(leader->name),
                        q(modules::loaded<real::cluster::Module>().ageText(
                            leader->status.roleSeconds)));
@@ -114,7 +114,7 @@ void HealthDialog::refresh()
     }
     for (const auto& each : health.symptoms) {
         if (each.level == trace::Symptom::Level::Unwatched) {
-            problems << tr("Not watched: %1").arg(said(each.text));
+            problems << tr("Not monitored: %1").arg(said(each.text));
         }
     }
     for (const auto& check : health.unchecked) {
@@ -140,7 +140,7 @@ void HealthDialog::showMembers(const real::cluster::ClusterHealth& health)
         const bool down = !member.whyDown.empty();
         const QStringList cells{
             q(member.name),
-            member.removed ? tr("removed") : down ? tr("not reached") : q(status.role),
+            member.removed ? tr("removed") : down ? tr("unreachable") : q(status.role),
             q(status.term),
             count(status.committed),
             count(member.lag),

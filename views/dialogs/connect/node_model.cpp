@@ -77,9 +77,9 @@ QString NodeModel::stateText(const LiveNode& node) const
     case LiveNode::State::Connected:
         return tr("connected");
     case LiveNode::State::Silent:
-        return tr("silent");
+        return tr("unresponsive");
     case LiveNode::State::Unreachable:
-        return tr("not reached");
+        return tr("unreachable");
     case LiveNode::State::Ended:
         return tr("not running");
     case LiveNode::State::Refused:
@@ -94,8 +94,9 @@ QString NodeModel::tip(const LiveNode& node) const
     if (!node.why.empty()) {
         lines << q(node.why);
     }
-    lines << (node.whyNoFaults.empty() ? tr("Faults can be injected.")
-                                       : tr("No faults: %1").arg(q(node.whyNoFaults)));
+    lines << (node.whyNoFaults.empty()
+                  ? tr("Faults can be injected.")
+                  : tr("Faults cannot be injected: %1").arg(q(node.whyNoFaults)));
     return lines.join(QLatin1Char('\n'));
 }
 
@@ -147,7 +148,7 @@ QVariant NodeModel::headerData(int section, Qt::Orientation orientation, int rol
     case Address:
         return tr("Address");
     case Offset:
-        return tr("Clock ahead");
+        return tr("Clock skew");
     case Age:
         return tr("Polled");
     default:

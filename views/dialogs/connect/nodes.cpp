@@ -20,8 +20,8 @@ Nodes::Nodes(const common::theme::Theme& theme, common::run::RunView& run, QWidg
     , m_run(run)
     , m_model(theme)
     , m_list(new QTreeView(this))
-    , m_none(new QLabel(tr("No real nodes are connected. Use the File menu to connect to some or "
-                           "to start a cluster."),
+    , m_none(new QLabel(tr("No real nodes are connected. Use the File menu to connect to a cluster "
+                           "or to start one."),
                         this))
     , m_notes(new QLabel(this))
     , m_log(new ProgramLog(theme, run, this))
@@ -106,7 +106,7 @@ QStringList Nodes::notes() const
         for (const auto& remark : m_run.snapshot().remarks) { // it counts the other bytes
             lines << common::run::Wording::said(about, remark.text);
         }
-        return lines.size() > 1 ? lines : lines << tr("All bytes on the links were understood.");
+        return lines.size() > 1 ? lines : lines << tr("All traffic on the links was decoded.");
     }
     const bool areLogs = trace::capabilitiesOf(about).readsLines;
     if (!areLogs && trace::capabilitiesOf(about).seesRequests) {

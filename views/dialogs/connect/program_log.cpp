@@ -36,9 +36,9 @@ ProgramLog::ProgramLog(const common::theme::Theme& theme, common::run::RunView& 
     , m_text(new QPlainTextEdit(this))
 {
     using common::theme::Space;
-    m_node->setAccessibleName(tr("Whose log is shown"));
+    m_node->setAccessibleName(tr("Node whose log is shown"));
     m_node->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_filter->setPlaceholderText(tr("Only lines with this text"));
+    m_filter->setPlaceholderText(tr("Filter lines by text"));
     m_filter->setAccessibleName(m_filter->placeholderText());
     m_filter->setClearButtonEnabled(true);
     m_text->setReadOnly(true);

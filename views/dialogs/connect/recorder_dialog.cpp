@@ -36,10 +36,11 @@ RecorderDialog::RecorderDialog(common::run::RunView& run, std::filesystem::path 
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Flight recorder"));
-    auto* note = new QLabel(tr("Real nodes are recorded in %1 while you watch them. Parts beyond 1 "
-                               "GiB or 7 days are removed. Kept files stay.")
-                                .arg(q(m_folder.string())),
-                            this);
+    auto* note = new QLabel(
+        tr("Real nodes are recorded in %1 while you watch them. Old segments are deleted after 7 "
+           "days, or when the total exceeds 1 GiB. Files kept by a trigger are not deleted.")
+            .arg(q(m_folder.string())),
+        this);
     note->setProperty("kind", "muted");
     for (auto* label : {note, m_status}) {
         label->setTextFormat(Qt::PlainText);
@@ -127,14 +128,15 @@ void RecorderDialog::refresh()
     const auto* watch = watchOf(m_run);
     const auto status = watch != nullptr ? watch->recorder() : session::RecorderStatus{};
     m_trigger->setEnabled(watch != nullptr);
-    m_status->setText(
-        !m_error.isEmpty()            ? m_error
-            : watch == nullptr        ? tr("Connect to real nodes to set a trigger.")
-            : !status.problem.empty() ? q(status.problem)
-            : !status.keeping.empty() ? tr("Keeping the events around: %1").arg(q(status.keeping))
-            : status.trigger.query.empty()
-            ? tr("Events are kept when a check fails.")
-            : tr("Events are kept when a check fails, and when: %1").arg(q(status.trigger.query)));
+    m_status->setText(!m_error.isEmpty()            ? m_error
+                          : watch == nullptr        ? tr("Connect to real nodes to set a trigger.")
+                          : !status.problem.empty() ? q(status.problem)
+                          : !status.keeping.empty()
+                          ? tr("Keeping the events around: %1").arg(q(status.keeping))
+                          : status.trigger.query.empty()
+                          ? tr("Events are kept when a check fails.")
+                          : tr("Events are kept when a check fails, or when this query holds: %1")
+                                .arg(q(status.trigger.query)));
     const auto* entry = chosen();
     m_open->setEnabled(entry != nullptr);
     m_remove->setEnabled(entry != nullptr && entry->kind != FlightEntry::Kind::Growing);
@@ -144,8 +146,8 @@ void RecorderDialog::showFiles()
 {
     const auto before = chosen() != nullptr ? chosen()->path : std::filesystem::path();
     m_entries = session::flightEntries(m_folder);
-    const std::array kinds{tr("A part of a run"), tr("Being recorded"),
-                           tr("The last part before a crash"), tr("Kept around a trigger")};
+    const std::array kinds{tr("Segment of a run"), tr("Being recorded"),
+                           tr("Last segment before a crash"), tr("Kept around a trigger")};
     int row = 0;
     QTreeWidgetItem* current = nullptr;
     for (const auto& entry : m_entries) {

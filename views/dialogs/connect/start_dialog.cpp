@@ -83,7 +83,7 @@ StartDialog::StartDialog(const common::theme::Theme& /*theme*/, std::vector<Offe
     , m_note(new QLabel(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Start a real cluster here"));
+    setWindowTitle(tr("Start a real cluster on this machine"));
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
     column->setSpacing(Space::medium);
@@ -94,7 +94,7 @@ StartDialog::StartDialog(const common::theme::Theme& /*theme*/, std::vector<Offe
     }
     m_note->setObjectName(QStringLiteral("note"));
     m_note->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_protocol->setAccessibleName(tr("What the nodes run"));
+    m_protocol->setAccessibleName(tr("Protocol or system"));
     m_protocol->setMaxVisibleItems(20);
     column->addWidget(m_protocol);
     column->addWidget(m_what);
@@ -159,8 +159,8 @@ void StartDialog::makeSystemForms(const std::vector<real::systems::SystemOffer>&
     }
     for (const auto& offer : systems) {
         const auto title = common::run::Glossary::text(offer.card->id, offer.card->title);
-        m_protocol->addItem(offer.missing.empty() ? tr("%1, the real program").arg(title)
-                                                  : tr("%1, not installed").arg(title),
+        m_protocol->addItem(offer.missing.empty() ? tr("%1 (real system)").arg(title)
+                                                  : tr("%1 (not installed)").arg(title),
                             q(offer.card->id));
         auto* form = m_systems.emplace_back(new SystemForm(offer, last, this));
         layout()->addWidget(form);
@@ -228,28 +228,27 @@ void StartDialog::check()
         form->setHidden(system == nullptr || form != system);
     }
     if (system != nullptr) {
-        m_what->setText(
-            tr("The unchanged programs on this machine, with a proxy on each link. They "
-               "end when another run is opened or the window closes, and their data is "
-               "removed."));
+        m_what->setText(tr(
+            "Runs the unmodified system on this machine, with a proxy on each link. When you open "
+            "another run or close the window, its processes stop and its data is deleted."));
         m_note->setText(system->note());
         common::theme::makeRoom(*this);
         m_go->setEnabled(system->plan().has_value());
         return;
     }
-    m_what->setText(tr("Real processes on this machine, with real sockets and disks. They end when "
-                       "another run is opened or the window closes; their data stays."));
+    m_what->setText(tr("Runs real processes on this machine, with real sockets and disks. When you "
+                       "open another run or close the window, they stop and their data is kept."));
     const auto wanted = plan();
     const auto& directory = wanted.directory;
     const bool full = !suits(directory, wanted);
     const bool again = !full && hasFiles(directory);
     m_nodes->setEnabled(wanted.nodes != 0);
     const bool absolute = QDir::isAbsolutePath(directory);
-    m_note->setText(again ? tr("The cluster in this directory is restarted with its data.")
-                        : full
-                        ? tr("This directory contains other files: choose an empty or a new one.")
-                        : !absolute ? tr("Choose a directory.")
-                                    : tr("Certificates and data of the nodes will be there."));
+    m_note->setText(
+        again      ? tr("The cluster in this directory is restarted with its data.")
+            : full ? tr("This directory contains other files. Choose an empty or new directory.")
+            : !absolute ? tr("Choose a directory.")
+                        : tr("The nodes' certificates and data will be stored in this directory."));
     common::theme::makeRoom(*this);
     m_go->setEnabled(absolute && !full && !m_offers.empty());
 }

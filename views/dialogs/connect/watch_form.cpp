@@ -30,13 +30,12 @@ WatchForm::WatchForm(real::systems::Watchable system, const RememberedWatch& las
         label->setWordWrap(true);
         form.addRow(label);
     };
-    note(
-        tr("Lightcone only reads the members' status, twice a second. It writes nothing, causes no "
-           "fault, and sees neither their messages nor your data."));
+    note(tr("Lightcone only reads the members' status, twice a second. It writes nothing, injects "
+            "no faults, and sees neither their messages nor your data."));
     m_addresses = FormFields::text(form, tr("&Addresses"), q(m_system.example), "endpoints");
     m_user = FormFields::text(form, tr("Us&er"), {}, "user");
-    m_password = FormFields::text(form, tr("&Password"), tr("it is not remembered"), "password");
-    auto mnemonics = QStringLiteral("AEPUCKRMN"); // of the other fields, and Connect
+    m_password = FormFields::text(form, tr("&Password"), tr("not saved"), "password");
+    auto mnemonics = QStringLiteral("AEPICKRMN"); // of the other fields, and Connect
     const auto ownField = [&](const real::systems::Watchable::Field& field, const char* name) {
         const auto title = FormFields::titleOf(m_system.id, field.title, mnemonics);
         auto* edit = FormFields::text(form, title,
@@ -48,15 +47,14 @@ WatchForm::WatchForm(real::systems::Watchable system, const RememberedWatch& las
     m_group = ownField(m_system.group, "group");
     m_password->setEchoMode(QLineEdit::Password);
     m_otherPassword->setEchoMode(QLineEdit::Password);
-    m_authority = FormFields::pemFile(form, tr("A&uthority"), "watchAuthority");
-    m_authority->setPlaceholderText(tr("for TLS; without one, those of this machine"));
+    m_authority = FormFields::pemFile(form, tr("CA cert&ificate"), "watchAuthority");
+    m_authority->setPlaceholderText(tr("for TLS; default: this machine's trusted CAs"));
     m_certificate = FormFields::pemFile(form, tr("&Certificate"), "watchCertificate");
     m_key = FormFields::pemFile(form, tr("&Key"), "watchKey");
     m_serverName =
         FormFields::text(form, tr("Se&rver name"),
                          tr("only if the certificates do not name the hosts"), "serverName");
-    m_finds =
-        new QCheckBox(tr("Also ask the &members that they name, with the same password"), this);
+    m_finds = new QCheckBox(tr("Also poll discovered &members, with the same password"), this);
     form.addRow(m_finds);
     form.setRowVisible(m_finds, m_system.namesMembers);
     if (!m_system.variables.empty()) {
@@ -142,13 +140,13 @@ QString WatchForm::wrong() const
 {
     const auto now = plan();
     if (now.addresses.empty()) {
-        return tr("Enter the address at which clients reach one member, or several.");
+        return tr("Enter the client address of at least one member.");
     }
     if (const auto endpoints = endpointsIn(m_system.id, m_addresses->text()); !endpoints) {
         return common::run::Glossary::text(m_system.id, endpoints.error().message);
     }
     if (now.certificate.empty() != now.key.empty()) {
-        return tr("A certificate and its key are needed together.");
+        return tr("Enter both the certificate and its key.");
     }
     return FormFields::whyNoFiles({q(now.authority), q(now.certificate), q(now.key)});
 }

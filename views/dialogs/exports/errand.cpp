@@ -92,7 +92,7 @@ Errand::Errand(Job job, QObject& parent, QObject& receiver,
             m_result = job(progress);
         } catch (const std::bad_alloc&) {
             m_result =
-                fail(Offers::tr("There is too little memory for this export.").toStdString());
+                fail(Offers::tr("There is not enough memory for this export.").toStdString());
         } catch (const std::exception& error) {
             m_result = fail(error.what());
         } catch (const Error& error) {

@@ -36,14 +36,14 @@ ExportDialog::ExportDialog(const common::theme::Theme& theme, common::run::RunVi
     , m_format(new QComboBox(this))
     , m_range(new QComboBox(this))
     , m_filter(new QLineEdit(this))
-    , m_solutions(new QCheckBox(tr("With the solutions of tasks"), this))
+    , m_solutions(new QCheckBox(tr("Include the solutions to tasks"), this))
     , m_path(new QLineEdit(this))
     , m_error(new QLabel(this))
     , m_progress(new QProgressBar(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Export"));
-    m_what->setAccessibleName(tr("What"));
+    m_what->setAccessibleName(tr("What to export"));
     m_what->setFixedWidth(220);
     m_what->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_text->setWordWrap(true);
@@ -94,14 +94,14 @@ void ExportDialog::buildForm()
 {
     m_form->addRow(tr("Format"), m_format);
     m_range->addItems(
-        {tr("The whole run"), tr("What the timeline shows"), tr("Around the cursor")});
+        {tr("The whole run"), tr("The timeline's visible range"), tr("Around the cursor")});
     if (m_run.selection().innerRange()) {
         m_range->addItem(tr("The selection"));
         m_range->setCurrentIndex(static_cast<int>(Range::Selected));
     }
     m_form->addRow(tr("Range"), m_range);
     m_filter->setFont(m_theme.font(render::Typeface::Data, common::theme::Type::small));
-    m_filter->setPlaceholderText(tr("all events, or such as kind == drop"));
+    m_filter->setPlaceholderText(tr("all events; for example: kind == drop"));
     new common::run::WordCompleter(*m_filter, m_run, analysis::query::Scope::Events);
     m_form->addRow(tr("Filter"), m_filter);
     m_solutions->setChecked(true);

@@ -60,8 +60,8 @@ Job figureJob(const common::theme::Theme& theme, const KeptRun& run, const Forma
         }
         Product product{.text = explain::episodes::mermaidOf(*figures, imprint)};
         if (product.text.size() > trace::formats::mostMermaidCharacters) {
-            product.warning = Offers::tr("Written, but Mermaid may refuse a diagram of this "
-                                         "length. A shorter range writes less.");
+            product.warning = Offers::tr(
+                "Exported, but Mermaid may reject a diagram of this length. Try a shorter range.");
         }
         return product;
     };
@@ -113,7 +113,7 @@ std::optional<Offer> Offers::selection() const
         request                           ? tr("The selected request")
             : m_run.selection().episode() ? tr("The selected episode")
                                           : tr("The selected incident"),
-        tr("Its story and its messages, with long waits shortened and repeats folded."));
+        tr("A summary and the messages, with long waits shortened and repeats collapsed."));
     offer.isSuggested = true;
     offer.prepare = [*this, find, run = KeptRun(m_run)](const Choice& choice) {
         return figureJob(m_theme, run, choice.format, find);
@@ -125,7 +125,7 @@ Offer Offers::allEpisodes() const
 {
     auto offer = figureOffer(
         tr("All episodes"),
-        tr("A figure for each. For only one, select an episode or a request before you export."));
+        tr("One diagram per episode. To export only one, select an episode or a request first."));
     offer.takesRange = true;
     offer.prepare = [*this](const Choice& choice) {
         KeptRun kept(m_run);

@@ -85,11 +85,10 @@ Result<Product> exportEvents(const trace::TracePtr& trace, const trace::StateSou
     }
     Product product;
     excerpt.tooLong = [&](std::size_t written, std::size_t most) {
-        product.warning =
-            Offers::tr("Written, but it has %1 characters, and %2 draws at most %3 by default. A "
-                       "shorter range or a filter writes less.")
-                .arg(common::run::Wording::count(written), choice.format.title,
-                     common::run::Wording::count(most));
+        product.warning = Offers::tr("Exported, but the diagram has %1 characters, and %2 draws at "
+                                     "most %3 by default. Try a shorter range or a filter.")
+                              .arg(common::run::Wording::count(written), choice.format.title,
+                                   common::run::Wording::count(most));
     };
     auto out = OutputFile::open(choice.path);
     const auto done = out ? out->finish(format.write(excerpt, out->stream())) : out.error();
@@ -111,7 +110,7 @@ std::vector<Format> Offers::pictureFormats()
 
 Offer Offers::view(const View& shown) const
 {
-    Offer offer{Purpose::Picture, shown.title, tr("As the window draws it."), pictureFormats()};
+    Offer offer{Purpose::Picture, shown.title, tr("As shown in the window."), pictureFormats()};
     offer.takesRange = offer.takesFilter = shown.timeline.has_value();
     offer.canBeCopied = true;
     offer.prepare = [*this, shown,
@@ -158,8 +157,8 @@ Offer Offers::events() const
 Offer Offers::recording(Write write) const
 {
     Offer offer{Purpose::Ticket,
-                tr("Recorded run (.lightcone)"),
-                tr("All events and states of this branch. Others open it in Lightcone."),
+                tr("Trace (.lightcone)"),
+                tr("All events and states of this branch, in a file that Lightcone opens."),
                 {{"Lightcone", "lightcone"}}};
     offer.prepare = [*this](const Choice&) {
         const auto size = tr("Nodes: %1 · Events: %2")
@@ -173,7 +172,7 @@ Offer Offers::recording(Write write) const
 
 Offer Offers::chart(const QString& title, std::function<QImage()> grab, Write write)
 {
-    Offer offer{Purpose::Picture, title, tr("As the window draws it, or its numbers."),
+    Offer offer{Purpose::Picture, title, tr("The chart as shown in the window, or its data."),
                 pictureFormats()};
     offer.formats.push_back({"CSV", "csv"});
     offer.prepare = [grab = std::move(grab)](const Choice&) {

@@ -61,8 +61,9 @@ Result<Product> makeWith(const web::Module& module, Written what, web::Source so
     source.warn = [&](const Error& failure) {
         if (warning.isEmpty()) {
             warning = failure.line == 0
-                ? Offers::tr("Written as a film, because a browser cannot run this protocol.")
-                : Offers::tr("Written, but a line of the lesson fails: %1").arg(q(failure.message));
+                ? Offers::tr("Exported as a replay, because a browser cannot run this protocol.")
+                : Offers::tr("Exported, but a line of the lesson failed: %1")
+                      .arg(q(failure.message));
         }
     };
     if (what == Written::Slides) {
@@ -123,18 +124,18 @@ std::vector<Offer> Offers::pages(const QString& resources, const QString& file) 
     if (m_run.can().repeat) {
         add(Written::Playable,
             {Purpose::Teaching, tr("Playable page"),
-             tr("One file with pictures like these, in which people act in their browser."), html});
+             tr("One file with an interactive simulation that runs in a browser."), html});
     }
     add(Written::Page,
-        {Purpose::Teaching, tr("Web page"),
-         tr("One file that plays pictures like these in a browser."), html});
+        {Purpose::Teaching, tr("Web page"), tr("One file that replays this run in a browser."),
+         html});
     add(Written::Slides,
         {Purpose::Teaching,
          tr("Slides"),
-         tr("They follow the steps of a lesson, or the episodes of any other run."),
+         tr("The slides follow the steps of a lesson, or the episodes of any other run."),
          {{"PDF", "pdf"}}});
     add(Written::Stage,
-        {Purpose::Picture, tr("Nodes and board"), tr("As they are at the cursor."),
+        {Purpose::Picture, tr("Nodes and board"), tr("Their state at the cursor."),
          pictureFormats()});
     add(Written::Slide,
         {Purpose::Picture, tr("One slide"),

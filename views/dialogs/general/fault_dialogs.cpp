@@ -44,8 +44,7 @@ PartitionDialog::PartitionDialog(const trace::About& about, NodeId selected, QWi
     setWindowTitle(tr("Partition"));
     auto* layout = new QVBoxLayout(this);
     layout->setSpacing(Space::small);
-    layout->addWidget(
-        new QLabel(tr("Nodes of different groups can no longer reach each other."), this));
+    layout->addWidget(new QLabel(tr("Nodes in different groups cannot reach each other."), this));
     if (const auto cut = common::run::SystemWords::cut(about); !cut.isEmpty()) {
         auto* label = new QLabel(cut, this);
         label->setWordWrap(true);
@@ -56,7 +55,7 @@ PartitionDialog::PartitionDialog(const trace::About& about, NodeId selected, QWi
     for (std::size_t i = 0; i < about.members.size(); ++i) {
         const auto& member = about.members[i];
         auto* group = new QComboBox(this);
-        group->addItems({tr("Group A"), tr("Group B"), tr("Group C"), tr("Hears everybody")});
+        group->addItems({tr("Group A"), tr("Group B"), tr("Group C"), tr("Reaches all groups")});
         const bool second = selected ? member.id == selected : i >= majority;
         group->setCurrentIndex(second ? 1 : 0);
         m_names.push_back(member.name);
@@ -142,7 +141,7 @@ LinkDialog::LinkDialog(const trace::About& about, NodeId from, NodeId to, QWidge
         box->setDecimals(1);
         connect(box, &QDoubleSpinBox::valueChanged, this, &LinkDialog::refresh);
     }
-    form->addRow(tr("Loss"), m_loss);
+    form->addRow(tr("Packet loss"), m_loss);
     form->addRow(tr("Duplicates"), m_duplicate);
     form->addRow(tr("Reordering"), m_reorder);
     layout->addLayout(form);

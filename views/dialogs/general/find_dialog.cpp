@@ -33,8 +33,8 @@ FindDialog::FindDialog(const common::theme::Theme& theme, common::run::RunView& 
     setWindowTitle(tr("Find a run"));
     m_question->setObjectName("question");
     m_question->setFont(theme.font(render::Typeface::Data, common::theme::Type::body));
-    m_question->setPlaceholderText(tr("any check breaks"));
-    m_question->setAccessibleName(tr("Question"));
+    m_question->setPlaceholderText(tr("any invariant is violated"));
+    m_question->setAccessibleName(tr("Query"));
     new common::run::WordCompleter(*m_question, run, analysis::query::Scope::Both);
     m_bar->setTextVisible(false);
     m_outcome->setObjectName("outcome");
@@ -51,7 +51,7 @@ FindDialog::FindDialog(const common::theme::Theme& theme, common::run::RunView& 
     column->addWidget(m_leavesFaults);
     column->addWidget(m_fromNow);
     column->addLayout(makeStrategy());
-    column->addWidget(new QLabel(tr("At most, in one run:"), this));
+    column->addWidget(new QLabel(tr("Fault budget per run:"), this));
     column->addLayout(makeBudget());
     column->addWidget(m_bar);
     column->addWidget(m_outcome, 1);
@@ -85,7 +85,7 @@ QComboBox* FindDialog::makeAnomaly()
     m_anomaly = new QComboBox(this);
     m_anomaly->setObjectName("anomaly");
     m_anomaly->setAccessibleName(tr("Find a run"));
-    m_anomaly->addItems({tr("Find a run where this holds:"),
+    m_anomaly->addItems({tr("Find a run where this query holds:"),
                          tr("Find a run that loses an acknowledged write"),
                          tr("Find a run whose history is not linearizable"),
                          tr("Find a run that erases a write after disks were restored")});
@@ -101,7 +101,7 @@ QComboBox* FindDialog::makeAnomaly()
 QLayout* FindDialog::makeRecovery()
 {
     m_recovers = new QCheckBox(
-        tr("Instead: where it fails to hold after all faults are repaired, within"), this);
+        tr("Instead: after all faults are repaired, the query does not hold within"), this);
     m_recovers->setObjectName("recovers");
     m_within = new QSpinBox(this);
     m_within->setAccessibleName(m_recovers->text());
@@ -125,10 +125,10 @@ QLayout* FindDialog::makeRecovery()
 QLayout* FindDialog::makeStrategy()
 {
     m_strategy = new QComboBox(this);
-    m_strategy->setAccessibleName(tr("Try:"));
-    m_strategy->addItems({tr("Random runs and orders"), tr("Random runs only"),
-                          tr("Orders, the most usual first"),
-                          tr("All states, of a small cluster")});
+    m_strategy->setAccessibleName(tr("Strategy:"));
+    m_strategy->addItems({tr("Random runs and event orders"), tr("Random runs only"),
+                          tr("Event orders, fewest deviations first"),
+                          tr("All states (small clusters only)")});
     connect(m_strategy, &QComboBox::currentIndexChanged, this, [this](int index) {
         // The usual budget has far too many states. Amounts that the user has changed stay.
         const bool all = static_cast<search::find::Strategy>(index) == search::find::Strategy::All;
@@ -142,7 +142,7 @@ QLayout* FindDialog::makeStrategy()
         }
     });
     auto* row = new QHBoxLayout;
-    row->addWidget(new QLabel(tr("Try:"), this));
+    row->addWidget(new QLabel(tr("Strategy:"), this));
     row->addWidget(m_strategy);
     row->addStretch();
     return row;
@@ -152,9 +152,9 @@ QString FindDialog::coverageText() const
 {
     const auto& coverage = m_findings->coverage;
     if (coverage.whole && !m_findings->unreached) {
-        return tr("There is none within this budget until %1: all %2 states were seen. This holds "
-                  "for the protocol's random choices with this seed, such as time-outs, and for "
-                  "messages that arrive at once unless they are late.")
+        return tr("No such run exists within this budget up to %1: all states were explored (%2). "
+                  "This assumes this seed's random choices, such as timeouts, and that messages "
+                  "arrive immediately unless a fault delays them.")
             .arg(Wording::at(coverage.until), Wording::count(coverage.states));
     }
     auto text = tr("Nothing was found, but such a run may still exist.");
@@ -165,17 +165,17 @@ QString FindDialog::coverageText() const
     }
     if (m_findings->unfinished > 0) {
         text += u' '
-            + tr("Runs that were stopped after %1 steps, before their end: %2.")
+            + tr("Runs stopped at the limit of %1 steps: %2.")
                   .arg(Wording::count(search::find::mostStepsOfRun),
                        Wording::count(m_findings->unfinished));
     }
     if (m_findings->unjudged > 0) {
         text += u' '
-            + tr("Histories that could not be judged: %1.")
+            + tr("Histories that could not be checked: %1.")
                   .arg(Wording::count(m_findings->unjudged));
     }
     if (coverage.lackedMemory) {
-        text += u' ' + tr("There was too little memory for more states.");
+        text += u' ' + tr("There was not enough memory for more states.");
     }
     return text;
 }
@@ -193,14 +193,14 @@ QStringList FindDialog::remarks() const
     }
     QStringList lines;
     if (!added.isEmpty()) {
-        lines << tr("For the mistake %1, the search adds: %2")
+        lines << tr("For the injected bug %1, the search adds: %2")
                      .arg(q(needs.mistake), added.join(QStringLiteral(", ")));
     }
     if (!needs.cannotAct.empty()) {
         lines << Wording::said(about, needs.cannotAct);
     }
     for (const auto& fault : needs.missingFaults) {
-        lines << tr("The mistake %1 needs more than 0 %2 to show itself.")
+        lines << tr("To trigger the injected bug %1, set the budget for “%2” to at least 1.")
                      .arg(q(needs.mistake), q(fault));
     }
     if (m_findings->unreached) {
@@ -216,17 +216,17 @@ QLayout* FindDialog::makeBudget()
 {
     const QHash<QString, QString> labels{{"crashes", tr("Crashes")},
                                          {"restarts", tr("Restarts")},
-                                         {"pauses", tr("Pauses")},
-                                         {"cuts", tr("Cuts")},
+                                         {"pauses", tr("Process pauses")},
+                                         {"cuts", tr("Cut links")},
                                          {"lost", tr("Lost messages")},
-                                         {"doubled", tr("Doubled messages")},
-                                         {"late", tr("Late messages")},
+                                         {"doubled", tr("Duplicated messages")},
+                                         {"late", tr("Delayed messages")},
                                          {"reordered", tr("Reordered messages")},
                                          {"disks", tr("Slow or full disks")},
-                                         {"clocks", tr("Wrong clocks")},
+                                         {"clocks", tr("Clock skews")},
                                          {"forgetful", tr("Disks that lose writes")},
                                          {"requests", tr("Requests")},
-                                         {"narrow", tr("Narrow links")},
+                                         {"narrow", tr("Bandwidth limits")},
                                          {"closed", tr("Closed connections")},
                                          {"replaced", tr("Replaced disks")},
                                          {"restored", tr("Restored disks")}};
@@ -248,7 +248,7 @@ QLayout* FindDialog::makeBudget()
         const auto name = q(std::string(card.name));
         m_amounts.push_back(add(labels.value(name, name), static_cast<int>(usual.*card.amount)));
     }
-    m_seconds = add(tr("Seconds to search"), 60);
+    m_seconds = add(tr("Time limit (s)"), 60);
     m_seconds->setRange(1, 3600);
     return grid;
 }
@@ -314,18 +314,19 @@ void FindDialog::finish()
         const auto& breach = m_findings->list.front().breach;
         const auto& about = m_trace->about();
         verdict = breach.isInvariant
-            ? tr("Found a run that breaks “%1”: %2")
+            ? tr("Found a run that violates “%1”: %2")
                   .arg(Wording::said(about, breach.what), Wording::said(about, breach.how))
             : breach.anomaly() != search::find::Anomaly::None
             ? tr("Found a run: %1").arg(Wording::said(about, breach.how))
             : breach.afterRepairs
-            ? tr("Found a run where it still does not hold at %1.").arg(Wording::at(breach.at))
-            : tr("Found a run where it holds at %1.").arg(Wording::at(breach.at));
+            ? tr("Found a run where the query still does not hold at %1.")
+                  .arg(Wording::at(breach.at))
+            : tr("Found a run where the query holds at %1.").arg(Wording::at(breach.at));
         m_watch->setEnabled(true);
         m_watch->setFocus();
     }
     m_outcome->setText((QStringList{verdict} + remarks()).join(u'\n') + u'\n'
-                       + tr("Runs: %1 · steps: %2 · different states: %3")
+                       + tr("Runs: %1 · steps: %2 · distinct states: %3")
                              .arg(Wording::count(m_findings->runs),
                                   Wording::count(m_findings->steps),
                                   Wording::count(m_findings->states)));

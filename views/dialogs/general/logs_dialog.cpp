@@ -24,7 +24,7 @@ LogsDialog::LogsDialog(const QString& list, QString folder, QWidget* parent)
     setWindowTitle(tr("Open logs"));
     resize(640, 360);
     auto* hint = new QLabel(
-        tr("One on each line: a file, a folder, or a node with the command that prints its log."),
+        tr("One source per line: a file, a folder, or a node and the command that prints its log."),
         this);
     for (auto* label : {hint, m_problem}) {
         label->setTextFormat(Qt::PlainText);
@@ -74,8 +74,9 @@ void LogsDialog::add(const QStringList& paths)
     for (const auto& path : paths) {
         if (path.contains(u'\n') || QTextDocument(path).toPlainText() != path) {
             // The rest of such a name could be read as a command.
-            m_problem->setText(
-                tr("The name %1 does not fit on a line.").arg(spelledOut(path.toStdString())));
+            m_problem->setText(tr("The file name %1 cannot be added, because it contains a line "
+                                  "break or a special character.")
+                                   .arg(spelledOut(path.toStdString())));
         } else if (!path.isEmpty()) {
             m_list->appendPlainText(path);
         }

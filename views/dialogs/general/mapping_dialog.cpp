@@ -151,11 +151,10 @@ QWidget* MappingDialog::makeSamples()
     m_key->setTextFormat(Qt::RichText);
     auto* column = new QVBoxLayout(part);
     column->setContentsMargins(0, 0, Space::small, Space::small);
-    column->addWidget(mappingCaption(tr("Click a word and say what it is"), "title", part));
-    column->addWidget(
-        mappingCaption(tr("One line of each kind is shown. What you mark holds for "
-                          "all lines like it. Drag to mark more or less than a word."),
-                       "muted", part));
+    column->addWidget(mappingCaption(tr("Click a word and choose its meaning"), "title", part));
+    column->addWidget(mappingCaption(tr("One line of each kind is shown. Your marks apply to all "
+                                        "similar lines. Drag to mark more or less than a word."),
+                                     "muted", part));
     column->addWidget(m_lines, 1);
     column->addWidget(m_key);
     return part;
@@ -190,21 +189,20 @@ QWidget* MappingDialog::makeSource()
     const auto begin = [this](const real::logs::Mapping& mapping) {
         replaceText(q(m_module.mappingText(mapping)));
     };
-    presets->addAction(tr("The proposal"), this,
+    presets->addAction(tr("Suggested mapping"), this,
                        [this, begin] { begin(m_module.proposeMapping(*m_inputs)); });
     for (const auto& preset : m_module.presets()) {
         presets->addAction(plainEntry(common::run::Glossary::text({}, preset.name)), this,
                            [begin, preset] { begin(preset); });
     }
-    button("begin", tr("Begin with"))->setMenu(presets);
+    button("begin", tr("Presets"))->setMenu(presets);
     connect(button("load", tr("Load…")), &QPushButton::clicked, this, &MappingDialog::load);
     connect(button("save", tr("Save…")), &QPushButton::clicked, this, &MappingDialog::save);
     auto* column = new QVBoxLayout(part);
     column->setContentsMargins(Space::small, 0, 0, Space::small);
     column->addWidget(mappingCaption(tr("The mapping"), "title", part));
     column->addWidget(mappingCaption(
-        tr("A small file that you can edit and share. The command line takes it too."), "muted",
-        part));
+        tr("A small file that you can edit, share and use on the command line."), "muted", part));
     column->addWidget(m_source, 1);
     column->addLayout(row);
     return part;
@@ -241,9 +239,9 @@ void MappingDialog::fillMeanings()
     }
     m_meanings->addSeparator();
     m_meanings->addMenu(rest);
-    m_meanings->addAction(tr("This is another field of the state…"), this, [this] {
+    m_meanings->addAction(tr("This is another state field…"), this, [this] {
         const auto name =
-            QInputDialog::getText(this, tr("A field of the state"), tr("Its name:")).trimmed();
+            QInputDialog::getText(this, tr("State field"), tr("Field name:")).trimmed();
         if (!name.isEmpty()) {
             mark(name.toStdString());
         }
@@ -385,7 +383,7 @@ void MappingDialog::showSamples()
     m_lines->setTextCursor(cursor);
     m_lines->verticalScrollBar()->setValue(scrolled);
     m_key->setText(key.join(QStringLiteral(" &nbsp; ")) + QStringLiteral(" &nbsp; ")
-                   + tr("Faint lines are not understood.").toHtmlEscaped());
+                   + tr("Dimmed lines could not be parsed.").toHtmlEscaped());
 }
 
 void MappingDialog::showPreview()
@@ -413,7 +411,7 @@ void MappingDialog::showPreview()
     m_preview.cursor().setEvent(shown, (*run->trace)[shown].at);
     m_canvas->showStepsAround(shown);
     const auto& report = run->report;
-    say(tr("Of the first %1 lines, %2 are read, and %5 give facts. Nodes: %3. Arrows: %4.")
+    say(tr("Lines previewed: %1 · parsed: %2 · with protocol fields: %5 · nodes: %3 · messages: %4")
             .arg(Wording::count(report.lines), Wording::count(report.lines - report.notUnderstood),
                  Wording::count(run->trace->about().members.size()), Wording::count(arrows),
                  Wording::count(report.withFacts.value_or(0))),

@@ -82,8 +82,8 @@ ConsentDialog::ConsentDialog(const QString& request, const QString& programs, QW
     auto* view = programView(this);
     view->setPlainText(programs);
     layout->addWidget(view);
-    layout->addWidget(paragraphOf(tr("It can do everything that you can do on this computer. Start "
-                                     "it only if you trust the file."),
+    layout->addWidget(paragraphOf(tr("The program can do everything that you can do on this "
+                                     "computer. Start it only if you trust the file."),
                                   this));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
     buttons->addButton(tr("Start the program"), QDialogButtonBox::AcceptRole)
@@ -132,7 +132,7 @@ ProgramDialog::ProgramDialog(const QString& last, const QString& samples, QWidge
         layout->addLayout(makeTask());
     }
     layout->addWidget(paragraphOf(tr("A node is a program in any language that reads and writes "
-                                     "Maelstrom's messages: one JSON object a line."),
+                                     "Maelstrom's messages: one JSON object per line."),
                                   this));
     layout->addLayout(makeForm());
     m_found->setFixedHeight(5 * m_found->fontMetrics().lineSpacing());
@@ -179,7 +179,7 @@ QLayout* ProgramDialog::makeTask()
         targets << QStringLiteral("• ") + said(real::programs::shownTarget(target.text));
     }
     auto* flags =
-        paragraphOf(tr("It runs as with Maelstrom's %1").arg(q(m_challenge->flags)), this);
+        paragraphOf(tr("Equivalent Maelstrom options: %1").arg(q(m_challenge->flags)), this);
     flags->setProperty("kind", "small");
     auto* task = new QVBoxLayout;
     task->setSpacing(common::theme::Space::small);
@@ -194,7 +194,8 @@ QLayout* ProgramDialog::makeForm()
     m_command->setObjectName(QStringLiteral("command"));
     m_folder->setObjectName(QStringLiteral("folder"));
     m_command->setAccessibleName(tr("Command"));
-    m_command->setToolTip(tr("Started without a shell. Put a word with blanks in quotes."));
+    m_command->setToolTip(
+        tr("The command runs without a shell. Quote arguments that contain spaces."));
     auto* choose = new QPushButton(tr("Choose a file…"), this);
     choose->setAutoDefault(false);
     setTabOrder(m_command, choose);
@@ -217,7 +218,7 @@ QLayout* ProgramDialog::makeForm()
     }
     m_nodes->setRange(1, 100);
     m_rate->setRange(0, 1'000'000);
-    m_rate->setSpecialValueText(tr("only those that I send"));
+    m_rate->setSpecialValueText(tr("manual requests only"));
     m_seed->setRange(0, std::numeric_limits<int>::max());
     auto* form = new QFormLayout;
     form->setSpacing(common::theme::Space::small);
@@ -226,8 +227,8 @@ QLayout* ProgramDialog::makeForm()
     form->addRow(tr("Workload"), m_workload);
     form->addRow(tr("Consistency model"), m_model);
     form->addRow(tr("Nodes"), m_nodes);
-    form->addRow(tr("Requests a second"), m_rate);
-    form->addRow(tr("Judge after"), m_time);
+    form->addRow(tr("Requests per second"), m_rate);
+    form->addRow(tr("Check after"), m_time);
     form->addRow(tr("Latency"), m_latency);
     form->addRow(tr("Seed"), m_seed);
     form->addRow(QString(), m_watch);

@@ -65,14 +65,14 @@ QLayout* RuleDialog::makeForm()
     }
     m_type->addItem(tr("Every type"), QStringLiteral("any"));
     for (auto* box : {m_from, m_to}) {
-        box->addItem(tr("Anybody"));
+        box->addItem(tr("Any"));
         for (const auto& member : about.members) {
             box->addItem(q(member.name));
         }
     }
     m_fate->setObjectName(QStringLiteral("fate"));
-    m_fate->addItems({tr("Lose them"), tr("Delay them"), tr("Duplicate them"),
-                      tr("Reorder them: some are late"), tr("Hold the next one"),
+    m_fate->addItems({tr("Drop them"), tr("Delay them"), tr("Duplicate them"),
+                      tr("Reorder them (delay some)"), tr("Hold the next one"),
                       tr("Hold them all")});
     m_share->setRange(1, 100);
     m_share->setValue(100);
@@ -82,8 +82,8 @@ QLayout* RuleDialog::makeForm()
     form->addRow(tr("From"), m_from);
     form->addRow(tr("To"), m_to);
     form->addRow(tr("Fault"), m_fate);
-    form->addRow(tr("Late by"), m_delay);
-    form->addRow(tr("Share of them"), m_share);
+    form->addRow(tr("Delay"), m_delay);
+    form->addRow(tr("Probability"), m_share);
     return form;
 }
 
@@ -93,13 +93,13 @@ void RuleDialog::listRules()
         return;
     }
     auto* list = new QListWidget(this);
-    list->setAccessibleName(tr("Message rules in force"));
+    list->setAccessibleName(tr("Active message rules"));
     list->setMaximumHeight(100);
     for (const auto& rule : m_run.state()->rules) {
         list->addItem(q(rule));
     }
     list->setCurrentRow(0);
-    auto* end = new QPushButton(tr("End this message rule, and let go what it holds"), this);
+    auto* end = new QPushButton(tr("Remove this rule and release its held messages"), this);
     end->setObjectName(QStringLiteral("endRule"));
     end->setAutoDefault(false);
     connect(end, &QPushButton::clicked, this, [this, list] {

@@ -26,13 +26,15 @@ public:
         for (const auto& file : plan.files) {
             files << spelledOut(file);
         }
-        const auto starts = tr("It starts %1 nodes on this computer, with %2")
-                                .arg(QString::number(plan.nodes), files.join(QStringLiteral(", ")));
+        const auto starts = tr("Lightcone will start %n nodes on this computer, using %1", nullptr,
+                               static_cast<int>(plan.nodes))
+                                .arg(files.join(QStringLiteral(", ")));
         return isLesson
-            ? tr("This lesson runs on a real %1 for some seconds, and then tells what happened.")
+            ? tr("This lesson runs on a real %1 cluster for a few seconds, and then explains what "
+                 "happened.")
                     .arg(q(plan.title))
                 + QStringLiteral("\n\n") + starts
-            : tr("This scenario runs on a real %1. Start it only if you trust the file.")
+            : tr("This scenario runs on a real %1 cluster. Start it only if you trust the file.")
                     .arg(q(plan.title))
                 + QStringLiteral("\n\n") + starts;
     }

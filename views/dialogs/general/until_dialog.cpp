@@ -39,7 +39,7 @@ UntilDialog::UntilDialog(const common::theme::Theme& theme, common::theme::Curso
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(Space::wide, Space::wide, Space::wide, Space::wide);
     layout->setSpacing(Space::small);
-    auto* label = new QLabel(tr("Run until this holds after a step:"), this);
+    auto* label = new QLabel(tr("Run until this query holds:"), this);
     layout->addWidget(label);
     const auto data = theme.font(Typeface::Data, Type::body);
     m_field->setEditable(true);
@@ -49,7 +49,7 @@ UntilDialog::UntilDialog(const common::theme::Theme& theme, common::theme::Curso
     m_field->lineEdit()->setFont(data);
     m_field->setEditText(question);
     m_field->setMinimumWidth(460);
-    m_field->setAccessibleName(tr("Question"));
+    m_field->setAccessibleName(tr("Query"));
     const auto examples =
         run.trace() ? common::run::Examples(run.trace()->about()) : common::run::Examples();
     m_field->setCompleter(nullptr);
@@ -63,7 +63,7 @@ UntilDialog::UntilDialog(const common::theme::Theme& theme, common::theme::Curso
     m_error->setContentsMargins(9, 0, 0, 0);
     layout->addWidget(m_error);
     auto* hint = new QLabel(
-        tr("Such as: %1 · %2 · %3").arg(examples.node, examples.event, examples.count), this);
+        tr("Examples: %1 · %2 · %3").arg(examples.node, examples.event, examples.count), this);
     hint->setProperty("kind", "small");
     layout->addWidget(hint);
     layout->addLayout(makeSearchRow());
@@ -84,7 +84,7 @@ UntilDialog::UntilDialog(const common::theme::Theme& theme, common::theme::Curso
 QLayout* UntilDialog::makeSearchRow()
 {
     auto* row = new QHBoxLayout;
-    row->addWidget(new QLabel(tr("When was it true?"), this), 1);
+    row->addWidget(new QLabel(tr("When did the query hold?"), this), 1);
     const auto add = [&](const char* name, const QString& text, Search which) {
         auto* button = new QPushButton(text, this);
         button->setObjectName(name);
@@ -123,7 +123,7 @@ Result<std::optional<EventId>> UntilDialog::moment(Search which, EventId from)
     const analysis::query::Past past{m_run.trace(), states.get(), EventId(m_run.events())};
     Result<std::optional<EventId>> found;
     const QScopedValueRollback searching(m_searching, true);
-    ProgressTask(this, tr("Searching the recorded run…")).run([&](const Progress& progress) {
+    ProgressTask(this, tr("Searching the trace…")).run([&](const Progress& progress) {
         found = which == Search::Previous
             ? momentBefore(*question, past, from, progress)
             : momentAfter(*question, past, which == Search::First ? EventId{} : from, progress);
@@ -141,9 +141,9 @@ void UntilDialog::search(Search which)
         return;
     }
     if (!*found) {
-        m_answer->setText(which == Search::First      ? tr("Never, in the recorded run.")
-                              : which == Search::Next ? tr("There is no later moment.")
-                                                      : tr("There is no earlier moment."));
+        m_answer->setText(which == Search::First      ? tr("The query never holds in this trace.")
+                              : which == Search::Next ? tr("There is no later match.")
+                                                      : tr("There is no earlier match."));
         return;
     }
     using common::run::Wording;

@@ -82,7 +82,7 @@ void CompareCharts::addTable()
 {
     m_model->setTitles(m_compared->names[0], m_compared->names[1]);
     m_table->setModel(m_model);
-    m_table->setAccessibleName(tr("What differs"));
+    m_table->setAccessibleName(tr("Differences"));
     m_table->setMinimumHeight(panelHeight + 60);
     m_table->verticalHeader()->hide();
     m_table->verticalHeader()->setDefaultSectionSize(24);
@@ -263,7 +263,7 @@ void CompareCharts::addNodes(std::vector<DifferencesModel::Row>& rows) const
             rows.push_back({name + QLatin1Char(' ') + q(field),
                             {},
                             {},
-                            tr("in %1 places").arg(Wording::count(count))});
+                            tr("%Ln differences", nullptr, static_cast<int>(count))});
         }
     }
 }

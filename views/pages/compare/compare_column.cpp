@@ -143,11 +143,11 @@ void CompareColumn::addFigures()
     const auto& aligned = m_compared->runs.aligned;
     const auto& [left, right] = m_compared->runs.sides;
     const auto span = timeText(aligned.to - aligned.from, 0);
-    addSection(aligned.fork || m_compared->whatIf ? tr("FROM THE FORK, FOR %1").arg(span)
+    addSection(aligned.fork || m_compared->whatIf ? tr("%1 FROM THE FORK").arg(span)
                    : !aligned.overlap             ? tr("EACH RUN AS A WHOLE")
                    : aligned.before(0) || aligned.before(1)
                    ? tr("FROM %1, FOR %2").arg(Wording::at(aligned.from), span)
-                   : tr("FROM THE START, FOR %1").arg(span));
+                   : tr("FIRST %1").arg(span));
     auto* grid = new QGridLayout;
     grid->setVerticalSpacing(Space::small);
     grid->setHorizontalSpacing(Space::small);
@@ -169,11 +169,8 @@ void CompareColumn::addFigures()
                          Better::Less));
     };
     if (left.totals.wanted + right.totals.wanted > 0) {
-        const bool hasFailures = left.totals.failed + right.totals.failed > 0;
-        time(hasFailures ? tr("no success for") : tr("no answers for"), left.totals.unavailableTime,
-             right.totals.unavailableTime);
-        count(hasFailures ? tr("succeeded") : tr("answered"), left.totals.succeeded(),
-              right.totals.succeeded(), Better::More);
+        time(tr("outage"), left.totals.unavailableTime, right.totals.unavailableTime);
+        count(tr("succeeded"), left.totals.succeeded(), right.totals.succeeded(), Better::More);
     }
     for (const auto& [own, other] : analysis::metrics::compareTotals(left.totals, right.totals)) {
         if (own.measure >= analysis::metrics::Measure::Failed
@@ -186,7 +183,7 @@ void CompareColumn::addFigures()
     }
     if (!left.totals.latency.empty() && !right.totals.latency.empty()) {
         constexpr double slowest = 0.99;
-        time(tr("slowest 1 %"), left.totals.latency.quantile(slowest),
+        time(tr("p99 latency"), left.totals.latency.quantile(slowest),
              right.totals.latency.quantile(slowest));
     }
     if (left.elections + right.elections > 0) {
@@ -249,10 +246,10 @@ void CompareColumn::setLinearizability(std::size_t side, const session::Lineariz
     const auto suspect = std::ranges::count(all, analysis::checkers::Standing::Suspect);
     const auto held = std::ranges::count(all, analysis::checkers::Standing::Holds);
     auto& cell = *m_checks.at(side);
-    cell.setText(broken > 0        ? tr("%1 broken").arg(broken)
+    cell.setText(broken > 0        ? tr("%1 violated").arg(broken)
                      : suspect > 0 ? tr("%1 suspect").arg(suspect)
                      : held > 0    ? tr("%n hold", nullptr, static_cast<int>(held))
-                                   : tr("not judged"));
+                                   : tr("not checked"));
     cell.setToolTip(plainTip(CompareWords::breach(*m_compared, side)));
     lesson::setStyled(cell, "kind", broken > 0 ? QStringLiteral("bad") : QString());
 }
@@ -260,7 +257,7 @@ void CompareColumn::setLinearizability(std::size_t side, const session::Lineariz
 void CompareColumn::addEpisodes()
 {
     const auto& pairs = m_compared->runs.episodes;
-    const std::array ofWhatIf{tr("ONLY AS IT WAS"), tr("ONLY IN THE WHAT-IF")};
+    const std::array ofWhatIf{tr("ONLY IN THE ORIGINAL"), tr("ONLY IN THE WHAT-IF")};
     for (std::size_t side = 0; side < 2; ++side) {
         if (!pairs.only.at(side).empty()) {
             addSection(m_compared->whatIf ? ofWhatIf.at(side)
@@ -334,7 +331,7 @@ void CompareColumn::addDivergences()
 {
     const auto& all = m_compared->runs.divergences;
     if (!all.empty()) {
-        addSection(tr("WHERE THEY PART"));
+        addSection(tr("WHERE THE RUNS DIVERGE"));
     }
     for (const auto& found : all) {
         auto* link = new QPushButton(CompareWords::name(found.kind), m_results);

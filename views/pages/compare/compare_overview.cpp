@@ -133,7 +133,7 @@ bool CompareOverview::event(QEvent* event)
     const bool known = subject.kind != render::Subject::Kind::None && subject.count < m_tips.size();
     QToolTip::showText(help->globalPos(),
                        known ? plainTip(q(m_tips[subject.count]))
-                             : tr("A double click shows the messages. The wheel zooms both runs."),
+                             : tr("Double-click to show the messages. Scroll to zoom both runs."),
                        this);
     return true;
 }

@@ -85,7 +85,7 @@ void ComparePage::addLeaveButtons()
         m_column->foot().addWidget(seeds);
         auto* keep = new QPushButton(tr("Keep the what-if"), m_column);
         keep->setObjectName("keep");
-        keep->setToolTip(tr("Makes it a branch of this run, and goes there"));
+        keep->setToolTip(tr("Saves the what-if as a branch of this run, and switches to it"));
         connect(keep, &QPushButton::clicked, this, &ComparePage::keepWanted);
         row->addWidget(keep);
     }

@@ -82,7 +82,7 @@ QWidget* ComparePage::makeMomentBar()
     m_status->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_slider = new QSlider(Qt::Horizontal, bar);
     m_slider->setRange(0, sliderSteps);
-    m_slider->setAccessibleName(tr("The moment that both runs show"));
+    m_slider->setAccessibleName(tr("Position in both runs"));
     m_align = new QComboBox(bar);
     m_align->addItem(tr("aligned by time"));
     m_align->addItem(tr("aligned by event"));

@@ -18,18 +18,18 @@ QString CompareWords::question(const scenario::parser::Act& omitted)
         case faults::actions::Verb::Pause:
             return tr("What if you had not paused %1?").arg(node);
         case faults::actions::Verb::Isolate:
-            return tr("What if you had not cut off %1?").arg(node);
+            return tr("What if you had not isolated %1?").arg(node);
         default:
             break;
         }
     }
     if (const auto* cut = std::get_if<faults::actions::LinkAction>(&omitted);
         cut != nullptr && cut->verb == faults::actions::Verb::Cut) {
-        return tr("What if you had not cut %1 from %2?")
+        return tr("What if you had not cut the link from %1 to %2?")
             .arg(q(toText(cut->from.value())), q(toText(cut->to.value())));
     }
     return std::holds_alternative<scenario::parser::Partition>(omitted)
-        ? tr("What if you had not split the network?")
+        ? tr("What if you had not partitioned the network?")
         : tr("What if you had left out “%1”?").arg(q(toText(omitted)));
 }
 
@@ -57,23 +57,24 @@ QStringList CompareWords::remarks(const Compared& compared)
             names << q(name);
         }
         if (!names.isEmpty()) {
-            remarks << tr("Given differently: %1").arg(names.join(QStringLiteral(", ")));
-            remarks << tr("This is one seed, so chance may decide it. “What if…” tries many.");
+            remarks << tr("Settings that differ: %1").arg(names.join(QStringLiteral(", ")));
+            remarks << tr(
+                "With one seed, the difference may be due to chance. “What if…” tries many seeds.");
         }
         if (!compared.runs.firstDifference) {
             remarks << tr("No event differs.");
         }
     }
     if (!aligned.overlap) {
-        return remarks << tr("The runs have no time in common, so each is measured whole.");
+        return remarks << tr("The runs do not overlap in time, so each is measured in full.");
     }
     for (std::size_t i = 0; i < 2; ++i) {
         const auto ended = aligned.endedAt.at(i);
         if (ended < aligned.to) {
-            remarks << tr("“%1” had ended at %2, and was simulated up to %3.")
+            remarks << tr("“%1” ended at %2, so its simulation was extended to %3.")
                            .arg(compared.names.at(i), Wording::at(ended), Wording::at(aligned.to));
         } else if (ended > aligned.to) {
-            remarks << tr("“%1” cannot go on after %2, so the rest of “%3” is left out.")
+            remarks << tr("“%1” cannot be extended beyond %2, so the rest of “%3” is left out.")
                            .arg(compared.names.at(1 - i), Wording::at(aligned.to),
                                 compared.names.at(i));
         }
@@ -91,7 +92,7 @@ QString CompareWords::breach(const Compared& compared, std::size_t side)
     const auto& about = trace.about();
     const auto& first = broken.front();
     QStringList lines{
-        tr("Broken check: %1. %2 (%3)")
+        tr("Violated invariant: %1. %2 (%3)")
             .arg(Wording::said(about, first.card.name), Wording::said(about, first.card.text),
                  q(first.card.source)),
         tr("What happened at %1: %2")
@@ -102,7 +103,7 @@ QString CompareWords::breach(const Compared& compared, std::size_t side)
         later << Wording::said(about, broken[i].card.name);
     }
     if (!later.isEmpty()) {
-        lines << tr("Broken after that: %1").arg(later.join(QStringLiteral(", ")));
+        lines << tr("Violated later: %1").arg(later.join(QStringLiteral(", ")));
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -116,8 +117,8 @@ QString CompareWords::event(const trace::Trace& trace, EventId id)
 
 QString CompareWords::name(analysis::metrics::Divergence::Kind kind)
 {
-    const std::array names{tr("First different leader"), tr("First different answer"),
-                           tr("First different outcome"), tr("First broken check")};
+    const std::array names{tr("First different leader"), tr("First different response"),
+                           tr("First different outcome"), tr("First violation")};
     return names.at(static_cast<std::size_t>(kind));
 }
 
@@ -128,7 +129,7 @@ QString CompareWords::side(const Compared& compared, const analysis::metrics::Di
     const auto& run = compared.run(side);
     const auto& trace = run.trace();
     if (!id) {
-        return tr("does not happen up to %1").arg(Wording::at(run.end));
+        return tr("has not happened by %1").arg(Wording::at(run.end));
     }
     if (found.role.empty()) {
         return event(trace, id);

@@ -90,8 +90,8 @@ QVariant DifferencesModel::headerData(int section, Qt::Orientation orientation, 
     switch (section) {
     case 0:
         return !m_measured   ? tr("Measuring…")
-            : m_rows.empty() ? tr("Nothing differs")
-                             : tr("What differs");
+            : m_rows.empty() ? tr("No differences")
+                             : tr("Differences");
     case 1:
         return m_titles[0];
     case 2:

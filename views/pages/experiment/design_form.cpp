@@ -131,7 +131,7 @@ void DesignForm::addRow(std::size_t which)
         box.setItemData(box.count() - 1, plainTip(q(m_context.say(each.text))), Qt::ToolTipRole);
     }
     values.setObjectName(QStringLiteral("values"));
-    values.setAccessibleName(tr("Values, with commas between them"));
+    values.setAccessibleName(tr("Comma-separated values"));
     values.setPlaceholderText(values.accessibleName());
     if (which < m_design.variations.size()) {
         box.setCurrentIndex(box.findData(q(m_design.variations[which].key)));
@@ -350,7 +350,7 @@ void DesignForm::refresh()
         if (const auto* let = std::get_if<scenario::parser::Let>(&each.line.statement)) {
             unused[let->name.text] = i;
         } else if (search::experiment::formOf<faults::actions::Reseed>(each.line) != nullptr) {
-            addRow(tr("the fork: each run gets its own seed"));
+            addRow(tr("fork: each run gets its own seed"));
         } else if (std::holds_alternative<faults::actions::Act>(each.line.statement)
                    && (!each.isProposed || m_design.takesProposal) && rows.size() <= mostShown) {
             const auto text =

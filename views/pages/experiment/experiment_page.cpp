@@ -242,7 +242,7 @@ void ExperimentPage::showTitle()
 {
     const auto design = m_form->design();
     m_title->setText(design && !design->title.empty() ? q(m_context.say(design->title))
-                         : design && hasFork(*design) ? tr("What if not?")
+                         : design && hasFork(*design) ? tr("Rerun without this fault")
                                                       : tr("What if…"));
     showIfAny(*m_summary, design ? q(m_context.say(design->summary)) : QString());
 }
@@ -272,7 +272,7 @@ void ExperimentPage::refresh()
     m_chart->setStudy(m_study, chartKind());
     m_chart->setHidden(isTable);
     m_table->setVisible(isTable);
-    m_key->setText(isTable ? tr("A row selects its worst run") : q(m_chart->shown().key));
+    m_key->setText(isTable ? tr("Click a row to select its worst run") : q(m_chart->shown().key));
     m_progress->setVisible(m_isRunning);
     m_progress->setMaximum(m_study ? static_cast<int>(m_study->outcome.wanted) : 1);
     m_progress->setValue(m_study ? static_cast<int>(m_study->outcome.done) : 0);
@@ -364,7 +364,7 @@ void ExperimentPage::select(std::optional<std::size_t> run)
     m_adopt->setVisible(liked.has_value());
     if (liked) {
         const auto text =
-            tr("Go on with %1")
+            tr("Continue with %1")
                 .arg(q(engine.caseText(m_study->experiment, m_study->experiment.caseOf(*liked),
                                        m_context.say)));
         m_adopt->setText(
@@ -395,8 +395,9 @@ Result<void> ExperimentPage::write(const QString& path) const
                                            [sheet](QPainter& painter) { sheet->render(&painter); });
     }
     if (!m_study || std::ranges::count(search::experiment::fileFormats, format) == 0) {
-        return fail(tr("The name must end in .html, .svg, .png, .pdf, .csv, .json or .scenario.")
-                        .toStdString());
+        return fail(
+            tr("The file name must end in .html, .svg, .png, .pdf, .csv, .json or .scenario.")
+                .toStdString());
     }
     QFile tokens(QStringLiteral(":/theme/tokens.json"));
     const auto colours = render::Palette::read(

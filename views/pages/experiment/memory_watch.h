@@ -26,7 +26,7 @@ public:
 
     /// The words of experiments translate it.
     static constexpr const char* problem = "the runs do not fit into the memory that this process "
-                                           "may use: expected a shorter run, or less load";
+                                           "may use: try a shorter run or less load";
 
 private:
     std::atomic<unsigned> m_calls = 0;

@@ -64,8 +64,8 @@ void Dots::refresh()
     }
     m_now = now;
     m_told = told;
-    setAccessibleName(over ? tr("All %1 texts are told").arg(count)
-                           : tr("Text %1 of %2").arg(std::max(now, 0) + 1).arg(count));
+    setAccessibleName(over ? tr("Lesson finished").arg(count)
+                           : tr("Step %1 of %2").arg(std::max(now, 0) + 1).arg(count));
     update();
 }
 
@@ -175,7 +175,7 @@ Heading::Heading(const common::theme::Theme& theme, Player& player, QWidget* par
 void Heading::setLesson(const LessonCard& lesson)
 {
     m_place->setVisible(!lesson.protocol.isEmpty());
-    const auto place = lesson.deeper ? tr("%1 · deeper, %2 of %3") : tr("%1 · %2 of %3");
+    const auto place = lesson.deeper ? tr("%1 · in depth, %2 of %3") : tr("%1 · %2 of %3");
     m_place->setText(place.arg(lesson.protocol).arg(lesson.number).arg(lesson.count));
     m_title->setText(lesson.title);
     m_title->setToolTip(plainTip(lesson.title));

@@ -91,7 +91,7 @@ void LoadChart::refresh()
         analysis::metrics::plotOf(*m_meter, analysis::metrics::Chart::Latency, cut);
     if (const auto* slowest = lineOf(latency, "p99"); slowest != nullptr && answers.count() > 0) {
         m_curves.push_back(
-            {tr("99 of 100 answers within %1").arg(Wording::time(rounded(answers.quantile(0.99)))),
+            {tr("p99 latency: %1").arg(Wording::time(rounded(answers.quantile(0.99)))),
              slowest->values, Ink::Cursor});
     }
     const auto throughput =
@@ -100,7 +100,7 @@ void LoadChart::refresh()
         const auto rate =
             static_cast<double>(answers.count()) / std::chrono::duration<double>(span).count();
         m_curves.push_back(
-            {tr("%1 answers a second")
+            {tr("Responses per second: %1")
                  .arg(Wording::count(static_cast<std::uint64_t>(std::llround(rate)))),
              done->values, Ink::Calm});
     }

@@ -89,7 +89,7 @@ Panel::Panel(const common::theme::Theme& theme, common::run::RunView& run, Playe
     , m_offers(new OfferList(player, this))
     , m_continue(new ContinueButton(theme, this))
     , m_back(new QPushButton(tr("←  Back"), this))
-    , m_automatic(new QCheckBox(tr("Go on by itself"), this))
+    , m_automatic(new QCheckBox(tr("Autoplay"), this))
     , m_next(new QPushButton(this))
     , m_explore(new QPushButton(tr("Explore freely"), this))
 {
@@ -190,9 +190,9 @@ void Panel::buildButtons(QBoxLayout& column)
     large->addWidget(m_back, 1);
     large->addWidget(m_continue, 2);
     column.addLayout(large);
-    m_automatic->setToolTip(tr("Each text stays for as long as it takes to read it."));
-    m_explore->setToolTip(
-        tr("The run goes on without the lesson's script, with all panels. You can come back."));
+    m_automatic->setToolTip(tr("Advances automatically, with enough time to read each step."));
+    m_explore->setToolTip(tr("Continues the run without the lesson's script, and shows all panels. "
+                             "You can return to the lesson."));
 }
 
 void Panel::setLesson(const LessonCard& lesson)
@@ -279,19 +279,18 @@ void Panel::refreshButtons()
         m_continue->setText(hasNext ? tr("Next lesson  ⏎") : tr("Explore freely"));
         m_continue->setToolTip(plainTip(m_lesson.nextTitle));
     } else if (tries && !m_player.isOnItsWay()) {
-        m_continue->setText(m_playing ? tr("Pause") : tr("Play on"));
+        m_continue->setText(m_playing ? tr("Pause") : tr("Resume"));
         m_continue->setToolTip({});
     } else {
         m_continue->setText(phase == Player::Phase::Asking ? tr("Choose an answer")
                                                            : tr("Continue  ⏎"));
-        m_continue->setToolTip(
-            tr("Space or Enter. While the picture moves, it jumps to the next text."));
+        m_continue->setToolTip(tr("Space or Enter. During an animation, skips to the next step."));
     }
     m_back->setEnabled(over || tries || m_player.place() > 0 || phase == Player::Phase::Moving);
     m_back->setToolTip(tries ? tr("Back to the lesson") : QString());
     m_automatic->setChecked(m_player.isAutomatic());
     m_automatic->setVisible(!over && !tries);
-    m_next->setText(over ? tr("Play on") : tr("Next lesson"));
+    m_next->setText(over ? tr("Resume") : tr("Next lesson"));
     m_next->setVisible(over ? m_run.takesActs() : m_player.hasEnded() && hasNext);
     m_explore->setVisible(!over || hasNext); // otherwise the large button does that
     m_continue->setProgress(m_player.read());

@@ -46,13 +46,13 @@ QString Panel::howToAct() const
     }
     if (m_player.trial().task
         && m_player.phase() == Player::Phase::Trying) { // it may forbid a crash
-        return tr("Right-click a node or a link to see what you can do to it.");
+        return tr("Right-click a node or a link to see its actions.");
     }
     if (m_run.staging() && !m_run.staging()->shows("links")) {
         return tr("Right-click a node to crash it or to send it a request.");
     }
     return tr("Right-click a node to crash it or to send it a request. Click a link to cut it. The "
-              "run then goes on and shows what follows.");
+              "run then continues and shows the effects.");
 }
 
 void Panel::draw(const lessons::Entry& entry, const lessons::Column& column, Page& page) const
@@ -122,7 +122,7 @@ Panel::Page Panel::page() const
     Page page{.text = m_lesson.title,
               .past = column.entries.empty() || phase == Player::Phase::Moving};
     if (phase == Player::Phase::Over && m_lesson.hasTwin) {
-        page.more = link(QStringLiteral("twin"), tr("Show it beside its simulated twin"));
+        page.more = link(QStringLiteral("twin"), tr("Compare with the simulated version"));
     }
     for (const auto& entry : column.entries) {
         draw(entry, column, page);
@@ -133,9 +133,9 @@ Panel::Page Panel::page() const
     } else if (phase == Player::Phase::Standing && stop != nullptr
                && stop->kind == Stop::Kind::Verdict && !m_player.peeked() && !m_run.staging()) {
         // The timeline has words that a lesson with a stage may not have used yet.
-        page.more += link(
-            QStringLiteral("event"),
-            tr("Show what decided it: %1").arg(Wording::sentence(*m_run.trace(), stop->at, true)));
+        page.more += link(QStringLiteral("event"),
+                          tr("Show the deciding event: %1")
+                              .arg(Wording::sentence(*m_run.trace(), stop->at, true)));
     }
     return page;
 }

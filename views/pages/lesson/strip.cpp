@@ -40,9 +40,9 @@ Strip::Strip(const common::theme::Theme& theme, common::theme::Cursor& cursor,
     , m_text(new QLabel(this))
     , m_place(new QLabel(this))
     , m_return(new QPushButton(tr("Back to the lesson"), this))
-    , m_previous(quietTool(theme, QStringLiteral("chevron-left"), tr("Previous text"), this))
-    , m_next(quietTool(theme, QStringLiteral("chevron-right"), tr("Next text"), this))
-    , m_close(quietTool(theme, QStringLiteral("close"), tr("Put away"), this))
+    , m_previous(quietTool(theme, QStringLiteral("chevron-left"), tr("Previous step"), this))
+    , m_next(quietTool(theme, QStringLiteral("chevron-right"), tr("Next step"), this))
+    , m_close(quietTool(theme, QStringLiteral("close"), tr("Dismiss"), this))
     , m_choices(new Choices(this))
 {
     setProperty("kind", "narration");
@@ -111,7 +111,7 @@ void Strip::refresh()
     m_place->setVisible(!asks && !m_player.hasLeftScript());
     m_choices->setVisible(asks);
     if (m_player.hasLeftScript()) {
-        m_text->setText(tr("The run is yours. Right-click a node or a link to act on it."));
+        m_text->setText(tr("You now control the run. Right-click a node or a link to act on it."));
         show();
         return;
     }

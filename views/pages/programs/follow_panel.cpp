@@ -27,7 +27,7 @@ QString inOurWords(const std::string& text)
 
 QString sentenceOf(const real::programs::StoryStep& step)
 {
-    return step.guess ? FollowPanel::tr("A guess: %1").arg(inOurWords(step.text))
+    return step.guess ? FollowPanel::tr("Inferred: %1").arg(inOurWords(step.text))
                       : inOurWords(step.text);
 }
 
@@ -38,7 +38,7 @@ StoryView::StoryView(const common::theme::Theme& theme, QWidget* parent)
     , m_theme(theme)
 {
     setMouseTracking(true);
-    setAccessibleName(tr("Who got the value from whom"));
+    setAccessibleName(tr("How the value spread between nodes"));
     parent->installEventFilter(this);
     connect(&theme, &common::theme::Theme::changed, this, &StoryView::layOut);
 }
@@ -127,7 +127,7 @@ FollowPanel::FollowPanel(const common::theme::Theme& theme, common::theme::Curso
     m_scroll->setWidget(m_view);
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setFocusPolicy(Qt::NoFocus);
-    m_steps->setAccessibleName(tr("What became of the value"));
+    m_steps->setAccessibleName(tr("History of the value"));
     m_steps->setWordWrap(true);
     m_steps->setTextElideMode(Qt::ElideNone);
     m_steps->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -176,7 +176,7 @@ QLayout* FollowPanel::makeHead()
     m_values->setCompleter(nullptr);
     m_values->setMinimumContentsLength(7);
     m_values->setAccessibleName(tr("The value to follow"));
-    m_values->setToolTip(tr("The list has those that went wrong. Type any other."));
+    m_values->setToolTip(tr("Lists the values with anomalies. You can also type any other value."));
     const auto typed = [this] {
         bool isNumber = false;
         const auto value = m_values->currentText().trimmed().toLongLong(&isNumber);

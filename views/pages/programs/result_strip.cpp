@@ -123,10 +123,10 @@ void ResultStrip::fill()
         label->setObjectName(QStringLiteral("figures"));
         label->setTextFormat(Qt::PlainText);
         label->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-        label->setToolTip(plainTip(
-            figures.join(QLatin1Char('\n')) + QStringLiteral("\n\n")
-            + tr("Messages are those between nodes. A value's stable latency is the time until no "
-                 "read lacks it. Availability is the share of requests that succeeded.")));
+        label->setToolTip(plainTip(figures.join(QLatin1Char('\n')) + QStringLiteral("\n\n")
+                                   + tr("Only messages between nodes are counted. A value's stable "
+                                        "latency is the time until every read includes it. "
+                                        "Availability is the share of requests that succeeded.")));
         m_targets->addWidget(label, 1);
     }
     m_targets->setAlignment(m_content.figures.empty() ? Qt::AlignLeft : Qt::Alignment());

@@ -26,12 +26,12 @@ SeedDialog::SeedDialog(scenario::parser::Scenario scenario, trace::TracePtr fail
 {
     setWindowTitle(m_failed ? tr("Shrink this failing run") : tr("Find a run that fails"));
     setMinimumWidth(620);
-    auto* about = new QLabel(
-        m_failed ? tr("The program runs again and again, with fewer nodes, requests and faults, "
-                      "for as long as it breaks the same check.")
-                 : tr("The program runs with one seed after another. The first run that breaks a "
-                      "check is shrunk to fewer nodes, requests and faults."),
-        this);
+    auto* about =
+        new QLabel(m_failed ? tr("Reruns the program with fewer nodes, requests and faults, for as "
+                                 "long as the same check fails.")
+                            : tr("Runs the program with one seed after another. The first run that "
+                                 "fails a check is shrunk to fewer nodes, requests and faults."),
+                   this);
     about->setWordWrap(true);
     about->setProperty("kind", "muted");
     m_news->setObjectName(QStringLiteral("news"));
@@ -41,11 +41,11 @@ SeedDialog::SeedDialog(scenario::parser::Scenario scenario, trace::TracePtr fail
     m_bar->setTextVisible(false);
     m_text->setReadOnly(true);
     m_text->setTabChangesFocus(true);
-    m_text->setAccessibleName(tr("The scenario of the small run"));
+    m_text->setAccessibleName(tr("Scenario of the shrunk run"));
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close, this);
     m_begin = buttons->addButton(tr("Search"), QDialogButtonBox::ActionRole);
     m_stop = buttons->addButton(tr("Stop here"), QDialogButtonBox::ActionRole);
-    m_open = buttons->addButton(tr("Open the small run"), QDialogButtonBox::AcceptRole);
+    m_open = buttons->addButton(tr("Open the shrunk run"), QDialogButtonBox::AcceptRole);
     m_choices = makeChoices();
     auto* layout = new QVBoxLayout(this);
     layout->setSpacing(common::theme::Space::medium);
@@ -142,7 +142,7 @@ QString SeedDialog::summaryOf(const real::programs::Shrunk& shrunk, bool wasRepe
         return common::run::Glossary::text("program", text);
     };
     if (wasRepeated && shrunk.repeats > 0) {
-        return tr("Shrunk from %1 to %2. When it was found, it failed in %3 of %4 runs.")
+        return tr("Shrunk from %1 to %2. Failed reruns at the time of the search: %3 of %4.")
             .arg(said(shrunk.before.text()), said(shrunk.after.text()))
             .arg(shrunk.failed)
             .arg(shrunk.repeats);
@@ -160,7 +160,7 @@ void SeedDialog::end(const Result<real::programs::SeedsTried>& result)
     } else if (result->found) {
         m_found = result->found;
         if (result->tried > 0) {
-            news << tr("%1 of %2 seeds failed, first the seed %3.")
+            news << tr("Failing seeds: %1 of %2. The first was seed %3.")
                         .arg(result->failed)
                         .arg(result->tried)
                         .arg(result->seed);
@@ -171,8 +171,8 @@ void SeedDialog::end(const Result<real::programs::SeedsTried>& result)
         }
         m_text->setPlainText(q(m_found->scenario));
     } else {
-        news << tr("No check was broken with %1 seeds. Another seed may still break one.")
-                    .arg(result->tried);
+        news << tr("No check failed with %n seeds. Another seed may still fail.", nullptr,
+                   static_cast<int>(result->tried));
     }
     m_news->setText(news.join(QLatin1Char('\n')));
     showButtons();

@@ -191,12 +191,12 @@ QLayout* NewRunDialog::makeForm()
     m_seed->setToolTip(tr("The same seed gives the same run."));
     m_latency->setObjectName(QStringLiteral("latency")); // each field has its setting's name
     m_latency->setPlaceholderText(QStringLiteral("1ms..5ms"));
-    m_latency->setToolTip(tr("How long a message travels, such as 5ms or 1ms..5ms"));
+    m_latency->setToolTip(tr("One-way network latency, such as 5ms or 1ms..5ms"));
     auto* form = m_form = new QFormLayout;
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     form->addRow(tr("&Protocol"), m_protocol);
     form->addRow(tr("Re&gions"), m_regions);
-    form->addRow(tr("Known m&istake"), m_mistake);
+    form->addRow(tr("&Injected bug"), m_mistake);
     form->addRow(tr("Traffic"), makeTraffic());
     m_doings->setProperty("kind", "small");
     m_doings->setTextFormat(Qt::PlainText);
@@ -222,10 +222,10 @@ void NewRunDialog::makeFolded()
     form->addRow(tr("&Seed"), m_seed);
     form->addRow(tr("&Message delay"), m_latency);
     m_timeout->setObjectName(QStringLiteral("clientTimeout"));
-    m_timeout->setToolTip(tr("How long a client waits for one node, before it tries the next"));
-    form->addRow(tr("Client &time-out"), m_timeout);
+    m_timeout->setToolTip(tr("How long a client waits for one node before it tries the next"));
+    form->addRow(tr("Client &timeout"), m_timeout);
     m_patience->setObjectName(QStringLiteral("clientPatience"));
-    form->addRow(tr("Clients give &up after"), m_patience);
+    form->addRow(tr("Req&uest deadline"), m_patience);
     QWidget* previous = m_protocol;
     for (auto* next :
          std::initializer_list<QWidget*>{m_regions, m_mistake, m_traffic, m_rate, m_unfold, m_seed,
@@ -255,8 +255,8 @@ QLayout* NewRunDialog::makeTraffic()
     m_traffic->setToolTip(tr("The run gets as many clients as this rate needs."));
     m_rate->setObjectName(QStringLiteral("rate"));
     m_rate->setRange(1, 1000);
-    m_rate->setSuffix(tr(" a second"));
-    m_rate->setAccessibleName(tr("Requests a second"));
+    m_rate->setSuffix(tr(" per second"));
+    m_rate->setAccessibleName(tr("Requests per second"));
     m_rate->setEnabled(false);
     connect(m_traffic, &QCheckBox::toggled, m_rate, &QWidget::setEnabled);
     connect(m_traffic, &QCheckBox::toggled, this, &NewRunDialog::propose);
@@ -408,7 +408,7 @@ void NewRunDialog::propose()
     }
     QStringList lines;
     if (!added.empty()) {
-        lines << tr("For this mistake, the run gets: %1").arg(m_added);
+        lines << tr("Added to trigger this bug: %1").arg(m_added);
     }
     const auto plan = own ? prepare(*own, added) : own.error();
     if (const auto why = plan ? whyMistakeCannotAct(**plan) : std::nullopt) {

@@ -125,7 +125,7 @@ void PathCard::paintEvent(QPaintEvent* /*event*/)
     const auto count = static_cast<int>(m_path.core().size());
     if (m_path.ofExperiments) {
         line(16, 18, Typeface::Ui, Type::small, Ink::Muted, Qt::AlignLeft,
-             tr("%1 questions").arg(count));
+             tr("%n experiments", nullptr, count));
         return;
     }
     const QRectF bar(room.left(), room.bottom() - 24, room.width(), 4);
@@ -138,9 +138,9 @@ void PathCard::paintEvent(QPaintEvent* /*event*/)
             QRectF(bar.topLeft(), QSizeF(bar.width() * m_path.finished() / count, bar.height())), 2,
             2);
     }
-    const auto progress = (m_path.ofChallenges ? tr("%1 of %2 challenges") : tr("%1 of %2 lessons"))
-                              .arg(m_path.finished())
-                              .arg(count);
+    const auto progress = (m_path.ofChallenges ? tr("%1 of %n challenges", nullptr, count)
+                                               : tr("%1 of %n lessons", nullptr, count))
+                              .arg(m_path.finished());
     line(16, 18, Typeface::Ui, Type::small, Ink::Muted, Qt::AlignLeft, progress);
     const auto minutes = tr("%1 min").arg(m_path.minutes());
     if (m_path.minutes() > 0

@@ -355,7 +355,7 @@ void StartPage::showLessons()
         const bool begun = std::ranges::any_of(m_paths, [](const Path& each) {
             return std::ranges::any_of(each.lessons, &Lesson::finished);
         });
-        m_continue->setText((begun ? tr("Continue: %1") : tr("Begin: %1")).arg(wanted->title));
+        m_continue->setText((begun ? tr("Continue: %1") : tr("Start: %1")).arg(wanted->title));
     }
     m_lessons->clear();
     const bool searches = !m_search->text().trimmed().isEmpty();
@@ -397,8 +397,8 @@ QTreeWidgetItem* StartPage::addLesson(const Lesson& lesson, const QString& mark,
 void StartPage::showPath(const Path& path)
 {
     m_heading->setText((path.ofChallenges
-                            ? tr("%1: choose a challenge, and a program of yours in any language")
-                            : path.ofExperiments ? tr("%1: many runs answer each question")
+                            ? tr("%1: choose a challenge, and solve it in any language")
+                            : path.ofExperiments ? tr("%1: each experiment compares many runs")
                                                  : tr("%1: the lessons build on each other"))
                            .arg(path.title));
     const auto core = static_cast<int>(path.core().size());
@@ -406,7 +406,7 @@ void StartPage::showPath(const Path& path)
     for (const auto& lesson : path.lessons) {
         if (number == core) {
             auto* deeper = new QTreeWidgetItem(
-                m_lessons, {{}, tr("Deeper"), tr("In any order, when you want to know more")});
+                m_lessons, {{}, tr("In depth"), tr("In any order, when you want to know more")});
             deeper->setFlags(Qt::NoItemFlags);
             deeper->setSizeHint(0, {0, 30});
             for (int column = 0; column < m_lessons->columnCount(); ++column) {
@@ -453,10 +453,10 @@ void StartPage::showFound()
         }
     }
     std::ranges::stable_sort(hits, std::greater(), &Hit::rank);
-    m_heading->setText(
-        (hits.empty() ? tr("No lesson is about “%1”. Try another word, or look at all topics.")
-                      : tr("Lessons about “%1”"))
-            .arg(typed));
+    m_heading->setText((hits.empty()
+                            ? tr("No lesson matches “%1”. Try another word, or browse all topics.")
+                            : tr("Lessons about “%1”"))
+                           .arg(typed));
     for (const auto& hit : hits) {
         addLesson(*hit.lesson, {}, hit.path->title);
     }

@@ -89,7 +89,7 @@ void Charts::makeHead()
     m_window->setCheckable(true);
     m_logScale->setToolTip(tr("Uses a logarithmic scale (L)"));
     m_logScale->setCheckable(true);
-    m_save->setToolTip(tr("Saves all charts as a picture, or their numbers as a table"));
+    m_save->setToolTip(tr("Saves all charts as a picture, or their data as a table"));
     connect(m_window, &QAction::toggled, this, [this] {
         refreshCursor();
         order();
@@ -98,7 +98,7 @@ void Charts::makeHead()
     connect(m_save, &QAction::triggered, this, [this] { emit exportWanted(nullptr); });
     m_more->setObjectName(QStringLiteral("more"));
     m_more->setText(QStringLiteral("⋯"));
-    m_more->setToolTip(tr("More of the charts"));
+    m_more->setToolTip(tr("More chart options"));
     m_more->setAccessibleName(m_more->toolTip());
     m_more->setPopupMode(QToolButton::InstantPopup);
     m_more->setMenu(new QMenu(m_more));
@@ -274,7 +274,7 @@ void Charts::fillMenu()
     bool gauges = false;
     for (const auto& topic : topicsOf(stateShape(), protocol())) {
         if (topic.kind == Topic::Kind::Gauge && !gauges) {
-            m_menu->addSection(tr("In the nodes' states"));
+            m_menu->addSection(tr("Node state"));
             gauges = true;
         }
         auto* action =
@@ -284,7 +284,7 @@ void Charts::fillMenu()
         action->setToolTip(plainTip(TopicWords::hint(topic)));
     }
     m_menu->addSeparator();
-    m_menu->addAction(tr("The protocol's suggestions"), this, [this] {
+    m_menu->addAction(tr("Default charts for this protocol"), this, [this] {
         choose({});
         order();
         emit chosenChanged();
@@ -426,7 +426,8 @@ void Charts::keyPressEvent(QKeyEvent* event)
 Result<void> Charts::write(const QString& path)
 {
     if (!m_survey || !isVisible()) {
-        return fail(tr("The charts are not measured yet: show them, and try again.").toStdString());
+        return fail(
+            tr("The charts have not been computed yet. Show them, and try again.").toStdString());
     }
     if (QFileInfo(path).suffix().toLower() != QStringLiteral("csv")) {
         const auto showMenus = [this](bool shown) {

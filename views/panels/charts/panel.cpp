@@ -137,10 +137,10 @@ void Panel::setBand(std::optional<analysis::metrics::Window> band)
 void Panel::fillMenu(QMenu& menu)
 {
     menu.addAction(tr("Export…"), this, &Panel::exportWanted);
-    menu.addAction(tr("Copy the numbers"), this, [this] {
+    menu.addAction(tr("Copy the data"), this, [this] {
         m_model->show(m_topic, m_left, m_right);
         QGuiApplication::clipboard()->setText(m_model->csv());
-        emit told(tr("The numbers are on the clipboard."));
+        emit told(tr("The data was copied to the clipboard."));
     });
     menu.addSeparator();
     menu.addAction(tr("Close this chart"), this, &Panel::closed);

@@ -67,7 +67,7 @@ void PlotModel::addLines(const Figure& figure, const Measurements& survey, const
     }
     const auto look = m_scale == Scale::Time ? Look::Latency : Look::Value;
     for (const auto& line : figure.lines) {
-        Column column{TopicWords::line(figure.topic, line.name, survey.protocol) + side, look};
+        Column column{TopicWords::column(figure.topic, line.name, survey.protocol) + side, look};
         std::ranges::transform(line.values, std::back_inserter(column.cells), numberOf);
         m_columns.push_back(std::move(column));
     }

@@ -402,7 +402,7 @@ QString PlotView::whyNothing() const
     const bool latency = !overTime()
         || (m_topic.kind == Topic::Kind::Plot
             && m_topic.chart == analysis::metrics::Chart::Latency);
-    return latency ? tr("No request was answered here.") : tr("Nothing to show here.");
+    return latency ? tr("No responses in this range.") : tr("No data in this range.");
 }
 
 QStringList PlotView::valuesAt(const Measurements& survey, std::size_t bucket,

@@ -64,9 +64,9 @@ QString TopicWords::title(const Topic& topic)
     case Topic::Kind::Gauge:
         switch (topic.gauge.of) {
         case Gauge::Of::Size:
-            return tr("%1: how many").arg(topic.field);
+            return tr("%1: count").arg(topic.field);
         case Gauge::Of::Lag:
-            return tr("%1: how far behind").arg(topic.field);
+            return tr("%1: lag").arg(topic.field);
         case Gauge::Of::Value:
         case Gauge::Of::Share:
             return topic.field;
@@ -81,7 +81,7 @@ QString TopicWords::title(const Topic& topic)
     case Chart::Throughput:
         return tr("Throughput and errors");
     case Chart::Waiting:
-        return tr("Requests under way");
+        return tr("Pending requests");
     case Chart::Messages:
         return tr("Messages by type");
     case Chart::Bytes:
@@ -100,7 +100,7 @@ QString TopicWords::hint(const Topic& topic)
 {
     switch (topic.kind) {
     case Topic::Kind::Distribution:
-        return tr("The share of answered requests that took at most this long");
+        return tr("The share of completed requests with at most this latency");
     case Topic::Kind::Share:
         return tr("Each node's share of messages and requests");
     case Topic::Kind::Gauge:
@@ -119,21 +119,21 @@ QString TopicWords::hint(const Topic& topic)
     }
     switch (topic.chart) {
     case Chart::Latency:
-        return tr("The time from a request to its answer, shown at the time of the answer");
+        return tr("The time from request to response, plotted at the time of the response");
     case Chart::Throughput:
-        return tr("How clients' requests ended");
+        return tr("Client requests by outcome");
     case Chart::Waiting:
-        return tr("Requests without an answer yet, and those that wait for a free client");
+        return tr("Requests that await a response, and requests queued for a free client");
     case Chart::Messages:
-        return tr("Sent between nodes and clients");
+        return tr("Messages sent by nodes and clients");
     case Chart::Bytes:
-        return tr("As the wire encodes them, without frames");
+        return tr("Encoded message size, without framing");
     case Chart::Work:
         return tr("How often each node's state machine ran");
     case Chart::Load:
-        return tr("Messages and requests that each node took");
+        return tr("Messages and requests that each node received");
     case Chart::Writes:
-        return tr("Writes that a node's messages had to wait for");
+        return tr("Disk writes that a node had to wait for before sending messages");
     }
     return {};
 }
@@ -144,21 +144,37 @@ QString TopicWords::line(const Topic& topic, const std::string& name, const std:
         return q(name);
     }
     if (topic.chart == Chart::Latency) {
-        return name == "most" ? tr("most") : q(name);
+        return name == "most" ? tr("max") : q(name);
     }
     if (topic.chart == Chart::Throughput) {
-        return name == "done"   ? tr("done")
+        return name == "done"   ? tr("completed")
             : name == "refused" ? tr("refused")
-            : name == "unknown" ? tr("unknown")
+            : name == "unknown" ? tr("timed out")
             : name == analysis::metrics::succeededRequests
             ? tr("succeeded")
             : common::run::Glossary::text(protocol, name);
     }
     if (topic.chart == Chart::Waiting) {
-        return name == analysis::metrics::queuedOperations ? tr("in line") : tr("under way");
+        return name == analysis::metrics::queuedOperations ? tr("queued") : tr("pending");
     }
     const bool byType = topic.chart == Chart::Messages || topic.chart == Chart::Bytes;
     return byType && name == analysis::metrics::otherKinds ? tr("others") : q(name);
+}
+
+QString TopicWords::column(const Topic& topic, const std::string& name, const std::string& protocol)
+{
+    if (topic.kind == Topic::Kind::Plot) {
+        if (topic.chart == Chart::Latency && name == "most") {
+            return tr("most");
+        }
+        if (topic.chart == Chart::Throughput && (name == "done" || name == "unknown")) {
+            return name == "done" ? tr("done") : tr("unknown");
+        }
+        if (topic.chart == Chart::Waiting) {
+            return name == analysis::metrics::queuedOperations ? tr("in line") : tr("under way");
+        }
+    }
+    return line(topic, name, protocol);
 }
 
 Scale TopicWords::scale(const Topic& topic)

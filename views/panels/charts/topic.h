@@ -47,6 +47,9 @@ public:
     static QString line(const Topic& topic, const std::string& name,
                         const std::string& protocol = {});
 
+    /// The name of a line as a CSV column. Scripts depend on it, so it stays when line() changes.
+    static QString column(const Topic& topic, const std::string& name, const std::string& protocol);
+
     static Scale scale(const Topic& topic);
 
     /// Three significant digits: "12.3 ms", "811 /s".

@@ -150,7 +150,8 @@ void Document::keep(const session::EditedRun& edited)
 {
     if (!session::keepEdit(m_run.session(), m_run.trace(), edited, tr("edited text").toStdString(),
                            m_typed == m_run.snapshot().current)) {
-        report(State::Wrong, {fail(tr("This run takes no other text.").toStdString())});
+        report(State::Wrong,
+               {fail(tr("The scenario of this run cannot be edited.").toStdString())});
         return;
     }
     m_awaited = edited.text;

@@ -23,7 +23,7 @@ ScenarioPane::ScenarioPane(const common::theme::Theme& theme, common::run::RunVi
 void ScenarioPane::build()
 {
     m_edit = new ScenarioEdit(m_theme, m_run, this);
-    m_edit->setAccessibleName(tr("The text of the scenario"));
+    m_edit->setAccessibleName(tr("Scenario text"));
     m_errors = new QListWidget(this);
     m_errors->setAccessibleName(tr("Errors in the scenario"));
     m_errors->setWordWrap(true);
@@ -122,15 +122,15 @@ QString ScenarioPane::statusText() const
 {
     switch (m_document->state()) {
     case Document::State::ReadOnly:
-        return tr("Only the text of a simulation can be edited.");
+        return tr("Only a simulation's scenario can be edited.");
     case Document::State::Running:
         return tr("Simulating…");
     case Document::State::Wrong:
-        return tr("The last good run stays until the text is right.");
+        return tr("The last valid run is shown until the errors are fixed.");
     case Document::State::Current:
         break;
     }
-    return tr("The run follows the text.");
+    return tr("The run updates as you edit.");
 }
 
 } // namespace lightcone::panels::editor

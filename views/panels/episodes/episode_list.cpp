@@ -163,11 +163,10 @@ void EpisodeList::makePresent(QVBoxLayout& column)
 
 void EpisodeList::showChecks(int held, int broken, int suspect)
 {
-    m_checks->setText(broken > 0        ? tr("✕ Broken checks: %1").arg(broken)
+    m_checks->setText(broken > 0        ? tr("✕ Failed checks: %1").arg(broken)
                           : suspect > 0 ? tr("Suspect checks: %1").arg(suspect)
-                          : held == 1   ? tr("✓ 1 check holds")
-                          : held > 0    ? tr("✓ %1 checks hold").arg(held)
-                                        : tr("No check was judged"));
+                          : held > 0    ? tr("✓ %n checks hold", nullptr, held)
+                                        : tr("Nothing was checked"));
     const auto verdict = QString::fromLatin1(broken > 0                     ? "bad"
                                                  : held > 0 && suspect == 0 ? "good"
                                                                             : "none");
@@ -348,7 +347,7 @@ void EpisodeList::refresh()
     showTable(words);
     m_empty->setText(!trace                    ? tr("Start a new run, or drop a file here.")
                          : m_run.events() == 0 ? tr("Nothing has happened yet.")
-                         : story               ? tr("Nothing but routine.")
+                         : story               ? tr("No incidents.")
                                                : tr("Reading the run…"));
     m_empty->setVisible(all.empty());
     markCurrent();

@@ -107,24 +107,20 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
         label->setMinimumSize(1, 1); // Qt overestimates the least height of a table
     }
     m_messages->setText(tr("Show the messages"));
-    m_whatIf->setText(tr("What if not?"));
+    m_whatIf->setText(tr("Rerun without this fault"));
     m_whatIf->setObjectName(QStringLiteral("whatIfNot"));
-    m_whatIf->setToolTip(tr("Runs the simulation again without this fault, and compares."));
-    m_request->setText(tr("Show a request that it hit"));
+    m_whatIf->setToolTip(
+        tr("Runs the simulation again without this fault, and compares the two runs."));
+    m_request->setText(tr("Show an affected request"));
     m_request->setObjectName(QStringLiteral("showRequest"));
     m_copy->setText(tr("Copy as a picture"));
     m_copy->setObjectName(QStringLiteral("copyEpisode"));
-    auto* links = new QHBoxLayout;
-    links->setSpacing(Space::wide);
     for (auto* link : {m_messages, m_whatIf, m_request, m_copy}) {
         link->setProperty("link", true);
         link->setProperty("flush", true);
         link->setFocusPolicy(Qt::TabFocus);
         link->hide();
     }
-    links->addWidget(m_messages);
-    links->addWidget(m_whatIf);
-    links->addStretch(1);
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(roomForTheDot, 6, Space::small, 6);
     grid->setVerticalSpacing(2);
@@ -137,8 +133,9 @@ EpisodeRow::EpisodeRow(const common::theme::Theme& theme, QWidget* parent)
     grid->addWidget(m_typical, 4, 0, 1, 2);
     grid->addWidget(m_remedies, 5, 0, 1, 2, Qt::AlignLeft); // only an episode has the next one
     grid->addWidget(m_request, 5, 0, 1, 2, Qt::AlignLeft);
-    grid->addLayout(links, 6, 0, 1, 2);
-    grid->addWidget(m_copy, 7, 0, 1, 2, Qt::AlignLeft);
+    grid->addWidget(m_messages, 6, 0, 1, 2, Qt::AlignLeft);
+    grid->addWidget(m_whatIf, 7, 0, 1, 2, Qt::AlignLeft);
+    grid->addWidget(m_copy, 8, 0, 1, 2, Qt::AlignLeft);
     connect(m_copy, &QToolButton::clicked, this, &EpisodeRow::copyWanted);
     connect(m_request, &QToolButton::clicked, this, &EpisodeRow::requestWanted);
     connect(m_messages, &QToolButton::clicked, this, &EpisodeRow::messagesWanted);

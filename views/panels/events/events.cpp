@@ -79,9 +79,10 @@ void Events::follow()
 void Events::showProgress()
 {
     const auto rows = Wording::count(static_cast<std::uint64_t>(m_model.rowCount()));
-    m_count->setText(m_model.filter().isEmpty()
-                         ? tr("%1 events").arg(rows)
-                         : tr("%1 of %2 events").arg(rows, Wording::count(m_run.events())));
+    m_count->setText(
+        m_model.filter().isEmpty()
+            ? tr("%Ln events", nullptr, m_model.rowCount())
+            : tr("%1 of %Ln events", nullptr, static_cast<int>(m_run.events())).arg(rows));
     m_error->setText(m_model.problem());
     m_error->setHidden(m_model.problem().isEmpty());
     const auto progress = m_model.progress();
@@ -108,7 +109,7 @@ void Events::showMenu(const QModelIndex& index, const QPoint& at)
         };
         menu.addSection(question);
         add(tr("Apply as filter"), question);
-        add(tr("Apply as filter: not this"), QStringLiteral("not (%1)").arg(question));
+        add(tr("Exclude with a filter"), QStringLiteral("not (%1)").arg(question));
         if (!now.isEmpty()) {
             add(tr("… and this"), joined(QStringLiteral("and")));
             add(tr("… or this"), joined(QStringLiteral("or")));
@@ -127,7 +128,7 @@ void Events::showMenu(const QModelIndex& index, const QPoint& at)
     const auto cause = m_run.has(event) ? (*m_run.trace())[event].cause : EventId{};
     if (cause) {
         menu.addSeparator();
-        menu.addAction(trace::isCauseGuessed(*m_run.trace(), event) ? tr("Go to its guessed cause")
+        menu.addAction(trace::isCauseGuessed(*m_run.trace(), event) ? tr("Go to its inferred cause")
                                                                     : tr("Go to its cause"),
                        this, common::run::onThisTrace(m_run, [this, cause] {
                            if (m_run.has(cause)) {

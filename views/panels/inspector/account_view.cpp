@@ -104,7 +104,7 @@ QString AccountView::headingOf(Account::Part part)
     case Account::Part::Lead:
         break;
     case Account::Part::Rule:
-        return tr("BY THE RULE");
+        return tr("PROTOCOL RULE");
     case Account::Part::Trigger:
         return tr("AFTER");
     case Account::Part::Changed:
@@ -112,13 +112,13 @@ QString AccountView::headingOf(Account::Part part)
     case Account::Part::Then:
         return tr("THEN");
     case Account::Part::Fate:
-        return tr("WHAT BECAME OF IT");
+        return tr("DELIVERY");
     case Account::Part::Sent:
-        return tr("THE STEP THAT SENT IT");
+        return tr("SENT BY THIS STEP");
     case Account::Part::Role:
         return tr("IN THIS ROLE SINCE");
     case Account::Part::Last:
-        return tr("ITS LAST STEP");
+        return tr("LAST STEP");
     case Account::Part::Earlier:
         return tr("NOTABLE STEPS");
     case Account::Part::Content:

@@ -115,8 +115,8 @@ CheckModel::Row CheckModel::linearizable(const session::Linearizability& lineari
     const auto& verdict = linearizability.verdict;
     Row row;
     row.name = tr("Linearizable");
-    row.text = tr("Each operation of a client takes effect at one moment between its request and "
-                  "its reply.")
+    row.text = tr("Each client operation takes effect at one instant between its request and its "
+                  "response.")
         + QStringLiteral("\nHerlihy and Wing 1990");
     const bool gaveUp =
         verdict.standing() == analysis::checkers::Standing::NotJudged && !verdict.isVacuous();
@@ -208,23 +208,24 @@ QString CheckModel::outcome(const Row& row) const
         return row.expectation && row.at ? tr("held at event %1").arg(Wording::count(row.at.value))
                                          : tr("holds");
     case State::Broken:
-        return row.at ? tr("broken at event %1").arg(Wording::count(row.at.value)) : tr("broken");
+        return row.at ? tr("violated at event %1").arg(Wording::count(row.at.value))
+                      : tr("violated");
     case State::NotJudged:
         // A log lacks its evidence from the beginning.
         return !row.at || row.expectation
                 || (m_run.trace() && trace::capabilitiesOf(m_run.trace()->about()).readsLines)
-            ? tr("not judged")
-            : tr("not judged from event %1 on").arg(Wording::count(row.at.value));
+            ? tr("not checked")
+            : tr("not checked from event %1").arg(Wording::count(row.at.value));
     case State::Suspect:
         return row.at ? tr("suspect at event %1").arg(Wording::count(row.at.value)) : tr("suspect");
     case State::Ahead:
-        return tr("not yet judged");
+        return tr("not yet checked");
     case State::Finding:
         return tr("event %1").arg(Wording::count(row.at.value));
     case State::Remark:
         return tr("remark");
     case State::GaveUp:
-        return tr("gave up");
+        return tr("undecided");
     case State::NotApplicable:
         return tr("not applicable");
     }
@@ -255,7 +256,7 @@ QVariant CheckModel::data(const QModelIndex& index, int role) const
     case TextRole:
         if (row.state == State::Holds && row.examined > 0) {
             return row.text + QStringLiteral("\n\n")
-                + tr("Times that it was put to the test: %1").arg(Wording::count(row.examined));
+                + tr("Times checked: %1").arg(Wording::count(row.examined));
         }
         return row.how.isEmpty() ? row.text : row.how + QStringLiteral("\n\n") + row.text;
     case Qt::ForegroundRole:
@@ -281,7 +282,7 @@ QVariant CheckModel::headerData(int section, Qt::Orientation orientation, int ro
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    return section == What ? tr("Checks") : tr("So far");
+    return section == What ? tr("Checks") : tr("Status");
 }
 
 } // namespace lightcone::panels::inspector

@@ -55,8 +55,8 @@ void Checks::explain()
     m_about->setText(
         index.isValid()
             ? index.siblingAtColumn(CheckModel::What).data(CheckModel::TextRole).toString()
-            : tr("Choose a check to see its condition and its source. A broken one "
-                 "leads to the event that broke it."));
+            : tr("Select a check to see its condition and its source. A failed check takes you to "
+                 "the event that violated it."));
 }
 
 void Checks::go(const QModelIndex& index)

@@ -50,7 +50,7 @@ CodeDialog::CodeDialog(const common::theme::Theme& theme, const QString& rule,
     , m_places(std::move(places))
     , m_code(new QPlainTextEdit(this))
 {
-    setWindowTitle(tr("The code of this rule"));
+    setWindowTitle(tr("Source code of this rule"));
     setAttribute(Qt::WA_DeleteOnClose);
     resize(840, 600);
     auto* title = new QLabel(rule, this);
@@ -58,7 +58,7 @@ CodeDialog::CodeDialog(const common::theme::Theme& theme, const QString& rule,
     title->setProperty("kind", "title");
     title->setWordWrap(true);
     auto* choice = new QComboBox(this);
-    choice->setAccessibleName(tr("Places in the code"));
+    choice->setAccessibleName(tr("Source locations"));
     for (const auto& place : m_places) {
         choice->addItem(tr("%1, line %2 (%3 of %4)")
                             .arg(q(place.file))

@@ -279,7 +279,7 @@ void FieldTree::contextMenuEvent(QContextMenuEvent* event)
                    [value] { QApplication::clipboard()->setText(value); });
     menu.addAction(tr("Copy the path"), this, [path] { QApplication::clipboard()->setText(path); });
     menu.addSeparator();
-    menu.addAction(tr("Run until it changes from this…"), this,
+    menu.addAction(tr("Run until this value changes…"), this,
                    [this, path, value] { emit filterAsked(path, value); });
     menu.exec(event->globalPos());
 }

@@ -44,10 +44,10 @@ Flights::Flights(const common::theme::Theme& theme, common::theme::Cursor& curso
         buttons->addWidget(button);
         return button;
     };
-    m_now = add(tr("Deliver"), tr("Does it at once"));
-    m_drop = add(tr("Drop"), tr("The message is lost"));
-    m_duplicate = add(tr("Duplicate"), tr("A second copy is under way"));
-    m_delay = add(tr("Delay…"), tr("It arrives later"));
+    m_now = add(tr("Deliver"), tr("Makes this event happen now"));
+    m_drop = add(tr("Drop"), tr("Drops the message"));
+    m_duplicate = add(tr("Duplicate"), tr("Sends a second copy of the message"));
+    m_delay = add(tr("Delay…"), tr("Delays the message"));
     layout->addLayout(buttons);
     m_hint->setProperty("kind", "small");
     m_hint->setWordWrap(true);
@@ -96,9 +96,9 @@ void Flights::pick()
 void Flights::askDelay()
 {
     bool accepted = false;
-    const auto text = QInputDialog::getText(this, tr("Delay the message"),
-                                            tr("By how long, such as 20ms or 1.5s:"),
-                                            QLineEdit::Normal, QStringLiteral("20ms"), &accepted);
+    const auto text =
+        QInputDialog::getText(this, tr("Delay the message"), tr("Delay, such as 20ms or 1.5s:"),
+                              QLineEdit::Normal, QStringLiteral("20ms"), &accepted);
     if (!accepted || row() < 0) {
         return;
     }
@@ -127,7 +127,7 @@ void Flights::fillMenu(const QPoint& at)
         menu.addAction(tr("Delay…"), m_delay, &QPushButton::click);
         menu.addSeparator();
         const auto sent = m_model.at(row()).message;
-        menu.addAction(tr("Go to where it was sent"), this,
+        menu.addAction(tr("Go to the send event"), this,
                        common::run::onThisTrace(m_run, [this, sent] {
                            if (m_run.has(sent)) {
                                m_cursor.setEvent(sent, (*m_run.trace())[sent].at);
@@ -147,10 +147,11 @@ void Flights::refresh()
     m_duplicate->setEnabled(message);
     m_delay->setEnabled(message);
     const bool byHand = m_run.isOpen() && m_run.snapshot().pace.kind == session::Pace::Kind::ByHand;
-    m_hint->setText(m_model.rowCount() == 0 ? tr("No message is under way and no timer is armed.")
-                        : byHand
-                        ? tr("By hand: choose a line and press Enter to make it the next event.")
-                        : tr("Press Enter to make the chosen line the next event."));
+    m_hint->setText(
+        m_model.rowCount() == 0 ? tr("No message is in flight and no timer is set.")
+            : byHand
+            ? tr("Manual stepping: select a row and press Enter to make it the next event.")
+            : tr("Press Enter to make the selected row the next event."));
     emit counted(m_model.messages());
 }
 

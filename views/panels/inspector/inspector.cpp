@@ -303,7 +303,7 @@ void Inspector::refresh()
     const bool isMessage = refreshAccount();
     const bool any = shown() != nullptr && m_run.trace() && !m_covered;
     m_nobody->setText(m_covered
-                          ? tr("Answer the question first: the answer stands here.")
+                          ? tr("Answer the question first: this panel would reveal the answer.")
                           : tr("Select a node in the topology or the timeline to see its state."));
     m_nobody->setVisible(!any && !isMessage);
     m_head->setVisible(any && !isMessage);
@@ -365,7 +365,7 @@ void Inspector::refreshHeader()
     m_when->setFont(m_theme.font(Typeface::Data, Type::small));
     m_when->setText(common::run::timeIn(*m_run.trace(), m_run.state()->now));
     if (!last) {
-        m_because->setText(tr("It has done nothing yet."));
+        m_because->setText(tr("This node has taken no step yet."));
         m_because->setVisible(!isClient(node.id)); // clients take no steps
         m_stale->setVisible(false);
         return;
@@ -398,13 +398,13 @@ void Inspector::refreshHeader()
     const auto since = m_run.state()->now - trace[reason ? reason : last].at;
     if (stopped) {
         m_stale->setText(since == Duration{}
-                             ? tr("at this moment")
-                             : tr("%1 before this moment").arg(Wording::time(since)));
+                             ? tr("at the cursor")
+                             : tr("%1 before the cursor").arg(Wording::time(since)));
         return;
     }
     m_stale->setText(since == Duration{}
-                         ? tr("its last step, at this moment")
-                         : tr("its last step, %1 before this moment").arg(Wording::time(since)));
+                         ? tr("last step: at the cursor")
+                         : tr("last step: %1 before the cursor").arg(Wording::time(since)));
 }
 
 void Inspector::refreshFields()
@@ -482,7 +482,7 @@ void Inspector::refreshNext()
     }
     m_nextMore->setVisible(all > used || all == 0);
     m_nextMore->setText(
-        all == 0 ? tr("Nothing is under way to or from it.")
+        all == 0 ? tr("No messages in flight to or from this node.")
                  : tr("and %n more, see In flight", nullptr, static_cast<int>(all - used)));
 }
 

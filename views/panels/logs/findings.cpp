@@ -89,10 +89,10 @@ void Findings::offer(bool mapping, std::size_t runs)
 
 QString Findings::nameOf(Standing standing)
 {
-    return standing == Standing::Broken ? tr("broken")
+    return standing == Standing::Broken ? tr("violated")
         : standing == Standing::Suspect ? tr("suspect")
         : standing == Standing::Holds   ? tr("holds")
-                                        : tr("not judged");
+                                        : tr("not checked");
 }
 
 EventId Findings::firstSight() const
@@ -172,16 +172,17 @@ QString Findings::said(const std::string& text) const
 QString Findings::source() const
 {
     const auto& report = m_digester.digest()->report;
-    auto read = tr("Read as %1: %2 lines").arg(said(report.format), Wording::count(report.lines));
+    auto read = tr("Read as %1: %Ln lines", nullptr, static_cast<int>(report.lines))
+                    .arg(said(report.format));
     if (report.withFacts && report.withTimeAndNode) {
-        read = tr("%1, %2 with facts, %3 with a time and a node")
+        read = tr("%1, %2 with protocol fields, %3 with a time and a node")
                    .arg(read, Wording::count(*report.withFacts),
                         Wording::count(*report.withTimeAndNode));
     }
     QStringList parts{inked(Ink::Muted, read)};
     if (report.notUnderstood > 0) {
         parts << link(QStringLiteral("unread:"),
-                      tr("%1 not understood").arg(Wording::count(report.notUnderstood)));
+                      tr("%1 not parsed").arg(Wording::count(report.notUnderstood)));
     }
     if (m_offersMapping) {
         parts << link(QStringLiteral("mapping:"), tr("change the mapping"));
@@ -210,13 +211,13 @@ QString Findings::rule(const analysis::checkers::Check& check) const
 QString Findings::verdict() const
 {
     const auto& checks = m_run.snapshot().checks;
-    auto html = section(tr("VERDICT"));
+    auto html = section(tr("CHECKS"));
     if (analysis::checkers::worstOf(checks) == Standing::NotJudged) {
-        html += findingsParagraph(inked(Ink::Text,
-                                        m_offersMapping
-                                            ? tr("Nothing is judged. If this is Raft, mark its "
-                                                 "terms, roles and votes in the mapping.")
-                                            : tr("Nothing is judged in these files.")));
+        html += findingsParagraph(
+            inked(Ink::Text,
+                  m_offersMapping ? tr("No invariants were checked. If this is a Raft log, mark "
+                                       "its terms, roles and votes in the mapping.")
+                                  : tr("No invariants were checked in these files.")));
     }
     for (const auto standing :
          {Standing::Broken, Standing::Suspect, Standing::Holds, Standing::NotJudged}) {
@@ -247,8 +248,8 @@ QString Findings::verdict() const
 QString Findings::summaries() const
 {
     return m_digester.digest()->summaries.empty() ? QString()
-                                                  : section(tr("ELECTIONS AND ENDS"))
-            + findingsParagraph(inked(Ink::Text, tr("“What happened” tells them.")) + u' '
+                                                  : section(tr("ELECTIONS AND SHUTDOWNS"))
+            + findingsParagraph(inked(Ink::Text, tr("See “What happened”.")) + u' '
                                 + link(QStringLiteral("episodes:"), tr("List them as events")));
 }
 
@@ -266,7 +267,7 @@ QString Findings::topics() const
                             .arg(m_theme.colour(Ink::Selected).name(), entry));
     }
     return links.isEmpty() ? QString()
-                           : section(tr("TOPICS: A CLICK FILTERS"))
+                           : section(tr("TOPICS (CLICK TO FILTER)"))
             + findingsParagraph(links.join(QStringLiteral(" &nbsp; ")));
 }
 
@@ -278,13 +279,14 @@ QString Findings::corrections() const
         const auto shift = Wording::time(std::chrono::abs(each.shift));
         if (each.shift != Duration{}) {
             lines << (each.shift > Duration{}
-                          ? tr("%1: all its times are drawn %2 later.").arg(q(each.node), shift)
-                          : tr("%1: all its times are drawn %2 earlier.").arg(q(each.node), shift));
+                          ? tr("%1: all timestamps are shifted %2 later.").arg(q(each.node), shift)
+                          : tr("%1: all timestamps are shifted %2 earlier.")
+                                .arg(q(each.node), shift));
         }
         if (each.events > 0) {
-            lines << tr("%1: %2 of its events are moved by up to %3, so that they follow their "
-                        "causes.")
-                         .arg(q(each.node), Wording::count(each.events), Wording::time(each.most));
+            lines << tr("%1: %Ln events are moved by up to %2 to keep causal order.", nullptr,
+                        static_cast<int>(each.events))
+                         .arg(q(each.node), Wording::time(each.most));
         }
     }
     if (const auto rest = lines.size() - static_cast<qsizetype>(mostClocksListed); rest > 0) {
@@ -292,8 +294,7 @@ QString Findings::corrections() const
         lines << tr("and %1 more").arg(rest);
     }
     if (!trace::capabilitiesOf(m_run.trace()->about()).seesTimes) {
-        lines =
-            QStringList{tr("The log has no times. Events stand in the order of cause and effect.")};
+        lines = QStringList{tr("The log has no timestamps. Events are shown in causal order.")};
     }
     auto html = lines.isEmpty() ? QString() : section(tr("CLOCKS"));
     for (const auto& line : lines) {

@@ -107,7 +107,7 @@ LogLines::LogLines(const common::theme::Theme& theme, common::run::RunView& run,
     m_text->setAccessibleName(tr("The lines of the file"));
     m_text->installEventFilter(this);
     m_text->viewport()->installEventFilter(this);
-    m_unread->setAccessibleName(tr("Lines that were not understood"));
+    m_unread->setAccessibleName(tr("Lines that could not be parsed"));
     m_unread->setUniformItemSizes(true);
     m_unread->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_unread->hide();
@@ -126,7 +126,7 @@ LogLines::LogLines(const common::theme::Theme& theme, common::run::RunView& run,
             digest && row >= 0 && row < std::ssize(digest->report.unread)) {
             const auto& line = digest->report.unread[static_cast<std::size_t>(row)];
             m_place->setText(
-                tr("%1, line %2, was not understood")
+                tr("%1, line %2, could not be parsed")
                     .arg(QFileInfo(q(line.file)).fileName(), Wording::count(line.line)));
             showLine(line.file, line.line);
         }
@@ -148,7 +148,7 @@ void LogLines::restart()
     m_text->clear();
     m_place->clear();
     m_unreadButton->setChecked(false);
-    m_unreadButton->setText(tr("Not understood: %1").arg(Wording::count(unread)));
+    m_unreadButton->setText(tr("Not parsed: %1").arg(Wording::count(unread)));
     m_unreadButton->setVisible(unread > 0);
     const auto font = m_theme.font(render::Typeface::Data, common::theme::Type::small);
     m_text->setFont(font);
@@ -189,7 +189,7 @@ void LogLines::follow()
     const auto told = near ? near : digest->firstLine;
     const auto logged = told ? trace::loggedOf(trace[told]) : std::nullopt;
     if (!logged) {
-        m_place->setText(tr("This event has no line of its own."));
+        m_place->setText(tr("This event has no log line."));
         m_text->setExtraSelections({});
         return;
     }

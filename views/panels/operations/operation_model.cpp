@@ -143,8 +143,8 @@ QString OperationModel::outcomeOf(const RequestRow& row) const
         return tr("stale read");
     }
     return row.request.isOpen()
-        ? tr("under way")
-        : QStringList{tr("done"), tr("refused"), tr("redirected"), tr("no answer")}.value(
+        ? tr("pending")
+        : QStringList{tr("succeeded"), tr("refused"), tr("redirected"), tr("timed out")}.value(
             static_cast<int>(row.request.answer));
 }
 
@@ -157,7 +157,7 @@ QString OperationModel::causeOf(const RequestRow& row) const
     const auto text = cause
         ? q(explain::episodes::causeText(*cause, m_table->trace->about(), m_words))
         : QString();
-    return text.isEmpty() ? tr("not known") : text;
+    return text.isEmpty() ? tr("unknown") : text;
 }
 
 QString OperationModel::textOf(const RequestRow& row, int column) const
@@ -220,17 +220,17 @@ QVariant OperationModel::headerData(int section, Qt::Orientation orientation, in
     }
     switch (role) {
     case Qt::DisplayRole:
-        return QStringList{tr("Operation"),  tr("Request"),    tr("Latency"), tr("Outcome"),
-                           tr("Cause"),      tr("Node"),       tr("Tries"),   tr("Began"),
-                           tr("Queue"),      tr("Lost tries"), tr("Network"), tr("Disk"),
+        return QStringList{tr("Operation"),  tr("Request"), tr("Latency"),  tr("Outcome"),
+                           tr("Cause"),      tr("Node"),    tr("Attempts"), tr("Start"),
+                           tr("Queue"),      tr("Retries"), tr("Network"),  tr("Disk"),
                            tr("Other nodes")}
             .value(section);
     case Qt::ToolTipRole:
-        return QStringList{tr("Waiting for a free client, or for its turn at the node"),
-                           tr("Failed tries of the client or the node, and the pauses after them"),
-                           tr("Between the client and the cluster"),
-                           tr("Waiting for the node's own disk"),
-                           tr("Waiting for a quorum, a backup or a backend")}
+        return QStringList{
+            tr("Waiting for a free client, or in the node's queue"),
+            tr("Failed attempts by the client or the node, and the backoff after them"),
+            tr("Between the client and the cluster"), tr("Waiting for the node's own disk"),
+            tr("Waiting for a quorum, a backup or a backend")}
             .value(section - FirstSpent);
     default:
         return {};

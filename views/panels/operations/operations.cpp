@@ -37,7 +37,7 @@ Operations::Operations(const common::theme::Theme& theme, common::run::RunView& 
     for (const double percentile : {50.0, 90.0, 99.0, 99.9}) {
         m_which->addItem(tr("p%1 and slower").arg(percentile), percentile);
     }
-    m_which->addItem(tr("Never answered"), unansweredChoice);
+    m_which->addItem(tr("No response"), unansweredChoice);
 
     m_count->setProperty("kind", "muted");
     m_error->setProperty("kind", "bad");

@@ -77,7 +77,7 @@ RequestDetails::RequestDetails(const common::theme::Theme& theme, common::run::R
     m_back->setText(tr("‹ Back to the request"));
     m_back->setProperty("link", true);
     m_back->setFocusPolicy(Qt::TabFocus);
-    m_scroll->setAccessibleName(tr("Story of the request"));
+    m_scroll->setAccessibleName(tr("Request details"));
     m_scroll->setWidget(makePage());
     m_scroll->setWidgetResizable(true);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -171,8 +171,8 @@ QString RequestDetails::offersHtml() const
         act && m_canUndo(act)) {
         lines << link(QStringLiteral("whatIf:%1").arg(act.value),
                       m_story->faults.size() == 1
-                          ? tr("What if not?")
-                          : tr("What if not “%1”?").arg(q(m_wording.mainFault)));
+                          ? tr("Rerun without this fault")
+                          : tr("Rerun without “%1”").arg(q(m_wording.mainFault)));
     }
     lines << link(QStringLiteral("copy"), tr("Copy as a picture"))
             + QStringLiteral("&nbsp; · &nbsp;")

@@ -249,10 +249,10 @@ void FaultEditor::receive(const DraftResultPtr& result, bool isFinal)
             && session::keepEdit(m_run.session(), m_job->branch.trace, result->edited,
                                  branchName().toStdString());
         if (!m_awaitsBranch) {
-            const auto why = result->error.empty() ? tr("its branch is gone")
+            const auto why = result->error.empty() ? tr("its branch no longer exists")
                                                    : q(m_job->words.said(result->error));
             cancel();
-            emit failed(tr("The run stays as it was: %1.").arg(why));
+            emit failed(tr("The run was not changed: %1.").arg(why));
             return;
         }
         m_run.selection().truncate(0); // its event numbers mean other events now

@@ -59,7 +59,7 @@ FaultStrip::FaultStrip(const common::theme::Theme& theme, common::run::RunView& 
     setFixedHeight(static_cast<int>(RunStrip::minFaultsHeight + RunStrip::answersHeight));
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
-    setAccessibleName(tr("Faults and answers of the whole run"));
+    setAccessibleName(tr("Faults and responses of the whole run"));
     connect(&theme, &common::theme::Theme::changed, this, [this] {
         m_painter = common::theme::Painter(m_theme);
         update();
@@ -212,7 +212,8 @@ void FaultStrip::drawBars(render::Drawing& drawing) const
     if (canEdit && m_editor->state() == FaultEditor::State::Idle
         && std::ranges::none_of(runStrip()->faults.items, isFault)) {
         const auto& scale = runStrip()->scale;
-        const auto hint = tr("To add one, drag along a node's lane in the overview.").toStdString();
+        const auto hint =
+            tr("To add a fault, drag along a node's lane in the overview.").toStdString();
         drawing.add(fit(m_measure,
                         {{scale.gutter + 7, RunStrip::faultsTop + barHeight / 2 + 4},
                          hint,
@@ -329,13 +330,13 @@ QString FaultStrip::editLabel() const
     } else if (result && !result->error.empty() && m_run.trace()) {
         parts << common::run::Wording::said(m_run.trace()->about(), result->error);
     } else if (result) {
-        parts << (result->costChange.empty() ? tr("the same cost") : q(result->costChange));
+        parts << (result->costChange.empty() ? tr("same impact") : q(result->costChange));
         if (const auto skipped = result->edited.skipped.size(); skipped > 0) {
-            parts << tr("acts that no longer apply: %1").arg(skipped);
+            parts << tr("actions that no longer apply: %1").arg(skipped);
         }
     }
     if (m_editor->isEditing() && QGuiApplication::mouseButtons() == Qt::NoButton) {
-        parts << tr("Enter keeps it");
+        parts << tr("Enter to apply");
     }
     return parts.join(QStringLiteral(" · "));
 }

@@ -64,8 +64,8 @@ QString FaultStrip::tipAt(QPointF at) const
 {
     const auto subject = subjectAt(at);
     auto hint = barAt(at) != nullptr && m_editor->canEdit()
-        ? tr("Drag it, or one of its ends. A right click offers more.")
-        : tr("Drag to select a range of time.");
+        ? tr("Drag to move the fault, or drag an end to resize it. Right-click for more.")
+        : tr("Drag to select a time range.");
     return subject.kind == Subject::Kind::None
         ? hint
         : q(runStrip()->tips.at(subject.count)) + u'\n' + hint;
@@ -204,8 +204,7 @@ void FaultStrip::contextMenuEvent(QContextMenuEvent* event)
     for (const auto node : runStrip()->members) {
         FaultDraft draft{bar->from, bar->to};
         if (draft.giveTo(node, *bar); draft.newNode) {
-            offer(tr("Give it to %1").arg(plainEntry(q(m_run.trace()->about().nameOf(node)))),
-                  draft);
+            offer(tr("Move to %1").arg(plainEntry(q(m_run.trace()->about().nameOf(node)))), draft);
         }
     }
     menu->popup(event->globalPos());

@@ -28,7 +28,7 @@ RangeDetails::RangeDetails(const common::theme::Theme& theme, common::run::RunVi
     m_text->setWordWrap(true);
     m_text->setAlignment(Qt::AlignTop);
     m_text->setMargin(common::theme::Space::medium);
-    m_scroll->setAccessibleName(tr("Figures of the range"));
+    m_scroll->setAccessibleName(tr("Metrics for this range"));
     m_scroll->setWidget(m_text);
     m_scroll->setWidgetResizable(true);
     m_text->setAutoFillBackground(false);
@@ -114,10 +114,10 @@ void RangeDetails::showText()
     render::Words words;
     common::run::Wording::translate(words, about.card.id);
     if (summary->groups.empty()) {
-        m_text->setText(tr("The run shows no request in this range."));
+        m_text->setText(tr("There are no requests in this range."));
         return;
     }
-    auto html = QStringLiteral("<h4>%1</h4><table width='100%'>").arg(tr("Figures of the range"));
+    auto html = QStringLiteral("<h4>%1</h4><table width='100%'>").arg(tr("Metrics for this range"));
     for (const auto column : explain::incidents::allColumns) {
         const auto [label, value] =
             explain::incidents::figureText(summary->impact, column, about, words);
@@ -126,8 +126,8 @@ void RangeDetails::showText()
                         .arg(q(label), q(value));
         }
     }
-    html +=
-        QStringLiteral("</table><h4>%1</h4>").arg(tr("Requests under way, by their longest wait"));
+    html += QStringLiteral("</table><h4>%1</h4>")
+                .arg(tr("Requests in this range, by their longest wait"));
     for (const auto& group : summary->groups) {
         html += htmlOf(group, words);
     }
@@ -144,7 +144,7 @@ QString RangeDetails::htmlOf(const explain::incidents::WaitGroup& group,
         : tr("%1 like this: %2").arg(count, q(group.label).toHtmlEscaped());
     QStringList details;
     if (group.errors > 0) {
-        details << tr("%1 without success").arg(common::run::Wording::count(group.errors));
+        details << tr("%1 unsuccessful").arg(common::run::Wording::count(group.errors));
     }
     if (const auto median = explain::episodes::durationText(group.median, about, words);
         !median.empty()) {

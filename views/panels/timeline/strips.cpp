@@ -31,7 +31,7 @@ Minimap::Minimap(Canvas& canvas, QWidget* parent)
     setFixedHeight(minimapHeight);
     setCursor(Qt::OpenHandCursor);
     setAccessibleName(tr("The whole run"));
-    setToolTip(tr("The whole run: drag to move what the timeline shows"));
+    setToolTip(tr("The whole run: drag to scroll the timeline"));
     connect(&canvas, &Canvas::shownChanged, this, qOverload<>(&QWidget::update));
 }
 

@@ -179,8 +179,8 @@ void Timeline::addRequestView(QWidget& whole, QWidget& tools)
         only->setText(selection.episode() ? tr("Only this episode") : tr("Only this request"));
         only->setToolTip(
             selection.episode()
-                ? tr("Keeps the timeline and the steps to the selected episode")
-                : tr("Keeps the timeline, the board and the steps to the selected request"));
+                ? tr("Limits the timeline and stepping to the selected episode")
+                : tr("Limits the timeline, the board and stepping to the selected request"));
         only->setVisible(selection.request() || (figure != nullptr && figure->hasMessages()));
         key->setText(alone && figure != nullptr ? q(figure->key) : QString());
         key->setVisible(alone);
@@ -266,9 +266,9 @@ QLayout* Timeline::makeAxisButtons()
                 m_run.trace() && !trace::capabilitiesOf(m_run.trace()->about()).seesTimes;
             button->setText(steps ? tr("Steps") : timeless ? tr("Compact") : tr("Time"));
             button->setToolTip(
-                steps          ? tr("Gives each event room for its words, and shrinks idle time")
-                    : timeless ? tr("The log has no times: draws all steps equally wide")
-                               : tr("Draws equal times equally wide"));
+                steps ? tr("Spaces events so that their labels fit, and compresses idle time")
+                    : timeless ? tr("The log has no timestamps, so all steps are equally wide")
+                               : tr("Uses a linear time axis"));
             button->setChecked(m_canvas->showsSteps() == steps);
             button->setVisible(!m_canvas->showsOverview()
                                && !(isAlone() && m_canvas->showsSteps()));
@@ -292,7 +292,7 @@ QLayout* Timeline::makeOverviewButtons()
         button->setObjectName(overview ? "overview" : "messages");
         button->setCheckable(true);
         button->setText(overview ? tr("Overview") : tr("Messages"));
-        button->setToolTip(overview ? tr("The whole run: its faults, roles and answers (O)")
+        button->setToolTip(overview ? tr("The whole run: its faults, roles and responses (O)")
                                     : tr("The messages around the cursor (O)"));
         const auto refresh = [this, button, overview] {
             button->setChecked(m_canvas->showsOverview() == overview);
@@ -315,7 +315,7 @@ QLayout* Timeline::makeClocksButton()
     auto* button = new QToolButton(m_head);
     button->setObjectName("clocks");
     button->setText(tr("Clocks"));
-    button->setToolTip(tr("Numbers the events in which a node sends or receives"));
+    button->setToolTip(tr("Shows logical clocks on send and receive events"));
     button->setPopupMode(QToolButton::InstantPopup);
     auto* menu = new QMenu(button);
     auto* choices = new QActionGroup(menu);
@@ -377,7 +377,7 @@ QWidget* Timeline::makeTools()
     m_counts->setTextFormat(Qt::PlainText);
     m_counts->setMinimumWidth(1);
     m_counts->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_filter->setAccessibleName(tr("Filter of the timeline"));
+    m_filter->setAccessibleName(tr("Timeline filter"));
     m_filter->setToolTip(tr("Highlights matching events and dims the rest"));
     m_filter->setClearButtonEnabled(true);
     new common::run::WordCompleter(*m_filter, m_run, analysis::query::Scope::Events);
@@ -390,7 +390,7 @@ QWidget* Timeline::makeTools()
     row->addWidget(m_counts, 1);
     auto* everything = new QToolButton(m_head);
     everything->setText(tr("Show all"));
-    everything->setToolTip(tr("Some messages, nodes or times are hidden or folded"));
+    everything->setToolTip(tr("Some messages, nodes or intervals are hidden or collapsed"));
     everything->hide();
     connect(everything, &QToolButton::clicked, m_canvas, &Canvas::showEverything);
     connect(m_canvas, &Canvas::shownChanged, everything,
@@ -527,16 +527,14 @@ void Timeline::showCounts()
         m_counts->clear();
         return;
     }
-    auto text = tr("%1 events · %2 kinds")
-                    .arg(common::run::Wording::count(shown->events))
-                    .arg(shown->kinds);
+    auto text = tr("%Ln events", nullptr, static_cast<int>(shown->events)) + QStringLiteral(" · ")
+        + tr("%n kinds", nullptr, static_cast<int>(shown->kinds));
     if (m_counts->isVisible() && fontMetrics().horizontalAdvance(text) > m_counts->width()) {
         text.clear(); // better than a cut word
     }
     if (shown->found) {
-        text = tr("%1 of %2 events")
-                   .arg(common::run::Wording::count(shown->matches),
-                        common::run::Wording::count(shown->events));
+        text = tr("%1 of %Ln events", nullptr, static_cast<int>(shown->events))
+                   .arg(common::run::Wording::count(shown->matches));
         if (shown->judged < shown->events) {
             text += QStringLiteral(" · ")
                 + tr("searching, %1 %")

@@ -31,8 +31,8 @@ WatchRow::WatchRow(const common::theme::Theme& theme, common::theme::Cursor& cur
     setFocusPolicy(Qt::StrongFocus);
     setCursor(Qt::PointingHandCursor);
     setAccessibleName(tr("Watched: %1").arg(q(text())));
-    setToolTip(tr("Bars show when this holds. A click, ← and → go to where one begins. × or Delete "
-                  "removes the row."));
+    setToolTip(tr("Bars show when this query holds. Click, or press ← or →, to go to the start of "
+                  "a bar. × or Delete removes the row."));
     m_later.setSingleShot(true);
     m_later.setInterval(100);
     connect(&m_later, &QTimer::timeout, this, &WatchRow::order);
@@ -145,7 +145,7 @@ void WatchRow::paintEvent(QPaintEvent*)
     }
     const auto remark = !m_found->problem.empty() ? q(m_found->problem)
         : !m_found->periods.empty()               ? QString()
-        : settled() || m_run.snapshot().running   ? tr("never so far")
+        : settled() || m_run.snapshot().running   ? tr("no match yet")
                                                   : tr("searching…");
     painter.setFont(m_theme.font(render::Typeface::Data, common::theme::Type::small));
     painter.setPen(m_theme.colour(!m_found->problem.empty() ? Ink::Bad

@@ -306,7 +306,7 @@ bool BoardView::event(QEvent* event)
     QToolTip::showText(help->globalPos(),
                        QStringLiteral("<b>%1</b>%2%3")
                            .arg(tip, tip.isEmpty() ? QString() : QStringLiteral("<br>"),
-                                tr("Click goes to the event that wrote this")),
+                                tr("Click to go to the event that wrote this value")),
                        this);
     return true;
 }

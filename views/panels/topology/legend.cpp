@@ -96,29 +96,29 @@ render::LegendWords Legend::words()
     words.authority = tr("A thick border: {}").toStdString();
     words.epoch = tr("The node's {}").toStdString();
     words.timer = tr("The time until its timer fires").toStdString();
-    words.client = tr("A client: what it asked last, and what it was told").toStdString();
-    words.way = tr("The way that data takes").toStdString();
-    words.message = tr("A message on its way").toStdString();
+    words.client = tr("A client, with its last request and response").toStdString();
+    words.way = tr("The data path").toStdString();
+    words.message = tr("A message in flight").toStdString();
     words.refusal = tr("A refusal").toStdString();
     words.heartbeat = tr("A heartbeat").toStdString();
-    words.stream = tr("Many requests: fresh, waiting, waiting for long").toStdString();
-    words.answers = tr("Their answers: served, refused").toStdString();
-    words.lost = tr("A lost message falls down").toStdString();
-    words.held = tr("A message that a message rule holds back").toStdString();
+    words.stream = tr("Many requests: new, waiting, waiting long").toStdString();
+    words.answers = tr("Their responses: succeeded, refused").toStdString();
+    words.lost = tr("A dropped message").toStdString();
+    words.held = tr("A message held by a message rule").toStdString();
     words.wall =
-        tr("A partition. Drag a line between nodes to make one; a click on the wall heals it.")
+        tr("A partition. Drag a line between nodes to create one; click the wall to heal it.")
             .toStdString();
     words.cut = tr("A cut link").toStdString();
     words.changed = tr("A link that is slow or loses messages").toStdString();
     words.crashed = tr("A crashed node").toStdString();
     words.paused = tr("A paused node").toStdString();
-    words.faulty = tr("A fault of its disk, or of its clock").toStdString();
-    words.logged = tr("In the timeline: a message whose two ends are logged").toStdString();
+    words.faulty = tr("A disk fault or clock skew").toStdString();
+    words.logged = tr("In the timeline: a message logged by sender and receiver").toStdString();
     words.inferred = tr("In the timeline: a message that is inferred, not logged").toStdString();
     words.guessed =
-        tr("In the timeline: a message whose cause is a guess. In the causal cone it is dotted.")
+        tr("In the timeline: a message whose cause is inferred. In the causal cone it is dotted.")
             .toStdString();
-    words.lit = tr("What the text is about").toStdString();
+    words.lit = tr("Highlighted by the lesson").toStdString();
     words.covered = tr("Hidden until you have answered the question").toStdString();
     return words;
 }

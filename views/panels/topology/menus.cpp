@@ -91,8 +91,8 @@ QMenu* Topology::regionMenu(const trace::Region& region, QWidget* parent)
     const auto shown = plainEntry(q(region.name));
     auto* menu = new QMenu(tr("Region %1").arg(shown), parent);
     menu->setToolTipsVisible(true);
-    offer(*menu, tr("Cut off %1").arg(shown), "isolate " + region.name);
-    offer(*menu, tr("Connect %1 again").arg(shown), "heal " + region.name);
+    offer(*menu, tr("Isolate %1").arg(shown), "isolate " + region.name);
+    offer(*menu, tr("Reconnect %1").arg(shown), "heal " + region.name);
     menu->addSeparator();
     offer(*menu, tr("Crash all nodes in %1").arg(shown), "crash " + region.name);
     offer(*menu, tr("Restart all nodes in %1").arg(shown), "restart " + region.name);
@@ -210,14 +210,15 @@ QMenu* Topology::messageMenu(const Subject& flight)
     auto* other = menu->addAction(tr("Delay…"));
     connect(other, &QAction::triggered, this, [this, number, trace = m_run.trace()] {
         bool agreed = false;
-        const auto text = QInputDialog::getText(this, tr("Delay the message"), tr("By how much:"),
-                                                QLineEdit::Normal, QStringLiteral("20ms"), &agreed);
+        const auto text =
+            QInputDialog::getText(this, tr("Delay the message"), tr("Delay, such as 20ms or 1.5s:"),
+                                  QLineEdit::Normal, QStringLiteral("20ms"), &agreed);
         if (agreed && trace == m_run.trace() && !text.trimmed().isEmpty()) {
             act("delay " + number + " " + text.trimmed().toStdString());
         }
     });
     menu->addSeparator();
-    auto* sent = menu->addAction(tr("Go to where it was sent"));
+    auto* sent = menu->addAction(tr("Go to the send event"));
     connect(sent, &QAction::triggered, this, common::run::onThisTrace(m_run, [this, flight] {
                 if (m_run.has(flight.event)) {
                     m_cursor.setEvent(flight.event, (*m_run.trace())[flight.event].at);
@@ -267,8 +268,8 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
     if (offersFaults()) {
-        connect(menu->addAction(tr("Split the network")), &QAction::triggered, m_partitionButton,
-                [this] { m_partitionButton->setChecked(true); });
+        connect(menu->addAction(tr("Partition the network")), &QAction::triggered,
+                m_partitionButton, [this] { m_partitionButton->setChecked(true); });
         offer(*menu, tr("Heal all links"), "heal");
     }
     auto* reset = menu->addAction(tr("Reset the nodes' positions"));
@@ -278,8 +279,7 @@ void Topology::contextMenuEvent(QContextMenuEvent* event)
     whole->setEnabled(m_zoom.factor > 1);
     connect(whole, &QAction::triggered, this, [this] { setZoom({}); });
     menu->addSeparator();
-    connect(menu->addAction(tr("What the marks mean")), &QAction::triggered, this,
-            [this] { showLegend(true); });
+    connect(menu->addAction(tr("Legend")), &QAction::triggered, this, [this] { showLegend(true); });
     openMenu(menu, event->globalPos());
 }
 
@@ -357,13 +357,13 @@ QString Topology::describe(const Subject& subject) const
         }
         if (node->unsyncedWrites > 0) {
             text += QStringLiteral("<br>")
-                + tr("%1 writes not yet durable").arg(Wording::count(node->unsyncedWrites));
+                + tr("%Ln writes not yet durable", nullptr, static_cast<int>(node->unsyncedWrites));
         }
         return text;
     }
     case Subject::Kind::Link:
         return offersFaults()
-            ? tr("<b>%1 – %2</b><br>Click cuts or heals it, with Shift one way only")
+            ? tr("<b>%1 – %2</b><br>Click to cut or heal the link; Shift+click for one direction")
                     .arg(shownName(subject.node).toHtmlEscaped(),
                          shownName(subject.peer).toHtmlEscaped())
                 + cutLine
@@ -395,12 +395,12 @@ QString Topology::describe(const Subject& subject) const
     case Subject::Kind::Region:
         return tipOf(trace.about().regions.at(subject.count));
     case Subject::Kind::Wall:
-        return tr("No message passes this wall. A click heals all links.") + cutLine;
+        return tr("No message crosses this partition. Click to heal all links.") + cutLine;
     case Subject::Kind::None:
-        return offersFaults() ? tr("Drag a line between the nodes to split the network")
+        return offersFaults() ? tr("Drag a line between the nodes to partition the network")
                               : QString();
     case Subject::Kind::Bundle:
-        return tr("%1 clients").arg(Wording::count(subject.count));
+        return tr("%Ln clients", nullptr, static_cast<int>(subject.count));
     default:
         return {};
     }

@@ -46,7 +46,7 @@ void NodeBar::fill()
         connect(add(entry.text, entry.line), &QToolButton::clicked, this,
                 [this, line = entry.line] { emit chosen(line); });
     }
-    auto* more = add(QStringLiteral("•••"), tr("All that can be done to this node"));
+    auto* more = add(QStringLiteral("•••"), tr("All actions for this node"));
     more->setAccessibleName(more->toolTip());
     connect(more, &QToolButton::clicked, this,
             [this, more] { emit menuWanted(more->mapToGlobal(more->rect().bottomLeft())); });

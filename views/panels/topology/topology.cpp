@@ -77,7 +77,7 @@ Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cur
     grabGesture(Qt::PinchGesture);
     setAttribute(Qt::WA_OpaquePaintEvent);
     setAccessibleName(tr("Topology"));
-    setAccessibleDescription(tr("The nodes, their links and the messages under way. Tab selects "
+    setAccessibleDescription(tr("The nodes, their links and the messages in flight. Tab selects "
                                 "the next node, Return opens its menu, Delete crashes it."));
     m_legend->setWindowFlag(Qt::Popup);
     m_legendButton->setText(QStringLiteral("?"));
@@ -91,8 +91,8 @@ Topology::Topology(const common::theme::Theme& theme, common::theme::Cursor& cur
         button->setAccessibleName(name);
         button->hide();
     };
-    corner(m_legendButton, tr("What the marks mean"));
-    corner(m_partitionButton, tr("Split the network"));
+    corner(m_legendButton, tr("Legend"));
+    corner(m_partitionButton, tr("Partition the network"));
     m_partitionButton->setCheckable(true);
     connect(m_partitionButton, &QToolButton::toggled, this, &Topology::showPartitionHint);
     connect(m_legendButton, &QToolButton::clicked, this, [this] { showLegend(true); });
@@ -264,7 +264,7 @@ void Topology::paintEvent(QPaintEvent* event)
         painter.drawText(rect(), Qt::AlignCenter,
                          !m_run.isOpen()           ? tr("Open a run from the library")
                              : m_run.events() == 0 ? tr("Nothing has happened yet")
-                                                   : tr("Looking…"));
+                                                   : tr("Loading…"));
         return;
     }
     m_painter->paint(painter, *m_drawing, event->region());

@@ -128,10 +128,10 @@ QString DiagramDescriber::describeMessage(EventId send, EventId end) const
         text += trace::hasUnknownFate(ended) ? QStringLiteral(", ") + Wording::reason(ended)
             : ended.kind == trace::Kind::Drop
             ? QStringLiteral(", ")
-                + tr("died %1 (%2)").arg(Wording::at(ended.at), Wording::reason(ended))
+                + tr("dropped %1 (%2)").arg(Wording::at(ended.at), Wording::reason(ended))
             : QStringLiteral(", ") + tr("arrived %1 (%2 later)").arg(Wording::at(ended.at), took);
     } else {
-        text += QStringLiteral(", ") + tr("under way");
+        text += QStringLiteral(", ") + tr("in flight");
     }
     return text + describeReason(send)
         + (end && end.value <= m_run.events() ? describeReason(end) : QString());
@@ -146,7 +146,7 @@ QString DiagramDescriber::describeOperation(EventId request) const
         return text;
     }
     if (linearizability->places->impossibleAt(request) != nullptr) {
-        text += QStringLiteral("<br>") + tr("no order of the operations explains its answer");
+        text += QStringLiteral("<br>") + tr("no order of the operations explains this response");
         if (request == linearizability->verdict.earlier) {
             text += QStringLiteral(": ")
                 + Wording::said(trace.about(), linearizability->verdict.text).toHtmlEscaped();
@@ -168,14 +168,15 @@ QString DiagramDescriber::nameOf(NodeId node) const
 QString DiagramDescriber::describeBundle(const Subject& subject) const
 {
     const auto& trace = *m_run.trace();
-    const auto count = Wording::count(subject.count);
+    const auto count = static_cast<int>(subject.count);
     const auto where = !subject.node ? QString()
         : subject.peer && subject.peer != subject.node
         ? QStringLiteral("%1 → %2").arg(nameOf(subject.node), nameOf(subject.peer))
         : nameOf(subject.node);
-    auto text = where.isEmpty()                        ? tr("%1 events").arg(count)
-        : subject.peer && subject.peer != subject.node ? tr("%1 messages %2").arg(count, where)
-                                                       : tr("%1 events on %2").arg(count, where);
+    auto text = where.isEmpty() ? tr("%Ln events", nullptr, count)
+        : subject.peer && subject.peer != subject.node
+        ? tr("%Ln messages %1", nullptr, count).arg(where)
+        : tr("%Ln events on %1", nullptr, count).arg(where);
     if (subject.event && subject.last) {
         text += QStringLiteral("<br>")
             + tr("%1 to %2; double-click to zoom in")
@@ -197,7 +198,7 @@ QString DiagramDescriber::describeLane(NodeId lane) const
             names << nameOf(node);
         }
         return QStringLiteral("<b>%1</b><br>%2")
-            .arg(names.join(QStringLiteral(", ")), tr("Click the name to unfold"));
+            .arg(names.join(QStringLiteral(", ")), tr("Click the name to expand"));
     }
     return QStringLiteral("<b>%1</b>").arg(nameOf(lane));
 }
@@ -240,8 +241,8 @@ QString DiagramDescriber::tooltip(const Subject& subject) const
         return describeBundle(subject);
     case Subject::Kind::Fold:
         return m_mode.showsSteps() && subject.count == 0
-            ? tr("Time passes, and nothing happens")
-            : tr("Only routine messages here. Click to unfold");
+            ? tr("Idle time: no events")
+            : tr("Only routine messages here. Click to expand");
     case Subject::Kind::Annotation:
         for (const auto& each : trace.annotations().upTo(EventId(m_run.events()))) {
             if (each.event == subject.event && each.to == subject.last) {

@@ -87,7 +87,7 @@ int attempt(std::string_view verb, const std::function<int()>& work, int refusal
 Options::Options(std::string_view verb)
     : m_verb(verb)
 {
-    m_named.add_options()("help,h", "show this and end");
+    m_named.add_options()("help,h", "show this help and exit");
 }
 
 void Options::word(const std::string& name)
@@ -132,7 +132,7 @@ void Options::read(const Words& arguments)
         }
         if (!duration.empty()) {
             add()("duration", options::value<std::string>(),
-                  ("how long, such as 10s: the same as --" + duration).c_str());
+                  ("how long to run, such as 10s; same as --" + duration).c_str());
         }
         std::cout << "Usage: lightcone-cli " << verb->usage << "\n"
                   << verb->summary << "\n\n"
@@ -192,7 +192,7 @@ Duration durationOf(const Options& given, const std::string& option)
         refuse("--" + option + ": " + duration.error().message);
     }
     if (*duration < Duration::zero()) {
-        refuse("--" + option + ": expected a duration that is not negative");
+        refuse("--" + option + ": expected a duration of 0 or more");
     }
     return *duration;
 }

@@ -17,15 +17,15 @@ namespace lightcone::cli {
 namespace {
 
 constexpr std::string_view simulatingJob = "Simulate protocols";
-constexpr std::string_view inspectingJob = "Look into a run";
-constexpr std::string_view judgingJob = "Judge logs and histories";
+constexpr std::string_view inspectingJob = "Inspect a run";
+constexpr std::string_view judgingJob = "Check logs and histories";
 constexpr std::string_view testingJob = "Test your own program";
 constexpr std::string_view askingJob = "Use and watch a running cluster";
 constexpr std::string_view operatingJob = "Operate real nodes";
 
 constexpr std::array theVerbs{
     Verb{simulatingJob, "protocols", "protocols [PROTOCOL] [--json]",
-         "Lists the protocols with their parameters, requests, checks and known mistakes.",
+         "Lists the protocols with their parameters, requests, invariants and injected bugs.",
          &protocols},
     Verb{simulatingJob, "scenarios", "scenarios [PROTOCOL|PATH] [--json]",
          "Lists the scenarios that come with Lightcone.", &scenarios},
@@ -34,42 +34,41 @@ constexpr std::array theVerbs{
          "Runs scenarios to their end and checks their expectations.", &run},
     Verb{simulatingJob, "lesson",
          "lesson SCENARIO [--language LANGUAGE] [--offers] [--session PATH...] [--json]",
-         "Shows how a lesson is told: when each text comes, and how long it stands.", &tellLesson},
+         "Shows a lesson's timing: when each text appears, and for how long.", &tellLesson},
     Verb{simulatingJob, "sweep",
          "sweep SCENARIO --crash NODE [--down TIME] [--while QUERY]… [--end QUERY]… [--json]",
-         "Runs a scenario once for each moment in which a node could crash.", &sweep},
+         "Runs a scenario once for each point at which a node could crash.", &sweep},
     Verb{simulatingJob, "find",
          "find SCENARIO --where QUERY | --broken | --loses-write | --not-linearizable [--set "
          "KEY=VALUE]… [--crashes N …] "
          "[--duration TIME | --steps N] [-o FOUND.scenario] [--json]",
-         "Searches for a run that goes wrong, and writes the shortest scenario that shows it.",
+         "Searches for a failing run, and writes the shortest scenario that reproduces it.",
          &findRuns},
     Verb{simulatingJob, "experiment",
          "experiment SCENARIO [--vary KEY=A,B,C]… [--seeds N] [--measure NAME] [-o OUT] [--json]",
-         "Runs a scenario with several values of a setting and many seeds, and says which does "
-         "better.",
+         "Runs a scenario with several values of a setting and many seeds, and reports which value "
+         "performs best.",
          &runExperiment},
     Verb{inspectingJob, "explain", "explain FILE… [--all] [--no-reruns] [--request NAME] [--json]",
-         "Tells what happened in a run, what it cost the clients, and why.", &explain},
+         "Explains what happened in a run, the impact on clients, and the cause.", &explain},
     Verb{inspectingJob, "show", "show FILE [--where QUERY] [--limit N] [--json]",
          "Lists the events of a trace or of a scenario's run.", &show},
     Verb{inspectingJob, "state", "state FILE --at EVENT|TIME [--node NODE] [--json]",
          "Shows the nodes' states right after an event, or at a time.", &state},
     Verb{inspectingJob, "when",
          "when FILE QUERY [--after EVENT|TIME | --before EVENT|TIME] [--json]",
-         "Finds the first, next or previous moment at which something becomes true.", &when},
+         "Finds the first, next or previous moment at which a query becomes true.", &when},
     Verb{inspectingJob, "operations",
          "operations FILE [--sort latency] [--where QUERY] [--percentile P] [--limit N] [--json]",
          "Lists the clients' operations: how long each took, and where the time went.",
          &operations},
     Verb{inspectingJob, "stats", "stats FILE [--from TIME] [--to TIME] [--percentiles] [--json]",
-         "Measures a run: latencies, throughput, messages, bytes, writes, unavailable time.",
-         &stats},
+         "Measures a run: latencies, throughput, messages, bytes, writes, outages.", &stats},
     Verb{inspectingJob, "compare",
          "compare A B [--left KEY=VALUE]… [--right KEY=VALUE]… [--first] [--json]",
          "Measures two runs side by side, and finds where they begin to differ.", &compare},
     Verb{inspectingJob, "replay", "replay FILE [--json]",
-         "Runs a recorded simulation again and compares event by event.", &replay},
+         "Reruns a simulation and compares it with its trace, event by event.", &replay},
     Verb{inspectingJob, "export",
          "export FILE [-o OUT] [--to FORMAT] [--where QUERY] [--from TIME] [--until TIME] "
          "[--request NAME] [--episode WHICH]",
@@ -77,7 +76,7 @@ constexpr std::array theVerbs{
     Verb{judgingJob, "import",
          "import FILE… [-o OUT.lightcone] [--mapping FILE] [--expect LINE]… [--unread] "
          "[--propose] [--json]",
-         "Reads logs, histories or traces of other programs, and judges them.", &importLogs},
+         "Reads logs, histories or traces of other programs, and checks them.", &importLogs},
     Verb{judgingJob, "check",
          "check FILE… [--model MODEL] [--initial VALUE]… [--timeout TIME] [--memory SIZE] "
          "[--order ORDER] [--json]",
@@ -85,33 +84,33 @@ constexpr std::array theVerbs{
     Verb{testingJob, "host",
          "host --workload WORKLOAD [--nodes N] [--duration TIME] [--record FILE] [--json] -- "
          "PROGRAM…",
-         "Runs your own program as the nodes of a cluster, and judges it.", &hostNodes},
+         "Runs your own program as the nodes of a cluster, and checks the run.", &hostNodes},
     Verb{testingJob, "test",
          "test -w WORKLOAD --bin PROGRAM [--node-count N] [--duration TIME] [--rate R] …",
-         "Does the same with the flags, defaults and exit status of 'maelstrom test'.", &testNodes,
-         testMisused},
+         "Like 'host', but with the flags, defaults and exit status of 'maelstrom test'.",
+         &testNodes, testMisused},
     Verb{testingJob, "challenge",
          "challenge [NAME [--watch] [--shrink FILE] [--record FILE] -- PROGRAM…] [--json]",
          "Lists the Gossip Glomers challenges, or runs your own program against one.",
          &runChallenge},
     Verb{testingJob, "follow", "follow FILE [--value N] [--json]",
-         "Follows one value through a run of programs: who got it from whom, and where it stopped.",
+         "Shows how one value propagated between the nodes of your program, and where it stopped.",
          &followValue},
     Verb{askingJob, "request", "request CLUSTER REQUEST… [--node NODE] [--json]",
          "Sends a request to real nodes (HOST:PORT[,HOST:PORT…] or a cluster file).", &request},
     Verb{askingJob, "load",
          "load CLUSTER [--clients N] [--mix MIX] [--rate R/s] [--duration TIME] [--history FILE] "
          "[--json]",
-         "Puts a load on real nodes and measures it.", &loadCluster},
+         "Generates load on real nodes, and measures latency and throughput.", &loadCluster},
     Verb{askingJob, "status", "status CLUSTER [--watch] [--json]",
-         "Shows who leads, and each node's term, log, lag, disk, version and alarms.",
+         "Shows the leader, and each node's term, log, lag, disk, version and alarms.",
          &clusterStatus},
     Verb{askingJob, "watch",
          "watch ADDRESSES|LOGS… [--system SYSTEM] [--logs] [--duration TIME] [--json]",
-         "Says what happens in a running cluster, as it happens: our nodes, a real system or logs.",
+         "Reports live what happens in a running cluster: Lightcone nodes, a real system or logs.",
          &watchCluster},
     Verb{operatingJob, "heal", "heal CLUSTER [FAULT]",
-         "Ends the faults that operators have injected, or one of them.", &healCluster},
+         "Removes all injected faults, or the given one.", &healCluster},
     Verb{operatingJob, "members", "members CLUSTER [--json]", "Lists the members of a cluster.",
          &listMembers},
     Verb{operatingJob, "member",
@@ -120,15 +119,15 @@ constexpr std::array theVerbs{
     Verb{operatingJob, "snapshot", "snapshot CLUSTER FILE",
          "Saves all keys and values of a running cluster.", &snapshotCluster},
     Verb{operatingJob, "restore", "restore CLUSTER FILE",
-         "Puts the keys and values of a snapshot into a new cluster.", &restoreCluster},
+         "Restores the keys and values of a snapshot into a new cluster.", &restoreCluster},
     Verb{operatingJob, "certify", "certify DIR [--days N]",
          "Renews the certificates that 'lightcone-node init' wrote.", &certifyCluster},
 };
 
 void usage(std::ostream& out)
 {
-    out << "Usage: lightcone-cli VERB …\n\nRuns, checks and converts runs of distributed protocols "
-           "without a window.\n";
+    out << "Usage: lightcone-cli COMMAND …\n\n"
+           "Runs, checks and converts runs of distributed protocols without a window.\n";
     std::string_view job;
     for (const auto& verb : theVerbs) {
         if (std::exchange(job, verb.job) != verb.job) {
@@ -136,16 +135,18 @@ void usage(std::ostream& out)
         }
         out << "  " << verb.usage << "\n      " << verb.summary << '\n';
     }
-    out << "\nFor every verb:\n"
-           "  TIME has a unit: 200ms, 10s, 5m. A verb that runs in real time takes --duration "
+    out << "\n"
+           "For every command:\n"
+           "  TIME has a unit: 200ms, 10s, 5m. A command that runs in real time takes --duration "
            "TIME.\n"
            "  SCENARIO and FILE may be the name of a lesson: the_leader_crashes, raft/figure_8.\n"
-           "  A protocol's name stands for a run with its usual traffic: run raft, stats 2pc.\n"
+           "  A protocol name runs that protocol with its default workload: run raft, stats 2pc.\n"
            "  - in place of a file is the standard input or output.\n"
            "  --protocol-module FILE loads the module of your own protocol.\n";
-    out << "\n  VERB --help says more. Exit status: 0 fine, 1 an expectation or a replay failed or "
-           "a "
-           "history is not linearizable, 2 wrong usage or input, 3 gave up.\n";
+    out << "\n"
+           "  COMMAND --help lists a command's options. Exit status: 0 success, 1 an expectation "
+           "or a replay failed or a history is not linearizable, 2 invalid usage or input, 3 "
+           "undecided.\n";
 }
 
 int dispatch(const Words& arguments)
@@ -180,7 +181,7 @@ int dispatch(const Words& arguments)
     const auto* verb = std::find_if(theVerbs.begin(), theVerbs.end(),
                                     [&](const Verb& known) { return known.name == name; });
     if (verb == theVerbs.end()) {
-        std::cerr << "lightcone-cli: expected a verb (";
+        std::cerr << "lightcone-cli: expected a command (";
         for (const auto& known : theVerbs) {
             std::cerr << (&known == theVerbs.data() ? "" : ", ") << known.name;
         }

@@ -169,7 +169,7 @@ void endIfOutOfMemory(const std::exception& error)
     const auto* refusal = dynamic_cast<const std::system_error*>(&error);
     if (refusal != nullptr && refusal->code() == std::errc::resource_unavailable_try_again
         && allocationLimit() != 0) {
-        endAtLimit(allocationLimit(), "no more threads than fit");
+        endAtLimit(allocationLimit(), "a number of threads that fits");
     }
 }
 

@@ -82,7 +82,7 @@ void printTable(const std::vector<std::vector<std::string>>& table)
 std::string latencyHeading()
 {
     return fmt::format("  {:<12}{:>10}{:>10}{:>10}{:>10}{:>10}{:>10}{:>10}{:>10}\n", "latency",
-                       "done", "mean", "50 %", "90 %", "99 %", "99.9 %", "99.99 %", "most");
+                       "count", "mean", "p50", "p90", "p99", "p99.9", "p99.99", "max");
 }
 
 std::string latencyRow(std::string_view name, const Histogram& latency)

@@ -70,7 +70,7 @@ session::Recording openOwnRun(const std::string& path)
 session::Recording joinLogs(const Words& paths, const Options& given)
 {
     if (const auto own = std::ranges::find_if(paths, isNamedAsOurs); own != paths.end()) {
-        refuse("is a whole run: expected it alone, or only logs", *own);
+        refuse("is a complete run: expected either this file alone, or only logs", *own);
     }
     if (!overridesOf(given).empty()) {
         refuse("expected --set and --seed only with a scenario, found logs");
@@ -84,11 +84,12 @@ session::Recording openAnyRun(const std::string& path, const Options& given,
                               const Overrides& overrides)
 {
     noteInput(path);
-    const auto noLog = Error{"is no log: expected it without --mapping, --format and --run", path};
+    const auto noLog =
+        Error{"is not a log: --mapping, --format and --run apply only to logs", path};
     const bool isProtocol = namesProtocol(path);
     const bool isScenario = isProtocol || hasExtension(path, ".scenario");
     if (!isScenario && !overrides.empty()) {
-        refuse("is no scenario: expected --set and --seed only with one", path);
+        refuse("is not a scenario: --set and --seed apply only to scenarios", path);
     }
     if ((isProtocol || isNamedAsOurs(path)) && asksForLogs(given)) {
         refuse(noLog);

@@ -40,8 +40,8 @@ Result<void> checkFirstStart(const Settings& settings, const std::string& again)
         node::rescueOf(*settings.protocol).replacement(*settings.setup, settings.self).kind
         != node::Replacement::Kind::Breaks;
     return fail(fmt::format(
-        "{} has run before, but {} has no data: mount its volume or put the directory back; {}to "
-        "begin anew with an empty cluster: lightcone-node reset {}",
+        "{} has run before, but {} has no data: mount its volume or restore the directory; {}to "
+        "start over with an empty cluster: lightcone-node reset {}",
         settings.name, settings.directory,
         isReplaceable ? "if only its data is lost: lightcone-node replace " + again + "; " : "",
         again));
@@ -50,7 +50,7 @@ Result<void> checkFirstStart(const Settings& settings, const std::string& again)
 Result<void> noteFirstStart(const Settings& settings)
 {
     if (settings.stateDirectory.empty()) {
-        return fail("it has no configuration file");
+        return fail("the node has no configuration file");
     }
     if (hasStartNote(settings)) {
         return {};

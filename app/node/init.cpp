@@ -4,6 +4,7 @@
 #include "app/node/machines.h"
 #include "app/node/settings.h"
 #include "engine/describe/described.h"
+#include "engine/language/plural.h"
 #include "engine/node/parameters.h"
 #include "engine/real/cluster/admin/cluster_folders.h"
 #include "engine/real/cluster/round_trip.h"
@@ -89,7 +90,7 @@ private:
     void makeAuthority()
     {
         m_folders.authority = required(real::cluster::makeAuthority(m_wanted.name));
-        say("authority", "the key that signs certificates: keep it offline");
+        say("authority", "the CA key, which signs certificates: keep it offline");
         required(m_folders.writeAuthority());
     }
 
@@ -101,7 +102,7 @@ private:
 
     void makeVisitor(real::cluster::Role role)
     {
-        const auto* what = role == real::cluster::Role::Client ? "may ask"
+        const auto* what = role == real::cluster::Role::Client ? "may send requests"
             : role == real::cluster::Role::Observer
             ? "may watch"
             : "may watch, send requests and, where nodes allow it, inject faults";
@@ -207,14 +208,14 @@ void describeTimeouts(const NewCluster& wanted, const node::Card& card, const no
     if (!wanted.roundTrip && !areRemote(wanted.hosts)) {
         return;
     }
-    made.facts.push_back(fmt::format("The time-outs are for a round trip of up to {} between "
-                                     "machines; --round-trip changes that.",
-                                     toText(std::max(written, real::cluster::defaultsRoundTrip))));
+    made.facts.push_back(fmt::format(
+        "The timeouts assume a round trip of up to {} between machines; --round-trip changes that.",
+        toText(std::max(written, real::cluster::defaultsRoundTrip))));
     const auto meant = wanted.roundTrip.value_or(usualRoundTrip);
     if (const auto longer = real::cluster::longerTimeouts(card, setup.parameters, meant);
         !longer.empty()) {
         made.warnings.push_back(
-            fmt::format("--set leaves time-outs too short for a round trip of {}, which needs {}",
+            fmt::format("--set leaves timeouts too short for a round trip of {}, which needs {}",
                         toText(meant), longer));
     }
 }
@@ -249,8 +250,8 @@ MadeCluster makeCluster(const NewCluster& asked)
                      placeWarnings(*setup, machines)};
     if (wanted.hosts.size() > setup->members.size()) {
         made.warnings.push_back(
-            fmt::format("there are {} hosts for {} members, so the last get none",
-                        wanted.hosts.size(), setup->members.size()));
+            fmt::format("there are {} hosts for {}, so the extra hosts are unused",
+                        wanted.hosts.size(), language::counted(setup->members.size(), "member")));
     }
     describeTimeouts(wanted, card, *setup, roundTrip, made);
     if (asked.id.empty()) { // the nodes of an existing cluster run already

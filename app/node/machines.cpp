@@ -2,6 +2,7 @@
 
 #include "app/common/wrong_input.h"
 #include "engine/core/ascii.h"
+#include "engine/language/plural.h"
 #include "engine/modules/modules.h"
 #include "engine/real/cluster/admin/cluster_folders.h"
 #include "engine/real/cluster/wire/address.h"
@@ -180,8 +181,9 @@ std::vector<Machine> placeMembers(const NewCluster& wanted, const node::Setup& s
     constexpr std::size_t highestPort = 65535;
     if (wanted.basePort + controlOffset + count > highestPort || wanted.basePort == 0
         || count > controlOffset) {
-        refuse("expected a base port from 1 on that leaves room for " + std::to_string(count)
-               + " nodes below 65536, found " + std::to_string(wanted.basePort));
+        refuse("expected a base port of at least 1 that leaves room for "
+               + language::counted(count, "node") + " below 65536, found "
+               + std::to_string(wanted.basePort));
     }
     const auto hosts = wanted.hosts.empty() ? Lines{"127.0.0.1"} : wanted.hosts;
     std::vector<Machine> machines;
@@ -203,7 +205,7 @@ std::vector<Machine> placeMembers(const NewCluster& wanted, const node::Setup& s
             refuse("--host: expected a name or an address, found '" + host + "'");
         }
         if (!wanted.tls && !machine.isLoopback) {
-            refuse("without TLS a cluster must stay on this machine: '" + host
+            refuse("a cluster without TLS must stay on this machine: '" + host
                    + "' is not a loopback address");
         }
         machine.members.push_back(
@@ -239,10 +241,10 @@ std::vector<std::string> placeWarnings(const node::Setup& setup,
             return setup.member(member.id)->role == "monitor";
         });
         if (hasMonitor && !names.empty() && names.size() < counted.size()) {
-            warnings.push_back(fmt::format(
-                "{} holds the monitor and {}: if that machine fails, nobody can change the view; "
-                "with --nodes {}, one more --host takes the monitor",
-                machine.host, fmt::join(names, ", "), counted.size()));
+            warnings.push_back(
+                fmt::format("{} holds the monitor and {}: if that machine fails, no view change is "
+                            "possible; with --nodes {}, add one more --host for the monitor",
+                            machine.host, fmt::join(names, ", "), counted.size()));
         }
         if (machine.isLoopback && !std::ranges::all_of(machines, &Machine::isLoopback)) {
             warnings.push_back(machine.host
@@ -268,7 +270,7 @@ std::vector<std::string> startCommands(const NewCluster& wanted,
                                         fileIn(wanted, member.name, "node.toml")));
         }
     }
-    lines.emplace_back("# Check it. Nodes need a few seconds to find each other.");
+    lines.emplace_back("# Check the cluster. Nodes need a few seconds to find each other.");
     lines.push_back(fmt::format("sleep 5; {} status {}", localProgram(wanted, "lightcone-cli"),
                                 fileIn(wanted, "operator", "cluster.toml")));
     return lines;

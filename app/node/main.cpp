@@ -89,27 +89,30 @@ options::options_description nodeOptions()
     auto add = all.add_options();
     add("config,c", text("FILE"), "the node's configuration file; options override it");
     add("protocol", text("NAME"), "the protocol: raft, …");
-    add("set", texts("KEY=VALUE"), "a parameter of the protocol");
+    add("set", texts("KEY=VALUE"), "set a protocol parameter");
     add("cluster", text("NAME"), "the cluster's name");
-    add("cluster-id", text("ID"), "the cluster's id, which 'init' has drawn");
-    add("id", text("NAME"), "the member's name: n1");
+    add("cluster-id", text("ID"), "the cluster's id, which 'init' generated");
+    add("id", text("NAME"), "this member's name, such as n1");
     add("member", texts("NAME=HOST:PORT[,HOST:PORT]"),
-        "where a member's peer port is, and its control port; once for each");
+        "a member's peer address and control address; repeat for each member");
     add("peer", text("HOST:PORT"), "where to listen for peers and clients");
-    add("control", text("HOST:PORT"), "where to listen for explorers");
+    add("control", text("HOST:PORT"),
+        "where to listen for control connections from Lightcone and lightcone-cli");
     add("metrics", text("HOST:PORT"), "where to listen for Prometheus; off by default");
-    add("data", text("DIR"), "where its data is");
+    add("data", text("DIR"), "the data directory");
     add("state-dir", text("DIR"),
-        "where it notes that it has run, outside the data's volume; else beside the configuration");
-    add("authority", text("FILE"), "TLS: the authority's certificate, PEM");
-    add("certificate", text("FILE"), "TLS: the node's certificate, PEM");
-    add("key", text("FILE"), "TLS: the certificate's key, PEM");
-    add("token-file", text("FILE"), "without TLS, on loopback: the token for explorers");
+        "where the node records its first start, outside the data volume; default: next to the "
+        "configuration file");
+    add("authority", text("FILE"), "TLS: the CA certificate (PEM file)");
+    add("certificate", text("FILE"), "TLS: the node's certificate (PEM file)");
+    add("key", text("FILE"), "TLS: the node's private key (PEM file)");
+    add("token-file", text("FILE"),
+        "without TLS, on loopback: the file with the token for control connections");
     add("allow-faults", "allow operators to inject faults into this node");
     add("log-level", text("LEVEL"), "debug, info, warning or error");
     add("log-format", text("FORMAT"), "text or json, on stderr");
-    add("help,h", "show this and end");
-    add("version", "show the version and end");
+    add("help,h", "show this help and exit");
+    add("version", "show the version and exit");
     return all;
 }
 
@@ -117,13 +120,13 @@ options::options_description repairOptions(const RepairVerb& verb)
 {
     auto all = nodeOptions();
     auto add = all.add_options();
-    add("yes", "do not ask before something may be lost");
+    add("yes", "do not ask for confirmation when data may be lost");
     if (verb.name == "inspect") {
-        add("dump", "also show all that the protocol has stored, as JSON");
+        add("dump", "also show everything that the protocol has stored, as JSON");
     } else if (verb.name == "snapshot") {
         add("output,o", text("FILE"), "the file to write");
     } else if (verb.name == "recover") {
-        add("alone", "Raft: go on as the only member");
+        add("alone", "Raft: continue as the only member");
     }
     return all;
 }
@@ -135,24 +138,26 @@ options::options_description initOptions()
     auto add = all.add_options();
     add("protocol", text("NAME")->default_value("raft"), "the protocol of the cluster");
     add("nodes", options::value<std::uint32_t>()->value_name("N"),
-        "how many nodes, where that is a parameter; else one for each of several hosts");
-    add("set", texts("KEY=VALUE"), "a parameter of the protocol");
+        "number of nodes, if the protocol has that parameter; with several hosts, the default is "
+        "one node per host");
+    add("set", texts("KEY=VALUE"), "set a protocol parameter");
     add("dir", text("DIR"), "the new or empty directory to write to");
-    add("cluster", text("NAME"), "the cluster's name; else the protocol's");
-    add("cluster-id", text("ID"), "for new certificates of a cluster that exists: its id");
+    add("cluster", text("NAME"), "the cluster's name; default: the protocol's name");
+    add("cluster-id", text("ID"),
+        "the id of an existing cluster, to issue new certificates for it");
     add("host", texts("HOST[,HOST…]"),
         "the host of each node in order; with --nodes the last one is used for the rest "
         "(127.0.0.1)");
     add("round-trip", text("TIME"),
-        "the longest round trip between the hosts, which the time-outs follow; 150ms for hosts "
-        "beyond loopback");
+        "the longest round trip between the hosts, from which the timeouts are derived; default: "
+        "150ms for non-loopback hosts");
     add("same-ports", "every machine uses the same ports");
     add("service", "print commands that install the nodes as systemd services");
     add("base-port", options::value<std::uint16_t>()->value_name("N")->default_value(usualPort),
-        "peer ports follow it; control ports are 100 higher");
-    add("no-tls", "no certificates: loopback and a token");
+        "peer ports are numbered upwards from this port; control ports are 100 higher");
+    add("no-tls", "use no certificates: listen on loopback only, with a token");
     add("allow-faults", "allow operators to inject faults into the nodes");
-    add("help,h", "show this and end");
+    add("help,h", "show this help and exit");
     return all;
 }
 
@@ -233,16 +238,17 @@ real::cluster::DaemonPlan planOf(const Settings& settings)
         misfit("a node needs a certificate whose OU is 'peer'");
     }
     if (own.name != settings.name) {
-        misfit("the certificate is of '" + own.name + "', and this is " + settings.name);
+        misfit("the certificate was issued for '" + own.name + "', but this node is "
+               + settings.name);
     }
     if (own.cluster != settings.cluster) {
-        misfit("the certificate is of cluster '" + own.cluster + "', and this is '"
+        misfit("the certificate was issued for cluster '" + own.cluster + "', but this cluster is '"
                + settings.cluster + "'");
     }
     if (!own.clusterId.empty() && !settings.clusterId.empty()
         && own.clusterId != settings.clusterId) {
-        misfit("the certificate is of another cluster '" + own.cluster + "': its id is "
-               + own.clusterId + ", not " + settings.clusterId);
+        misfit("the certificate was issued for another cluster named '" + own.cluster
+               + "': its id is " + own.clusterId + ", not " + settings.clusterId);
     }
     return plan;
 }
@@ -372,7 +378,7 @@ int serve(const Settings& settings, const std::string& again, const Passwords& p
         log(real::cluster::LogLevel::Warning,
             "cannot note its start, so it will not notice a missing data volume",
             {{"why", noted.error().text()},
-             {"next", "give --state-dir a folder that it can write"}});
+             {"next", "give --state-dir a folder that the node can write to"}});
     }
     int status = fine;
     boost::asio::signal_set signals(io, SIGTERM, SIGINT);
@@ -466,7 +472,8 @@ void takeMachines(const options::variables_map& given, NewCluster& wanted)
         const auto& word = given["round-trip"].as<std::string>();
         const auto time = parseDuration(word);
         if (!time || *time <= Duration::zero() || *time > real::cluster::longestRoundTrip) {
-            refuse("--round-trip: expected a time above 0 and up to 1s, such as 250ms, found '"
+            refuse("--round-trip: expected a time greater than 0 and at most 1s, such as 250ms, "
+                   "found '"
                    + word + "'");
         }
         wanted.roundTrip = *time;
@@ -564,15 +571,15 @@ int main(const Words& arguments, const Passwords& passwords)
     if (given.count("help") != 0) {
         std::cout << (initializes ? "Usage: lightcone-node init --dir DIR [OPTION…]\nWrites the "
                                     "configurations and certificates of a new cluster.\n\n"
-                                  : "Usage: lightcone-node --config FILE [OPTION…]\n       "
-                                    "lightcone-node init --dir DIR [OPTION…]\n       "
-                                    "lightcone-node VERB --config FILE [OPTION…]\nRuns one "
-                                    "node of a distributed protocol. 'init' writes the "
-                                    "configurations of a new cluster.\nThese verbs are for a "
-                                    "node that does not run:\n"
+                                  : "Usage: lightcone-node --config FILE [OPTION…]\n"
+                                    "       lightcone-node init --dir DIR [OPTION…]\n"
+                                    "       lightcone-node COMMAND --config FILE [OPTION…]\n"
+                                    "Runs one node of a distributed protocol. 'init' writes the "
+                                    "configurations of a new cluster.\n"
+                                    "These commands are for a stopped node:\n"
                               + repairHelp() + "\n")
                   << known << "  --protocol-module FILE  loads the module of your own protocol\n"
-                  << "\nExit status: 0 success, 1 the node had to stop, 2 wrong usage or "
+                  << "\nExit status: 0 success, 1 the node had to stop, 2 invalid usage or "
                      "configuration.\n";
         return fine;
     }

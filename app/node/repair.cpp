@@ -5,6 +5,7 @@
 #include "engine/core/output_file.h"
 #include "engine/describe/json.h"
 #include "engine/describe/words.h"
+#include "engine/language/plural.h"
 #include "engine/node/rescue.h"
 #include "engine/real/cluster/admin/peer_probe.h"
 #include "engine/real/cluster/clocks.h"
@@ -39,7 +40,7 @@ void agreeTo(const Repair& repair, const std::string& loss)
     if (repair.yes) {
         return;
     }
-    std::cout << "Go on? [yes/no] " << std::flush;
+    std::cout << "Continue? [yes/no] " << std::flush;
     std::string answer;
     if (!std::getline(std::cin, answer)) {
         std::cout << std::endl;
@@ -94,7 +95,7 @@ Offline readOffline(const Repair& repair)
     if (auto lock = files.lock(directory)) {
         offline.lock = std::move(*lock);
     } else if (lock.error().code == Error::Code::InUse) {
-        refuse(lock.error().message + "; stop that node, or ask it with 'lightcone-cli status'");
+        refuse(lock.error().message + "; stop that node, or query it with 'lightcone-cli status'");
     }
     const real::cluster::Owner owner{settings.cluster, settings.protocol->card().id, settings.self};
     auto data = real::cluster::salvage(files, directory, *settings.protocol, owner,
@@ -147,20 +148,20 @@ Offline readUndamaged(const Repair& repair)
 {
     auto offline = readOffline(repair);
     if (offline.data.damage) {
-        refuse(offline.data.damage->message + "; what is left: " + commandFor(repair, "snapshot")
-               + " --output FILE");
+        refuse(offline.data.damage->message + "; to save the remaining data: "
+               + commandFor(repair, "snapshot") + " --output FILE");
     }
     if (offline.hasNothing()) {
         refuse(repair.settings.directory
-               + " has no data: expected that of a member that has "
-                 "run; 'lightcone-node inspect' on each member shows which has the most");
+               + " has no data: expected the data directory of a member that has run; "
+                 "'lightcone-node inspect' on each member shows which one has the latest data");
     }
     if (!offline.lock) {
-        refuse(repair.settings.directory + " cannot be written: expected the node's own user");
+        refuse(repair.settings.directory + " is not writable: run this command as the node's user");
     }
     if (offline.cannotFollow()) {
-        refuse(fmt::format("{} cannot follow {}: put the parameter back", repair.settings.directory,
-                           offline.changes.front().text));
+        refuse(fmt::format("{} is incompatible with {}: restore the previous value",
+                           repair.settings.directory, offline.changes.front().text));
     }
     return offline;
 }
@@ -191,7 +192,7 @@ std::string changesText(const Offline& offline)
 {
     std::string text;
     for (const auto& change : offline.changes) {
-        text += fmt::format("So far the node refuses {}.\n", change.text);
+        text += fmt::format("The node currently refuses {}.\n", change.text);
     }
     return text;
 }
@@ -200,13 +201,13 @@ std::string footingText(node::Footing footing)
 {
     switch (footing) {
     case node::Footing::Blank:
-        return "replaces a lost one, and has nothing yet";
+        return "replacement for a lost directory, still empty";
     case node::Footing::CatchingUp:
-        return "replaces a lost one, and has not caught up";
+        return "replacement for a lost directory, not yet caught up";
     case node::Footing::Restored:
         return "an older copy that has not caught up";
     case node::Footing::Founder:
-        return "the cluster starts again from it";
+        return "the cluster restarts from this data";
     case node::Footing::Whole:
         break;
     }
@@ -233,40 +234,42 @@ void printWaysOut(const Repair& repair, const Offline& offline, bool hasKeys)
     };
     std::cout << "Nothing was changed. What you can do:\n";
     if (offline.removed) {
-        offer("the member was removed; to add its machine as a new one",
+        offer("the member was removed; to add its machine as a new member",
               "lightcone-cli member add OPERATOR/cluster.toml ADDRESS");
         return;
     }
     const bool isUsable = !offline.data.damage && !offline.hasNothing();
     if (isUsable && offline.before) {
-        offer("put the members back into the configuration, and then", commandFor(repair, ""));
+        offer("restore the previous members in the configuration, then run",
+              commandFor(repair, ""));
         if (offline.configured.voters.empty()) {
-            offer("to go on with the configured members", commandFor(repair, "reconfigure"));
+            offer("to continue with the configured members", commandFor(repair, "reconfigure"));
         }
     }
     if (isUsable && !offline.before && !offline.changes.empty()) {
-        offer("put the parameters back into the configuration, and then", commandFor(repair, ""));
+        offer("restore the previous parameters in the configuration, then run",
+              commandFor(repair, ""));
         if (!offline.cannotFollow()) {
-            offer("to go on with the configured parameters", commandFor(repair, "reconfigure"));
+            offer("to continue with the configured parameters", commandFor(repair, "reconfigure"));
         }
     }
     if (hasKeys) {
         offer("to save these keys", commandFor(repair, "snapshot") + " --output FILE");
     }
     if (rescue.replacement(*offline.setup, settings.self).kind != node::Replacement::Kind::Breaks) {
-        offer("if the other members have the data, move this directory away, and then",
+        offer("if the other members have the data, move this directory away, then run",
               commandFor(repair, "replace"));
     }
     if (isUsable && rescue.found(*offline.node, false)) {
         offer(offline.hasOtherHistory()
-                  ? "to keep this history, and lose what only the other one has"
-                  : "if the others have lost theirs, and this member has the latest log",
+                  ? "to keep this history, and lose the writes that only the other history contains"
+                  : "if the other members have lost their data, and this member has the latest log",
               commandFor(repair, needsAlone(repair, offline) ? "recover --alone" : "recover"));
     }
     if (isUsable && !offline.identity.outdated.empty() && !offline.hasOtherHistory()) {
-        offer("to go on with this data although it is outdated", commandFor(repair, "unmark"));
+        offer("to continue with this data although it is outdated", commandFor(repair, "unmark"));
     } else if (isUsable && offline.data.unprovenEnd && !offline.hasOtherHistory()) {
-        offer("to go on with this data although its last writes may be lost",
+        offer("to continue with this data although its last writes may be lost",
               commandFor(repair, "unmark"));
     }
 }
@@ -299,7 +302,8 @@ void inspect(const Repair& repair)
         printRow("members", members);
     }
     if (offline.before) {
-        printRow("before", real::cluster::membersText(*offline.before) + ", not as configured now");
+        printRow("before",
+                 real::cluster::membersText(*offline.before) + " (differs from the configuration)");
     }
     for (const auto& change : offline.changes) {
         printRow("refuses", change.text);
@@ -342,23 +346,24 @@ void snapshot(const Repair& repair)
     auto contents = node::rescueOf(*settings.protocol).contents(*offline.data.recovered.disk);
     if (!contents || offline.hasNothing()) {
         refuse(settings.directory + " has no keys: " + commandFor(repair, "inspect")
-               + " --dump shows what it has");
+               + " --dump shows its contents");
     }
-    const auto keys = fmt::format("{} key{}", contents->size(), contents->size() == 1 ? "" : "s");
+    const auto keys = language::counted(contents->size(), "key");
     const auto loss = fmt::format(
-        "The snapshot has the {} on the disk of {}. It lacks each write that did not reach "
-        "this disk{}, also acknowledged ones, and it may have writes that were never acknowledged.",
+        "The snapshot contains the {} on the disk of {}. It omits every write that did not reach "
+        "this disk{}, even if acknowledged, and it may contain writes that were never "
+        "acknowledged.",
         keys, settings.name,
         offline.data.damage || offline.data.unprovenEnd ? " or that follows the damage" : "");
     agreeTo(repair,
-            std::filesystem::is_regular_file(target, ignored) ? fmt::format(
-                "{} It replaces the file {}, whose contents are lost.", loss, repair.output)
-                                                              : loss);
+            std::filesystem::is_regular_file(target, ignored)
+                ? fmt::format("{} The existing file {} will be overwritten.", loss, repair.output)
+                : loss);
     required(
         writeFile(repair.output,
                   real::cluster::encodeSnapshot({settings.cluster, settings.protocol->card().id,
                                                  real::cluster::wallNow(), std::move(*contents)})));
-    std::cout << fmt::format("saved {} in {}. To fill a new cluster:\n"
+    std::cout << fmt::format("saved {} to {}. To restore the snapshot into a new cluster:\n"
                              "  lightcone-cli restore NEW/operator/cluster.toml {}\n",
                              keys, repair.output, shellWord(repair.output));
 }
@@ -369,8 +374,8 @@ void replace(const Repair& repair)
     const auto [kind, text] =
         node::rescueOf(*settings.protocol).replacement(*settings.setup, settings.self);
     if (kind == node::Replacement::Kind::Breaks) {
-        refuse(fmt::format("{} cannot be replaced, because it {}: put back a copy of its data "
-                           "directory, and run {}; or begin anew with lightcone-node init",
+        refuse(fmt::format("{} cannot be replaced, because it {}: restore a backup of its data "
+                           "directory, and run {}; or start over with lightcone-node init",
                            settings.name, text, commandFor(repair, "inspect")));
     }
     const bool asks = kind == node::Replacement::Kind::Loses;
@@ -379,9 +384,9 @@ void replace(const Repair& repair)
     }
     required(real::cluster::beginReplacement(real::cluster::posixFilesystem(), settings.directory,
                                              real::cluster::wallNow()));
-    std::cout << fmt::format("{} begins anew in {}.{} Start it:\n  {}\n", settings.name,
-                             settings.directory, asks ? "" : " It " + text + ".",
-                             commandFor(repair, ""));
+    std::cout << fmt::format("{} now has an empty data directory in {}.{} Start the node:\n  {}\n",
+                             settings.name, settings.directory,
+                             asks ? "" : " The node " + text + ".", commandFor(repair, ""));
 }
 
 /// Fails if the cluster can serve without this member. Returns the names of the members that run
@@ -393,7 +398,7 @@ std::vector<std::string> checkOthersAreDown(const Repair& repair, const Offline&
     const auto tls = settings.tlsFiles.given() ? real::cluster::openTls(settings.tlsFiles)
                                                : real::cluster::TlsPtr();
     if (!tls) {
-        refuse("cannot ask whether the other members run: " + tls.error().text());
+        refuse("cannot check whether the other members are running: " + tls.error().text());
     }
     real::cluster::Hello hello;
     hello.software = "lightcone-node recover";
@@ -416,20 +421,22 @@ std::vector<std::string> checkOthersAreDown(const Repair& repair, const Offline&
         names.push_back(real::cluster::printable(peer.member.name));
         voting += static_cast<std::size_t>(std::ranges::count(voters, peer.member.id));
         if (peer.presence.leads || peer.hasRemovedAsker) {
-            why = names.back() + (peer.presence.leads ? " leads" : " has removed " + settings.name);
+            why = names.back()
+                + (peer.presence.leads ? " is the leader" : " has removed " + settings.name);
         }
     }
     if (2 * voting > voters.size() || 2 * names.size() > offline.members.size()) {
-        why = "that is a majority";
+        why = "a majority is up";
     }
     if (why.empty()) {
         return names;
     }
-    refuse(fmt::format(
-        "nothing was changed, because {0} still {1} and {2}: they may have writes that {3} lacks. "
-        "Start {3} as it is, or replace it; to give up their data, stop them and repeat this "
-        "command",
-        real::cluster::namesText(names), names.size() == 1 ? "runs" : "run,", why, settings.name));
+    refuse(fmt::format("nothing was changed, because {0} {1} and {2}: the running members may have "
+                       "writes that {3} does not have. Start {3} as it is, or replace it; to "
+                       "discard their data, stop them and repeat this command",
+                       real::cluster::namesText(names),
+                       language::plural(names.size(), "is still running", "are still running,"),
+                       why, settings.name));
 }
 
 void recover(const Repair& repair)
@@ -440,26 +447,26 @@ void recover(const Repair& repair)
     const auto writes = offline.removed ? fail("an operator has removed it")
                                         : rescue.found(*offline.node, repair.alone);
     if (!writes) {
-        refuse(fmt::format("the cluster cannot start again from {}: {}; next: {}", settings.name,
+        refuse(fmt::format("the cluster cannot restart from {}: {}; next: {}", settings.name,
                            writes.error().message, commandFor(repair, "inspect")));
     }
     if (needsAlone(repair, offline) && !repair.alone) {
-        refuse(fmt::format("{} belongs to a cluster of {}: put these members back into the "
-                           "configuration, or run {}",
-                           settings.directory, real::cluster::membersText(*offline.before),
-                           commandFor(repair, "recover --alone")));
+        refuse(fmt::format(
+            "{} belongs to a cluster of {}: restore these members in the configuration, or run {}",
+            settings.directory, real::cluster::membersText(*offline.before),
+            commandFor(repair, "recover --alone")));
     }
     const auto running = checkOthersAreDown(repair, offline);
     if (!running.empty()) {
-        std::cout << "Still running, and perhaps with later data: "
+        std::cout << "Still running, possibly with newer data: "
                   << real::cluster::namesText(running) << ".\n";
     }
     const auto last = rescue.positionOf(*offline.node, false).last;
     const auto loss = fmt::format(
-        "The cluster starts again from the data of {0}{1}{2}. Each write that {0} lacks is lost, "
-        "also if it was acknowledged, and writes that were never acknowledged may take effect. The "
-        "data of all other members is refused from now on. Stop them first, and compare them with "
-        "'lightcone-node inspect'.",
+        "The cluster will restart from the data of {0}{1}{2}. Every write that {0} does not have "
+        "will be lost, even if it was acknowledged, and writes that were never acknowledged may "
+        "take effect. The data of all other members will be refused from now on. Stop those "
+        "members first, and compare their data with 'lightcone-node inspect'.",
         settings.name, last == 0 ? "" : fmt::format(", whose log ends at entry {}", last),
         offline.footing.footing == node::Footing::CatchingUp ? ", and which has not caught up"
                                                              : "");
@@ -482,12 +489,13 @@ void recover(const Repair& repair)
     if (!done) {
         refuse(done.error().message + "; repeat this command before you start the node");
     }
-    std::cout << fmt::format(
-        "Start {}:\n  {}\n{}\n", settings.name, commandFor(repair, ""),
-        repair.alone ? "It serves alone. To add members:\n"
-                       "  lightcone-cli member add OPERATOR/cluster.toml ADDRESS"
-                     : "For each other member, move its data directory away, and before you start "
-                       "it:\n  lightcone-node replace --config ITS/node.toml");
+    std::cout << fmt::format("Start {}:\n  {}\n{}\n", settings.name, commandFor(repair, ""),
+                             repair.alone
+                                 ? "The node serves as the only member. To add members:\n"
+                                   "  lightcone-cli member add OPERATOR/cluster.toml ADDRESS"
+                                 : "For each other member, move its data directory away, and run "
+                                   "this before you start it:\n"
+                                   "  lightcone-node replace --config MEMBER/node.toml");
 }
 
 /// "3 keys ("a", "b", "c")"
@@ -499,7 +507,7 @@ std::string keysText(const node::Rescue::Contents& contents)
     for (std::size_t i = 0; i < maxNamed && entry != contents.end(); ++i, ++entry) {
         names += (i == 0 ? "" : ", ") + describe::quoted(entry->first);
     }
-    return fmt::format("{} key{} ({}{})", contents.size(), contents.size() == 1 ? "" : "s", names,
+    return fmt::format("{} ({}{})", language::counted(contents.size(), "key"), names,
                        entry == contents.end() ? "" : ", …");
 }
 
@@ -514,8 +522,8 @@ void agreeAndCopyKeys(const Repair& repair, const Offline& offline, std::string_
                         .value_or(node::Rescue::Contents());
     const auto copy = fmt::format("before-{}-{}.snapshot", verb, stored.incarnation);
     if (!contents.empty()) {
-        loss += fmt::format("On {} that puts {} at risk. A copy stays in {}/{}.\n", settings.name,
-                            keysText(contents), settings.directory, copy);
+        loss += fmt::format("On {}, this puts {} at risk. A copy will be saved in {}/{}.\n",
+                            settings.name, keysText(contents), settings.directory, copy);
     }
     agreeTo(repair, loss + advice);
     if (!contents.empty()) {
@@ -532,33 +540,35 @@ void unmark(const Repair& repair)
     const auto offline = readUndamaged(repair);
     const bool isMarked = !offline.identity.outdated.empty();
     if (!isMarked && !offline.data.unprovenEnd) {
-        refuse(settings.directory + " has no mark; start the node: " + commandFor(repair, ""));
+        refuse(settings.directory
+               + " is not marked as outdated; start the node: " + commandFor(repair, ""));
     }
     if (offline.hasOtherHistory()) {
-        refuse(fmt::format("the mark of {} cannot be lifted, because {} and one must be "
-                           "given up; next: {}",
-                           settings.name, real::cluster::twoHistories,
-                           commandFor(repair, "inspect")));
+        refuse(fmt::format(
+            "the mark of {} cannot be removed, because {} and one must be discarded; next: {}",
+            settings.name, real::cluster::twoHistories, commandFor(repair, "inspect")));
     }
     const auto [kind, text] =
         node::rescueOf(*settings.protocol).replacement(*offline.setup, settings.self);
-    const auto loss = fmt::format(
-        "{1}Its peers will accept this data again. What {0} confirmed {2} is lost, unless another "
-        "member has it. ",
-        settings.name,
-        isMarked ? fmt::format("{} was marked: {}.\n", settings.name,
-                               real::cluster::printable(offline.identity.outdated))
-                 : "",
-        isMarked ? "after this copy was taken" : "beyond the end of this log");
+    const auto loss =
+        fmt::format("{1}The node's peers will accept this data again. Writes that {0} acknowledged "
+                    "{2} are lost, unless another member has them. ",
+                    settings.name,
+                    isMarked ? fmt::format("{} was marked: {}.\n", settings.name,
+                                           real::cluster::printable(offline.identity.outdated))
+                             : "",
+                    isMarked ? "after this copy was taken" : "beyond the end of this log");
     if (kind == node::Replacement::Kind::Breaks) {
-        agreeAndCopyKeys(repair, offline, "unmark",
-                         fmt::format("{}{}For that time it is as with a lost disk: {} {}.\n",
-                                     unprovenEndText(offline), loss, settings.name, text),
-                         "Start the other members too: it may need to hear from them.");
+        agreeAndCopyKeys(
+            repair, offline, "unmark",
+            fmt::format("{}{}For that interval, the effect is that of a lost disk: {} {}.\n",
+                        unprovenEndText(offline), loss, settings.name, text),
+            "Start the other members too: this node may need to contact them.");
     } else {
         agreeTo(repair,
                 unprovenEndText(offline) + loss
-                    + "If the others have all data, 'lightcone-node replace' loses nothing.");
+                    + "If the other members have all the data, 'lightcone-node replace' loses "
+                      "nothing.");
     }
     // A copy from the middle of a replacement lacks more than its last writes.
     auto next = offline.footing;
@@ -569,25 +579,25 @@ void unmark(const Repair& repair)
     required(real::cluster::readmit(real::cluster::posixFilesystem(), settings.directory, next,
                                     real::cluster::wallNow()));
     required(acceptUnprovenEnd(repair, offline));
-    std::cout << (isMarked ? "The mark is lifted. " : "") << "Start the node:\n  "
+    std::cout << (isMarked ? "The mark was removed. " : "") << "Start the node:\n  "
               << commandFor(repair, "") << '\n';
 }
 
 std::string otherMembersText(const Repair& repair, const real::cluster::FolderMembers& before,
                              const real::cluster::FolderMembers& now)
 {
-    auto text = fmt::format(
-        "{} belongs to a cluster of {}, and will belong to one of {}. No data moves: the cluster "
-        "loses each key whose place depends on the members.\n",
-        repair.settings.directory, real::cluster::membersText(before),
-        real::cluster::membersText(now));
+    auto text =
+        fmt::format("{} belongs to a cluster of {}, and will belong to one of {}. No data moves: "
+                    "the cluster loses each key whose placement depends on the membership.\n",
+                    repair.settings.directory, real::cluster::membersText(before),
+                    real::cluster::membersText(now));
     auto leaving = before;
     std::erase_if(leaving.members, [&](const auto& each) {
         return std::ranges::count(now.members, each.name, &real::cluster::MemberAddress::name) != 0;
     });
     if (!leaving.members.empty()) {
-        text += fmt::format("It also loses all that is only on {}: save those keys there with "
-                            "'lightcone-node snapshot'.\n",
+        text += fmt::format("The cluster also loses all keys that are stored only on {}: save "
+                            "those keys there with 'lightcone-node snapshot'.\n",
                             real::cluster::membersText(leaving));
     }
     return text;
@@ -598,11 +608,12 @@ void reconfigure(const Repair& repair)
     const auto& settings = repair.settings;
     const auto offline = readUndamaged(repair);
     if (!offline.before && offline.changes.empty()) {
-        refuse(settings.directory + " knows no other members or parameters; start the node: "
+        refuse(settings.directory
+               + " already matches the configured members and parameters; start the node: "
                + commandFor(repair, ""));
     }
     if (offline.before && !offline.before->voters.empty()) {
-        refuse("the quorums of the new members need not overlap those of the old ones; next: "
+        refuse("the quorums of the new members might not overlap those of the old ones; next: "
                + commandFor(repair, "inspect"));
     }
     const auto loss =
@@ -617,21 +628,22 @@ void reset(const Repair& repair)
 {
     const auto& settings = repair.settings;
     agreeTo(repair,
-            fmt::format("{} will found a new, empty cluster with the other members that you reset. "
-                        "Members that still have data refuse it. If its old data returns, all "
-                        "writes since now are lost.",
+            fmt::format("{} will form a new, empty cluster with the other members that you reset. "
+                        "Members that still have data will refuse this node. If its old data is "
+                        "restored later, all writes from now on will be lost.",
                         settings.name));
     required(real::cluster::beginAnew(real::cluster::posixFilesystem(), settings.directory));
     std::cout << "Start the node:\n  " << commandFor(repair, "") << '\n';
 }
 
 constexpr std::array repairVerbs{
-    RepairVerb{"inspect", "shows what its data directory has, and the ways out", inspect},
-    RepairVerb{"snapshot", "saves the keys of its data directory in a file", snapshot},
+    RepairVerb{"inspect", "shows the contents of the data directory, and the recovery options",
+               inspect},
+    RepairVerb{"snapshot", "saves the keys in the data directory to a file", snapshot},
     RepairVerb{"replace", "prepares an empty data directory in place of a lost one", replace},
-    RepairVerb{"recover", "starts the cluster again from this member's data alone", recover},
-    RepairVerb{"unmark", "lets it start on data that is outdated, or may be", unmark},
-    RepairVerb{"reconfigure", "lets it start with other members or parameters than before",
+    RepairVerb{"recover", "restarts the cluster from this member's data alone", recover},
+    RepairVerb{"unmark", "lets the node start on data that is, or may be, outdated", unmark},
+    RepairVerb{"reconfigure", "lets the node start with changed members or parameters",
                reconfigure},
     RepairVerb{"reset", "prepares an empty data directory for a new, empty cluster", reset},
 };

@@ -90,7 +90,7 @@ std::string fileOfLesson(const std::string& word)
         }
     }
     if (names.size() > 1) {
-        refuse(fmt::format("names several lessons: expected {}", fmt::join(names, " or ")), word);
+        refuse(fmt::format("matches several lessons: expected {}", fmt::join(names, " or ")), word);
     }
     return file;
 }

@@ -149,17 +149,17 @@ void compareOrders(CheckReport& report, const CheckOptions& wanted,
     const auto byTime =
         required(analysis::checkers::checkLinearizability(timed, report.model, limits), input.name);
     if (byTime.standing == byLines) {
-        report.disagreement += "; both orders give this verdict";
+        report.disagreement += "; both orders give the same verdict";
     } else if (byTime.standing == Standing::NotJudged) {
-        report.disagreement += "; the order of the times was not judged";
+        report.disagreement += "; the timestamp order was not checked";
         report.judgement.standing = holds ? Standing::NotJudged : byLines;
     } else if (holds || disagreement->kind == Opposite) {
-        refuse(Error{fmt::format("{}; it is linearizable only by {}: expected --order time or "
-                                 "--order lines",
-                                 disagreement->sentence, holds ? "the lines" : ":time"),
+        refuse(Error{fmt::format("{}; the history is linearizable only in {} order: expected "
+                                 "--order time or --order lines",
+                                 disagreement->sentence, holds ? "line" : ":time"),
                      input.name, disagreement->line});
     } else {
-        report.disagreement += "; it is linearizable with --order time";
+        report.disagreement += "; the history is linearizable with --order time";
     }
 }
 
@@ -209,7 +209,7 @@ int checkOne(const std::string& path, const Options& given, const CheckOptions& 
                                                EventId(trace->size()));
     }
     if (hasGaps && judgement.standing == Standing::NotJudged) {
-        given.warn("gave up: events of the run were lost, so operations may be missing");
+        given.warn("undecided: events of the run were lost, so operations may be missing");
         return gaveUp;
     }
     CheckReport report{input, model, std::move(judgement), memory};
@@ -268,14 +268,14 @@ CheckOptions checkOptionsOf(const Options& given)
     wanted.initials = given.list("initial");
     wanted.several = given.list("file").size() > 1;
     if (given.list("file").empty()) {
-        refuse("expected one file or more (.lightcone traces, .scenario files or histories)");
+        refuse("expected one or more files (.lightcone traces, .scenario files or histories)");
     }
     if (const auto text = given.find("timeout");
         text && !boost::conversion::try_lexical_convert(*text, wanted.seconds)) {
         wanted.seconds = std::chrono::duration<double>(durationOf(given, "timeout")).count();
     }
     if (!(wanted.seconds > 0 && wanted.seconds <= 1e6)) {
-        refuse("expected --timeout with seconds above 0, at most 1000000");
+        refuse("expected a --timeout greater than 0 and at most 1000000 seconds");
     }
     wanted.memory = given.find("memory").value_or("");
     wanted.memoryBytes = bytesOf(given.has("memory") ? wanted.memory : std::string(defaultMemory));
@@ -301,27 +301,27 @@ CheckOptions checkOptionsOf(const Options& given)
 int checkHistory(const Words& arguments)
 {
     Options given("check");
-    given.add()(
-        "model", options::value<std::string>(),
-        (analysis::checkers::modelNames() + "; without it the least that knows every operation")
-            .c_str())(
-        "workload", options::value<std::string>(),
-        "one of Maelstrom's, such as broadcast or txn-rw-register; without it the operations tell")(
+    given.add()("model", options::value<std::string>(),
+                (analysis::checkers::modelNames()
+                 + "; default: the simplest model that supports every operation")
+                    .c_str())("workload", options::value<std::string>(),
+                              "a Maelstrom workload, such as broadcast or txn-rw-register; "
+                              "default: inferred from the operations")(
         "consistency-models", options::value<std::string>(),
-        "for transactions: Elle's, such as read-committed or strong-session-serializable, with "
-        "commas between several; strict-serializable without it")(
+        "for transactions: comma-separated Elle models, such as read-committed or "
+        "strong-session-serializable; default: strict-serializable")(
         "initial", options::value<std::vector<std::string>>(),
-        "VALUE: what every key held before the first operation; KEY=VALUE: what one did")(
+        "VALUE: the initial value of every key; KEY=VALUE: the initial value of one key")(
         "order", options::value<std::string>(),
-        "lines or time: which order of a history counts; without it, both must give one verdict")(
+        "lines or time: order the history by line or by timestamp; by default both orders must "
+        "give the same verdict")(
         "timeout", options::value<std::string>(),
-        "the time after which it gives up (60s); a plain number is seconds")(
+        "time limit for the search (default: 60s); a plain number means seconds")(
         "memory", options::value<std::string>(),
-        "how much the search may remember before it gives up, besides the history: 500MB, 4GB; "
-        "without it 1GB, or half of the free memory")(
-        "json",
-        "as JSON: an object with the order of every key; an array of them for "
-        "several files");
+        "memory limit for the search, excluding the history, such as 500MB or 4GB; default: 1GB, "
+        "or half of the free memory")("json",
+                                      "print a JSON object with the linearization of each key, or "
+                                      "an array of objects for several files");
     addLogOptions(given);
     addScenarioOptions(given);
     given.words("file");

@@ -167,7 +167,7 @@ CheckInput ofLogs(const std::string& path, const Options& given,
     if (!input) {
         refuse(
             fmt::format(
-                "expected a history of clients, but this is {}: 'lightcone-cli import' judges it",
+                "expected a client history, but this is {}: check it with 'lightcone-cli import'",
                 run.report.format),
             path);
     }

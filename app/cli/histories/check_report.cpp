@@ -1,5 +1,7 @@
 #include "app/cli/histories/check_report.h"
 
+#include "engine/language/plural.h"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -41,11 +43,6 @@ Counts count(const History& history)
     return counts;
 }
 
-std::string many(std::size_t number, std::string_view one, std::string_view several)
-{
-    return fmt::format("{} {}", number, number == 1 ? one : several);
-}
-
 std::string nameOf(const CheckReport& report, const KeyJudgement& key)
 {
     if (!key.key.empty()) {
@@ -57,19 +54,19 @@ std::string nameOf(const CheckReport& report, const KeyJudgement& key)
 void printOrder(const CheckReport& report, const KeyJudgement& key)
 {
     const auto& operations = report.input.history.operations();
-    std::cout << fmt::format("  the longest order that was possible on {}: {} of {}\n",
+    std::cout << fmt::format("  longest linearizable prefix for {}: {} of {}\n",
                              nameOf(report, key), key.order.size(),
-                             many(key.operations, "operation", "operations"));
+                             language::counted(key.operations, "operation"));
     const auto skipped = key.order.size() - std::min(key.order.size(), mostShown);
     if (skipped > 0) {
-        std::cout << fmt::format("    … {} before\n", skipped);
+        std::cout << fmt::format("    … {} earlier\n", skipped);
     }
     for (auto i = skipped; i < key.order.size(); ++i) {
         const auto& operation = operations[key.order[i]];
         std::cout << fmt::format("    {:>12}  {:<12}  {:<24}  {}\n", toText(key.points[i]),
                                  report.input.process(operation),
                                  analysis::history::describe(operation),
-                                 operation.ending == Ending::Unknown ? "nobody heard" : "");
+                                 operation.ending == Ending::Unknown ? "outcome unknown" : "");
     }
 }
 
@@ -91,10 +88,10 @@ void printAssumption(const CheckReport& report)
     }
     const bool more = assumed.size() > mostNamed;
     assumed.resize(std::min(assumed.size(), mostNamed));
-    std::cout << fmt::format("  assumed: in the beginning {}{}\n", fmt::join(assumed, ", "),
+    std::cout << fmt::format("  assumed initial state: {}{}\n", fmt::join(assumed, ", "),
                              more ? ", and so on" : "");
     if (!report.initials.empty()) {
-        std::cout << fmt::format("  it is linearizable with {}\n", report.initials);
+        std::cout << fmt::format("  the history is linearizable with {}\n", report.initials);
     }
 }
 
@@ -106,7 +103,7 @@ void printImpossible(const CheckReport& report, const KeyJudgement& worst)
     std::cout << (worst.standing == Standing::Broken ? "not linearizable: " : "suspect: ")
               << analysis::checkers::sentence(history, worst) << '\n';
     printAssumption(report);
-    std::cout << fmt::format("  cannot be placed: {} of {}, {} ({} to {})\n",
+    std::cout << fmt::format("  cannot be linearized: {} by {}, {} ({} to {})\n",
                              analysis::history::describe(culprit), input.process(culprit),
                              input.place(culprit), toText(culprit.at), toText(culprit.until));
     if (worst.outside != analysis::checkers::OutsideWrite::OfTheValue) {
@@ -114,7 +111,7 @@ void printImpossible(const CheckReport& report, const KeyJudgement& worst)
     }
     for (const auto& key : report.judgement.keys) {
         if (&key != &worst && key.standing == Standing::Broken) {
-            std::cout << fmt::format("  nor is {}: {}, {}\n", nameOf(report, key),
+            std::cout << fmt::format("  also not linearizable on {}: {}, {}\n", nameOf(report, key),
                                      analysis::checkers::sentence(history, key),
                                      input.place(history.operations()[*key.culprit]));
         }
@@ -136,8 +133,9 @@ void printEvidence(const CheckReport& report)
     if (!unanswered.empty()) {
         const auto all = unanswered.size();
         unanswered.resize(std::min(all, mostNamed));
-        std::cout << fmt::format("  nothing was answered on {}: {}{}\n", many(all, "key", "keys"),
-                                 fmt::join(unanswered, ", "), all > mostNamed ? ", …" : "");
+        std::cout << fmt::format("  no operation completed on {}: {}{}\n",
+                                 language::counted(all, "key"), fmt::join(unanswered, ", "),
+                                 all > mostNamed ? ", …" : "");
     }
 }
 
@@ -247,12 +245,12 @@ void print(const CheckReport& report)
     } else {
         const bool holds = judgement.standing == Standing::Holds;
         std::cout << fmt::format("{}: {} by {} on {} ({} unknown, {} failed)\n",
-                                 !holds                                     ? "gave up"
+                                 !holds                                     ? "undecided"
                                      : report.standing() == Standing::Holds ? "linearizable"
-                                                                            : "not judged",
-                                 many(counts.operations, "operation", "operations"),
-                                 many(counts.processes.size(), "process", "processes"),
-                                 many(judgement.keys.size(), "key", "keys"), counts.unknown,
+                                                                            : "not checked",
+                                 language::counted(counts.operations, "operation"),
+                                 language::counted(counts.processes.size(), "process", "processes"),
+                                 language::counted(judgement.keys.size(), "key"), counts.unknown,
                                  counts.failed);
         if (holds) {
             printEvidence(report);
@@ -267,9 +265,9 @@ void print(const CheckReport& report)
     for (const auto& key : judgement.keys) {
         if (key.standing == Standing::NotJudged) {
             std::cout << fmt::format(
-                "  not judged {}: {}, {}\n",
-                key.lackedMemory ? "within " + report.memory + " of memory" : "in time",
-                nameOf(report, key), many(key.operations, "operation", "operations"));
+                "  not checked {}: {}, {}\n",
+                key.lackedMemory ? "within " + report.memory + " of memory" : "within the timeout",
+                nameOf(report, key), language::counted(key.operations, "operation"));
         }
     }
 }

@@ -39,8 +39,8 @@ void printWorkload(const analysis::checkers::JudgedHistory& judged, int status)
     std::cout << fmt::format(
         "{}: {}{}\n",
         status == fine
-            ? (judged.standing() == analysis::checkers::Standing::Holds ? "good" : "not judged")
-            : status == failed ? "NOT GOOD"
+            ? (judged.standing() == analysis::checkers::Standing::Holds ? "passed" : "not checked")
+            : status == failed ? "FAILED"
                                : "undecided",
         judged.workload, judged.isolation ? fmt::format(", {}", nameOf(*judged.isolation)) : "");
     std::map<std::string_view, std::size_t> counts;
@@ -67,11 +67,11 @@ void printWorkload(const analysis::checkers::JudgedHistory& judged, int status)
     }
     for (const auto& each : judged.verdicts()) {
         if (status == fine && each.standing() == analysis::checkers::Standing::NotJudged) {
-            std::cout << fmt::format("  not judged: {}: {}\n", each.rule, each.text);
+            std::cout << fmt::format("  not checked: {}: {}\n", each.rule, each.text);
         }
     }
     for (const auto& remark : verdict.remarks) {
-        std::cout << fmt::format("  remark: {}{}\n", remark.text,
+        std::cout << fmt::format("  note: {}{}\n", remark.text,
                                  whereInHistory(remark.event.value, 0, judged.lines));
     }
 }

@@ -4,10 +4,12 @@
 #include "app/cli/logs/logs.h"
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
+#include "app/cli/scenarios/line_output.h"
 #include "app/cli/traces/export.h"
 #include "engine/analysis/checkers/checks.h"
 #include "engine/describe/json.h"
 #include "engine/describe/printable.h"
+#include "engine/language/plural.h"
 #include "engine/real/logs/input/memory.h"
 #include "engine/real/logs/input/stamp.h"
 #include "engine/scenario/interpreter/finished_run.h"
@@ -42,6 +44,12 @@ struct LogFinding
     [[nodiscard]] std::string_view word() const
     {
         return isExpectation && standing == Standing::Broken ? "failed" : nameOf(standing);
+    }
+
+    /// Returns the verdict as users read it. word() is the JSON value.
+    [[nodiscard]] std::string_view label() const
+    {
+        return isExpectation && standing == Standing::Broken ? "failed" : verdictLabel(standing);
     }
 };
 
@@ -143,7 +151,7 @@ void printLogLine(std::string_view indent, const std::string& text)
 
 void printFinding(const LogFinding& finding)
 {
-    const auto what = fmt::format("{}: {}{}", finding.word(),
+    const auto what = fmt::format("{}: {}{}", finding.label(),
                                   finding.isExpectation ? "expect " : "", finding.name);
     if (finding.standing <= Standing::Holds) {
         printLogLine("  ", finding.why.empty() ? what : what + ": " + finding.why);
@@ -178,8 +186,9 @@ void printSummaries(const JudgedLog& log, const Options& given)
         std::min(log.summaries.size(), runs > mostRunsSummarised ? 0 : mostSummariesPrinted / runs);
     if (shown < log.summaries.size()) {
         printLogLine("  ",
-                     fmt::format("{}episodes that are left out here: {}; --json has all",
-                                 shown > 0 ? "earlier " : "", log.summaries.size() - shown));
+                     fmt::format("{} omitted; --json lists all episodes",
+                                 language::counted(log.summaries.size() - shown,
+                                                   shown > 0 ? "earlier episode" : "episode")));
     }
     for (const auto& summary : std::span(log.summaries).last(shown)) {
         for (std::size_t at = 0; at < summary.size();
@@ -193,12 +202,14 @@ std::string correctionInWords(const trace::ClockCorrection& correction)
 {
     std::vector<std::string> parts;
     if (correction.shift != Duration{}) {
-        parts.push_back(fmt::format("all its times are set {} {}", shiftText(abs(correction.shift)),
+        parts.push_back(fmt::format("all timestamps shifted {} {}",
+                                    shiftText(abs(correction.shift)),
                                     correction.shift > Duration{} ? "later" : "earlier"));
     }
     if (correction.events > 0) {
-        parts.push_back(fmt::format("{} of its events stand up to {} later than their times",
-                                    correction.events, toText(correction.most)));
+        parts.push_back(fmt::format("{} moved later by up to {}",
+                                    language::counted(correction.events, "event"),
+                                    toText(correction.most)));
     }
     return fmt::format("clock of {}: {}", correction.node, fmt::join(parts, ", and "));
 }
@@ -214,13 +225,14 @@ void printJudgedLog(const JudgedLog& log, const Options& given)
                                  report.name.empty() ? "" : ": " + report.name));
     }
     printLogLine("",
-                 fmt::format("{}: {} lines, {} events{}", report.format, report.lines,
-                             run.trace->size(),
-                             trace::capabilitiesOf(about).seesTimes ? "" : " without times"));
-    printLogLine("  ",
-                 fmt::format("lines: {} with facts, {} with a time and a node, {} not understood",
-                             report.withFacts.value_or(0), report.withTimeAndNode.value_or(0),
-                             report.notUnderstood));
+                 fmt::format("{}: {}, {}{}", report.format, language::counted(report.lines, "line"),
+                             language::counted(run.trace->size(), "event"),
+                             trace::capabilitiesOf(about).seesTimes ? "" : " without timestamps"));
+    printLogLine(
+        "  ",
+        fmt::format("lines: {} with facts, {} with a timestamp and a node, {} not recognised",
+                    report.withFacts.value_or(0), report.withTimeAndNode.value_or(0),
+                    report.notUnderstood));
     std::vector<std::string> nodes;
     for (const auto& member : about.members) {
         nodes.push_back(nodes.size() < mostNodesPrinted
@@ -242,7 +254,7 @@ void printJudgedLog(const JudgedLog& log, const Options& given)
     for (const auto& line :
          given.has("unread") ? std::span(report.unread) : std::span<const trace::UnreadLine>()) {
         printLogLine("  ",
-                     fmt::format("not understood: {}:{}: {}", line.file, line.line, line.text));
+                     fmt::format("not recognised: {}:{}: {}", line.file, line.line, line.text));
     }
     printSummaries(log, given);
     std::ranges::for_each(log.rules, printFinding);
@@ -294,7 +306,7 @@ void writeWorstLog(const std::vector<JudgedLog>& logs, const std::string& path,
     }
     if (logs.size() > 1) {
         std::cerr << fmt::format(
-            "lightcone-cli import: {} has run {} of {}; --run chooses another\n",
+            "lightcone-cli import: {} contains run {} of {}; --run selects another\n",
             describe::printableLine(path), worst.number, worst.of);
     }
 }
@@ -333,12 +345,13 @@ int judgeLogs(std::span<const real::logs::Input> inputs, const Options& given)
 void checkImportOptions(const Options& given)
 {
     if (!given.has("file")) {
-        refuse("expected one log or more, or a folder");
+        refuse("expected one or more logs, or a folder");
     }
     for (const auto* other : {"output", "mapping", "format", "run", "expect", "expect-file",
                               "strict", "unread", "json"}) {
         if (given.has("propose") && given.has(other)) {
-            refuse(fmt::format("--propose only prints a mapping: expected it without --{}", other));
+            refuse(fmt::format("--propose only prints a mapping: it cannot be combined with --{}",
+                               other));
         }
     }
     auto read = given.list("expect-file");
@@ -359,15 +372,16 @@ int importLogs(const Words& arguments)
 {
     Options given("import");
     given.add()("output,o", options::value<std::string>(),
-                "a .lightcone, .svg or .html file for the run; of several, for the first with the "
-                "worst verdict")(
-        "expect", options::value<std::vector<std::string>>(),
-        "'never QUERY', 'always QUERY', 'eventually QUERY [within 5s]', or a QUERY for the end")(
-        "expect-file", options::value<std::vector<std::string>>(), "a file with such lines")(
-        "strict", "a suspect check, or an expectation that is not judged, fails too")(
-        "unread", "list the lines that are not understood")(
+                "write the run to a .lightcone, .svg or .html file; with several runs, the first "
+                "one with the worst verdict")("expect", options::value<std::vector<std::string>>(),
+                                              "'never QUERY', 'always QUERY', 'eventually QUERY "
+                                              "[within 5s]', or a QUERY that must hold at the end")(
+        "expect-file", options::value<std::vector<std::string>>(),
+        "a file with one expectation per line")(
+        "strict", "also fail on a suspect invariant, or on an expectation that was not checked")(
+        "unread", "list the lines that were not recognised")(
         "propose", "only print the mapping that would be used for a text log")(
-        "json", "as JSON: an array with an object for each run");
+        "json", "print a JSON array with one object per run");
     addLogOptions(given);
     given.words("file");
     given.read(arguments);

@@ -4,6 +4,7 @@
 #include "app/cli/memory_guard.h"
 #include "app/cli/run_options.h"
 #include "engine/describe/printable.h"
+#include "engine/language/plural.h"
 
 #include <filesystem>
 #include <fmt/format.h>
@@ -23,13 +24,13 @@ void remarkOnLogs(std::span<const real::logs::Input> inputs, const std::string& 
 
 void addLogOptions(Options& given)
 {
-    const auto formats = fmt::format("for logs: their format, if their content misleads: {}",
+    const auto formats = fmt::format("for logs: override the detected format: {}",
                                      fmt::join(real::logs::formatNames(), ", "));
     given.add()("mapping", options::value<std::string>(),
-                "for logs: a file that says how to read them")(
+                "for logs: a mapping file that defines how to parse them")(
         "format", options::value<std::string>(),
         formats.c_str())("run", options::value<std::string>(),
-                         "for logs with several runs: its number, or a part of its name");
+                         "for logs with several runs: the run's number, or part of its name");
 }
 
 real::logs::Options importOptionsOf(const Options& given)
@@ -57,8 +58,8 @@ std::vector<NumberedRun> runsOfLogs(std::span<const real::logs::Input> inputs, c
         required(real::logs::importRuns(inputs, options, ShownWork(inputs.front().name).work()));
     if (!options.mapping && options.format.empty()
         && real::logs::recognise(inputs).is == real::logs::Recognition::Is::Unknown) {
-        remarkOnLogs(inputs,
-                     "its form is guessed; 'import --propose' prints the guess as a mapping");
+        remarkOnLogs(
+            inputs, "the log format was guessed; 'import --propose' prints the guess as a mapping");
     }
     const auto wanted = given.find("run").value_or("");
     const bool isNumber =
@@ -86,13 +87,13 @@ real::logs::Run chosenRun(std::span<const real::logs::Input> inputs, const Optio
     const auto& report = first.run.report;
     if (runs.size() > 1) {
         remarkOnLogs(inputs,
-                     fmt::format("this is run {} of {}{}; --run chooses another", first.number,
+                     fmt::format("this is run {} of {}{}; --run selects another", first.number,
                                  first.of, report.name.empty() ? "" : ", " + report.name));
     }
     if (report.notUnderstood > 0) {
         remarkOnLogs(inputs,
-                     fmt::format("{} of {} lines are not understood; 'import --unread' lists them",
-                                 report.notUnderstood, report.lines));
+                     fmt::format("{} of {} not recognised; 'import --unread' lists such lines",
+                                 report.notUnderstood, language::counted(report.lines, "line")));
     }
     return std::move(first.run);
 }

@@ -37,10 +37,13 @@ real::logs::FollowPlan allowedFollowPlan(const std::string& file, const Options&
 
 void addFollowOptions(Options& given)
 {
-    given.addLater()("logs", "follow logs: the words are files, folders, or - for standard input")(
-        "command", options::value<Words>(), "NODE=COMMAND: follow its output as that node's log")(
+    given.addLater()("logs",
+                     "follow logs: the arguments are files, folders, or - for standard input")(
+        "command", options::value<Words>(),
+        "NODE=COMMAND: follow the command's output as the node's log")(
         "allow-program", "let a .follow file start its commands")(
-        "mapping", options::value<std::string>(), "a file that says how to read the logs")(
+        "mapping", options::value<std::string>(),
+        "a mapping file that defines how to parse the logs")(
         "format", options::value<std::string>(), "the format of the logs, as for import");
 }
 

@@ -1,4 +1,5 @@
 #include "app/cli/arguments.h"
+#include "engine/language/plural.h"
 #include "engine/real/cluster/admin/cluster_folders.h"
 
 #include <iostream>
@@ -9,7 +10,7 @@ int certifyCluster(const Words& arguments)
 {
     Options given("certify");
     given.add()("days", options::value<int>()->default_value(1095),
-                "how long the certificates are valid from now");
+                "validity of the certificates, in days from now");
     given.word("dir");
     given.read(arguments);
     const auto days = given.get<int>("days");
@@ -23,8 +24,8 @@ int certifyCluster(const Words& arguments)
     for (const auto& file : required(real::cluster::renewCertificates(folder, validity))) {
         std::cout << "  " << file << '\n';
     }
-    std::cout << "These files are valid for " << days
-              << " days. Copy them to their machines, and restart the nodes one by one.\n";
+    std::cout << "These files are valid for " << language::counted(days, "day")
+              << ". Copy them to their machines, and restart the nodes one by one.\n";
     return fine;
 }
 

@@ -17,16 +17,15 @@ void addClusterOptions(Options& given)
 {
     given.add()("cluster", options::value<std::string>(), "the expected name of the cluster")(
         "protocol", options::value<std::string>(), "the protocol that the cluster must run")(
-        "authority", options::value<std::string>(),
-        "TLS: the certificate of the cluster's authority, a PEM file")(
+        "authority", options::value<std::string>(), "TLS: the cluster's CA certificate (PEM file)")(
         "ca", options::value<std::string>(), "the same as --authority")(
-        "certificate", options::value<std::string>(), "TLS: the certificate, a PEM file")(
-        "key", options::value<std::string>(), "TLS: the certificate's key, a PEM file")(
+        "certificate", options::value<std::string>(), "TLS: the client certificate (PEM file)")(
+        "key", options::value<std::string>(), "TLS: the client's private key (PEM file)")(
         "answer-timeout", options::value<std::string>()->default_value("500ms"),
-        "how long to wait for one node's answer before trying the next; by default longer on a "
-        "slow network")(
+        "how long to wait for a node's response before trying the next node; the default grows on "
+        "a slow network")(
         "timeout", options::value<std::string>()->default_value("5s"),
-        "the time limit for an operation, over all attempts; by default longer on a slow network");
+        "deadline for an operation, including retries; the default grows on a slow network");
 }
 
 namespace {
@@ -172,7 +171,7 @@ Result<real::cluster::Answered> execute(boost::asio::io_context& context,
     auto answered = askAndWait(context, cluster, *request);
     if (answered.answer != node::Answer::Done) {
         const bool unknown = answered.answer == node::Answer::Unknown;
-        return fail("'" + words + (unknown ? "' may or may not be executed: " : "' failed: ")
+        return fail("'" + words + (unknown ? "' may or may not have been executed: " : "' failed: ")
                     + whyNotDone(answered));
     }
     return answered;

@@ -17,9 +17,11 @@ std::string uncheckedIn(const real::cluster::ClusterHealth& health)
         if (member.votes && member.status.stateBytes < 0) {
             lines += fmt::format(
                 "not checked: {}: {}\n", member.name,
-                member.whyDown.empty() ? "its release does not list faults; a restart ends them"
-                                       : member.whyDown
-                        + "; faults may still act there, so heal again when it answers");
+                member.whyDown.empty()
+                    ? "its release does not report faults; restart the node to remove them"
+                    : member.whyDown
+                        + "; faults may still be active there, so run heal again when the node "
+                          "responds");
         }
     }
     return lines;
@@ -53,11 +55,11 @@ int healCluster(const Words& arguments)
         required(link.refresh());
         const auto left = real::cluster::faultsIn(link.health());
         const auto unchecked = uncheckedIn(link.health());
-        const auto* ended = unchecked.empty() ? "ended: " : "ended where checked: ";
+        const auto* ended = unchecked.empty() ? "removed: " : "removed on the checked members: ";
         for (const auto& line : all) {
             const bool lasts =
                 std::ranges::count(left, line, &real::cluster::FaultInForce::line) > 0;
-            std::cout << (lasts ? "still in force: " : ended) << line << '\n';
+            std::cout << (lasts ? "still active: " : ended) << line << '\n';
         }
         if (all.empty()) {
             std::cout << "No member reports an injected fault.\n";

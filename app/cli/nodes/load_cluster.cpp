@@ -6,6 +6,7 @@
 #include "engine/core/output_file.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/words.h"
+#include "engine/language/plural.h"
 #include "engine/real/cluster/client/load.h"
 #include "engine/real/cluster/clocks.h"
 #include "engine/real/cluster/source/load_history.h"
@@ -41,8 +42,8 @@ void checkHasHistory(const node::Workload& workload, const std::string& protocol
 {
     for (const auto& share : workload.mix()) {
         if (!analysis::history::operationOf(share.sample)) {
-            refuse(fmt::format("--history: only put, get, delete and cas of a key-value store "
-                               "can be recorded, and this load asks {} for {}",
+            refuse(fmt::format("--history: only put, get, delete and cas of a key-value store can "
+                               "be recorded, but this {} workload contains {}",
                                protocol, describe::enumeratorName(share.sample.name())));
         }
     }
@@ -137,25 +138,25 @@ void print(const LoadSettings& settings, const LoadResult& result,
            const real::cluster::Welcome& cluster)
 {
     const auto loop = settings.loop == node::Loop::Closed ? "a closed loop" : "an open loop";
-    const auto rate =
-        settings.rate > 0 ? fmt::format(" of {:g} a second", settings.rate) : std::string();
-    std::cout << fmt::format("{} on {} nodes, cluster {}: {} clients in {}{}\n", cluster.protocol,
-                             cluster.members.size(), cluster.cluster, settings.clients, loop, rate);
+    const auto rate = settings.rate > 0 ? fmt::format(" at {:g}/s", settings.rate) : std::string();
+    std::cout << fmt::format("{} on {}, cluster {}: {} in {}{}\n", cluster.protocol,
+                             language::counted(cluster.members.size(), "node"), cluster.cluster,
+                             language::counted(settings.clients, "client"), loop, rate);
     const auto parts = result.failed == 0
         ? std::string()
         : fmt::format("{} succeeded, {}", result.done - result.failed,
                       failuresText(result.failures));
     std::cout << fmt::format(
-        "  {} {} in {}: {:.0f} a second; {}{} refused, {} unknown, {} silences\n", result.done,
-        result.failed == 0 ? "done" : "answered", shortText(result.took), result.perSecond(), parts,
-        result.refused, result.unknown, result.silences);
+        "  {} {} in {}: {:.0f}/s; {}{} refused, {} with unknown outcome; {} timed out\n",
+        result.done, result.failed == 0 ? "succeeded" : "completed", shortText(result.took),
+        result.perSecond(), parts, result.refused, result.unknown,
+        language::counted(result.silences, "attempt"));
     if (!result.firstRefusal.empty()) {
-        std::cout << "  the first refusal: " << result.firstRefusal << '\n';
+        std::cout << "  first refusal: " << result.firstRefusal << '\n';
     }
-    std::cout << fmt::format("  longest time without an answer: {}\n",
-                             shortText(result.longestGap));
+    std::cout << fmt::format("  longest gap between responses: {}\n", shortText(result.longestGap));
     if (result.unavailable > Duration::zero()) {
-        std::cout << fmt::format("  unavailable for {}\n", shortText(result.unavailable));
+        std::cout << fmt::format("  outage: {}\n", shortText(result.unavailable));
     }
     std::cout << latencyHeading();
     for (const auto& kind : result.kinds) {
@@ -203,29 +204,26 @@ LoadResult perform(boost::asio::io_context& context, real::cluster::ClusterClien
 void addLoadOptions(Options& given)
 {
     const auto text = [] { return options::value<std::string>(); };
-    given.add()("clients", text(), "how many, each with one operation at a time (16)")(
+    given.add()("clients", text(), "number of clients, each with one operation at a time (16)")(
         "loop", text(),
-        "closed: each client sends its next request after an answer; open: requests are sent at a "
-        "fixed rate (closed)")(
-        "rate", text(),
-        "requests per second of all clients: 200/s, or max for as fast as answers come (max)")(
-        "arrivals", text(), "of an open loop: poisson or even (poisson)")(
-        "think", text(), "of a closed loop: how long a client waits after an answer; \"exp 50ms\"")(
-        "duration", text(),
-        "how long (10s)")("operations", options::value<std::uint64_t>()->default_value(0),
-                          "how many operations at most; without --duration, all of them")(
+        "closed: each client sends its next request after a response; open: requests are sent at a "
+        "fixed rate (closed)")("rate", text(),
+                               "total requests per second: 200/s, or max for no limit (max)")(
+        "arrivals", text(), "for an open loop: poisson or even (poisson)")(
+        "think", text(), "for a closed loop: think time after each response, such as \"exp 50ms\"")(
+        "duration", text(), "how long to run (10s)")(
+        "operations", options::value<std::uint64_t>()->default_value(0),
+        "maximum number of operations; without --duration, run until all are complete")(
         "warm-up", text()->default_value("0s"), "the time before the measurement starts")(
         "mix", text(),
-        "the protocol's requests and their shares: \"put:1 get:3\", \"{cas x 1 2}:1\" (put and "
-        "get; otherwise its first request)")("keys", text(), "how many keys (5)")(
-        "key-prefix", text(),
-        "what keys begin with (k; with --history one of its "
-        "own)")("distribution", text(),
-                "how keys are chosen: uniform, \"zipf 0.99\", \"hot 10% 90%\"")(
-        "length", text(), "the least number of characters in a value")(
-        "seed", text(), "the seed for requests, keys and pauses; random by default")(
-        "history", text(), "writes what the clients saw as a Jepsen history, which `check` judges")(
-        "json", "as JSON: an object");
+        "the protocol's requests and their weights: \"put:1 get:3\", \"{cas x 1 2}:1\" (put and "
+        "get; otherwise its first request)")("keys", text(), "number of keys (5)")(
+        "key-prefix", text(), "key prefix (k; with --history, a random prefix)")(
+        "distribution", text(), "how keys are chosen: uniform, \"zipf 0.99\", \"hot 10% 90%\"")(
+        "length", text(), "minimum length of a value, in characters")(
+        "seed", text(), "the seed for requests, keys and think times; random by default")(
+        "history", text(), "write the clients' operations as a Jepsen history, for `check`")(
+        "json", "print a JSON object");
     addClusterOptions(given);
     given.word("where");
 }

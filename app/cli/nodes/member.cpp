@@ -35,7 +35,7 @@ real::cluster::MemberAddress newAddresses(const std::string& text, bool hasTls)
     const auto control = required(
         real::cluster::parseAddress(comma == std::string::npos ? usual : text.substr(comma + 1)));
     if (!hasTls && !(real::cluster::isLoopback(*peer) && real::cluster::isLoopback(control))) {
-        refuse("without TLS a cluster must stay on this machine: expected a loopback address");
+        refuse("a cluster without TLS must stay on this machine: expected a loopback address");
     }
     return {{}, {}, first, control.text()};
 }
@@ -75,7 +75,7 @@ public:
         checkMajorityWithout(name);
         required(m_link.request("removeServer " + name));
         announce({{}, {addressOf(name).id}}, name);
-        std::cout << name << " is removed. Its process stops, and its data is no longer needed.\n";
+        std::cout << name << " was removed. Its process stops, and its data is no longer needed.\n";
         required(m_link.refresh());
     }
 
@@ -98,8 +98,9 @@ private:
             }
         }
         if (2 * running <= voters) {
-            refuse(fmt::format("without {}, only {} of {} members would run: expected a majority",
-                               name, running, voters));
+            refuse(fmt::format(
+                "without {}, only {} of {} members would be running: expected a majority", name,
+                running, voters));
         }
     }
 
@@ -108,7 +109,8 @@ private:
     {
         if (const auto* named = m_link.health().member(target)) {
             if (named->removed || target == leaving) {
-                refuse("a removed name is not used again: expected the new member's address");
+                refuse("the name of a removed member cannot be reused: expected the new member's "
+                       "address");
             }
             return addressOf(target);
         }
@@ -123,7 +125,7 @@ private:
         const auto file = m_root / named.name / "node.toml";
         if (const auto old = real::cluster::posixFilesystem().read(file)) {
             if (old->find('"' + named.peer + '"') == std::string::npos) {
-                refuse("is for another address: move its folder away", file);
+                refuse("is configured for another address: move its folder elsewhere", file);
             }
         } else {
             required(folders.writeNode(named));
@@ -169,12 +171,12 @@ private:
                     admin.ask({admin.controlOf(member.name)},
                               real::cluster::ChangeRoster{1, roster}, std::chrono::seconds(30));
                 if (const auto& why = answers.front().whyNot; !why.empty()) {
-                    refuse(member.name + " has not changed its members: " + why);
+                    refuse(member.name + " did not apply the membership change: " + why);
                 }
                 return;
             }
         }
-        refuse("no member runs");
+        refuse("no member is running");
     }
 
     void join(const std::string& name)
@@ -184,20 +186,21 @@ private:
             (m_root / name / "node.toml").string())
                   << std::flush;
         const auto end = real::cluster::steadyNow() + m_wait;
-        std::string why = "it does not run";
+        std::string why = "it is not running";
         do {
             const auto* member = m_link.refresh() ? m_link.health().member(name) : nullptr;
             if (member != nullptr && member->whyDown.empty()) {
                 const auto done = m_link.request("addServer " + name);
                 if (done) {
-                    std::cout << name << " has caught up and votes.\n";
+                    std::cout << name << " has caught up and is now a voting member.\n";
                     return;
                 }
                 why = done.error().message;
             }
             std::this_thread::sleep_for(std::chrono::milliseconds(200));
         } while (real::cluster::steadyNow() < end);
-        refuse(fmt::format("{} does not vote yet ({}): repeat this command to go on", name, why));
+        refuse(fmt::format("{} is not a voting member yet ({}): repeat this command to continue",
+                           name, why));
     }
 
     OperatorLink& m_link;
@@ -221,7 +224,7 @@ const node::Protocol& changeableProtocol(OperatorLink& link)
     for (const auto& member : health.members) {
         if (member.whyDown.empty() && member.status.upSeconds < 0) {
             refuse(member.name
-                   + " runs a build that cannot learn of new members: upgrade it first");
+                   + " runs a build that does not support membership changes: upgrade it first");
         }
     }
     return *protocol;
@@ -233,9 +236,10 @@ int changeMember(const Words& arguments)
 {
     Options given("member");
     given.add()("dir", options::value<std::string>(),
-                "the directory that 'lightcone-node init' wrote; by default the one above the "
-                "cluster file")("wait", options::value<std::string>()->default_value("10m"),
-                                "how long a new member may take to start and to catch up");
+                "the directory that 'lightcone-node init' wrote; by default the parent of the "
+                "cluster file's directory")(
+        "wait", options::value<std::string>()->default_value("10m"),
+        "how long a new member may take to start and to catch up");
     addOperatorOptions(given);
     given.read(arguments);
     const auto rest = given.list("words");

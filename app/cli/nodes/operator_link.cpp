@@ -24,7 +24,7 @@ void addOperatorOptions(Options& given)
 {
     addClusterOptions(given);
     given.add()("token-file", options::value<std::string>(),
-                "without TLS: the token of the control ports");
+                "without TLS: the file with the token for the control ports");
     given.words("words");
 }
 

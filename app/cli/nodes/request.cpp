@@ -51,9 +51,8 @@ int print(const real::cluster::Answered& answered, Duration took, const describe
         std::cout << word << (by.empty() ? "" : " by " + by) << " in " << toText(took)
                   << (value.exists() ? ": " + describe::toText(value, names) : "") << '\n';
         if (answered.answer == node::Answer::Unknown) {
-            std::cerr << "lightcone-cli request: "
-                      << (value.exists() ? "" : "no node answered in time: ")
-                      << "the request may or may not be executed\n";
+            std::cerr << "lightcone-cli request: " << (value.exists() ? "" : "timed out: ")
+                      << "the request may or may not have been executed\n";
         }
     }
     return answered.answer == node::Answer::Done ? fine : failed;
@@ -64,8 +63,8 @@ int print(const real::cluster::Answered& answered, Duration took, const describe
 int request(const Words& arguments)
 {
     Options given("request");
-    given.add()("node", options::value<std::string>(), "ask only this node")("json",
-                                                                             "as JSON: an object");
+    given.add()("node", options::value<std::string>(),
+                "send the request only to this node")("json", "print a JSON object");
     addClusterOptions(given);
     given.words("words");
     given.read(arguments);

@@ -1,6 +1,7 @@
 #include "app/cli/nodes/operator_link.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/described.h"
+#include "engine/language/plural.h"
 #include "engine/node/catalog.h"
 #include "engine/real/cluster/clocks.h"
 #include "engine/real/cluster/host/restore/restore_fence.h"
@@ -29,11 +30,11 @@ Result<describe::Value> stateOfMember(OperatorLink& link, const node::Card& card
                                           std::chrono::minutes(5));
     const auto& answer = answers.front();
     if (!answer.whyNot.empty()) {
-        return fail(member.name + " does not send its state: " + answer.whyNot);
+        return fail(member.name + " did not send its state: " + answer.whyNot);
     }
     if (!real::cluster::hasOurTypes(card, answer.welcome.shapes)) {
         return fail(member.name + " runs another build of " + card.id
-                    + ", whose state this one cannot read");
+                    + ", whose state this build cannot read");
     }
     const auto checkpoint = describe::fromBytes<real::cluster::Checkpoint>(answer.body);
     return checkpoint ? real::cluster::decodeState(card, checkpoint->state) : checkpoint.error();
@@ -202,8 +203,9 @@ Result<void> putAll(OperatorLink& link, real::cluster::ClusterClient& client,
         client.submit(index, *request, [&, index](const real::cluster::Answered& answered) {
             --open;
             if (answered.answer != node::Answer::Done) {
-                result = fail("some keys are missing (" + whyNotDone(answered)
-                              + "), so the cluster serves nobody: repeat this command to go on");
+                result = fail(
+                    "some keys are missing (" + whyNotDone(answered)
+                    + "), so the cluster refuses all clients: repeat this command to continue");
             }
             putNext(index);
         });
@@ -236,7 +238,7 @@ int snapshotCluster(const Words& arguments)
 {
     Options given("snapshot");
     given.add()("from", options::value<std::string>(),
-                "the keys in the memory of this member, also if the cluster does not serve; "
+                "read the keys from this member's memory, even if the cluster is unavailable; "
                 "acknowledged writes may be missing");
     const auto [where, file] = clusterAndFile(given, arguments);
     checkNoInput(file, "the snapshot", filesOfCluster(given, where));
@@ -244,9 +246,9 @@ int snapshotCluster(const Words& arguments)
     const auto from = given.find("from");
     const auto read = from ? readStoreOf(link, *from) : readStore(link);
     required(writeFile(file, real::cluster::encodeSnapshot(read.snapshot)));
-    std::cout << fmt::format(
-        "saved {} key{} of cluster {} from {} in {}\n", read.snapshot.entries.size(),
-        read.snapshot.entries.size() == 1 ? "" : "s", read.snapshot.cluster, read.source, file);
+    std::cout << fmt::format("saved {} of cluster {} from {} to {}\n",
+                             language::counted(read.snapshot.entries.size(), "key"),
+                             read.snapshot.cluster, read.source, file);
     return fine;
 }
 
@@ -268,7 +270,7 @@ int restoreCluster(const Words& arguments)
         return !std::ranges::includes(snapshot->entries, entries);
     };
     const auto name = link.health().cluster;
-    const auto isNotNew = "cluster " + name + " has data of its own: expected a new cluster";
+    const auto isNotNew = "cluster " + name + " already has data: expected a new cluster";
     auto present = readStore(link, key).snapshot.entries;
     const bool wasOpen = !present.contains(key);
     if (hasOwnData(std::move(present))) {
@@ -283,14 +285,14 @@ int restoreCluster(const Words& arguments)
     }
     required(putAll(link, *client, snapshot->entries));
     if (isPartial) {
-        refuse("its keys are restored, but it was taken in the middle of another restore: to serve "
-               "without the keys that it lacks, send the request 'delete "
+        refuse("the keys were restored, but this snapshot was taken during another restore: to "
+               "serve without the missing keys, send the request 'delete "
                    + key + "'",
                file);
     }
     reopen();
-    std::cout << fmt::format("restored {} key{} into cluster {}\n", snapshot->entries.size(),
-                             snapshot->entries.size() == 1 ? "" : "s", name);
+    std::cout << fmt::format("restored {} into cluster {}\n",
+                             language::counted(snapshot->entries.size(), "key"), name);
     return fine;
 }
 

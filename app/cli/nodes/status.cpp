@@ -44,7 +44,7 @@ std::string roleOf(const real::cluster::MemberHealth& member)
     if (member.whyDown.empty() && !member.removed) {
         return member.status.role;
     }
-    return member.votes ? "not reached" : membershipOf(member);
+    return member.votes ? "unreachable" : membershipOf(member);
 }
 
 boost::json::object memberJson(const real::cluster::MemberHealth& member)
@@ -86,7 +86,7 @@ void printHealth(const real::cluster::ClusterHealth& health)
                                  ? "is healthy"
                                  : "is healthy as far as it was checked");
     if (const auto* leader = health.member(health.leader)) {
-        std::cout << fmt::format("; {} has led for {}", leader->name,
+        std::cout << fmt::format("; {} has been leader for {}", leader->name,
                                  real::cluster::ageText(leader->status.roleSeconds));
     }
     std::cout << '\n';
@@ -109,7 +109,7 @@ void printHealth(const real::cluster::ClusterHealth& health)
     }
     for (const auto& each : health.symptoms) {
         if (each.level == trace::Symptom::Level::Unwatched) {
-            std::cout << "not watched: " << each.text << '\n';
+            std::cout << "not monitored: " << each.text << '\n';
         }
     }
     for (const auto& check : health.checked) {
@@ -142,7 +142,7 @@ void watchHealth(OperatorLink& link, bool asJson)
             health.problems.push_back(reached.error().text());
             for (const auto& member : link.health().members) {
                 health.symptoms.push_back(
-                    {trace::unreachedSymptom, member.name, "", member.name + " is not reached"});
+                    {trace::unreachedSymptom, member.name, "", member.name + " is unreachable"});
             }
         }
         if (asJson) {
@@ -170,8 +170,8 @@ OperatorLink linkToOnlyCluster(const Options& given)
 int clusterStatus(const Words& arguments)
 {
     Options given("status");
-    given.add()("watch", "again every second, until Ctrl+C")(
-        "json", "as JSON: an object; with --watch one on each line");
+    given.add()("watch", "refresh every second, until Ctrl+C")(
+        "json", "print a JSON object; with --watch, one per line");
     addOperatorOptions(given);
     given.read(arguments);
     auto link = linkToOnlyCluster(given);
@@ -190,12 +190,12 @@ int clusterStatus(const Words& arguments)
 int listMembers(const Words& arguments)
 {
     Options given("members");
-    given.add()("json", "as JSON: an array");
+    given.add()("json", "print a JSON array");
     addOperatorOptions(given);
     given.read(arguments);
     const auto link = linkToOnlyCluster(given);
     boost::json::array json;
-    std::vector<Words> rows{{"node", "membership", "peer port", "control port", "reached"}};
+    std::vector<Words> rows{{"node", "membership", "peer port", "control port", "reachable"}};
     for (const auto& member : link.health().members) {
         json.push_back(memberJson(member));
         rows.push_back({member.name, membershipOf(member), member.peer, member.control,

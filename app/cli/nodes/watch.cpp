@@ -108,13 +108,13 @@ std::string limitsOfWatch(const session::Following& following)
     const auto size = [](std::uint64_t bytes) { return bytesText(static_cast<double>(bytes)); };
     if (following.kind == Kind::PollsOnly) {
         return (following.bytes == 0
-                    ? "the steps of a node cannot be repeated"
+                    ? "the steps of a node cannot be replayed"
                     : fmt::format("the nodes hold {}, more than {}", size(following.bytes),
                                   size(following.mostBytes)))
-            + ", so only their status is read: there are no messages and no checks";
+            + ", so only the nodes' status is polled: messages and checks are not available";
     }
     if (following.kind == Kind::PollsFirst) {
-        return "only the nodes' status is read until their steps have arrived";
+        return "only the nodes' status is polled until their steps have arrived";
     }
     // Each doubling is news.
     const auto seconds = static_cast<std::uint64_t>(following.behind / std::chrono::seconds(1));
@@ -163,21 +163,23 @@ int watchCluster(const Words& arguments)
 {
     const auto text = [] { return options::value<std::string>(); };
     Options given("watch");
-    given.add()(
-        "system", text(),
-        "the real system at the addresses; without it or a scheme, they are Lightcone's nodes")(
-        "for", text(), "end after this time, such as 10s; without it, at Ctrl+C")(
-        "json", "as JSON: an object on each line");
-    given.add()("authority", text(), "TLS: the certificate of the cluster's authority, a PEM file")(
-        "certificate", text(), "TLS: the certificate, a PEM file")(
-        "key", text(), "TLS: the certificate's key, a PEM file")(
-        "token-file", text(), "without TLS: the token of the control ports");
+    given.add()("system", text(),
+                "the real system at the addresses; without this option or a URL scheme, Lightcone "
+                "nodes are assumed")(
+        "for", text(), "stop after this time, such as 10s; by default, run until Ctrl+C")(
+        "json", "print one JSON object per line");
+    given.add()("authority", text(), "TLS: the cluster's CA certificate (PEM file)")(
+        "certificate", text(), "TLS: the client certificate (PEM file)")(
+        "key", text(), "TLS: the client's private key (PEM file)")(
+        "token-file", text(), "without TLS: the file with the token for the control ports");
     given.add()("user", text(),
-                "for a real system; the password comes from the variables of its own client")(
-        "group", text(), "the part of a real system to show, if it has several")(
-        "only", "do not ask the other members that a real system names");
+                "user name for a real system; the password comes from the environment variables of "
+                "that system's client")("group", text(),
+                                        "the part of a real system to show, if it has several")(
+        "only",
+        "poll only the given addresses, and not the other members that a real system reports");
     addFollowOptions(given);
-    given.addLater()("record", text(), "at the end, write what is held to a .lightcone file");
+    given.addLater()("record", text(), "on exit, write the retained events to a .lightcone file");
     given.words("words");
     given.read(arguments);
     const auto where = given.list("words");

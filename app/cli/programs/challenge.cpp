@@ -32,8 +32,8 @@ void listChallenges(std::span<const real::programs::Challenge> challenges, bool 
                                            {"flags", each.flags},
                                            {"targets", std::move(targets)}});
         if (!json) {
-            std::cout << fmt::format("{:<3} {}: {}\n    targets: {}\n    as with: {}\n", each.id,
-                                     each.title, each.text, text, each.flags);
+            std::cout << fmt::format("{:<3} {}: {}\n    targets: {}\n    equivalent flags: {}\n",
+                                     each.id, each.title, each.text, text, each.flags);
         }
     }
     std::cout << (json ? readable(rows) : "");
@@ -60,6 +60,12 @@ const char* wordOfTarget(real::programs::TargetOutcome::Is is)
     return words[static_cast<std::size_t>(is)];
 }
 
+/// Returns the outcome as users read it. wordOfTarget() is the JSON value.
+const char* targetLabel(real::programs::TargetOutcome::Is is)
+{
+    return is == real::programs::TargetOutcome::Is::NotJudged ? "not checked" : wordOfTarget(is);
+}
+
 } // namespace
 
 std::string targetsText(const real::programs::Settings& settings,
@@ -71,10 +77,10 @@ std::string targetsText(const real::programs::Settings& settings,
     }
     const auto result = real::programs::resultIn(*run.trace, EventId(run.trace->size()));
     auto text = fmt::format("challenge {}: {}{}\n", challenge->id, challenge->title,
-                            result.otherSettings ? " (with other settings)" : "");
+                            result.otherSettings ? " (with modified settings)" : "");
     for (const auto& each :
          real::programs::targetsIn(*challenge, *run.trace, EventId(run.trace->size()))) {
-        text += fmt::format("  {}: {}: {}\n", wordOfTarget(each.is),
+        text += fmt::format("  {}: {}: {}\n", targetLabel(each.is),
                             real::programs::shownTarget(each.target), each.measured);
     }
     return text;
@@ -102,14 +108,15 @@ int runChallenge(const Words& arguments)
 {
     Options given("challenge");
     given.add()("watch", "run again whenever the program changes, until Ctrl+C")(
-        "seed", options::value<std::uint64_t>(), "of requests and faults")(
+        "seed", options::value<std::uint64_t>(), "random seed for requests and faults")(
         "set", options::value<std::vector<std::string>>(),
-        "KEY=VALUE: replaces a setting of the challenge, such as time=5s")(
+        "KEY=VALUE: override a setting of the challenge, such as time=5s")(
         "record", options::value<std::string>(), "write the run to a .lightcone file")(
         "shrink", options::value<std::string>(),
-        "if a check is broken, shrink the run and write its scenario to this file")("json",
-                                                                                    "as JSON");
-    given.add()("duration", options::value<std::string>(), "how long clients ask, such as 10s");
+        "if a check fails, shrink the run and write its scenario to this file")("json",
+                                                                                "print JSON");
+    given.add()("duration", options::value<std::string>(),
+                "how long clients send requests, such as 10s");
     given.word("name");
     given.words("program");
     given.read(arguments);
@@ -133,7 +140,7 @@ int runChallenge(const Words& arguments)
             return status;
         }
         std::cout.flush();
-        std::cerr << "waiting for the program to change; Ctrl+C ends\n";
+        std::cerr << "waiting for the program to change; press Ctrl+C to stop\n";
         while (!watch.changed(real::programs::stampOf(plan))) {
             std::this_thread::sleep_for(std::chrono::milliseconds(300));
         }

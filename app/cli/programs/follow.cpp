@@ -36,19 +36,19 @@ void printStory(const real::programs::Story& story)
         const auto& step = story.steps[i];
         std::cout << fmt::format("{}{}{}{} (#{}{})\n", branchesTo(story.steps, i),
                                  step.is == StoryStep::Is::Bad ? "✗ " : "",
-                                 step.guess ? "A guess: " : "", step.text, step.event.value,
+                                 step.guess ? "Inferred: " : "", step.text, step.event.value,
                                  step.aside.starts_with('+') ? ", " + step.aside : "");
     }
     if (!story.evidence.empty()) {
         std::cout << story.evidence << '\n';
     }
     if (story.lost.size() > 1 && story.ofCounter) {
-        std::cout << fmt::format("This is finding {} of {}; --value chooses another.\n",
+        std::cout << fmt::format("This is finding {} of {}; --value selects another.\n",
                                  story.subject, story.lost.size());
     } else if (!story.ofCounter && story.lost != std::vector{story.subject}
                && !story.lost.empty()) {
         const std::span listed(story.lost.data(), std::min(story.lost.size(), mostListed));
-        std::cout << fmt::format("Missing somewhere: {}{}; --value chooses one.\n",
+        std::cout << fmt::format("Values missing on some nodes: {}{}; --value selects one.\n",
                                  fmt::join(listed, ", "),
                                  story.lost.size() > mostListed
                                      ? fmt::format(" and {} more", story.lost.size() - mostListed)
@@ -85,8 +85,8 @@ int followValue(const Words& arguments)
 {
     Options given("follow");
     given.add()("value", options::value<std::int64_t>(),
-                "by default the first that was lost; for a counter, the number of a finding")(
-        "json", "as JSON: an object");
+                "the value to follow (default: the first lost value); for a counter, the number of "
+                "a finding")("json", "print a JSON object");
     given.word("file");
     given.read(arguments);
     const auto recording = loadOne(given);

@@ -9,6 +9,7 @@
 #include "app/cli/search/find_programs.h"
 #include "engine/core/output_file.h"
 #include "engine/describe/utf8.h"
+#include "engine/language/plural.h"
 #include "engine/real/programs/host.h"
 #include "engine/real/support/hosting/saving.h"
 #include "engine/trace/parsed_number.h"
@@ -39,7 +40,7 @@ double chanceOf(const Options& given, const std::string& option)
     const auto number = numberWith(text, "%");
     const auto share = number.value_or(-1) / (text.ends_with('%') ? 100 : 1);
     if (!(share >= 0 && share <= 1)) {
-        refuse("expected --" + option + " with a share such as 5%, found '" + text + "'");
+        refuse("expected --" + option + " with a percentage such as 5%, found '" + text + "'");
     }
     return share;
 }
@@ -49,33 +50,36 @@ void addHostOptions(Options& given)
     const auto text = [](const char* byDefault) {
         return options::value<std::string>()->default_value(byDefault);
     };
-    given.add()("workload", options::value<std::string>(), workloadNames().c_str())(
-        "nodes", options::value<std::uint32_t>()->default_value(3), "how many, from 1 to 100")(
-        "first-node", text("n1"), "n1, or n0 as with Maelstrom's --node-count")(
-        "time", text("10s"), "how long clients ask")("rate", text("50/s"),
-                                                     "requests per second of all clients")(
+    given.add()("workload", options::value<std::string>(),
+                workloadNames().c_str())("nodes", options::value<std::uint32_t>()->default_value(3),
+                                         "number of nodes, from 1 to 100")(
+        "first-node", text("n1"),
+        "name of the first node: n1, or n0 as with Maelstrom's --node-count")(
+        "time", text("10s"), "how long clients send requests")("rate", text("50/s"),
+                                                               "total requests per second")(
         "clients", options::value<std::uint32_t>(),
-        "for each node, with one request at a time (1; for lin-kv 2)")(
-        "timeout", text("1s"), "how long a client waits for an answer")(
-        "settle", text("10s"), "the quiet wait before the last reads")(
-        "start-timeout", text("20s"), "how long a node may take to answer init")(
-        "latency", text("0ms"), "of messages between nodes, on average")(
+        "clients per node, each with one request at a time (1; for lin-kv 2)")(
+        "timeout", text("1s"), "how long a client waits for a response")(
+        "settle", text("10s"), "recovery time before the final reads")(
+        "start-timeout", text("20s"), "how long a node may take to respond to init")(
+        "latency", text("0ms"), "mean latency of messages between nodes")(
         "latency-dist", text("constant"),
-        "constant, uniform or exponential; unless it is constant, messages overtake each other")(
-        "loss", text("0%"), "the share of messages between nodes that are lost")(
-        "duplicate", text("0%"), "the share of them that arrive twice")(
+        "constant, uniform or exponential; uniform and exponential latencies reorder messages")(
+        "loss", text("0%"), "percentage of messages between nodes that are lost")(
+        "duplicate", text("0%"), "percentage of messages between nodes that are duplicated")(
         "partition", options::value<std::string>(),
-        "random, or \"{n1 n2} {n3}\": separate these groups again and again")(
-        "crash", options::value<std::string>(), "random or a node: kill it, and start it again")(
-        "pause", options::value<std::string>(), "random or a node: stop it, and let it go on")(
+        "random, or \"{n1 n2} {n3}\": partition these groups repeatedly")(
+        "crash", options::value<std::string>(), "random or a node: kill and restart the node")(
+        "pause", options::value<std::string>(), "random or a node: pause and resume the node")(
         "interval", options::value<std::string>(),
-        "how long such a fault lasts, and the time between two (a quarter of --time)")(
-        "topology", text("grid"), "of broadcast: grid, line, total, tree2, tree3 or tree4")(
-        "seed", options::value<std::uint64_t>()->default_value(1), "of requests and faults")(
+        "duration of each fault, and the time between faults (a quarter of --time)")(
+        "topology", text("grid"), "for broadcast: grid, line, total, tree2, tree3 or tree4")(
+        "seed", options::value<std::uint64_t>()->default_value(1),
+        "random seed for requests and faults")(
         "shrink", options::value<std::string>(),
-        "if a check is broken, shrink the run and write its scenario to this file")(
+        "if a check fails, shrink the run and write its scenario to this file")(
         "record", options::value<std::string>(),
-        "write the run to a .lightcone file")("json", "as JSON: an object");
+        "write the run to a .lightcone file")("json", "print a JSON object");
     addMaelstromOptions(given);
     given.words("program");
 }
@@ -175,20 +179,20 @@ bool isUnknown(const real::programs::Finished& run, const Reporting& reporting)
 void printFigures(const real::programs::Finished& run)
 {
     const auto& figures = run.figures;
-    std::cout << fmt::format("  {} requests: {} answered, {} refused, {} unknown\n"
-                             "  {} message{} between nodes, {} lost\n",
-                             run.counts.asked, run.counts.answered, run.counts.refused,
-                             run.counts.unknown, run.messages, run.messages == 1 ? "" : "s",
-                             run.lost);
-    std::cout << fmt::format("  {:.2f} messages per operation ({:.2f} with those of clients)\n"
-                             "  availability {}: {} of {} operations\n",
+    std::cout << fmt::format("  {}: {} completed, {} refused, {} with unknown outcome\n"
+                             "  {} between nodes, {} lost\n",
+                             language::counted(run.counts.asked, "request"), run.counts.answered,
+                             run.counts.refused, run.counts.unknown,
+                             language::counted(run.messages, "message"), run.lost);
+    std::cout << fmt::format("  {:.2f} messages per operation ({:.2f} including client messages)\n"
+                             "  availability {}: {} of {}\n",
                              figures.messagesPerOperation(), figures.allMessagesPerOperation(),
                              real::programs::shareText(figures.availability()), figures.succeeded,
-                             figures.operations);
+                             language::counted(figures.operations, "operation"));
     if (const auto& stable = figures.stable) {
         std::cout << fmt::format(
-            "  stable latencies in ms: least {}, median {}, 95% {}, 99% {}, longest {}\n",
-            stable->least, stable->median, stable->p95, stable->p99, stable->most);
+            "  stable latencies in ms: min {}, median {}, p95 {}, p99 {}, max {}\n", stable->least,
+            stable->median, stable->p95, stable->p99, stable->most);
     }
 }
 
@@ -217,13 +221,14 @@ void print(const real::programs::Settings& settings, const Reported& reported,
 {
     const auto& run = *reported.run;
     const auto& breaches = run.verdict.breaches;
-    std::cout << fmt::format("{}: {} with {} node{}: {}\n",
-                             isUnknown(run, reporting)   ? "UNKNOWN"
-                                 : !run.good()           ? "NOT GOOD"
-                                 : run.counts.asked == 0 ? "not judged, because nothing was asked"
-                                                         : "good",
-                             settings.workload->name, settings.nodes,
-                             settings.nodes == 1 ? "" : "s", settings.program.text());
+    std::cout << fmt::format("{}: {} with {}: {}\n",
+                             isUnknown(run, reporting) ? "UNKNOWN"
+                                 : !run.good()         ? "FAILED"
+                                 : run.counts.asked == 0
+                                 ? "not checked, because no request was sent"
+                                 : "passed",
+                             settings.workload->name, language::counted(settings.nodes, "node"),
+                             settings.program.text());
     if (!run.problem.empty()) {
         std::cout << "  " << run.problem << '\n';
     }
@@ -243,20 +248,22 @@ void print(const real::programs::Settings& settings, const Reported& reported,
         std::cout << "  " << run.verdict.summary << '\n';
     }
     if (!run.verdict.undecided.empty()) {
-        std::cout << "  this run proves nothing: " << run.verdict.undecided << '\n';
+        std::cout << "  this run is inconclusive: " << run.verdict.undecided << '\n';
     }
     for (const auto& remark : run.verdict.remarks) {
-        std::cout << fmt::format("  remark: {}{}\n", remark.text,
+        std::cout << fmt::format("  note: {}{}\n", remark.text,
                                  placeText(*run.trace, remark.event));
     }
     printFigures(run);
-    std::cout << fmt::format("  seed {}, {} events\n", settings.seed, run.trace->size());
+    std::cout << fmt::format("  seed {}, {}\n", settings.seed,
+                             language::counted(run.trace->size(), "event"));
     std::cout << targetsText(settings, run);
     if (const auto& repeated = reported.repeated; repeated && repeated->failed > 0) {
-        std::cout << fmt::format("failed {} of {} runs; this report is of one that failed\n",
-                                 repeated->failed, repeated->runs);
+        std::cout << fmt::format("failed {} of {}; this report shows a failed run\n",
+                                 repeated->failed, language::counted(repeated->runs, "run"));
     } else if (repeated && !wasInterrupted()) {
-        std::cout << fmt::format("passed {} of {} runs\n", repeated->passed, repeated->runs);
+        std::cout << fmt::format("passed {} of {}\n", repeated->passed,
+                                 language::counted(repeated->runs, "run"));
     }
 }
 

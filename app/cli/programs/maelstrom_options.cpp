@@ -23,18 +23,20 @@ struct SettingOption
 
 constexpr std::array settingOptions{
     SettingOption{"concurrency", "concurrency",
-                  "all clients together: 10, or 2n for two on each node"},
+                  "total number of clients, such as 10, or 2n for two per node"},
     SettingOption{"nemesis-interval", "nemesisInterval",
-                  "how many seconds a fault or the time after it lasts, on average (10)", "s"},
+                  "mean duration of a fault, and of the time between faults, in seconds (10)", "s"},
     SettingOption{"availability", "availability",
-                  "total, or the share of operations that must succeed, such as 0.9"},
+                  "total, or the fraction of operations that must succeed, such as 0.9"},
     SettingOption{"consistency-models", "consistencyModels",
-                  "of transactions: Elle's, such as read-committed or strong-session-serializable, "
-                  "with commas between several (strict-serializable)"},
-    SettingOption{"key-count", "keyCount", "of kafka and transactions: the keys in use at a time"},
-    SettingOption{"max-txn-length", "maxTxnLength", "the most steps of a transaction (4)"},
+                  "for transactions: comma-separated Elle models, such as read-committed or "
+                  "strong-session-serializable (strict-serializable)"},
+    SettingOption{"key-count", "keyCount",
+                  "for kafka and transactions: number of keys in use at a time"},
+    SettingOption{"max-txn-length", "maxTxnLength",
+                  "maximum number of operations per transaction (4)"},
     SettingOption{"max-writes-per-key", "maxWritesPerKey",
-                  "the writes after which a key is replaced by a new one (16)"},
+                  "number of writes after which a key is replaced by a new one (16)"},
 };
 
 void logLine(bool json, std::string_view source, std::string_view line)
@@ -68,12 +70,12 @@ void addMaelstromOptions(Options& given)
         given.add()(option.name, repeatableValue(), option.help);
     }
     given.add()("nemesis", options::value<std::vector<std::string>>(),
-                "partition, kill or pause, in random shapes and times; several with commas, or "
-                "with this flag again")("log-stderr", repeatableSwitch(),
-                                        "print what the nodes write to stderr")(
+                "partition, kill or pause, with random targets and timing; separate several with "
+                "commas, or repeat this flag")("log-stderr", repeatableSwitch(),
+                                               "print what the nodes write to stderr")(
         "log-net-send", repeatableSwitch(), "print each message when it is sent")(
         "log-net-recv", repeatableSwitch(), "print each message when it arrives")(
-        "logging-json", repeatableSwitch(), "print these lines as JSON");
+        "logging-json", repeatableSwitch(), "print log lines as JSON");
 }
 
 void readMaelstromOptions(const Options& given, real::programs::Settings& settings)

@@ -34,27 +34,29 @@ struct MaelstromFlag
 };
 
 constexpr std::array maelstromFlags{
-    MaelstromFlag{"time-limit", "time", "60", "s", "how many seconds clients ask"},
-    MaelstromFlag{"rate", "rate", "5", "", "requests per second of all clients"},
+    MaelstromFlag{"time-limit", "time", "60", "s", "how long clients send requests, in seconds"},
+    MaelstromFlag{"rate", "rate", "5", "", "total requests per second"},
     MaelstromFlag{"latency", "latency", "0", "ms",
-                  "between nodes and services, in milliseconds, on average"},
+                  "mean latency between nodes and services, in milliseconds"},
     MaelstromFlag{"topology", "topology", "grid", "",
-                  "of broadcast: grid, line, total, tree2, tree3 or tree4"},
+                  "for broadcast: grid, line, total, tree2, tree3 or tree4"},
     MaelstromFlag{"settle", "settle", "10", "s",
-                  "the quiet wait before the last reads, in seconds"},
+                  "recovery time before the final reads, in seconds"},
     MaelstromFlag{"start-timeout", "startTimeout", "10", "s",
-                  "how many seconds a node may take to answer init"},
+                  "how many seconds a node may take to respond to init"},
 };
 
 void addTestOptions(Options& given)
 {
     const auto text = [] { return repeatableValue(); };
     given.add()("workload,w", text()->default_value("lin-kv"), workloadNames().c_str())(
-        "bin", text(), "the program; words that are no options are its arguments")(
-        "node-count", text(), "how many nodes, from n0; without it there are n1 to n5")(
-        "nodes", text(), "their names, which count from n0 or n1: n1,n2,n3")(
-        "node,n", options::value<std::vector<std::string>>(), "one such name; give it for each")(
-        "nodes-file", text(), "a file with one such name in each line");
+        "bin", text(), "the program to test; arguments that are not options are passed to it")(
+        "node-count", text(),
+        "number of nodes, numbered from n0; by default the nodes are n1 to n5")(
+        "nodes", text(), "node names, numbered from n0 or n1: n1,n2,n3")(
+        "node,n", options::value<std::vector<std::string>>(),
+        "one node name; repeat for each node")("nodes-file", text(),
+                                               "a file with one node name per line");
     for (const auto& flag : maelstromFlags) {
         given.add()(flag.name, text()->default_value(flag.usual), flag.help);
     }
@@ -62,12 +64,12 @@ void addTestOptions(Options& given)
                 "constant, uniform or exponential");
     addMaelstromOptions(given);
     given.add()("test-count", repeatableValue<std::int64_t>()->default_value(1),
-                "how often to run it; the first run that is not good is the last")(
-        "seed", text(), "of requests and faults (random); each further run has the next")(
+                "number of runs; stops at the first run that does not pass")(
+        "seed", text(),
+        "seed for requests and faults (random); each further run uses the next seed")(
         "record", text(), "the .lightcone file of the run (a new one in store/WORKLOAD/)")(
-        "shrink", text(),
-        "if a check is broken, shrink the run and write its scenario to this file")(
-        "json", repeatableSwitch(), "as JSON: an object for each run");
+        "shrink", text(), "if a check fails, shrink the run and write its scenario to this file")(
+        "json", repeatableSwitch(), "print one JSON object per run");
     given.words("arguments");
 }
 
@@ -112,7 +114,7 @@ void readTestNodes(const Options& given, real::programs::Settings& settings)
     settings.terms.names.first = different.contains("n0") ? 0 : 1;
     for (const auto& name : different) {
         if (!settings.terms.names.find(name, count)) {
-            refuse("--nodes: expected names that count from n0 or n1 without a gap, found '"
+            refuse("--nodes: expected names numbered from n0 or n1 without a gap, found '"
                    + name.substr(0, 100) + "'");
         }
     }
@@ -171,8 +173,8 @@ void warnOfDashes(const Words& arguments)
 {
     for (const auto& word : arguments) {
         if (word.starts_with("–") || word.starts_with("—")) {
-            std::cerr << fmt::format("lightcone-cli test: '{}' begins with a dash, so it goes to "
-                                     "the program, as in Maelstrom: a flag begins with --\n",
+            std::cerr << fmt::format("lightcone-cli test: '{}' begins with a dash, so it is passed "
+                                     "to the program, as in Maelstrom: a flag begins with --\n",
                                      word);
         }
     }
@@ -188,7 +190,8 @@ std::string recordOfTest(const Options& given, const real::programs::Settings& s
     std::error_code error;
     std::filesystem::create_directories(folder, error);
     if (error) {
-        refuse("cannot be made (" + error.message() + "): expected --record with a file", folder);
+        refuse("cannot be created (" + error.message() + "): expected --record with a file",
+               folder);
     }
     const auto now = std::time(nullptr);
     std::tm local{};
@@ -211,7 +214,7 @@ int testOnce(const Options& given, const real::programs::Settings& settings)
     }
     if (reported.recorded && record != standardOutputPath) {
         (given.has("json") ? std::cerr : std::cout)
-            << "To look at this run: lightcone " << real::programs::quotedWord(record) << std::endl;
+            << "To open this run: lightcone " << real::programs::quotedWord(record) << std::endl;
     }
     const auto& run = reported.run;
     return !run || !run->problem.empty()  ? testBroke

@@ -48,7 +48,7 @@ Words sessionFilesIn(const Words& paths, const std::string& lesson)
                 found.push_back(name);
             } else {
                 std::cerr << fmt::format(
-                    "lightcone-cli: {}: warning: not graded, because it is no .scenario file\n",
+                    "lightcone-cli: {}: warning: not graded, because it is not a .scenario file\n",
                     describe::printableLine(name));
             }
         }
@@ -178,12 +178,12 @@ private:
         case TaskGrade::Is::NotTried:
             return "nothing was done after the lesson's end";
         case TaskGrade::Is::AfterTry:
-            return "the run continues a try";
+            return "the run continues a suggested try";
         case TaskGrade::Is::OtherRun:
             return "this is not the lesson's run";
         case TaskGrade::Is::NotSolved:
             if (status.holdsSince) {
-                return "the session ends before it has lasted " + toText(status.holdsFor);
+                return "the session ends before the goal has held for " + toText(status.holdsFor);
             }
             return !status.reason.empty()
                 ? m_told(status.reason)

@@ -2,6 +2,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/run_options.h"
 #include "app/cli/scenarios/grades.h"
+#include "engine/language/plural.h"
 #include "engine/lessons/lesson_schedule.h"
 #include "engine/lessons/offer_checks.h"
 #include "engine/session/library/real_lesson.h"
@@ -77,9 +78,9 @@ void print(const lessons::LessonSchedule& schedule, const std::string& title)
                                  trace::durationText(text.stands, trace::Precision::Seconds),
                                  word(text.kind), text.text);
     }
-    std::cout << fmt::format("\n{:>6}  in all, with {} texts. The longest wait is {}.\n",
+    std::cout << fmt::format("\n{:>6}  in total, with {}. The longest wait is {}.\n",
                              trace::durationText(schedule.length, trace::Precision::Clock),
-                             schedule.texts.size(),
+                             language::counted(schedule.texts.size(), "text"),
                              trace::durationText(schedule.longestWait, trace::Precision::Tenths));
 }
 
@@ -101,7 +102,7 @@ int tellRealLesson(const session::RealLesson& lesson, const Options& given,
     const auto file = lesson.recording.string();
     const auto recording = required(session::openRecording(file));
     if (!session::realScenarioOf(recording)) {
-        refuse("expected a recording of a real system", file);
+        refuse("expected a trace of a real system", file);
     }
     tell(recording, lesson.scenario.title, given, narration);
     return fine;
@@ -115,10 +116,11 @@ int tellLesson(const Words& arguments)
     Options given("lesson");
     given.add()("language", options::value<std::string>()->default_value("en"),
                 "the language of the texts: en, or one that the scenario is translated to (zh_CN)")(
-        "json", "as JSON: an object with texts, longestWait and seconds")(
-        "offers", "also run its tries, solutions and controls, and fail if one of them does")(
+        "json", "print a JSON object with texts, longestWait and seconds")(
+        "offers",
+        "also run the lesson's tries, solutions and controls, and fail if any of them fails")(
         "session", options::value<std::vector<std::string>>(),
-        "instead, grade these saved sessions, or the folders that have them")(
+        "grade these saved sessions, or folders of sessions, instead")(
         "csv", "with --session: a table with a row for each session");
     given.words("scenario");
     given.read(arguments);

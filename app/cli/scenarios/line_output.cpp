@@ -22,13 +22,23 @@ std::string placeText(const trace::Trace& trace, EventId event)
     return event ? fmt::format(" (#{} at {})", event.value, toText(trace[event].at)) : "";
 }
 
+std::string_view verdictLabel(analysis::checkers::Standing standing)
+{
+    using analysis::checkers::Standing;
+    return standing == Standing::NotJudged ? "not checked"
+        : standing == Standing::Broken     ? "violated"
+                                           : nameOf(standing);
+}
+
 void printLines(const trace::Trace& trace,
                 const std::vector<scenario::interpreter::LineReport>& lines)
 {
     for (const auto& line : lines) {
-        std::cout << fmt::format(
-            "  {:>12}  {:<8} {:<11} {}\n", line.at ? toText(trace[line.at].at) : "",
-            line.at ? fmt::format("#{}", line.at.value) : "", nameOf(line.is), line.text);
+        const bool isUnchecked = line.is == scenario::interpreter::LineReport::Is::NotJudged;
+        std::cout << fmt::format("  {:>12}  {:<8} {:<11} {}\n",
+                                 line.at ? toText(trace[line.at].at) : "",
+                                 line.at ? fmt::format("#{}", line.at.value) : "",
+                                 isUnchecked ? "not checked" : nameOf(line.is), line.text);
     }
 }
 
@@ -36,8 +46,8 @@ void printRemarks(const std::string& file, const trace::Trace& trace,
                   const std::vector<scenario::interpreter::Remark>& remarks)
 {
     for (const auto& remark : remarks) {
-        std::cout << fmt::format("  remark: {}: {}{}\n", fileAndLine(file, remark.line),
-                                 remark.text, placeText(trace, remark.at));
+        std::cout << fmt::format("  note: {}: {}{}\n", fileAndLine(file, remark.line), remark.text,
+                                 placeText(trace, remark.at));
     }
 }
 

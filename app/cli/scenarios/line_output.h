@@ -7,6 +7,7 @@
 #include <boost/json/array.hpp>
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 /// What became of a scenario's lines, in the same words for every source of runs.
@@ -14,6 +15,9 @@ namespace lightcone::cli {
 
 /// " (#12 at 3 ms)"; empty for no event.
 std::string placeText(const trace::Trace&, EventId);
+
+/// Returns the verdict as users read it. nameOf(Standing) is the JSON value.
+std::string_view verdictLabel(analysis::checkers::Standing);
 
 void printLines(const trace::Trace&, const std::vector<scenario::interpreter::LineReport>&);
 void printRemarks(const std::string& file, const trace::Trace&,

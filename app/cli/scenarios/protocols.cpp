@@ -129,20 +129,23 @@ void print(const node::Card& card)
     std::cout << "  requests\n";
     for (const auto& request : card.requests) {
         std::cout << "    " << request.sample << "  " << request.text
-                  << (request.needsOperator ? " Real nodes take it only from an operator." : "")
+                  << (request.needsOperator
+                          ? " Real nodes accept this request only from an operator."
+                          : "")
                   << '\n';
     }
-    std::cout << (card.withoutEffect.empty() ? "" : "  answers that promise no lasting effect\n");
+    std::cout << (card.withoutEffect.empty() ? ""
+                                             : "  responses that guarantee no lasting effect\n");
     for (const auto& answer : card.withoutEffect) {
         std::cout << "    " << answer.reply << (answer.when.empty() ? "" : " with " + answer.when)
-                  << ", held by the check '" << answer.heldBy << "'\n";
+                  << ", enforced by the invariant '" << answer.heldBy << "'\n";
     }
-    std::cout << "  checks\n";
+    std::cout << "  invariants\n";
     for (const auto& invariant : card.invariants) {
         std::cout << "    " << invariant.name << ": " << invariant.text << " [" << invariant.source
                   << "]\n";
     }
-    std::cout << "  mistakes\n";
+    std::cout << "  injected bugs\n";
     for (const auto& mistake : card.mistakes) {
         std::cout << "    mistake=" << mistake.name << "  " << mistake.text
                   << " Caught by: " << mistake.caughtBy << ".\n";
@@ -162,7 +165,7 @@ void printAlgorithm(const node::Card& card)
                       << "\n        " << rule.purpose
                       << (rule.source.empty() ? "" : " [" + rule.source + "]");
             for (const auto& mistake : rule.mistakes) {
-                std::cout << " Broken by: " << mistake << '.';
+                std::cout << " Violated by: " << mistake << '.';
             }
             std::cout << '\n';
         }
@@ -175,7 +178,7 @@ int protocols(const Words& arguments)
 {
     Options options("protocols");
     options.add()("json",
-                  "as JSON: an array of id, title, parameters, requests, invariants, mistakes");
+                  "print a JSON array of id, title, parameters, requests, invariants, mistakes");
     options.word("protocol");
     options.read(arguments);
     const auto all = node::catalog();

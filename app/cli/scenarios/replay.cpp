@@ -3,6 +3,7 @@
 #include "app/cli/logs/logs.h"
 #include "app/cli/open_run.h"
 #include "app/cli/run_options.h"
+#include "engine/language/plural.h"
 #include "engine/session/saving/old_steps.h"
 #include "engine/trace/formats/text/event_line.h"
 #include "engine/trace/hash.h"
@@ -15,7 +16,7 @@ namespace lightcone::cli {
 int replay(const Words& arguments)
 {
     Options given("replay");
-    given.add()("json", "as JSON: identical, events, and the first event that differs");
+    given.add()("json", "print JSON: identical, events, and the first event that differs");
     addLogOptions(given);
     given.word("file");
     given.read(arguments);
@@ -46,10 +47,11 @@ int replay(const Words& arguments)
         }
         std::cout << readable(object);
     } else if (identical) {
-        std::cout << fmt::format("identical{}{}: {} events, trace {:016x}\n",
+        std::cout << fmt::format("identical{}{}: {}, trace {:016x}\n",
                                  release.empty() ? "" : " with the steps of release " + release,
                                  recording.damage ? " up to where the file is damaged" : "",
-                                 recording.trace->size(), trace::traceHash(*recording.trace));
+                                 language::counted(recording.trace->size(), "event"),
+                                 trace::traceHash(*recording.trace));
     } else {
         std::cout << fmt::format("different from event #{} on\n  recorded: {}\n  replayed: {}\n",
                                  first->value, line(*recording.trace), line(*again));

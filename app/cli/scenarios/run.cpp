@@ -8,6 +8,7 @@
 #include "app/cli/scenarios/scenario_input.h"
 #include "app/cli/systems/real_system.h"
 #include "engine/core/output_file.h"
+#include "engine/language/plural.h"
 #include "engine/real/programs/source/programs.h"
 #include "engine/session/native/open.h"
 #include "engine/session/native/open_system.h"
@@ -66,7 +67,7 @@ void print(const session::Recording& recording)
     for (const auto& each : session::unservedOf(runner, *recording.trace)) {
         const bool answered = !each.by.empty();
         std::cout << fmt::format(
-            "  {}: {}:{}: {}{}: {} ({}#{} at {})\n", answered ? word(each) : "no answer",
+            "  {}: {}:{}: {}{}: {} ({}#{} at {})\n", answered ? word(each) : "no response",
             plan.scenario.file, each.line, each.text,
             each.operations == 1 ? "" : fmt::format(", {} operations", each.operations), each.why,
             answered ? each.by + ", " : "", each.event.value, instantOf(recording, each.event));
@@ -74,15 +75,16 @@ void print(const session::Recording& recording)
     printRemarks(plan.scenario.file, *recording.trace, runner.remarks());
     for (const auto& each : runner.monitor().checks()) {
         if (each.verdict.isBroken()) {
-            std::cout << fmt::format("  broken: {} at #{} ({}): {}\n", each.card.name,
+            std::cout << fmt::format("  violated: {} at #{} ({}): {}\n", each.card.name,
                                      each.recorded.value, instantOf(recording, each.recorded),
                                      each.verdict.text);
         }
     }
     printFailures(plan.scenario.file, runner.failures());
-    std::cout << fmt::format(
-        "  {}: {} events, {}, trace {:016x}\n\n", runner.failures().empty() ? "passed" : "FAILED",
-        recording.trace->size(), toText(runner.now()), trace::traceHash(*recording.trace));
+    std::cout << fmt::format("  {}: {}, {}, trace {:016x}\n\n",
+                             runner.failures().empty() ? "passed" : "FAILED",
+                             language::counted(recording.trace->size(), "event"),
+                             toText(runner.now()), trace::traceHash(*recording.trace));
 }
 
 boost::json::object toJson(const session::Recording& recording)
@@ -179,7 +181,7 @@ RunOptions runOptionsOf(const Options& given)
     }
     if (given.has("duration")) {
         if (wanted.allowsProgram) {
-            refuse("--duration is for simulations: expected no --allow-program");
+            refuse("--duration is for simulations: it cannot be combined with --allow-program");
         }
         wanted.length = durationOf(given, "duration");
     }
@@ -191,16 +193,16 @@ RunOptions runOptionsOf(const Options& given)
 int run(const Words& arguments)
 {
     Options given("run");
-    given.add()("seed", options::value<std::uint64_t>(), "replaces the scenario's seed")(
+    given.add()("seed", options::value<std::uint64_t>(), "override the scenario's seed")(
         "set", options::value<std::vector<std::string>>(),
-        "KEY=VALUE: a parameter of the protocol (mistake=…) or of the simulated world")(
+        "KEY=VALUE: set a protocol parameter (such as mistake=…) or a simulation setting")(
         "record", options::value<std::string>(), "write the trace to a .lightcone file")(
         "allow-program", "let a scenario start its program, or a real system")(
-        "json", "as JSON: an array with an object a scenario");
+        "json", "print a JSON array with one object per scenario");
     given.addLater()("output,o", options::value<std::string>(), "the same as --record")(
         "nodes", options::value<std::string>(), "the same as --set nodes=N")(
         "duration", options::value<std::string>(),
-        "go on after the last line until this time; a protocol's name runs for 10s without it");
+        "continue after the last line until this time; a protocol name runs for 10s by default");
     given.words("scenario");
     given.read(arguments);
     const auto files = given.list("scenario");

@@ -35,8 +35,9 @@ void checkHasNoEnd(const std::string& text, const std::string& file)
     const auto parsed = scenario::parser::parseScenario(text);
     for (const auto& line : parsed ? parsed->lines : std::vector<scenario::parser::Line>()) {
         if (std::holds_alternative<scenario::parser::Stop>(line.statement)) {
-            refuse(Error{"this line ends the run: expected it or --duration, not both", file,
-                         line.place.line, line.place.column});
+            refuse(
+                Error{"this line ends the run: expected either this line or --duration, not both",
+                      file, line.place.line, line.place.column});
         }
     }
 }
@@ -45,10 +46,9 @@ void checkHasNoEnd(const std::string& text, const std::string& file)
 
 void addScenarioOptions(Options& given)
 {
-    given.addLater()(
-        "set", options::value<Words>(),
-        "for a scenario: KEY=VALUE, a parameter of the protocol or of the simulated world")(
-        "seed", options::value<std::uint64_t>(), "for a scenario: replaces its seed");
+    given.addLater()("set", options::value<Words>(),
+                     "for a scenario: KEY=VALUE, a protocol parameter or a simulation setting")(
+        "seed", options::value<std::uint64_t>(), "for a scenario: override its seed");
 }
 
 bool namesProtocol(const std::string& word)

@@ -30,7 +30,7 @@ boost::json::array pathsListing(const std::vector<session::LearningPath>& paths,
 int scenarios(const Words& arguments)
 {
     Options options("scenarios");
-    options.add()("json", "as JSON: an array of protocol, file, title, summary, mistakes, paths");
+    options.add()("json", "print a JSON array of protocol, file, title, summary, mistakes, paths");
     options.word("protocol");
     options.read(arguments);
     const auto wanted = options.list("protocol");
@@ -42,7 +42,7 @@ int scenarios(const Words& arguments)
         ? paths.end()
         : std::ranges::find(paths, wanted.front(), &session::LearningPath::id);
     if (!wanted.empty() && !ofProtocol && path == paths.end()) {
-        refuse("expected a protocol (see lightcone-cli protocols) or a path, found '"
+        refuse("expected a protocol (see lightcone-cli protocols) or a learning path, found '"
                + wanted.front() + "'");
     }
     boost::json::array rows;
@@ -65,7 +65,7 @@ int scenarios(const Words& arguments)
                 std::cout << "  " << entry.summary << '\n';
             }
             for (const auto& mistake : entry.mistakes) {
-                std::cout << "  shows --set mistake=" << mistake << '\n';
+                std::cout << "  demonstrates --set mistake=" << mistake << '\n';
             }
         }
     }

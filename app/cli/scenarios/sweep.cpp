@@ -47,7 +47,7 @@ std::string verdictOf(const SweepRow& row)
     }
     const auto& first = row.failures.front();
     const auto more = row.failures.size() - 1;
-    const auto what = first.line == 0 ? fmt::format("'{}' was broken", first.rule)
+    const auto what = first.line == 0 ? fmt::format("'{}' was violated", first.rule)
                                       : fmt::format("line {} failed", first.line);
     return what + (more == 0 ? "" : fmt::format(" and {} more", more));
 }
@@ -56,7 +56,7 @@ void print(const scenario::parser::Plan& plan, const SweepRequest& wanted,
            const std::vector<SweepRow>& rows)
 {
     std::cout << plan.scenario.title << "\n\n";
-    std::vector<std::string> head{"event", "time", "a crash right after", "clients were answered"};
+    std::vector<std::string> head{"event", "time", "crash right after", "responses to requests"};
     for (const auto& column : wanted.whiles) {
         head.push_back(column.label);
     }
@@ -134,16 +134,17 @@ void addSweepOptions(Options& given)
     given.add()("crash", options::value<std::string>(),
                 "the node to crash: its name, or a role such as leader")(
         "down", options::value<std::string>()->default_value("500ms"),
-        "the time until it restarts; 0s: never")("settle",
-                                                 options::value<std::string>()->default_value("2s"),
-                                                 "how long a run continues after its last line")(
-        "while", options::value<Texts>(), "[LABEL: ]QUERY: a column with how long it held")(
+        "time until the node restarts; 0s: never")(
+        "settle", options::value<std::string>()->default_value("2s"),
+        "how long a run continues after its last line")(
+        "while", options::value<Texts>(),
+        "[LABEL: ]QUERY: add a column that shows how long the query held")(
         "end", options::value<Texts>(),
-        "[LABEL: ]QUERY: a column with whether it holds at the end")(
-        "seed", options::value<std::uint64_t>(), "replaces the scenario's seed")(
+        "[LABEL: ]QUERY: add a column that shows whether the query holds at the end")(
+        "seed", options::value<std::uint64_t>(), "override the scenario's seed")(
         "set", options::value<Texts>(),
-        "KEY=VALUE: a parameter of the protocol (mistake=…) or of the simulated world")("json",
-                                                                                        "as JSON");
+        "KEY=VALUE: set a protocol parameter (such as mistake=…) or a simulation setting")(
+        "json", "print JSON");
     given.word("scenario");
 }
 

@@ -7,6 +7,7 @@
 #include "app/cli/scenarios/scenario_input.h"
 #include "engine/core/output_file.h"
 #include "engine/core/processors.h"
+#include "engine/language/plural.h"
 #include "engine/search/experiment/module.h"
 
 #include <charconv>
@@ -32,22 +33,23 @@ void addExperimentOptions(Options& given)
         given.add()(name, options::value<std::string>(), help.c_str());
     };
     given.add()("vary", options::value<Words>(),
-                "KEY=A,B,C: once or twice, in place of the file's vary lines");
-    text("seeds", "how many runs each value gets; by default 100");
+                "KEY=A,B,C: a setting to vary, at most two; overrides the file's vary lines");
+    text("seeds", "number of runs per value (default: 100)");
     text("measure", fmt::format("{}", fmt::join(measures, ", ")));
     given.add()("seed", options::value<std::uint64_t>(), "the first seed");
-    given.add()("set", options::value<Words>(), "KEY=VALUE: a setting of all runs");
+    given.add()("set", options::value<Words>(), "KEY=VALUE: a setting for all runs");
     text("output,o",
          "write a report (.html), a chart (.svg), the runs (.csv, .json), or the experiment "
          "(.scenario)");
-    text("to", "that format, if no extension says it");
+    text("to", "the output format, if the file extension does not imply one");
     text("chart", "what an .svg shows: curve or distribution");
     text("scenario-of", "print the scenario of one run: its number, or worst");
     given.add()("threads", options::value<unsigned>()->default_value(0),
-                "how many; 0: one for each processor");
-    text("shard", "K/N: do only the Kth of N parts of the seeds");
-    given.add()("merge", "run nothing: the files are the --json of all shards")("json", "as JSON");
-    given.addLater()("list", "run nothing: list the experiments that come with Lightcone");
+                "number of threads; 0: one per CPU");
+    text("shard", "K/N: run only the Kth of N shards of the seeds");
+    given.add()("merge", "merge the --json results of all shards, without running anything")(
+        "json", "print JSON");
+    given.addLater()("list", "list the experiments that come with Lightcone");
     given.words("experiment");
 }
 
@@ -98,8 +100,8 @@ search::experiment::Experiment experimentOf(const Options& given,
     }
     if ((given.has("vary") || given.has("measure"))
         && !std::exchange(design.expectations, {}).empty()) {
-        given.warn("--vary and --measure ask another question, so the file's 'expect result' lines "
-                   "are not judged");
+        given.warn("--vary and --measure change the experiment, so the file's 'expect result' "
+                   "lines are not checked");
     }
     if (given.has("vary")) {
         design.variations.clear();
@@ -154,7 +156,7 @@ void runStudy(Study& study, const Options& given)
         refuse("--shard: expected K/N with K from 1 to N, such as 2/8");
     }
     if (work.threads > 1024) {
-        refuse("--threads: expected a number up to 1024");
+        refuse("--threads: expected a number from 0 to 1024");
     }
     noteThreads(work.threads != 0 ? work.threads : processorCount());
     const CaughtInterrupts interrupts(CaughtInterrupts::Second::EndsProgram);
@@ -225,9 +227,9 @@ void printStudy(const Study& study)
     print(told.cluster + " · " + measureText(study.experiment, {}) + "\n");
     printTable(told.table);
     print("\n"
-          + (outcome.isJudged
-                 ? told.result
-                 : fmt::format("{} of {} runs: not judged.", outcome.done, outcome.wanted)));
+          + (outcome.isJudged ? told.result
+                              : fmt::format("{} of {} completed: no conclusion.", outcome.done,
+                                            language::counted(outcome.wanted, "run"))));
     std::ranges::for_each(told.remarks, print);
     print(told.method);
     print(told.assumptions);

@@ -6,6 +6,7 @@
 #include "app/cli/search/find_merge.h"
 #include "app/cli/search/find_programs.h"
 #include "engine/core/output_file.h"
+#include "engine/language/plural.h"
 #include "engine/search/find/reenact.h"
 #include "engine/search/find/search.h"
 #include "engine/search/find/shrink.h"
@@ -30,7 +31,7 @@ Duration positiveDurationOf(const Options& given, const std::string& option)
 {
     const auto duration = durationOf(given, option);
     if (duration == Duration::zero()) {
-        refuse("--" + option + ": expected a duration above 0");
+        refuse("--" + option + ": expected a duration greater than 0");
     }
     return duration;
 }
@@ -65,35 +66,34 @@ void readStrategy(const Options& given, Search& search)
 /// What is the same in all runs of a systematic search.
 std::vector<std::string> notVaried(const search::find::Coverage& coverage)
 {
-    return {
-        fmt::format("the protocol's own random choices, such as time-outs, back-offs, picked nodes "
-                    "and failures by chance, were not varied: they are those of --seed {}",
-                    coverage.seed),
-        "nor were the settings, the scenario's own acts and their times, the sizes of faults, and "
-        "the contents of requests",
-        "the scenario's latency, loss and reorder did not apply"};
+    return {fmt::format("the protocol's own random choices, such as timeouts, backoffs, node "
+                        "selection and random failures, were not varied: they come from --seed {}",
+                        coverage.seed),
+            "nor were the settings, the scenario's own actions and their times, the sizes of "
+            "faults, and the contents of requests",
+            "the scenario's latency, loss and reorder settings did not apply"};
 }
 
 /// What a systematic search has excluded, and within which bounds.
 std::string coverageText(const Findings& findings, const Search& goal)
 {
     const auto& coverage = findings.coverage;
-    std::string text = coverage.lackedMemory
-        ? "the systematic search has stopped, because little memory was left\n"
-        : "";
+    std::string text =
+        coverage.lackedMemory ? "the systematic search stopped because memory ran low\n" : "";
     if (!coverage.uncompared.empty()) {
         return text
-            + fmt::format("such a run may still exist: the memory of '{}' cannot be compared\n",
-                          coverage.uncompared);
+            + fmt::format(
+                   "such a run may still exist: the in-memory state of '{}' cannot be compared\n",
+                   coverage.uncompared);
     }
     if (!coverage.whole && !coverage.deviations) {
         return text + "such a run may still exist\n";
     }
     text += coverage.whole
-        ? fmt::format("there is none within these bounds; all {} states were seen\n",
-                      coverage.states)
-        : fmt::format("all orders with up to {} deviations were tried, within these bounds\n",
-                      *coverage.deviations);
+        ? fmt::format("no such run exists within these bounds; the search was exhaustive ({})\n",
+                      language::counted(coverage.states, "state"))
+        : fmt::format("all orders with up to {} were tried, within these bounds\n",
+                      language::counted(*coverage.deviations, "deviation"));
     std::string budget;
     for (const auto& card : search::find::budgetCards()) {
         if (const auto amount = findings.budget.*card.amount; amount > 0) {
@@ -125,26 +125,26 @@ std::vector<std::string> remarksOn(const Findings& findings)
     }
     if (!added.empty()) {
         remarks.push_back(
-            fmt::format("for the mistake {}, the search adds{}", needs.mistake, added));
+            fmt::format("for the injected bug {}, the search adds{}", needs.mistake, added));
     }
     if (!needs.cannotAct.empty()) {
         remarks.push_back(needs.cannotAct);
     }
     for (const auto& fault : needs.missingFaults) {
-        remarks.push_back(
-            fmt::format("the mistake {} needs --{} above 0 to show itself", needs.mistake, fault));
+        remarks.push_back(fmt::format(
+            "the injected bug {} needs --{} greater than 0 to be triggered", needs.mistake, fault));
     }
     if (findings.unreached) {
         remarks.push_back(findings.unreached->text());
     }
     if (findings.unjudged > 0) {
-        remarks.push_back(fmt::format("{} of {} histories were not judged: they were too hard, or "
-                                      "had answers with several values",
-                                      findings.unjudged, findings.runs));
+        remarks.push_back(fmt::format(
+            "{} of {} could not be checked: too complex, or a response had several values",
+            findings.unjudged, language::counted(findings.runs, "history", "histories")));
     }
     if (findings.repairedOwnFaults && findings.list.empty()) {
-        remarks.emplace_back("the faults with which the scenario ends were repaired first; "
-                             "--leave-faults leaves them in place");
+        remarks.emplace_back("the faults that are active at the end of the scenario were repaired "
+                             "first; --leave-faults leaves them in place");
     }
     return remarks;
 }
@@ -185,13 +185,13 @@ Search searchOf(const Options& given)
     if (given.has("steps")) {
         search.steps = given.get<std::uint64_t>("steps");
         if (search.steps == 0) {
-            refuse("--steps: expected a number from 1");
+            refuse("--steps: expected at least 1");
         }
     }
     search.threads = given.get<unsigned>("threads");
     constexpr unsigned mostThreads = 1024;
     if (search.threads > mostThreads) {
-        refuse("--threads: expected a number up to 1024");
+        refuse("--threads: expected a number from 0 to 1024");
     }
     return search;
 }
@@ -212,7 +212,7 @@ std::string headlineOf(const search::find::Counterexample& finding)
 {
     const auto& breach = finding.breach;
     if (breach.isInvariant) {
-        return fmt::format("broken: {}: {}", breach.what, breach.how);
+        return fmt::format("violated: {}: {}", breach.what, breach.how);
     }
     return fmt::format("found: '{}' fails at {}{}", breach.what, toText(breach.at),
                        breach.anomaly() == search::find::Anomaly::None ? "" : ": " + breach.how);
@@ -229,8 +229,9 @@ void print(const Findings& findings, const std::vector<std::string>& files)
         if (finding.asWritten) {
             std::cout << "  in the scenario as it is written\n";
         } else if (finding.runs > 0) {
-            std::cout << fmt::format("  after {}, {} runs and {} steps\n", shortText(finding.after),
-                                     finding.runs, finding.steps);
+            std::cout << fmt::format("  after {}, {} and {}\n", shortText(finding.after),
+                                     language::counted(finding.runs, "run"),
+                                     language::counted(finding.steps, "step"));
         }
         if (files.empty()) {
             std::cout << '\n' << finding.scenario << '\n';
@@ -241,24 +242,25 @@ void print(const Findings& findings, const std::vector<std::string>& files)
     if (findings.steps == 0 && !findings.list.empty()) {
         return; // nothing was searched
     }
-    std::cout << fmt::format("{}: {}{} steps, {} states\n",
-                             findings.list.empty() ? "nothing found"
-                                                   : fmt::format("{} found", findings.list.size()),
-                             findings.runs == 0 ? "" : fmt::format("{} runs, ", findings.runs),
-                             findings.steps, findings.states);
+    std::cout << fmt::format(
+        "{}: {}{}, {}\n",
+        findings.list.empty() ? "nothing found" : fmt::format("{} found", findings.list.size()),
+        findings.runs == 0 ? "" : language::counted(findings.runs, "run") + ", ",
+        language::counted(findings.steps, "step"), language::counted(findings.states, "state"));
 }
 
 void warnOfGaps(const Findings& findings)
 {
     if (findings.unrepeated > 0) {
-        std::cerr << fmt::format("lightcone-cli find: {} failing runs are left out, because their "
-                                 "scenarios did not repeat them\n",
-                                 findings.unrepeated);
+        std::cerr << fmt::format(
+            "lightcone-cli find: omitted {} that could not be reproduced from a scenario\n",
+            language::counted(findings.unrepeated, "failing run"));
     }
     if (findings.unfinished > 0) {
-        std::cerr << fmt::format("lightcone-cli find: {} of {} runs were stopped after {} steps; "
-                                 "their ends were not judged\n",
-                                 findings.unfinished, findings.runs, search::find::mostStepsOfRun);
+        std::cerr << fmt::format("lightcone-cli find: stopped {} of {} after {} steps, without "
+                                 "checking the final state\n",
+                                 findings.unfinished, language::counted(findings.runs, "run"),
+                                 search::find::mostStepsOfRun);
     }
 }
 
@@ -323,7 +325,7 @@ SearchedRun subjectOf(const std::string& file, const Options& given)
         return {required(session::planOf(file, overrides)), {}};
     }
     if (!overrides.empty()) {
-        refuse("is a recorded run: expected no --set and no --seed", file);
+        refuse("is a trace: --set and --seed apply only to scenarios", file);
     }
     const auto recording = required(session::openRecording(file));
     // A simulated run is repeated exactly, unless this build behaves otherwise.
@@ -349,56 +351,60 @@ void addFindOptions(Options& given)
 {
     using Texts = std::vector<std::string>;
     given.add()("where", options::value<std::string>(),
-                "QUERY: find a run in which it holds")("broken", "find a run that breaks a check")(
-        "loses-write",
-        "find a run that loses a write although its client was told that it is done")(
+                "QUERY: find a run in which the query holds")(
+        "broken", "find a run that violates an invariant")(
+        "loses-write", "find a run that loses an acknowledged write")(
         "not-linearizable", "find a run whose history is not linearizable")(
-        "erases-write", "find a run in which nodes erase a write that restored disks have left")(
+        "erases-write",
+        "find a run in which nodes erase a write that survived a restore from older disks")(
         "eventually", options::value<std::string>(),
-        "QUERY: find a run in which it does not hold in time after the faults were repaired")(
-        "within", options::value<std::string>()->default_value("2s"), "that time")(
+        "QUERY: find a run in which the query does not hold in time after the faults were "
+        "repaired")("within", options::value<std::string>()->default_value("2s"),
+                    "the deadline for --eventually")(
         "leave-faults",
         "for --eventually: repair nothing. With --restarts 0, crashed nodes stay down anyway")(
         "shrink",
-        "do not search: the scenario or the recorded run fails as it is, and becomes the "
-        "shortest scenario that does")(
-        "merge", "do not search: the files are results of --json, and become one")(
+        "do not search: shrink a failing scenario or trace to the shortest scenario that still "
+        "fails")("merge", "do not search: merge the --json results in the given files")(
         "time", options::value<std::string>(),
-        "search for this time and list everything found; by default until the first, at most 60s")(
-        "steps", options::value<std::uint64_t>(),
-        "the same for a number of simulated steps: it always finds the same")(
+        "search for this time and list everything found; by default, stop at the first finding or "
+        "after 60s")("steps", options::value<std::uint64_t>(),
+                     "search for this number of simulated steps, which gives reproducible results")(
         "output,o", options::value<std::string>(),
-        "write the scenario to this file; further ones get a number")(
+        "write the scenario to this file; further files are numbered")(
         "from", options::value<std::string>()->default_value("0s"),
-        "nothing is added before this time of a run")(
+        "inject no faults or requests before this time")(
         "settle", options::value<std::string>()->default_value("2s"),
-        "how long a run goes on after the scenario's last line")(
+        "how long a run continues after the scenario's last line")(
         "ask", options::value<Texts>(),
         "NAME: clients send only these requests; by default all but heuristic ones")(
-        "seed", options::value<std::uint64_t>(), "replaces the scenario's seed: another search")(
+        "seed", options::value<std::uint64_t>(),
+        "override the scenario's seed, which gives a different search")(
         "set", options::value<Texts>(),
-        "KEY=VALUE: a parameter of the protocol (mistake=…) or of the simulated world")(
+        "KEY=VALUE: set a protocol parameter (such as mistake=…) or a simulation setting")(
         "threads", options::value<unsigned>()->default_value(0),
-        "how many; 0: one for each processor")("json", "as JSON");
-    given.add()("strategy", options::value<std::string>()->default_value("auto"),
-                "random; orders: more and more deviations from the usual order; all: every state, "
-                "with no faults or requests but those given; auto: random and one of the others")(
+        "number of threads; 0: one per CPU")("json", "print JSON");
+    given.add()(
+        "strategy", options::value<std::string>()->default_value("auto"),
+        "random; orders: more and more deviations from the default order; all: every state, with "
+        "no faults or requests but those given; auto: random and one of the others")(
         "delay", options::value<std::string>()->default_value("0s"),
         "for orders and all: how long a message may take without being late")(
         "deviations", options::value<std::uint32_t>(),
-        "for orders: try all with up to so many, then end")(
-        "reduced", "for all: try steps that commute in one order; quicker, but it proves no check")(
+        "for orders: try all orders with up to this many deviations, then stop")(
+        "reduced",
+        "for all: try steps that commute in only one order; faster, but does not prove invariants")(
         "any-network",
         "for all: each message may arrive in any order, any number of times, or never");
     given.add()("allow-program", "let a scenario with `cluster program` start its program")(
-        "seeds", options::value<std::uint32_t>(), "for programs: try at most so many (24)")(
+        "seeds", options::value<std::uint32_t>(),
+        "for programs: maximum number of seeds to try (24)")(
         "repeats", options::value<std::uint32_t>(),
-        "for programs: run the result so often, to see how often it fails (8)");
+        "for programs: how often to rerun the result, to measure its failure rate (8)");
     const search::find::Budget usual;
     for (const auto& card : search::find::budgetCards()) {
         given.add()(card.name.data(), options::value<std::uint32_t>(),
-                    fmt::format("{}: at most so many in one run; by default {}", card.text,
-                                usual.*card.amount)
+                    fmt::format("{}: maximum per run (default: {})", card.text, usual.*card.amount)
                         .c_str());
     }
     given.words("scenario");

@@ -2,6 +2,7 @@
 
 #include "app/cli/arguments.h"
 #include "app/cli/json_text.h"
+#include "engine/language/plural.h"
 
 #include <boost/json.hpp>
 
@@ -80,8 +81,10 @@ int mergeFindings(const std::vector<std::string>& files, bool asJson)
                                                   {"steps", campaign.steps}});
     } else {
         std::cout << text
-                  << fmt::format("{} found: {} jobs, {} runs, {} steps\n", list.size(),
-                                 files.size(), campaign.runs, campaign.steps);
+                  << fmt::format("{} found: {}, {}, {}\n", list.size(),
+                                 language::counted(files.size(), "job"),
+                                 language::counted(campaign.runs, "run"),
+                                 language::counted(campaign.steps, "step"));
     }
     return list.empty() ? fine : failed;
 }

@@ -3,6 +3,7 @@
 #include "app/cli/json_text.h"
 #include "app/cli/run_options.h"
 #include "engine/core/output_file.h"
+#include "engine/language/plural.h"
 #include "engine/real/programs/host.h"
 #include "engine/real/programs/search/recipe.h"
 #include "engine/real/support/hosting/saving.h"
@@ -44,12 +45,12 @@ real::programs::SearchOptions wishesOf(const Options& given)
         refuse("--repeats: expected a number from 1 to 1000");
     }
     if (options.threads > 64) {
-        refuse("--threads: expected a number up to 64 for programs");
+        refuse("--threads: expected a number from 0 to 64 for programs");
     }
     if (given.has("time")) {
         const auto time = durationOf(given, "time");
         if (time <= Duration::zero() || time > real::support::hosting::longestTime) {
-            refuse("--time: expected a duration above 0, of at most a day");
+            refuse("--time: expected a duration greater than 0 and at most a day");
         }
         options.seedTime = options.shrinkTime = time;
     }
@@ -83,14 +84,14 @@ Result<void> writeShrunk(const real::programs::Shrunk& shrunk, const std::string
 void printSeeds(const real::programs::SeedsTried& seeds, bool keepsSeed, const std::string& output)
 {
     if (!seeds.found) {
-        std::cout << fmt::format("nothing found: {} seeds were tried\nsuch a run may still exist\n",
-                                 seeds.tried);
+        std::cout << fmt::format("nothing found: {} tried\nsuch a run may still exist\n",
+                                 language::counted(seeds.tried, "seed"));
         return;
     }
-    std::cout << (keepsSeed ? fmt::format("as written, it failed in {} of {} runs\n", seeds.failed,
-                                          seeds.tried)
-                            : fmt::format("{} of {} seeds failed, first the seed {}\n",
-                                          seeds.failed, seeds.tried, seeds.seed));
+    std::cout << (keepsSeed ? fmt::format("as written, the scenario failed in {} of {}\n",
+                                          seeds.failed, language::counted(seeds.tried, "run"))
+                            : fmt::format("{} of {} failed; the first was seed {}\n", seeds.failed,
+                                          language::counted(seeds.tried, "seed"), seeds.seed));
     printShrunk(*seeds.found, output);
 }
 
@@ -118,16 +119,16 @@ void checkOutput(const std::optional<std::string>& path,
 
 void printShrunk(const real::programs::Shrunk& shrunk, const std::string& file)
 {
-    std::cout << fmt::format("broken: {}: {}\n  shrunk from {} to {}, in {} runs\n  {}\n",
-                             shrunk.rule, shrunk.text, shrunk.before.text(), shrunk.after.text(),
-                             shrunk.runs, shrunk.howOften());
+    std::cout << fmt::format("violated: {}: {}\n  shrunk from {} to {}, in {}\n  {}\n", shrunk.rule,
+                             shrunk.text, shrunk.before.text(), shrunk.after.text(),
+                             language::counted(shrunk.runs, "run"), shrunk.howOften());
     if (!shrunk.smallest) {
         std::cout << "  Shrinking was cut short, so a smaller run may exist.\n";
     }
     std::cout << (file.empty() ? "\n" + shrunk.scenario : "  " + file + "\n");
     if (const auto recording = recordingOf(shrunk, file); !recording.empty()) {
-        std::cout << "  To look at a run of it that failed: lightcone "
-                  << real::programs::quotedWord(recording) << '\n';
+        std::cout << "  To open a failed run: lightcone " << real::programs::quotedWord(recording)
+                  << '\n';
     }
 }
 
@@ -178,9 +179,9 @@ int findInPrograms(scenario::parser::Scenario scenario, const Options& given)
         real::programs::searchSeeds(settings, options, InterruptibleWork{ShownWork(file)}.work));
     const auto& found = seeds.found;
     if (!found && options.keepsSeed) {
-        refuse(fmt::format("broke no check in {} runs: expected a scenario that "
-                           "fails, or --broken to try other seeds",
-                           seeds.tried),
+        refuse(fmt::format("no check failed in {}: expected a scenario that fails, or --broken to "
+                           "try other seeds",
+                           language::counted(seeds.tried, "run")),
                file);
     }
     if (found && !output.empty()) {

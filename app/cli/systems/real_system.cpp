@@ -4,6 +4,7 @@
 #include "app/cli/scenarios/line_output.h"
 #include "app/cli/search/find_programs.h"
 #include "engine/describe/utf8.h"
+#include "engine/language/plural.h"
 #include "engine/real/support/hosting/saving.h"
 #include "engine/real/systems/proxy/run.h"
 
@@ -32,7 +33,7 @@ void printRealRun(const scenario::parser::Plan& plan, const real::systems::Repor
     printRemarks(plan.scenario.file, trace, report.remarks);
     for (std::size_t i = 0; i < report.verdicts.size(); ++i) {
         const auto& verdict = report.verdicts[i];
-        std::cout << fmt::format("  {}: {}{}{}{}\n", analysis::checkers::nameOf(verdict.standing()),
+        std::cout << fmt::format("  {}: {}{}{}{}\n", verdictLabel(verdict.standing()),
                                  plan.about.card.invariants[i].name,
                                  verdict.text.empty() ? "" : ": ", verdict.text,
                                  placeText(trace, verdict.event));
@@ -41,22 +42,23 @@ void printRealRun(const scenario::parser::Plan& plan, const real::systems::Repor
     if (counts.asked > 0) {
         const auto history =
             report.history ? report.history->verdict : analysis::checkers::Verdict();
-        std::cout << fmt::format("  {} requests: {} answered, {} refused, {} unknown\n"
-                                 "  the history is {}{}{}{}\n",
-                                 counts.asked, counts.answered, counts.refused, counts.unknown,
-                                 standingOfHistory(report), history.text.empty() ? "" : ": ",
-                                 history.text, placeText(trace, history.event));
+        const bool isUnchecked = history.standing() == analysis::checkers::Standing::NotJudged;
+        std::cout << fmt::format(
+            "  {}: {} completed, {} refused, {} with unknown outcome\n  the history is {}{}{}{}\n",
+            language::counted(counts.asked, "request"), counts.answered, counts.refused,
+            counts.unknown, isUnchecked ? "not checked" : standingOfHistory(report),
+            history.text.empty() ? "" : ": ", history.text, placeText(trace, history.event));
     }
     const auto& traffic = report.traffic;
-    std::cout << fmt::format(
-        "  {} messages between nodes, {} lost; {} of {} bytes not understood\n", traffic.messages,
-        traffic.lost, traffic.unknownBytes, traffic.bytes);
+    std::cout << fmt::format("  {} between nodes, {} lost; {} of {} bytes not decoded\n",
+                             language::counted(traffic.messages, "message"), traffic.lost,
+                             traffic.unknownBytes, traffic.bytes);
     printFailures(plan.scenario.file, failuresOf(report.lines));
     if (!report.problem.empty()) {
         std::cout << "  failed: " << report.problem << '\n';
     }
-    std::cout << fmt::format("  {}: {} events, {}, on real {}\n\n",
-                             report.good() ? "passed" : "FAILED", trace.size(),
+    std::cout << fmt::format("  {}: {}, {}, on real {}\n\n", report.good() ? "passed" : "FAILED",
+                             language::counted(trace.size(), "event"),
                              toText(trace[EventId(trace.size())].at), plan.about.card.title);
 }
 

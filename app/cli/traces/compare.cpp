@@ -10,6 +10,7 @@
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
 #include "engine/explain/compare/run_comparison.h"
+#include "engine/language/plural.h"
 #include "engine/trace/formats/text/wording.h"
 
 #include <cmath>
@@ -102,7 +103,7 @@ std::string sideText(const analysis::metrics::Divergence& found, const AlignedRu
     const auto& trace = aligned.runs.at(side).trace();
     const auto event = found.events.at(side);
     if (!event) {
-        return "does not happen up to " + toText(aligned.runs.at(side).end);
+        return "does not happen by " + toText(aligned.runs.at(side).end);
     }
     return found.role.empty() ? eventText(trace, event)
                               : fmt::format("{} {} becomes {}", toText(trace[event].at),
@@ -113,16 +114,19 @@ void printDivergences(const std::vector<analysis::metrics::Divergence>& all,
                       const AlignedRuns& aligned)
 {
     if (all.empty()) {
-        std::cout << "\n  no leader, answer or outcome was found to differ\n";
+        std::cout << "\n  no difference found in leaders, responses or outcomes\n";
     }
     for (const auto& found : all) {
         const auto line = [&](std::size_t side) {
             const auto event = found.events.at(side);
             return (event ? fmt::format("#{} ", event.value) : "") + sideText(found, aligned, side);
         };
-        const bool isCheck = found.kind == analysis::metrics::Divergence::Kind::Promise;
+        using Kind = analysis::metrics::Divergence::Kind;
+        const auto label = found.kind == Kind::Promise ? "check"
+            : found.kind == Kind::Answer               ? "response"
+                                                       : kindOf(found);
         std::cout << fmt::format("\n  the first {} that differs:\n    left   {}\n    right  {}\n",
-                                 isCheck ? "check" : kindOf(found), line(0), line(1));
+                                 label, line(0), line(1));
     }
 }
 
@@ -146,7 +150,7 @@ boost::json::array divergencesJson(const std::vector<analysis::metrics::Divergen
 void printSpan(const AlignedRuns& aligned)
 {
     if (!aligned.overlap) {
-        std::cout << "\n  the runs have no time in common, so each is measured whole\n";
+        std::cout << "\n  the runs do not overlap in time, so each is measured in full\n";
         return;
     }
     const auto from = aligned.fork
@@ -159,8 +163,8 @@ void printSpan(const AlignedRuns& aligned)
             std::cout << fmt::format("  the {} run ended at {}, and was simulated further\n",
                                      sideNames.at(side), toText(ended));
         } else if (ended > aligned.to) {
-            std::cout << fmt::format("  the {} run cannot go on, so the rest of the {} run, up to "
-                                     "{}, is left out\n",
+            std::cout << fmt::format("  the {} run cannot be continued, so the rest of the {} run, "
+                                     "up to {}, is excluded\n",
                                      sideNames.at(1 - side), sideNames.at(side), toText(ended));
         }
     }
@@ -206,9 +210,10 @@ void print(const Side& left, const Side& right, const RunComparison& comparison)
     for (const auto* side : {&left, &right}) {
         const auto& about = side->recording.trace->about();
         std::cout << fmt::format(
-            "{}{}{}: {}, {} nodes, {} events in {}\n", side->file,
-            side->settings.empty() ? "" : " with ", fmt::join(side->settings, " "), about.card.id,
-            about.members.size(), side->recording.trace->size(),
+            "{}{}{}: {}, {}, {} in {}\n", side->file, side->settings.empty() ? "" : " with ",
+            fmt::join(side->settings, " "), about.card.id,
+            language::counted(about.members.size(), "node"),
+            language::counted(side->recording.trace->size(), "event"),
             toText(side->recording.trace->size() > 0
                        ? (*side->recording.trace)[EventId(side->recording.trace->size())].at
                        : Instant{}));
@@ -217,7 +222,8 @@ void print(const Side& left, const Side& right, const RunComparison& comparison)
     const auto& about = aligned.runs[0].trace().about();
     if (aligned.sameProtocol() && !about.scenario.empty()
         && !explain::compare::settingsThatDiffer(about, aligned.runs[1].trace().about()).empty()) {
-        std::cout << "  this is one seed, so chance may decide it: 'experiment' tries many\n";
+        std::cout << "  with a single seed, differences may be due to chance: 'experiment' runs "
+                     "many seeds\n";
     }
     printOwnEpisodes(comparison);
     printDivergences(comparison.divergences, aligned);
@@ -329,7 +335,7 @@ Side openSide(const Options& given, const std::string& file, const std::string& 
         overrides.erase(overrides.begin(), overrides.begin() + std::ssize(given.list("set")));
     }
     if (given.has(side) && !hasExtension(file, ".scenario") && !namesProtocol(file)) {
-        refuse(file + " is a trace: settings can be given to a scenario");
+        refuse(file + " is a trace: settings apply only to scenarios");
     }
     std::ranges::copy(settingsOf(given, side), std::back_inserter(overrides));
     std::ranges::copy(given.list(side), std::back_inserter(shown));
@@ -372,10 +378,10 @@ int compare(const Words& arguments)
         "right", options::value<std::vector<std::string>>(),
         "KEY=VALUE: a setting of the second file, when it is a scenario")(
         "patience", options::value<std::string>(),
-        "the time without a success after which the cluster counts as unavailable (100ms, or "
-        "four times the usual latency)")(
-        "first", "only the first different leader, answer and outcome, without measuring")(
-        "json", "as JSON: an object");
+        "the time without a successful request that counts as an outage (default: 100ms, or four "
+        "times the baseline latency)")(
+        "first", "only show the first leader, response and outcome that differ, without metrics")(
+        "json", "print a JSON object");
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);

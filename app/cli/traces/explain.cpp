@@ -130,9 +130,9 @@ void printRequestStory(const explain::episodes::RequestStory& story, const trace
             lines.push_back(fmt::format("{:>9}  {}{}{}{}", fmt::format("#{}", row.event.value), who,
                                         textOf(row),
                                         row.fate == Row::Fate::Lost           ? " (lost)"
-                                            : row.fate == Row::Fate::UnderWay ? " (under way)"
+                                            : row.fate == Row::Fate::UnderWay ? " (in flight)"
                                                                               : "",
-                                        row.isGuess ? " (guessed)" : ""));
+                                        row.isGuess ? " (inferred)" : ""));
         }
     }
     for (const auto& line : lines) {
@@ -160,7 +160,7 @@ ToldRange toldRangeOf(const Options& given)
         refuse("expected --from before --to");
     }
     if ((given.has("from") || given.has("to")) && given.has("request")) {
-        refuse("--request tells one request: expected no --from or --to");
+        refuse("--request explains one request: expected no --from or --to");
     }
     return range;
 }
@@ -204,7 +204,7 @@ void printFateOfLines(const session::Recording& recording)
     const auto failures = failuresOfLines(recording);
     if (!remarks.empty() || !failures.empty()) {
         const auto& file = recording.run->plan().scenario.file;
-        std::cout << "\nOn the scenario's lines:\n";
+        std::cout << "\nNotes on the scenario's lines:\n";
         printRemarks(file, *recording.trace, remarks);
         printFailures(file, failures);
     }
@@ -215,14 +215,15 @@ void printFateOfLines(const session::Recording& recording)
 int explain(const Words& arguments)
 {
     Options given("explain");
-    given.add()("json", "as JSON: an object");
+    given.add()("json", "print a JSON object");
     given.add()("request", options::value<std::string>(),
-                "tells one request: its name (c2#4), the number of its event, or slowest");
-    given.add()("all", "every line of each incident");
-    given.add()("no-reruns", "does not measure what each fault of a simulation cost");
+                "explain one request: its name (c2#4), the number of its event, or slowest");
+    given.add()("all", "print every line of each incident");
+    given.add()("no-reruns", "do not rerun a simulation to measure the impact of each fault");
     given.addLater()("from", options::value<std::string>(),
-                     "only what lasts until this time or longer: 2s")(
-        "to", options::value<std::string>(), "only what begins at this time or earlier");
+                     "only incidents and episodes that end at or after this time, such as 2s")(
+        "to", options::value<std::string>(),
+        "only incidents and episodes that begin at or before this time");
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);

@@ -10,6 +10,7 @@
 #include "engine/explain/episodes/figure/imprint.h"
 #include "engine/explain/episodes/finder.h"
 #include "engine/explain/episodes/overview.h"
+#include "engine/language/plural.h"
 #include "engine/render/drawing/svg.h"
 #include "engine/render/timeline/timeline_svg.h"
 #include "engine/session/saving/saved_marks.h"
@@ -90,7 +91,8 @@ void checkOptionsOfFigure(const Options& given)
     }
     for (const auto* other : {"episode", "where", "from", "until", "picture"}) {
         if (other != own && given.has(other)) {
-            refuse(fmt::format("--{} says what is drawn, so it takes no --{}", own, other));
+            refuse(fmt::format("--{} selects what is drawn, so it cannot be combined with --{}",
+                               own, other));
         }
     }
 }
@@ -118,19 +120,20 @@ void checkOptions(const Options& given)
         refuse("--no-solutions needs --to html or --to scenario");
     }
     if (format == "scenario" && (given.has("where") || given.has("from") || given.has("until"))) {
-        refuse("--to scenario writes the whole run, so it takes no --where, --from or --until");
+        refuse("--to scenario writes the whole run, so it cannot be combined with --where, --from "
+               "or --until");
     }
     if (given.has("play") && format != "html") {
         refuse("--play needs --to html");
     }
     if (given.has("play") && (given.has("from") || given.has("until"))) {
-        refuse("--play writes the whole run, so it takes neither --from nor --until");
+        refuse("--play writes the whole run, so it cannot be combined with --from or --until");
     }
     if (given.has("course") && (format != "html" || !given.has("output"))) {
         refuse("--course needs --to html and -o FOLDER");
     }
     if (given.has("course") && (given.has("from") || given.has("until"))) {
-        refuse("--course writes whole lessons, so it takes neither --from nor --until");
+        refuse("--course writes whole lessons, so it cannot be combined with --from or --until");
     }
 }
 
@@ -152,7 +155,7 @@ int writeCourse(const Options& given)
                                    given.has("play")};
     const std::filesystem::path folder = given.get<std::string>("output");
     const auto lessons = required(web::writeSite(options, folder, ShownWork("exporting").work()));
-    std::cout << fmt::format("{} {}: {}\n", lessons, lessons == 1 ? "lesson" : "lessons",
+    std::cout << fmt::format("{}: {}\n", language::counted(lessons, "lesson"),
                              (folder / "index.html").string());
     return fine;
 }
@@ -338,10 +341,10 @@ int exportTrace(const Words& arguments)
     Options given("export");
     given.add()("to", options::value<std::string>(), ("the format: " + formatNames()).c_str())(
         "output,o", options::value<std::string>(),
-        "the file to write, whose extension implies --to; without it the terminal")(
+        "the file to write, whose extension implies --to; default: the standard output")(
         "where", options::value<std::string>(),
         "only events that match this query; svg dims the others")(
-        "from", options::value<std::string>(), "only events from this time on: 200ms")(
+        "from", options::value<std::string>(), "only events from this time on, such as 200ms")(
         "until", options::value<std::string>(),
         "only events up to this time")("light", "svg with a light background");
     given.add()("picture", options::value<std::string>(),
@@ -350,7 +353,7 @@ int exportTrace(const Words& arguments)
                                        "the language of html and svg: en or zh_CN")(
         "course", "html for all shipped lessons, or for those in the folder FILE; -o is a folder")(
         "no-solutions", "html and scenario without the solutions of tasks")(
-        "play", "html in which people act: the page runs the simulator");
+        "play", "interactive html: the page runs the simulator");
     given.add()("request", options::value<std::string>(),
                 "svg or mermaid of one request, with repeats folded: c2#4, or slowest")(
         "episode", options::value<std::string>(),

@@ -39,14 +39,15 @@ std::string resultOf(const RequestRow& row, const trace::About& about)
 {
     return row.request.outcome == analysis::requests::Outcome::Failed
         ? describe::printableLine(about.card.pictures.failures[row.request.failure].words)
-        : outcomeOf(row);
+        : row.request.isOpen() ? "pending"
+                               : outcomeOf(row);
 }
 
 void printCauses(const RequestRow& row, const trace::About& about)
 {
     const auto textOf = [&](const analysis::requests::CausePtr& cause) {
         const auto text = cause ? explain::episodes::causeText(*cause, about, {}) : std::string();
-        return text.empty() ? "the cause is not known" : describe::printableLine(text);
+        return text.empty() ? "cause unknown" : describe::printableLine(text);
     };
     const auto failure = row.wentWrong() ? textOf(row.harm.failure) : std::string();
     if (row.wentWrong()) {
@@ -67,7 +68,7 @@ void printServices(const RequestRow& row, const trace::Trace& trace)
     std::string text;
     for (const auto& [node, time] : analysis::requests::timeAtServices(trace, row.request)) {
         text += fmt::format("{}{} {}", text.empty() ? "" : ", ",
-                            node ? trace.about().nameOf(node) : "travel", shortText(time));
+                            node ? trace.about().nameOf(node) : "network", shortText(time));
     }
     if (!text.empty()) {
         std::cout << fmt::format("      time: {}\n", describe::printableLine(text));
@@ -103,7 +104,7 @@ std::vector<RequestRow> sorted(std::vector<RequestRow> rows, const std::string& 
 void print(const std::vector<RequestRow>& rows, const trace::Trace& trace)
 {
     const trace::formats::Wording wording(trace.about());
-    std::cout << fmt::format("  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}", "operation", "wanted at",
+    std::cout << fmt::format("  {:<12}{:>14}  {:<8}{:>10}{:>7}  {:<11}", "operation", "issued at",
                              "node", "latency", "tries", "outcome");
     for (const auto& part : analysis::metrics::spentParts) {
         std::cout << fmt::format("{:>10}", part.name);
@@ -228,19 +229,18 @@ std::vector<RequestRow> rowsOf(const Options& given, const session::Recording& r
 int operations(const Words& arguments)
 {
     Options given("operations");
-    given.add()(
-        "sort", options::value<std::string>()->default_value("begin"),
-        "the largest first: latency, tries, queue, lost, network, disk or others; begin: in "
-        "the order in which they began")(
+    given.add()("sort", options::value<std::string>()->default_value("begin"),
+                "sort in descending order by latency, tries, queue, lost, network, disk or others; "
+                "or by start time with begin")(
         "where", options::value<std::string>(),
         "only operations with an event that matches this query, such as latency > 50ms")(
         "percentile", options::value<double>(),
         "only operations that took at least as long as this percentile, such as 99")(
         "longer", options::value<std::string>(),
-        "only operations that took longer, or are under way for longer, such as 50ms")(
-        "unanswered", "only operations that nobody answered")(
-        "limit", options::value<std::uint64_t>(), "the largest number of operations")(
-        "json", "as JSON: an array with an object for each operation");
+        "only operations that took, or have been pending for, longer than this time, such as 50ms")(
+        "unanswered", "only operations that received no response")(
+        "limit", options::value<std::uint64_t>(),
+        "maximum number of operations")("json", "print a JSON array with one object per operation");
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);

@@ -16,8 +16,8 @@ int show(const Words& arguments)
     Options given("show");
     given.add()("where", options::value<std::string>(),
                 "only events that match this query, such as kind == drop and to == n3")(
-        "limit", options::value<std::uint64_t>(), "the largest number of events")(
-        "json", "as the json export of those events: an object a line");
+        "limit", options::value<std::uint64_t>(), "maximum number of events")(
+        "json", "print the events in the JSON export format, one object per line");
     given.addLater()("node", options::value<std::string>(),
                      "only the events of this node or client");
     addLogOptions(given);

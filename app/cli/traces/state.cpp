@@ -56,9 +56,9 @@ int state(const Words& arguments)
 {
     Options given("state");
     given.add()("at", options::value<std::string>(),
-                "the event's number, 0 before the first; or a time: 200ms")(
+                "an event number (0: before the first event), or a time such as 200ms")(
         "node", options::value<std::string>(),
-        "only this node")("json", "as JSON: an array with an object a node");
+        "only this node")("json", "print a JSON array with one object per node");
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);
@@ -72,7 +72,7 @@ int state(const Words& arguments)
     const auto& about = recording.trace->about();
     const auto at = eventOf(given, "at", *recording.trace);
     if (recording.states == nullptr) {
-        refuse("the file carries no states, and this build does not know its protocol");
+        refuse("the file contains no states, and this build does not know its protocol");
     }
     const auto only = nodeNamedIn(given, about);
     boost::json::array rows;

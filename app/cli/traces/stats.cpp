@@ -8,6 +8,7 @@
 #include "engine/analysis/metrics/meter.h"
 #include "engine/describe/naming.h"
 #include "engine/describe/shape_of.h"
+#include "engine/language/plural.h"
 
 #include <boost/json/value_from.hpp>
 
@@ -44,14 +45,14 @@ double share(std::uint64_t part, std::uint64_t all)
 
 void printOperations(const Totals& totals)
 {
-    const bool hasFailures = totals.failed > 0;
     std::cout << fmt::format(
-        "  {} wanted: {} {}, {}{} refused, {} unknown, {} under way; {} retries\n", totals.wanted,
-        totals.succeeded(), hasFailures ? "succeeded" : "done", failuresText(totals.failures),
-        totals.refused, totals.unknown, totals.open, totals.retries);
-    std::cout << fmt::format("  {:.4g} {} a second, {:.3g} % errors, {:.3g} round trips each\n",
-                             totals.throughput(), hasFailures ? "answered" : "done",
-                             100 * totals.errors(), totals.roundTrips);
+        "  {}: {} succeeded, {}{} refused, {} with unknown outcome, {} pending; {}\n",
+        language::counted(totals.wanted, "request"), totals.succeeded(),
+        failuresText(totals.failures), totals.refused, totals.unknown, totals.open,
+        language::counted(totals.retries, "retry", "retries"));
+    std::cout << fmt::format(
+        "  throughput {:.4g}/s, {:.3g} % errors, {:.3g} round trips per request\n",
+        totals.throughput(), 100 * totals.errors(), totals.roundTrips);
     if (totals.staleReads > 0) {
         std::cout << fmt::format("  {} of the reads returned a stale value\n", totals.staleReads);
     }
@@ -59,8 +60,8 @@ void printOperations(const Totals& totals)
     const bool fitsAll = std::ranges::all_of(totals.unavailable, [&](const auto& stretch) {
         return stretch.to - stretch.from > totals.patience;
     });
-    const auto rule = fmt::format(" (more than {} without a success)", shortText(totals.patience));
-    std::cout << fmt::format("  unavailable for {}{}\n", shortText(totals.unavailableTime),
+    const auto rule = fmt::format(" (threshold: {})", shortText(totals.patience));
+    std::cout << fmt::format("  outage: {}{}\n", shortText(totals.unavailableTime),
                              fitsAll ? rule : "");
     for (const auto& stretch : totals.unavailable) {
         std::cout << fmt::format("    from {} to {}\n", toText(stretch.from), toText(stretch.to));
@@ -74,8 +75,8 @@ void printOperations(const Totals& totals)
 
 void printMessages(const Totals& totals)
 {
-    std::cout << fmt::format("\n  {:<28}{:>10}{:>12}{:>12}{:>12}\n", "messages", "sent", "a second",
-                             "bytes", "each");
+    std::cout << fmt::format("\n  {:<28}{:>10}{:>12}{:>12}{:>12}\n", "messages", "sent",
+                             "per second", "bytes", "mean size");
     const auto row = [&](const std::string& name, std::uint64_t sent, std::uint64_t bytes) {
         const auto each = sent > 0 ? static_cast<double>(bytes) / static_cast<double>(sent) : 0;
         std::cout << fmt::format("  {:<28}{:>10}{:>12.4g}{:>12}{:>12}\n", name, sent,
@@ -88,14 +89,14 @@ void printMessages(const Totals& totals)
             kind.bytes.total);
     }
     row("all", totals.messages, totals.bytes);
-    std::cout << fmt::format("  {} lost on the way\n", totals.dropped);
+    std::cout << fmt::format("  {} lost in transit\n", totals.dropped);
 }
 
 void printNodes(const Totals& totals, const trace::About& about)
 {
     std::cout << fmt::format("\n  {:<10}{:>9}{:>10}{:>10}{:>9}{:>10}{:>8}{:>10}{:>9}{:>8}{:>8}\n",
-                             "nodes", "steps", "messages", "requests", "sent", "answered", "share",
-                             "forced", "a second", "lazy", "syncs");
+                             "nodes", "steps", "messages", "requests", "sent", "responses", "share",
+                             "forced", "forced/s", "lazy", "syncs");
     for (const auto& node : totals.nodes) {
         const auto answered = totals.answeredBy(node.node);
         std::cout << fmt::format(
@@ -113,7 +114,7 @@ void printLevels(const Totals& totals, const trace::About& about)
     if (levels.empty()) {
         return;
     }
-    std::cout << fmt::format("\n  {:<28}{:>10}{:>12}\n", "in the nodes' states", "the most", "at");
+    std::cout << fmt::format("\n  {:<28}{:>10}{:>12}\n", "node state", "max", "node");
     for (const auto& level : levels) {
         const auto most = level.time ? shortText(Duration(static_cast<std::int64_t>(level.most)))
                                      : fmt::format("{:.6g}", level.most);
@@ -126,9 +127,10 @@ void print(const std::string& file, const session::Recording& recording, const T
            const std::optional<analysis::metrics::Window>& range)
 {
     const auto& about = recording.trace->about();
-    std::cout << fmt::format("{}: {}, {} nodes, {} clients, {} events in {}\n", file, about.card.id,
-                             about.members.size(), about.clients.size(), totals.events,
-                             toText(totals.time));
+    std::cout << fmt::format("{}: {}, {}, {}, {} in {}\n", file, about.card.id,
+                             language::counted(about.members.size(), "node"),
+                             language::counted(about.clients.size(), "client"),
+                             language::counted(totals.events, "event"), toText(totals.time));
     if (range) {
         std::cout << fmt::format("  measured from {} to {}\n", toText(range->from),
                                  toText(range->to));
@@ -250,10 +252,9 @@ std::optional<analysis::metrics::Window> rangeOf(const Options& given,
     const auto from = given.has("from") ? Instant(durationOf(given, "from")) : begin;
     const auto to = given.has("to") ? Instant(durationOf(given, "to")) : end;
     if (from > to || from > end || to < begin) {
-        refuse(
-            fmt::format("the range from {} to {} has nothing of the run: expected times in order "
-                        "between {} and {}",
-                        toText(from), toText(to), toText(begin), toText(end)));
+        refuse(fmt::format("the range from {} to {} covers no part of the run: expected increasing "
+                           "times between {} and {}",
+                           toText(from), toText(to), toText(begin), toText(end)));
     }
     return analysis::metrics::Window{std::max(from, begin), std::min(to, end)};
 }
@@ -263,14 +264,14 @@ std::optional<analysis::metrics::Window> rangeOf(const Options& given,
 int stats(const Words& arguments)
 {
     Options given("stats");
-    given.add()(
-        "patience", options::value<std::string>(),
-        "the time without a success after which the cluster counts as unavailable (100ms, or "
-        "four times the usual latency)")("from", options::value<std::string>(),
-                                         "count only what ended at this time or later: 2.5s")(
-        "to", options::value<std::string>(), "count only what ended at this time or earlier")(
-        "percentiles", "the latencies' whole distribution, as HdrHistogram writes it")(
-        "json", "as JSON: an object");
+    given.add()("patience", options::value<std::string>(),
+                "the time without a successful request that counts as an outage (default: 100ms, "
+                "or four times the baseline latency)")(
+        "from", options::value<std::string>(),
+        "count only what ended at or after this time, such as 2.5s")(
+        "to", options::value<std::string>(), "count only what ended at or before this time")(
+        "percentiles", "print the full latency distribution in HdrHistogram format")(
+        "json", "print a JSON object");
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);

@@ -36,7 +36,7 @@ int when(const Words& arguments)
     Options given("when");
     given.add()("after", options::value<std::string>(), "the next moment after this event or time")(
         "before", options::value<std::string>(),
-        "the last moment before this event or time")("json", "as JSON: event and time, or null");
+        "the last moment before this event or time")("json", "print JSON: event and time, or null");
     addLogOptions(given);
     addScenarioOptions(given);
     ReportFile::addOption(given);

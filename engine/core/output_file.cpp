@@ -215,7 +215,7 @@ public:
     {
         auto target = endOfLinks(m_shown);
         if (!target) {
-            return failed("is a symbolic link that leads nowhere");
+            return failed("is a broken symbolic link");
         }
         m_target = std::move(*target);
         Status old{};

@@ -152,7 +152,7 @@ Result<Duration> parseDuration(std::string_view text)
         }
         const auto count = nanosecondsIn(whole, fraction, size);
         if (!count || *count > most - total) {
-            return fail("the duration '" + shown + "' is too long: the most is about 292 years");
+            return fail("the duration '" + shown + "' is too long: the maximum is about 292 years");
         }
         total += *count;
         larger = size;

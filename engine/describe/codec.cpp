@@ -241,8 +241,8 @@ std::optional<Error> decodeWhole(BytesView bytes, const Layout& layout, void* ob
     if (reader.ok() && reader.atEnd()) {
         return std::nullopt;
     }
-    return fail("the bytes do not hold a " + typeName(*layout.text) + ": damaged at byte "
-                + std::to_string(reader.position()));
+    return fail("cannot decode a value of type " + typeName(*layout.text)
+                + ": the data is corrupt at byte " + std::to_string(reader.position()));
 }
 
 std::uint64_t hashOf(const Layout& layout, const void* object)

@@ -50,11 +50,11 @@ std::string expectation(const Shape& shape)
     case ShapeKind::Real:
         return "a number such as 0.5";
     case ShapeKind::Text:
-        return "a word or a \"quoted text\"";
+        return "a word or a \"quoted string\"";
     case ShapeKind::Duration:
         return "a duration such as 20ms";
     case ShapeKind::Instant:
-        return "an instant such as 437.02ms";
+        return "a time such as 437.02ms";
     case ShapeKind::Node:
         return "a node such as n3";
     case ShapeKind::Request:

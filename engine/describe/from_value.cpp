@@ -136,14 +136,14 @@ MisfitPtr assignRecord(const Value& value, const Layout& layout, void* out)
 MisfitPtr assignVariant(const Value& value, const Layout& layout, void* out)
 {
     if (value.kind() != ShapeKind::Variant || value.children().empty()) {
-        return misfit("one of several kinds");
+        return misfit("a variant");
     }
     const auto name = value.name();
     if (const auto index = shapeOf(layout)->fieldIndex(name)) {
         return assignAny(value.children().front(), *layout.parts[*index].layout,
                          layout.emplace(out, *index));
     }
-    return misfit("a known kind, found '" + std::string(name) + "'");
+    return misfit("a known variant, found '" + std::string(name) + "'");
 }
 
 /// Gives each new element of a container the next of a value's children.
@@ -213,19 +213,19 @@ MisfitPtr assignAny(const Value& value, const Layout& layout, void* out)
         return assignReal(value, layout, out);
     case ShapeKind::Text:
         *static_cast<std::string*>(out) = value.asText();
-        return misfitUnless(value.kind() == ShapeKind::Text, "a text");
+        return misfitUnless(value.kind() == ShapeKind::Text, "a string");
     case ShapeKind::Duration:
         store(layout, value.asUInt(), out);
         return misfitUnless(value.kind() == ShapeKind::Duration, "a duration");
     case ShapeKind::Instant:
         store(layout, value.asUInt(), out);
-        return misfitUnless(value.kind() == ShapeKind::Instant, "an instant");
+        return misfitUnless(value.kind() == ShapeKind::Instant, "a time");
     case ShapeKind::Node:
         store(layout, value.asUInt(), out);
         return misfitUnless(value.kind() == ShapeKind::Node, "a node");
     case ShapeKind::Request:
         *static_cast<RequestId*>(out) = value.asRequest();
-        return misfitUnless(value.kind() == ShapeKind::Request, "a request's id");
+        return misfitUnless(value.kind() == ShapeKind::Request, "a request ID");
     case ShapeKind::Enum:
         return assignEnumerator(value, layout, out);
     case ShapeKind::Record:

@@ -649,7 +649,7 @@ Result<Value> parseFields(const Value& defaults, std::string_view words, const N
 {
     if (!defaults.exists() || defaults.kind() != ShapeKind::Record) {
         return defaults.exists() ? parse(defaults.shape(), words, names)
-                                 : Result<Value>(fail("there is nothing to give fields to"));
+                                 : Result<Value>(fail("this value has no fields to set"));
     }
     return Reader(words, names).fields(defaults);
 }

@@ -19,17 +19,17 @@ struct Foreign
 };
 
 constexpr std::array foreigners{
-    Foreign{"\x1F\x8B", "this is compressed by gzip: unpack it first (gunzip)"},
-    Foreign{"\x28\xB5\x2F\xFD", "this is compressed by zstd: unpack it first (unzstd)"},
+    Foreign{"\x1F\x8B", "this file is compressed with gzip: decompress it first (gunzip)"},
+    Foreign{"\x28\xB5\x2F\xFD", "this file is compressed with zstd: decompress it first (unzstd)"},
     Foreign{"\xFD"
             "7zXZ",
-            "this is compressed by xz: unpack it first (unxz)"},
-    Foreign{"BZh", "this is compressed by bzip2: unpack it first (bunzip2)"},
-    Foreign{"PK\x03\x04", "this is a zip archive: unpack it first"},
-    Foreign{"JEPSEN", "this is Jepsen's binary test file: give the history.edn beside it"},
-    Foreign{std::string_view("\xFF\xFE\0\0", 4), "this is UTF-32: save it as UTF-8"},
-    Foreign{std::string_view("\0\0\xFE\xFF", 4), "this is UTF-32: save it as UTF-8"},
-    Foreign{std::string_view("\0\0\0\0", 4), "this is no text: it begins with zero bytes"},
+            "this file is compressed with xz: decompress it first (unxz)"},
+    Foreign{"BZh", "this file is compressed with bzip2: decompress it first (bunzip2)"},
+    Foreign{"PK\x03\x04", "this is a zip archive: extract it first"},
+    Foreign{"JEPSEN", "this is Jepsen's binary test file: use the history.edn next to it"},
+    Foreign{std::string_view("\xFF\xFE\0\0", 4), "this file is UTF-32: save it as UTF-8"},
+    Foreign{std::string_view("\0\0\xFE\xFF", 4), "this file is UTF-32: save it as UTF-8"},
+    Foreign{std::string_view("\0\0\0\0", 4), "this is not a text file: it begins with zero bytes"},
 };
 
 } // namespace

@@ -464,9 +464,9 @@ Result<Value> decodeValue(const ShapePtr& shape, BytesView bytes)
     ByteReader reader(bytes);
     auto value = Decoder(reader).read(shape, deepestValue);
     if (!reader.ok() || !reader.atEnd()) {
-        return fail("the bytes do not hold a "
-                    + (shape->name.empty() ? std::string("value") : shape->name)
-                    + ": damaged at byte " + std::to_string(reader.position()));
+        return fail("cannot decode a value of type "
+                    + (shape->name.empty() ? std::string("(unnamed)") : shape->name)
+                    + ": the data is corrupt at byte " + std::to_string(reader.position()));
     }
     return value;
 }

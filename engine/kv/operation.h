@@ -119,9 +119,9 @@ constexpr auto help(describe::Tag<Delete>)
 
 constexpr auto help(describe::Tag<Cas>)
 {
-    return describe::CommandHelp{
-        "Sets a key to a desired value if it holds the expected one, none if it is absent.",
-        "cas x 1 2"};
+    return describe::CommandHelp{"Sets a key to the desired value if it holds the expected value. "
+                                 "'none' stands for an absent key.",
+                                 "cas x 1 2"};
 }
 
 constexpr auto tones(describe::Tag<Outcome>)

@@ -45,7 +45,7 @@ Result<std::vector<Pair>> parsePairs(std::string_view text, const std::string& f
             continue;
         }
         if (!known.insert(pair.text).second) {
-            return Error{"this text was translated above already", file, pair.line, 1};
+            return Error{"this text already has a translation above", file, pair.line, 1};
         }
         pair.translation = line.substr(2);
         pairs.push_back(std::exchange(pair, {}));

@@ -65,7 +65,7 @@ Result<Phrases::Template> Phrases::templateOf(const Pair& pair, const std::strin
         phrase.single.push_back(rest.substr(at).starts_with(singleWord));
         rest.remove_prefix(at + (phrase.single.back() ? singleWord : anyText).size());
         if (findPlace(rest) == 0) {
-            return Error{"expected a text between two places", file, pair.line, 1};
+            return Error{"expected text between two placeholders", file, pair.line, 1};
         }
     }
     phrase.fixed.emplace_back(rest);
@@ -73,7 +73,7 @@ Result<Phrases::Template> Phrases::templateOf(const Pair& pair, const std::strin
         phrase.length += fixed.size();
     }
     if (phrase.length == 0) {
-        return Error{"expected a text beside the place", file, pair.line, 1};
+        return Error{"expected text besides the placeholder", file, pair.line, 1};
     }
     std::vector<bool> used(phrase.fixed.size() - 1, false);
     std::size_t from = 0;
@@ -81,8 +81,8 @@ Result<Phrases::Template> Phrases::templateOf(const Pair& pair, const std::strin
     while (const auto place = nextPlace(pair.translation, from)) {
         const auto number = place->number == 0 ? next : place->number - 1;
         if (number >= used.size()) {
-            return Error{"the translation has place " + std::to_string(number + 1)
-                             + ", and the text has " + std::to_string(used.size()),
+            return Error{"the translation uses placeholder " + std::to_string(number + 1)
+                             + ", but the source text has only " + std::to_string(used.size()),
                          file, pair.line + 1, place->begin + 3};
         }
         used[number] = true;
@@ -93,8 +93,8 @@ Result<Phrases::Template> Phrases::templateOf(const Pair& pair, const std::strin
     }
     phrase.parts.push_back({pair.translation.substr(from)});
     if (const auto missing = std::ranges::find(used, false); missing != used.end()) {
-        return Error{"the translation lacks place " + std::to_string(missing - used.begin() + 1)
-                         + " of its text",
+        return Error{"the translation is missing placeholder "
+                         + std::to_string(missing - used.begin() + 1) + " of the source text",
                      file, pair.line + 1, 1};
     }
     return phrase;

@@ -75,8 +75,8 @@ Result<std::string> protocolIn(const std::filesystem::path& file)
     const MappedFile mapped(file);
     const auto bytes = mapped.bytes();
     if (bytes.empty()) {
-        return refuse("the module cannot be read: expected a file that lightcone_add_protocol() "
-                      "has built");
+        return refuse(
+            "the module cannot be read: expected a file built by lightcone_add_protocol()");
     }
     // In two parts, so that the engine itself does not hold the mark's beginning.
     const auto beginning = std::string("lightcone protocol module") + ';';
@@ -84,16 +84,16 @@ Result<std::string> protocolIn(const std::filesystem::path& file)
         ? ::memmem(bytes.data(), bytes.size(), beginning.data(), beginning.size())
         : nullptr;
     if (found == nullptr) {
-        return refuse("this is not the whole module of a protocol: expected a file that "
-                      "lightcone_add_protocol() has built");
+        return refuse("this is not a complete protocol module: expected a file built by "
+                      "lightcone_add_protocol()");
     }
     const auto at = static_cast<std::size_t>(static_cast<const char*>(found) - bytes.data());
     auto mark = bytes.substr(at + beginning.size(), longestMark);
     mark = mark.substr(0, mark.find('\0'));
     const auto name = takeField(mark);
     if (takeField(mark) != headersHash()) {
-        return refuse("the module was built with the headers of another engine: build it again "
-                      "with those of this Lightcone");
+        return refuse("the module was built with the headers of another Lightcone version: rebuild "
+                      "it with the headers of this version");
     }
     if (mark != LIGHTCONE_ABI) {
         return refuse("the module was built with " + std::string(mark)
@@ -135,7 +135,7 @@ Result<void> unpack(std::span<const node::CarriedFile> files, const std::filesys
         }
     }
     if (error) {
-        return Error{"the lessons of a module cannot be written here: " + error.message(),
+        return Error{"the module's lessons cannot be written here: " + error.message(),
                      folder.string()};
     }
     for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {

@@ -108,7 +108,8 @@ struct Registry
 
     static Error taken(const std::string& name, const fs::path& file)
     {
-        return {"there is a protocol '" + name + "' already: expected another name", file.string()};
+        return {"a protocol named '" + name + "' already exists: choose another name",
+                file.string()};
     }
 
     /// Two builds of one protocol must not be loaded together: they would share their statics.
@@ -169,7 +170,7 @@ Result<std::vector<std::string>> start(const std::vector<std::string>& arguments
             continue;
         }
         if (!joined && ++word == arguments.end()) {
-            return fail("--protocol-module: expected the file of a module");
+            return fail("--protocol-module: expected the path of a module file");
         }
         std::error_code ignored;
         const auto file = fs::absolute(word->substr(joined ? moduleFlag.size() + 1 : 0), ignored);

@@ -51,7 +51,7 @@ void completeParameters(Card& card, const describe::Value& defaults)
     const auto inside = checkRanges(card, defaults);
     require(inside.has_value(),
             inside ? std::string{}
-                   : fmt::format("the defaults of {} are in their ranges: {}", card.id,
+                   : fmt::format("the defaults of {} are within their ranges: {}", card.id,
                                  inside.error().message));
 }
 
@@ -81,7 +81,7 @@ void completeRequests(Card& card, const std::vector<RequestCard>& requests)
 void completeCard(Card& card, const describe::Value& defaults,
                   const std::vector<RequestCard>& requests)
 {
-    require(isProtocolId(card.id), "it has an id of letters, digits, '_' and '-'");
+    require(isProtocolId(card.id), "its ID consists of letters, digits, '_' and '-'");
     completeParameters(card, defaults);
     completeRequests(card, requests);
     if (const auto changes = stepChangesOf(card); !changes.empty()) {

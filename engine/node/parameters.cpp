@@ -130,7 +130,8 @@ Result<void> checkRanges(const Card& card, const describe::Value& parameters)
         };
         for (const auto* end : {&range.from, &range.to}) {
             if (hasEnd(*end) && !endOf(*end).exists()) {
-                return fail(fmt::format("{}: expected a range of its type", parameter.name));
+                return fail(fmt::format(
+                    "{}: the bounds of the range must have the parameter's type", parameter.name));
             }
         }
         const bool inside = (!hasEnd(range.from) || isAtMost(endOf(range.from), *value))

@@ -128,8 +128,8 @@ std::vector<std::string_view> releasesWithOtherSteps(const Card& card)
 ParameterCard releaseCard()
 {
     return {.name = std::string(releaseParameter),
-            .text = "An earlier release, such as 0.4, whose steps and defaults the protocol takes. "
-                    "That brings its defects back.",
+            .text = "Makes the protocol use the behaviour and defaults of an earlier release, such "
+                    "as 0.4, including that release's bugs.",
             .forOldSteps = true};
 }
 

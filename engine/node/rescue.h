@@ -245,7 +245,7 @@ public:
     /// member. The error says why that cannot be.
     [[nodiscard]] virtual Result<std::vector<PayloadPtr>> found(const Node&, bool /*alone*/) const
     {
-        return fail("no member of this protocol has all of the cluster's data");
+        return fail("in this protocol, no single member holds all of the cluster's data");
     }
 
     /// Whether so many peers have a founder's data that the usual rules protect it.

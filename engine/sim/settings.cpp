@@ -104,63 +104,64 @@ Result<bool> readFlag(std::string_view words)
 const std::vector<Row>& rows()
 {
     static const std::vector<Row> all{
-        wholeNumber<std::uint64_t>("seed",
-                                   "Where all chance comes from: the same seed, the same run.",
-                                   &Settings::seed, 0, std::numeric_limits<std::uint64_t>::max()),
-        wholeNumber<std::uint32_t>("clients", "How many clients there are, from 1 to 1000.",
+        wholeNumber<std::uint64_t>(
+            "seed", "The seed of all random choices: the same seed gives the same run.",
+            &Settings::seed, 0, std::numeric_limits<std::uint64_t>::max()),
+        wholeNumber<std::uint32_t>("clients", "The number of clients, from 1 to 1000.",
                                    &Settings::clients, 1, 1000),
         latency("latency",
-                "How long a message travels: 5ms, 1ms..5ms (uniform), 'exp 3ms' (exponential with "
+                "The one-way message latency: 5ms, 1ms..5ms (uniform), 'exp 3ms' (exponential with "
                 "that mean) or 'long 2ms 1.2' (log-normal with that median and tail).",
                 &Settings::latency),
-        chance("loss", "The chance that a message is lost, from 0 to 1 or in percent.",
+        chance("loss", "The probability that a message is lost, from 0 to 1 or in percent.",
                &Settings::loss),
-        chance("duplicate", "The chance that a message arrives twice, from 0 to 1 or in percent.",
+        chance("duplicate",
+               "The probability that a message is duplicated, from 0 to 1 or in percent.",
                &Settings::duplicate),
         chance("reorder",
-               "The chance that a message may be overtaken by later ones of its link, from 0 to 1 "
-               "or in percent; the others keep their order.",
+               "The probability that later messages on the same link may overtake a message, from "
+               "0 to 1 or in percent. Other messages stay in order.",
                &Settings::reorder),
-        time("reorderBy", "By how much at most a message that may be overtaken comes later.",
-             &Settings::reorderBy),
-        latency("sync", "How long a disk takes to make what was written durable; as latency.",
+        time("reorderBy", "The maximum extra delay of a reordered message.", &Settings::reorderBy),
+        latency("sync", "How long a disk sync takes, in the same format as latency.",
                 &Settings::sync),
-        time("flush", "How long a disk is idle before it makes lazy writes durable by itself.",
+        time("flush", "How long a disk stays idle before it flushes lazy writes.",
              &Settings::flush),
-        time("clientTimeout", "How long a client waits for one node's answer.",
+        time("clientTimeout", "How long a client waits for a response from one node.",
              &Settings::clientTimeout),
-        time(
-            "clientBackOff",
-            "How long a client pauses before it tries again; doubles from try to try up to 320 ms.",
-            &Settings::clientBackOff),
-        time("clientPatience", "How long a client tries before it gives up, the outcome unknown.",
+        time("clientBackOff",
+             "How long a client waits before a retry. Doubles with each retry, up to 320 ms.",
+             &Settings::clientBackOff),
+        time("clientPatience",
+             "The deadline of a request, including retries. After it, the request times out and "
+             "its outcome is unknown.",
              &Settings::clientPatience),
-        parsed("retryRefused", "Whether a client tries again what a node refused.",
+        parsed("retryRefused", "Whether a client retries a request that a node refused.",
                &Settings::retryRefused, readFlag,
                [](bool flag) { return std::string(flag ? "true" : "false"); }),
         parsed("bandwidth",
-               "How fast each direction of a link carries bytes: 500kB/s, 10Mbit/s or unlimited. "
-               "A message waits for those before it.",
+               "The bandwidth of each direction of a link: 500kB/s, 10Mbit/s or unlimited. "
+               "Messages queue behind earlier ones.",
                &Settings::bandwidth, parseBandwidth, bandwidthText),
         parsed(
             "geography",
-            "Where nodes and clients stand: oneSite, threeZones, twoRegions, threeContinents, or "
-            "the words of a regions line.",
+            "Where nodes and clients are located: oneSite, threeZones, twoRegions, "
+            "threeContinents, or the arguments of a regions line.",
             &Settings::geography,
             [](std::string_view words) {
                 return Result<std::string>(boost::system::in_place_value, words);
             },
             [](const std::string& words) { return words.empty() ? "oneSite" : words; }),
         time("cpuTime",
-             "How long a node's processor takes for each message or timer. The others wait "
-             "meanwhile.",
+             "The CPU time that a node needs for each message or timer. Other messages and timers "
+             "queue meanwhile.",
              &Settings::cpuTime),
         wholeNumber<std::uint32_t>("cpuQueue",
-                                   "How many messages and timers can wait for a node's processor. "
+                                   "How many messages and timers can queue for a node's CPU. "
                                    "Further messages are dropped.",
                                    &Settings::cpuQueue, 1, 1'000'000),
         parsed("nodeBandwidth",
-               "How fast a node sends on all its links together: 500kB/s, 10Mbit/s or unlimited.",
+               "A node's total outgoing bandwidth: 500kB/s, 10Mbit/s or unlimited.",
                &Settings::nodeBandwidth, parseBandwidth, bandwidthText),
     };
     return all;

@@ -1,4 +1,5 @@
 #include "engine/describe/described.h"
+#include "engine/language/plural.h"
 #include "engine/node/rescue.h"
 #include "engine/sim/backups.h"
 #include "engine/sim/world_acts.h"
@@ -92,7 +93,7 @@ Reason World::Checking::ends(NodeId from, NodeId to) const
 Reason World::Checking::message(EventId name) const
 {
     return world.findPacket(name) ? std::nullopt
-                                  : Reason(fmt::format("message #{} is not under way", name.value));
+                                  : Reason(fmt::format("message #{} is not in flight", name.value));
 }
 
 Reason World::Checking::client(NodeId node) const
@@ -149,16 +150,18 @@ Reason World::Checking::operator()(const Restart& act) const
 {
     if (const auto* backups = world.m_recovery.backups(); backups != nullptr && !member(act.node)
         && !backups->markOf(world.placeOf(act.node)).empty()) {
-        return fmt::format("{} does not start on a disk that it has marked: expected another disk",
-                           world.nameOf(act.node));
+        return fmt::format(
+            "{} has marked its disk as unusable and cannot start on it: replace the disk",
+            world.nameOf(act.node));
     }
-    return waits(act.node) ? world.nameOf(act.node) + " has been started, and waits for its peers"
-                           : life(act.node, {Life::Crashed}, "has not crashed");
+    return waits(act.node)
+        ? world.nameOf(act.node) + " has already been started and is waiting for its peers"
+        : life(act.node, {Life::Crashed}, "has not crashed");
 }
 
 Reason World::Checking::operator()(const StartNode& act) const
 {
-    return life(act.node, {Life::NotStarted}, "has been started before");
+    return life(act.node, {Life::NotStarted}, "has already been started");
 }
 
 Reason World::Checking::operator()(const Pause& act) const
@@ -276,7 +279,7 @@ Reason World::Checking::operator()(const RemoveRule& act) const
     return world.m_network.findRule(act.rule)
         ? std::nullopt
         : Reason(fmt::format("there is no rule '{}': rules are numbered from 1, and there {} {}",
-                             act.rule, count == 1 ? "is" : "are", count));
+                             act.rule, language::plural(count, "is", "are"), count));
 }
 
 Reason World::Checking::operator()(const SetClock& act) const
@@ -286,12 +289,12 @@ Reason World::Checking::operator()(const SetClock& act) const
         return reason;
     }
     if (act.offset && (*act.offset > most || *act.offset < -most)) {
-        return "expected a clock offset of at most 24 hours";
+        return "expected a clock skew of at most 24 hours in either direction";
     }
     if (act.rate && !(*act.rate >= 0.01 && *act.rate <= 100)) {
-        return "expected a clock rate from 0.01 to 100";
+        return "expected a clock drift from 0.01 to 100";
     }
-    return act.offset || act.rate ? std::nullopt : Reason("expected an offset or a rate");
+    return act.offset || act.rate ? std::nullopt : Reason("expected a skew or a drift");
 }
 
 Reason World::Checking::operator()(const SetDisk& act) const
@@ -301,10 +304,9 @@ Reason World::Checking::operator()(const SetDisk& act) const
     }
     const auto& disk = act.condition;
     if (!(disk.factor > 0 && disk.factor <= 1e6) || !isTime(disk.latency)) {
-        return "expected a factor up to 1000000 or a latency up to 24 hours";
+        return "expected a factor above 0 and up to 1000000, or a latency from 0 to 24 hours";
     }
-    return disk.writes <= 100'000 ? std::nullopt
-                                  : Reason("expected at most 100000 forgotten writes");
+    return disk.writes <= 100'000 ? std::nullopt : Reason("expected from 0 to 100000 lost writes");
 }
 
 Reason World::Checking::operator()(const SetCpu& act) const
@@ -314,7 +316,7 @@ Reason World::Checking::operator()(const SetCpu& act) const
     }
     const auto& [factor, time] = act.condition;
     if (!(factor >= 1 && factor <= 1e6) || !isTime(time)) {
-        return "expected a factor up to 1000000 or a step time up to 24 hours";
+        return "expected a factor from 1 to 1000000, or a step time from 0 to 24 hours";
     }
     if (factor != 1 && time == Duration::zero() && world.settings().cpuTime == Duration::zero()) {
         return "steps take no time in this cluster: expected a duration such as slow=5ms, or the "
@@ -406,7 +408,7 @@ Reason World::Checking::operator()(const FinishSync& act) const
     }
     return world.m_machines[world.placeOf(act.node)].storage.syncing()
         ? std::nullopt
-        : Reason("the disk of " + world.nameOf(act.node) + " has nothing to finish");
+        : Reason("the disk of " + world.nameOf(act.node) + " has no sync in progress");
 }
 
 Reason World::Checking::operator()(const WakeClient& act) const
@@ -416,7 +418,7 @@ Reason World::Checking::operator()(const WakeClient& act) const
     }
     return world.m_clients.at(world.placeOf(act.client)).alarm.armed()
         ? std::nullopt
-        : Reason(world.nameOf(act.client) + " waits for nothing");
+        : Reason(world.nameOf(act.client) + " has no pending request");
 }
 
 Reason World::Checking::operator()(const Arrive& act) const
@@ -426,7 +428,7 @@ Reason World::Checking::operator()(const Arrive& act) const
     }
     return world.m_loads.findOpenLoop(world.placeOf(act.client))
         ? std::nullopt
-        : Reason(world.nameOf(act.client) + " takes part in no open loop");
+        : Reason(world.nameOf(act.client) + " is not part of an open-loop load");
 }
 
 Reason World::Checking::operator()(const Annotation& act) const
@@ -442,7 +444,7 @@ Reason World::Checking::operator()(const Annotation& act) const
     default:
         return "an annotation cannot be an event with an effect";
     }
-    return act.cause > world.m_last ? Reason("a cause lies before its effect") : std::nullopt;
+    return act.cause > world.m_last ? Reason("a cause must precede its effect") : std::nullopt;
 }
 
 std::optional<std::string> World::whyNot(const Action& action) const

@@ -97,12 +97,12 @@ private:
         const bool byLines = gravity == Gravity::OnlyByLines;
         m_gravest = Disagreement{
             gravity,
-            fmt::format("times and lines disagree: by {}, {} (line {}) ends before {} (line {}) "
-                        "begins, and by {} {}",
-                        byLines ? "the lines" : ":time", describe(first), first.lineEnded,
+            fmt::format("timestamps and line order disagree: by {}, {} (line {}) ends before {} "
+                        "(line {}) begins, but by {} {}",
+                        byLines ? "line order" : ":time", describe(first), first.lineEnded,
                         &first == &second ? "it" : describe(second), second.line,
-                        byLines ? ":time" : "the lines",
-                        gravity == Gravity::Opposite ? "it is the other way round" : "it does not"),
+                        byLines ? ":time" : "line order",
+                        gravity == Gravity::Opposite ? "the order is reversed" : "it does not"),
             byLines ? second.line : first.lineEnded};
     }
 

@@ -141,7 +141,7 @@ private:
             }
             text.push_back(m_text[at]);
         }
-        return fail("the text that begins here has no closing quote (\")", 0, column);
+        return fail("the string that begins here has no closing quote (\")", 0, column);
     }
 
     std::optional<Error> symbol()
@@ -157,9 +157,9 @@ private:
             }
         }
         if (m_text[m_at] == '\'') {
-            return fail("expected a text in double quotes, found a single quote", 0, m_at + 1);
+            return fail("expected a string in double quotes, found a single quote", 0, m_at + 1);
         }
-        return fail("expected a word, a number, a \"text\" or an operator, found '"
+        return fail("expected a word, a number, a \"string\" or an operator, found '"
                         + std::string(1, m_text[m_at]) + "'",
                     0, m_at + 1);
     }
@@ -174,7 +174,7 @@ private:
 Result<std::vector<Token>> tokenize(std::string_view text)
 {
     if (text.size() > longestQuery) {
-        return fail("the question is longer than 10,000 characters", 0, longestQuery + 1);
+        return fail("the query is longer than 10,000 characters", 0, longestQuery + 1);
     }
     return Lexer(text).run();
 }

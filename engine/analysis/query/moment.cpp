@@ -337,7 +337,7 @@ Result<std::vector<EventId>> momentsIn(const Query& query, const Past& past, Eve
 std::optional<Error> whyNotAsked(const Query& query, const Past& past)
 {
     return query.asksCluster() && past.states == nullptr
-        ? std::optional(fail("this run has no states to look at"))
+        ? std::optional(fail("this run has no node states to query"))
         : std::nullopt;
 }
 

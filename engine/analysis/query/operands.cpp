@@ -51,7 +51,7 @@ std::optional<std::string> whyNotOrdered(const Expression& left, const Expressio
         return std::nullopt;
     }
     if (mine == 0 && isSettled(left.sort)) {
-        return quote(left) + " is " + whatIs(left) + ": expected == or != to compare it with";
+        return quote(left) + " is " + whatIs(left) + ": it can only be compared with == or !=";
     }
     return mine == 0 ? notANumber(left, "before '" + std::string(symbol) + "'")
                      : wanted(mine, left, found);
@@ -62,10 +62,10 @@ std::optional<std::string> whyNotSearched(const Expression& whole, const Express
 {
     if ((typesOf(whole) & searchable) == 0) {
         return quote(whole) + " is " + whatIs(whole)
-            + ": '~' asks what a text, a list or a map contains";
+            + ": '~' searches only in a string, a list or a map";
     }
     if ((typesOf(part) & ~countable) == 0) {
-        return "expected one thing to look for in " + quote(whole) + ", found " + found;
+        return "expected a single value to search for in " + quote(whole) + ", found " + found;
     }
     return std::nullopt;
 }
@@ -139,7 +139,7 @@ std::optional<std::string> whyNotTaken(Operator function, std::string_view name,
         return (given & (countable | types::text | types::word)) != 0
             ? std::nullopt
             : std::optional(quote(argument) + " is " + whatIs(argument)
-                            + ": expected a list, a map or a text to take the size of");
+                            + ": size() expects a list, a map or a string");
     }
     if (numbersOf(given) != 0) {
         return std::nullopt;

@@ -130,7 +130,7 @@ void Parser::expectSymbol(std::string_view symbol, const Token& opened)
 void Parser::descend(std::size_t column)
 {
     if (++m_depth > deepest) {
-        stop(column, "the question nests more than 100 deep");
+        stop(column, "the query is nested more than 100 levels deep");
     }
 }
 
@@ -231,7 +231,7 @@ Expression Parser::precededBy(Expression left)
         stop(peek().column, "expected 'by' after 'preceded', found " + shown(peek()));
     }
     if (m_context.scope == Scope::Cluster || m_context.scope == Scope::Node || m_atNode) {
-        stop(where, "'preceded by' asks about events, and here only states can be asked about");
+        stop(where, "'preceded by' refers to events, but this query can only refer to node states");
     }
     asksEvents = true;
     const bool before = std::exchange(asksCluster, false);
@@ -417,8 +417,7 @@ Expression Parser::call(const Token& name)
     const bool overNodes = found->operation != Operator::Size;
     if (overNodes && m_context.scope == Scope::Events) {
         stop(name.column,
-             "'" + name.text
-                 + "' asks about the nodes' states, and here only events can be asked about");
+             "'" + name.text + "' refers to node states, but this query can only refer to events");
     }
     const bool before = std::exchange(m_atNode, m_atNode || overNodes);
     asksCluster = asksCluster || overNodes;

@@ -52,8 +52,7 @@ Expression Parser::word()
     }
     if (token.text.find_first_of("#/") != std::string::npos) {
         stop(token.column,
-             "'" + token.text
-                 + "' is a client's request: ask for it as operation == " + token.text);
+             "'" + token.text + "' is a client request: write operation == " + token.text);
     }
     if (token.text == "true" || token.text == "false") {
         auto literal = make(Operator::Literal, token.column, Sort::Truth);
@@ -176,7 +175,7 @@ std::optional<Expression> Parser::eventWord(const Token& token)
         return std::nullopt;
     }
     if (token.text == "topic" && hasTopics(*m_context.card) && !yieldsToField(token)) {
-        static constexpr Attribute topic{"topic", Sort::Word, "of a log's line"};
+        static constexpr Attribute topic{"topic", Sort::Word, "the topic of a log line"};
         attribute = &topic;
     }
     // Anywhere else it stays a plain word, as in `note ~ applies`.
@@ -192,7 +191,7 @@ std::optional<Expression> Parser::eventWord(const Token& token)
     if (!takesEvents()) {
         stop(token.column,
              "'" + token.text
-                 + "' asks about an event, and here only the nodes' states can be asked about");
+                 + "' refers to an event, but this query can only refer to node states");
     }
     asksEvents = true;
     if (attribute != nullptr) {
@@ -246,7 +245,7 @@ std::optional<Expression> Parser::oneOfSeveral(const Expression& left, Operator 
         return std::nullopt;
     }
     if (operation != Operator::Equal && operation != Operator::Unequal) {
-        stop(symbol.column, "'" + left.text + "' can be compared by == and != only");
+        stop(symbol.column, "'" + left.text + "' can only be compared with == or !=");
     }
     const auto& token = peek();
     auto asked = make(isRequest ? Operator::MadeFor : Operator::HasKey, symbol.column, Sort::Truth);
@@ -255,7 +254,7 @@ std::optional<Expression> Parser::oneOfSeveral(const Expression& left, Operator 
         const auto request = requestNamed(token.text, m_context.names);
         if (!request) {
             stop(token.column,
-                 "expected a client's request such as " + m_context.names.name(clientId(1))
+                 "expected a client request such as " + m_context.names.name(clientId(1))
                      + "#1, found " + shown(token));
         }
         asked.node = request->client;
@@ -337,7 +336,7 @@ std::optional<Expression> Parser::nodePath(const Token& token)
     if (m_context.scope == Scope::Events) {
         stop(token.column,
              "'" + token.text
-                 + "' asks about a node's state, and here only events can be asked about");
+                 + "' refers to a node's state, but this query can only refer to events");
     }
     const auto path = std::string_view(token.text).substr(dot + 1);
     auto inner = nodeWord(token, path);
@@ -420,16 +419,16 @@ void Parser::unknownWord(const Token& token) const
     const bool isField = std::find(names.begin(), names.end(), token.text) != names.end();
     if (isField && !m_atNode && m_context.scope != Scope::Events) {
         stop(token.column,
-             "'" + token.text + "' is a node's: expected a node before it as in "
+             "'" + token.text + "' belongs to a node: put a node before it, as in "
                  + m_context.names.name(NodeId(1)) + "." + token.text
-                 + ", or a question over all as in count(" + token.text + " …)");
+                 + ", or aggregate over all nodes, as in count(" + token.text + " …)");
     }
     if (const auto meant = comparisonWith(token.text)) {
         stop(token.column, shown(token) + " is a value: did you mean '" + *meant + "'?");
     }
     if ((m_atNode || !takesEvents()) && isAmong(token.text, messageNames(*m_context.card))) {
         stop(token.column,
-             shown(token) + " is a message, and here only the nodes' states can be asked about");
+             shown(token) + " is a message, but this query can only refer to node states");
     }
     auto known = vocabulary(m_context);
     std::erase(known, token.text); // "and" and its like are words, but not here

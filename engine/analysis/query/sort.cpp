@@ -77,7 +77,7 @@ constexpr std::array typeNames{
     TypeName{types::time, Sort::Time, "a time such as 20ms"},
     TypeName{types::word, Sort::Word, "a word"},
     TypeName{types::node, Sort::Node, "a node"},
-    TypeName{types::text, Sort::Anything, "a text"},
+    TypeName{types::text, Sort::Anything, "a string"},
     TypeName{types::list, Sort::Anything, "a list"},
     TypeName{types::map, Sort::Anything, "a map"},
     TypeName{types::record, Sort::Anything, "a record"},

@@ -81,7 +81,7 @@ try {
             take(setting, network::parseBandwidth(setting.value), change.bandwidth);
         } else {
             throw failAt(setting.place,
-                         "'" + setting.key + "' is not a setting of a link: "
+                         "'" + setting.key + "' is not a link setting: "
                              + suggestion(setting.key,
                                           {"latency", "loss", "duplicate", "reorder", "reorderBy",
                                            "bandwidth"}));

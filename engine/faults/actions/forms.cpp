@@ -28,7 +28,7 @@ T parseNumber(const WordReader& words, const Setting& setting, std::string_view 
 /// 0.2 or 20%
 double parseChance(const WordReader& words, Setting setting)
 {
-    constexpr std::string_view expected = "a chance such as 0.2 or 20%";
+    constexpr std::string_view expected = "a probability from 0 to 1 or from 0% to 100%";
     const bool percent = setting.value.ends_with('%');
     if (percent) {
         setting.value.pop_back();
@@ -65,7 +65,7 @@ LinkAction ends(WordReader& words, Verb verb)
 MessageName messageName(WordReader& words)
 {
     MessageName name;
-    name.type = words.take("a message's type");
+    name.type = words.take("a message type");
     words.take("from");
     name.from = words.who();
     if (!words.takeIf("to")) {
@@ -75,9 +75,10 @@ MessageName messageName(WordReader& words)
     if (words.takeIf("number")) {
         const auto where = words.place();
         const Setting number{"number", std::string(words.take("a number")), where, where};
-        name.number = parseNumber<std::uint32_t>(words, number, "a number");
+        name.number =
+            parseNumber<std::uint32_t>(words, number, "a whole number from 1 to 4294967295");
         if (name.number == 0) {
-            words.wrong("expected a number from 1", where);
+            words.wrong("expected a number of at least 1", where);
         }
     }
     return name;
@@ -86,7 +87,7 @@ MessageName messageName(WordReader& words)
 void ruleOption(WordReader& words, AddRule& rule)
 {
     const auto where = words.place();
-    const auto word = words.take("an option");
+    const auto word = words.take("from, to, times, chance or as");
     const auto value = [&](std::string_view expected) {
         const auto at = words.place();
         return Setting{std::string(word), std::string(words.take(expected)), where, at};
@@ -96,12 +97,13 @@ void ruleOption(WordReader& words, AddRule& rule)
     } else if (word == "to") {
         rule.to = words.who();
     } else if (word == "times") {
-        rule.times = parseNumber<std::uint32_t>(words, value("a number"), "a number");
+        rule.times = parseNumber<std::uint32_t>(words, value("a number"),
+                                                "a whole number from 1 to 4294967295");
         if (*rule.times == 0) {
-            words.wrong("expected at least one time", where);
+            words.wrong("expected a count of at least 1 for 'times'", where);
         }
     } else if (word == "chance") {
-        rule.chance = parseChance(words, value("a chance"));
+        rule.chance = parseChance(words, value("a probability"));
     } else if (word == "as") {
         const auto name = value("a name");
         if (!isName(name.value)) {
@@ -234,7 +236,7 @@ Act pickOrFire(WordReader& words, Verb verb)
 {
     const bool picked = verb == Verb::Pick;
     if (picked && words.peek().starts_with('#')) {
-        const auto message = words.number("a message's number such as #812");
+        const auto message = words.number("a message number such as #812");
         words.end();
         return MessageAction{Verb::Pick, message, {}};
     }
@@ -245,9 +247,9 @@ Act pickOrFire(WordReader& words, Verb verb)
     fire.picked = picked;
     fire.node = words.who();
     fire.timerPlace = words.place();
-    fire.timer = words.take("a timer's name");
+    fire.timer = words.take("a timer name");
     if (!isName(fire.timer)) {
-        words.wrong("expected a timer's name, found '" + fire.timer.substr(0, 40) + "'",
+        words.wrong("expected a timer name, found '" + fire.timer.substr(0, 40) + "'",
                     fire.timerPlace);
     }
     if (!words.atEnd()) {
@@ -255,7 +257,7 @@ Act pickOrFire(WordReader& words, Verb verb)
         if (about.key != "about") {
             words.wrong("expected about=NUMBER, found '" + about.key + "'", about.place);
         }
-        fire.about = parseNumber<std::uint64_t>(words, about, "a number");
+        fire.about = parseNumber<std::uint64_t>(words, about, "a whole number of zero or more");
     }
     words.end();
     return fire;
@@ -267,13 +269,13 @@ Act onMessage(WordReader& words, Verb verb)
     if (words.peek(1) == "from" && isName(words.peek())) {
         act.name = messageName(words);
     } else {
-        act.message = words.number("a message's number such as #812");
+        act.message = words.number("a message number such as #812");
     }
     if (verb == Verb::DelayMessage) {
         const auto where = words.place();
         act.by = words.duration("a duration such as 20ms");
         if (act.by <= Duration::zero()) {
-            words.wrong("the delay must be above 0", where);
+            words.wrong("expected a delay greater than 0", where);
         }
     }
     words.end();
@@ -301,9 +303,9 @@ Act addRule(WordReader& words, Verb)
                     where);
     }
     rule.typePlace = words.place();
-    rule.type = words.take("a message's type, or any");
+    rule.type = words.take("a message type or 'any'");
     if (!isName(rule.type)) {
-        words.wrong("expected a message's type, or any, found '" + rule.type.substr(0, 40) + "'",
+        words.wrong("expected a message type or 'any', found '" + rule.type.substr(0, 40) + "'",
                     rule.typePlace);
     }
     while (!words.atEnd()) {
@@ -318,9 +320,9 @@ Act removeRule(WordReader& words, Verb)
         return RemoveRule{};
     }
     const auto where = words.place();
-    RemoveRule act{std::string(words.take("a rule's name"))};
+    RemoveRule act{std::string(words.take("a rule name"))};
     if (!isName(act.name) && !std::ranges::all_of(act.name, isDigit)) {
-        words.wrong("expected a rule's name, found '" + act.name.substr(0, 40) + "'", where);
+        words.wrong("expected a rule name, found '" + act.name.substr(0, 40) + "'", where);
     }
     words.end();
     return act;
@@ -386,7 +388,8 @@ Act setDisk(WordReader& words, Verb)
         const auto setting = words.setting(expected);
         if (setting.key == "forgets") {
             act.state = DiskState::Forgets;
-            act.writes = parseNumber<std::uint32_t>(words, setting, "a number of writes");
+            act.writes =
+                parseNumber<std::uint32_t>(words, setting, "a number of writes from 0 to 100000");
         } else if (setting.key != "slow") {
             words.wrong("expected " + std::string(expected) + ", found '" + setting.key + "'",
                         setting.place);
@@ -430,7 +433,7 @@ Act reseed(WordReader& words, Verb)
 {
     const auto where = words.place();
     const Setting seed{"reseed", std::string(words.take("a seed such as 7")), where, where};
-    const Reseed act{parseNumber<std::uint64_t>(words, seed, "a whole number")};
+    const Reseed act{parseNumber<std::uint64_t>(words, seed, "a whole number of zero or more")};
     words.end();
     return act;
 }
@@ -454,7 +457,7 @@ Act load(WordReader& words, Verb)
     for (const auto& setting : act.settings) {
         if (std::ranges::find(known, setting.key) == known.end()) {
             words.wrong("'" + setting.key
-                            + "' is not a setting of a load: " + suggestion(setting.key, known),
+                            + "' is not a load setting: " + suggestion(setting.key, known),
                         setting.place);
         }
     }

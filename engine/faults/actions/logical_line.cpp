@@ -113,7 +113,7 @@ private:
             return unclosedQuote();
         }
         if (goesOn && !m_current) {
-            return fail("an indented line continues the one above it, and there is none", m_line,
+            return fail("this line is indented, but there is no line above it to continue", m_line,
                         first + 1);
         }
         if (!goesOn) {
@@ -180,8 +180,8 @@ private:
         } else if (c == ')' || c == ']' || c == '}') {
             if (m_open.empty() || closing(m_open.back().bracket) != c) {
                 return fail(m_open.empty() ? fmt::format("this '{}' has no opening bracket", c)
-                                           : fmt::format("this '{}' found where '{}' was expected",
-                                                         c, closing(m_open.back().bracket)),
+                                           : fmt::format("found '{}' where '{}' was expected", c,
+                                                         closing(m_open.back().bracket)),
                             m_line, here(at).column);
             }
             m_open.pop_back();
@@ -205,7 +205,7 @@ private:
 
     [[nodiscard]] Error unclosedQuote() const
     {
-        return fail("this text has no closing quote on this line or on the indented lines below",
+        return fail("this string has no closing quote on this line or on the indented lines below",
                     m_quote->line, m_quote->column);
     }
 
@@ -352,8 +352,8 @@ Result<LogicalLines> readText(std::string_view text)
             line.remove_suffix(1);
         }
         if (const auto bad = firstBad(line); bad != std::string_view::npos) {
-            return fail("this byte is not text: a scenario is UTF-8 without control characters",
-                        number, codePoints(line.substr(0, bad)) + 1);
+            return fail("invalid byte: a scenario must be UTF-8 without control characters", number,
+                        codePoints(line.substr(0, bad)) + 1);
         }
         if (auto wrong = joiner.line(line)) {
             return *wrong;

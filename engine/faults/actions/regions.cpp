@@ -45,7 +45,7 @@ public:
         }
         if (m_regions.size() < 2) {
             m_at = 0;
-            wrong("expected two regions or more, as in 'eu us eu-us=40ms', or one of oneSite, "
+            wrong("expected at least two regions, as in 'eu us eu-us=40ms', or one of oneSite, "
                   "threeZones, twoRegions and threeContinents");
         }
         fillLatencies();
@@ -90,7 +90,7 @@ private:
     void readName()
     {
         if (!isName(m_word)) {
-            expect("a region's name, or a latency such as eu-us=40ms");
+            expect("a region name, or a latency such as eu-us=40ms");
         }
         const auto hasName = [this](const auto& end) {
             return end.name == m_word || end.role == m_word;

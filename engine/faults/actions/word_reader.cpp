@@ -135,11 +135,11 @@ std::string WordReader::unquoted(std::string_view word, SourcePosition where) co
     std::size_t wrongAt = 0;
     const auto length = describe::readQuoted(word, out, wrongAt);
     if (length == 0) {
-        wrong("this text has an unknown escape: \\\" \\\\ \\n \\t and \\xNN are known",
+        wrong("this string has an unknown escape: expected \\\", \\\\, \\n, \\t or \\xNN",
               {where.line, where.column + wrongAt});
     }
     if (length != word.size()) {
-        wrong("expected a blank after the closing quote", {where.line, where.column + length});
+        wrong("expected a space after the closing quote", {where.line, where.column + length});
     }
     return out;
 }

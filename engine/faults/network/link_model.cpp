@@ -156,7 +156,8 @@ Result<LatencyModel> parseLatency(std::string_view text)
         return high.error();
     }
     if (*high < *low) {
-        return fail("expected the lower time first, found '" + std::string(text) + "'");
+        return fail("expected the lower bound first, as in 1ms..5ms, found '" + std::string(text)
+                    + "'");
     }
     return LatencyModel::uniform(*low, *high);
 }
@@ -241,8 +242,8 @@ Result<double> parseChance(std::string_view text)
     const auto number = trace::parsedNumber<double>(digits);
     const auto chance = number.value_or(-1) / (percent ? 100 : 1);
     if (!(chance >= 0 && chance <= 1)) {
-        return fail("expected a chance from 0 to 1 or from 0% to 100%, found '" + std::string(text)
-                    + "'");
+        return fail("expected a probability from 0 to 1 or from 0% to 100%, found '"
+                    + std::string(text) + "'");
     }
     return chance;
 }

@@ -1,4 +1,5 @@
 /// The lines that are judged: expect, until, and questions that an event decides.
+#include "engine/language/plural.h"
 #include "engine/scenario/interpreter/script.h"
 
 #include <fmt/format.h>
@@ -31,7 +32,8 @@ Script::Reason Script::whyNotYet(std::size_t line, std::string what, Port& port)
         until != nullptr && !until->query) {
         const auto open = port.openRequests();
         return {std::move(what),
-                fmt::format("{} {} no answer", open, open == 1 ? "request has" : "requests have")};
+                fmt::format("{} {} no answer", open,
+                            language::plural(open, "request has", "requests have"))};
     }
     auto& query = queryOf(line);
     return {std::move(what), query.whyNotYet(m_states[line].at, port), query.problem()};
@@ -164,7 +166,10 @@ void Script::conclude(std::size_t line, const Verdict& verdict, Port& port)
     concludeUnbroken(line, verdict.examined(), port);
     if (verdict.standing() != analysis::checkers::Standing::Holds) {
         remark({m_lines[line].line.place.line, m_states[line].at,
-                fmt::format("'{}' is {}: {}", m_lines[line].text, nameOf(verdict.standing()),
+                fmt::format("'{}' is {}: {}", m_lines[line].text,
+                            verdict.standing() == analysis::checkers::Standing::Suspect
+                                ? "suspect"
+                                : "not checked",
                             verdict.text)});
     }
 }
@@ -293,7 +298,7 @@ std::vector<LineReport> Script::report(bool over) const
                 query != m_queries.end() && expect != nullptr && expect->when != When::Eventually;
             line.verdict = state.is == Is::Held ? Verdict::holds(state.examined)
                 : watches                       ? Verdict::holds(query->second.examined())
-                          : Verdict::holds(0, "the run stopped before it was decided");
+                          : Verdict::holds(0, "the run stopped before the expectation was decided");
             line.is = line.verdict.isVacuous() ? Is::NotJudged : Is::Held;
         }
     }

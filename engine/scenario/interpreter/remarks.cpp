@@ -20,7 +20,7 @@ constexpr Duration usualDelay = std::chrono::milliseconds(250);
 
 std::string lateLineText(const parser::PlannedLine& line, Instant wanted, Instant began)
 {
-    return fmt::format("'{}' came late: it was wanted at {}, and ran at {}", line.text,
+    return fmt::format("'{}' ran late: it was scheduled for {}, but ran at {}", line.text,
                        toText(wanted), toText(began));
 }
 
@@ -69,8 +69,8 @@ Result<void> Script::act(const parser::PlannedLine& line, Port& port)
     if (const auto* added = std::get_if<parser::AddRule>(what);
         added != nullptr && network != nullptr && !network->rules().empty()) {
         const auto* why = added->chance.value_or(1) < 1
-            ? "it never met a message, or its chance never came up"
-            : "it never met a message";
+            ? "no message matched the rule, or its probability never triggered it"
+            : "no message matched the rule";
         m_rules.push_back({network->rules().back().id,
                            {number, event, fmt::format("'{}' did nothing: {}", line.text, why)}});
     }
@@ -112,7 +112,7 @@ std::vector<Remark> Script::remarks(bool over, const faults::network::Network* n
     }
     std::ranges::stable_sort(all, {}, &Remark::at);
     if (m_moreRemarks != 0) {
-        all.push_back({0, last, fmt::format("remarks that are left out: {}", m_moreRemarks)});
+        all.push_back({0, last, fmt::format("further remarks omitted: {}", m_moreRemarks)});
     }
     return all;
 }

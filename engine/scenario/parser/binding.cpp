@@ -156,7 +156,7 @@ public:
             }
             if (act.timer != "retry") {
                 wrong(act.timerPlace,
-                      "a client has no timer but 'retry' and 'arrival', found '" + act.timer + "'");
+                      "expected a client timer, 'retry' or 'arrival', found '" + act.timer + "'");
             }
             return sim::WakeClient{node, when};
         }
@@ -429,7 +429,7 @@ private:
                 return packet.name;
             }
         }
-        wrong({}, "no such message is under way");
+        wrong({}, "no such message is in flight");
     }
 
     [[nodiscard]] std::string messageType(const AddRule& act) const

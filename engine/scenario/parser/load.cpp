@@ -150,7 +150,7 @@ private:
         }
         const auto rate = parseRate(setting.value);
         if (!rate) {
-            wrong(setting, "a rate such as 200/s, or max");
+            wrong(setting, "a rate above 0.001/s and up to 1000000000/s, such as 200/s, or max");
         }
         m_model.rate = *rate;
     }
@@ -184,10 +184,11 @@ private:
                                       std::string("a number of keys from 1 to 1000000000")
                                           + (m_context.clients ? ", or written" : ""));
         } else if (setting.key == "length") {
-            workload.length =
-                number<std::size_t>(setting, 0, 1U << 20, "a number of characters up to 1048576");
+            workload.length = number<std::size_t>(setting, 0, 1U << 20,
+                                                  "a number of characters from 0 to 1048576");
         } else {
-            m_model.seed = number<std::uint64_t>(setting, 0, UINT64_MAX, "a number");
+            m_model.seed =
+                number<std::uint64_t>(setting, 0, UINT64_MAX, "a whole number of zero or more");
         }
     }
 
@@ -196,14 +197,14 @@ private:
     {
         if (m_model.open && m_model.unbounded) {
             throw failAt(placeOf("rate"),
-                         "an open loop needs a rate such as rate=200/s; use loop=closed to send as "
-                         "fast as answers come");
+                         "an open loop needs a rate such as rate=200/s; use loop=closed to send "
+                         "each request when the previous one completes");
         }
         if (m_model.open && m_model.think) {
-            throw failAt(placeOf("think"), "think= is only possible with loop=closed");
+            throw failAt(placeOf("think"), "think= requires loop=closed");
         }
         if (!m_model.open && m_model.arrivals) {
-            throw failAt(placeOf("arrivals"), "arrivals= is only possible with loop=open");
+            throw failAt(placeOf("arrivals"), "arrivals= requires loop=open");
         }
     }
 

@@ -104,8 +104,8 @@ std::optional<std::string> whyMistakeCannotAct(const Plan& plan)
             const auto& key = need.setting.key;
             const auto actual =
                 describe::toText(*plan.setup->parameters.find(key), plan.about.names());
-            return fmt::format("the mistake {} cannot act with {}={}: it needs {}", mistake->name,
-                               key, actual,
+            return fmt::format("the injected bug {} has no effect with {}={}: it needs {}",
+                               mistake->name, key, actual,
                                need.excluded ? "another value" : toText(std::vector{need.setting}));
         }
     }

@@ -90,7 +90,7 @@ Result<analysis::query::Query> queryWithNames(std::string_view text, const Named
     auto read = analysis::query::Query::parse(text, context);
     if (read && read->asksPastStates()) {
         // Those states are judged from the start of the run, when no node has a name yet.
-        return fail("expected no name of a 'let' line in a query about states after 'preceded by'",
+        return fail("a name defined by 'let' cannot be used in a state query after 'preceded by'",
                     0, 1);
     }
     return read;

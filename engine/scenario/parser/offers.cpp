@@ -109,7 +109,7 @@ public:
         }
         for (const auto& button : m_task.buttons) {
             if (button.lines.empty()) {
-                m_typos.push_back({button.line, "expected a line 'do: ACT' below the button"});
+                m_typos.push_back({button.line, "expected a line 'do: ACTION' below the button"});
             }
         }
         return std::move(m_task);
@@ -196,7 +196,7 @@ void findTypos(const OpeningEntry& entry, std::vector<OfferFlaw>& typos)
                              fmt::format("a {} has no part '{}'; {}", entry.key, part.key,
                                          suggestion(part.key, known))});
         } else if (part.text.empty()) {
-            typos.push_back({part.line, fmt::format("expected a text after '{}:'", part.key)});
+            typos.push_back({part.line, fmt::format("expected text after '{}:'", part.key)});
         } else if (&first != &part && !mayRepeat(entry, part.key)) {
             typos.push_back(
                 {part.line,

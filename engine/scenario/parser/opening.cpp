@@ -77,12 +77,12 @@ private:
         const auto* meant = nearestTo(line.key, offers);
         if (m_indent && std::ranges::count(partsOfEntry(entries.back().key), line.key) != 0) {
             typos.push_back({line.line,
-                             fmt::format("expected '{}:' two blanks further right than '{}:'",
+                             fmt::format("expected '{}:' to be indented two spaces more than '{}:'",
                                          line.key, entries.back().key)});
         } else if (meant != nullptr && std::ranges::count(partsOfEntry(*meant), keyBelow) != 0) {
             typos.push_back(
                 {line.line,
-                 fmt::format("a lesson offers no '{}'; did you mean '{}'?", line.key, *meant)});
+                 fmt::format("unknown lesson entry '{}'; did you mean '{}'?", line.key, *meant)});
         }
     }
 

@@ -48,7 +48,7 @@ std::optional<Duration> within(WordReader& words)
                         words.sentence().piece.placeOf(words.sentence().words[next].begin));
         }
         if (time <= Duration::zero()) {
-            words.wrong("expected a time above 0", where);
+            words.wrong("expected a duration greater than 0", where);
         }
         words.endAt(i);
         return time;
@@ -114,7 +114,7 @@ void readDecision(WordReader& words, Ask& ask)
     words.restoreEnd();
     words.goTo(end);
     if (words.takeIf("because")) {
-        ask.because = words.text("a text");
+        ask.because = words.text("a string");
     }
     words.end();
 }
@@ -186,7 +186,7 @@ Ask ask(WordReader& words)
 
 Say say(WordReader& words)
 {
-    Say say{words.text("a text")};
+    Say say{words.text("a string")};
     if (words.takeIf("about")) {
         say.about = subjects(words, {});
     }
@@ -234,7 +234,7 @@ Statement expect(WordReader& words)
         expect.when = Expect::When::Broken;
         if (!words.atEnd()) {
             expect.query.marks = {{0, words.place()}};
-            expect.query.text = words.text("a check's name");
+            expect.query.text = words.text("an invariant name");
         }
         words.end();
         return expect;
@@ -283,7 +283,7 @@ When readWhen(WordReader& words)
     When when;
     if (word.starts_with('#')) {
         when.kind = When::Kind::Event;
-        when.event = words.number("an event's number such as #812");
+        when.event = words.number("an event number such as #812");
         if (words.peek().starts_with('+')) {
             when.time = words.duration("a duration");
         }
@@ -292,7 +292,7 @@ When readWhen(WordReader& words)
         const auto where = words.place();
         when.time = words.duration("a time such as 1.5s, +20ms or #812");
         if (when.time < Duration::zero()) {
-            words.wrong("a run begins at 0s: there is no time before", where);
+            words.wrong("expected a time of at least 0s, when the run begins", where);
         }
     }
     return when;
@@ -315,7 +315,7 @@ std::string asRequest(const WordReader& words, std::string_view protocol)
 Statement readStatement(WordReader& words, const std::string& request)
 {
     const auto where = words.place();
-    const auto verb = words.take("a verb");
+    const auto verb = words.take("a statement");
     if (const auto* card = faults::actions::findVerb(verb)) {
         try {
             return card->read(words, card->verb);
@@ -358,14 +358,14 @@ Statement readStatement(WordReader& words, const std::string& request)
     }
     if (isStageVerb(verb) && request.empty()) {
         words.wrong("'" + std::string(verb)
-                        + "' is a stage line: expected it in a scenario's file, without 'at'",
+                        + "' is a stage line: it is only allowed in a scenario file, without 'at'",
                     where);
     }
     if (verb == "at") {
-        words.wrong("expected a verb, found another 'at'", where);
+        words.wrong("expected a statement, found another 'at'", where);
     }
-    words.wrong("'" + std::string(describe::utf8Prefix(verb, 40))
-                    + "' is not a verb: " + (request.empty() ? verbSuggestion(words) : request),
+    words.wrong("'" + std::string(describe::utf8Prefix(verb, 40)) + "' is not a statement: "
+                    + (request.empty() ? verbSuggestion(words) : request),
                 where);
 }
 
@@ -412,7 +412,7 @@ std::optional<Duration> readLength(WordReader& words)
     const auto length = end.duration("a duration such as 1s");
     end.end();
     if (length <= Duration::zero()) {
-        words.wrong("expected a time above 0", where);
+        words.wrong("expected a duration greater than 0", where);
     }
     words.endAt(count - taken);
     return length;
@@ -428,16 +428,15 @@ void addLength(Line& line, Duration length, SourcePosition where)
         }
         load->settings.push_back({"duration", toScenarioText(length), where, where});
     } else if (line.when && line.when->kind == When::Kind::Event) {
-        throw failAt(where, "expected 'for' only in a line without 'at #'");
+        throw failAt(where, "'for' cannot be combined with 'at #'");
     } else if (repairOf(act)) {
         line.length = length;
     } else {
-        throw failAt(
-            where,
-            std::holds_alternative<AddRule>(act)
-                ? "a rule that ends needs a name: expected 'as NAME' before 'for'"
-                : "expected 'for' only after a load or a fault that can end, such as crash, "
-                  "pause, isolate, cut or partition");
+        throw failAt(where,
+                     std::holds_alternative<AddRule>(act)
+                         ? "a rule with a duration needs a name: expected 'as NAME' before 'for'"
+                         : "'for' is only allowed after a load or a fault that can end, such as "
+                           "crash, pause, isolate, cut or partition");
     }
 }
 
@@ -480,9 +479,9 @@ Cluster readCluster(const faults::actions::LogicalLine& sentence)
     cluster.firstLine = sentence.piece.place().line;
     cluster.lastLine = sentence.piece.marks.back().place.line;
     cluster.place = words.place();
-    cluster.protocol = fullProtocolName(words.take("a protocol's name"));
+    cluster.protocol = fullProtocolName(words.take("a protocol name"));
     if (!faults::actions::isName(cluster.protocol)) {
-        words.wrong("expected a protocol's name, found '" + cluster.protocol.substr(0, 40) + "'",
+        words.wrong("expected a protocol name, found '" + cluster.protocol.substr(0, 40) + "'",
                     cluster.place);
     }
     cluster.settings = words.settings("a setting such as nodes=5");

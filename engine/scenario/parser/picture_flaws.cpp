@@ -66,7 +66,7 @@ public:
             checkBoard(board);
         }
         for (const auto& each : pictures.messages) {
-            m_where = "the words for '" + each.name + "'";
+            m_where = "the label for '" + each.name + "'";
             if (const auto types = each.name.empty() ? m_all : typesNamed(each.name);
                 !types.empty()) {
                 checkWords(each, types);
@@ -80,7 +80,7 @@ public:
             m_where = "the wait '" + each.name + "'";
             std::ranges::for_each(each.messages, [this](const auto& type) { typesNamed(type); });
         }
-        m_where = "the words for a node";
+        m_where = "the label for a node";
         for (const auto* cards : {&pictures.roles, &pictures.fields, &pictures.facts}) {
             for (const auto& each : *cards) {
                 checkWords(each, m_state);
@@ -139,8 +139,8 @@ private:
         const auto* nearest = nearestTo(word, known);
         const auto hint =
             nearest != nullptr || known.size() <= mostListed ? suggestion(word, known) : "";
-        auto flaw = fmt::format("the pictures of {} name no known {} '{}' in {}{}{}", m_card.id,
-                                what, word, m_where, hint.empty() ? "" : ": ", hint);
+        auto flaw = fmt::format("the pictures of {} refer to an unknown {} '{}' in {}{}{}",
+                                m_card.id, what, word, m_where, hint.empty() ? "" : ": ", hint);
         if (std::ranges::find(m_flaws, flaw) == m_flaws.end()) {
             m_flaws.push_back(std::move(flaw));
         }

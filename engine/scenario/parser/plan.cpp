@@ -205,8 +205,8 @@ Result<void> readExpectation(const Plan& plan, const Expect& expect, PlannedLine
             names.push_back(each.name);
         }
         return failAt(expect.query.place(),
-                      "'" + expect.query.text + "' is not a check of " + plan.protocol->card().id
-                          + ": " + suggestion(expect.query.text, names));
+                      "'" + expect.query.text + "' is not an invariant of "
+                          + plan.protocol->card().id + ": " + suggestion(expect.query.text, names));
     }
     line.invariant = static_cast<std::size_t>(found - invariants.begin());
     return {};
@@ -272,7 +272,7 @@ Result<void> addStandIn(Plan& plan, const Line& line, const Let& let)
 {
     const BindingContext context{&plan};
     if (isRealSystem(plan.scenario) || (line.when && line.when->kind == When::Kind::Event)) {
-        return failAt(line.place, "expected 'let' only in a simulation, and without 'at #'");
+        return failAt(line.place, "'let' is only allowed in a simulation, and without 'at #'");
     }
     if (nodeOf(NodeReference{let.name}, context)) {
         return failAt(let.name.place(),
@@ -338,7 +338,7 @@ Result<PlannedLine> planLine(const Plan& plan, Line line)
             if (!query) {
                 auto error = query.error();
                 error.message +=
-                    until->query->text == "reply" ? " 'until replied' waits for all answers" : "";
+                    until->query->text == "reply" ? " 'until replied' waits for all responses" : "";
                 return error;
             }
             planned.query = std::move(*query);
@@ -411,10 +411,10 @@ Result<PlannedLine> readAct(const Plan& plan, std::string_view text)
         return fail("a manual action lasts until you end it; remove 'for'", 1, 1);
     }
     if (line->when) {
-        return fail("manual actions run at once; remove 'at'", 1, 1);
+        return fail("manual actions run immediately; remove 'at'", 1, 1);
     }
     if (!std::holds_alternative<Act>(line->statement)) {
-        return fail("only actions on the cluster can be done by hand, not '"
+        return fail("only actions on the cluster can be performed manually, not '"
                         + toText(line->statement) + "'",
                     1, 1);
     }
@@ -464,8 +464,8 @@ Result<void> checkWatchesWrites(const Plan& plan)
         return {};
     }
     return fail(plan.scenario.cluster.protocol
-                + " does not report lost writes: a loss shows as a broken check, or as a "
-                  "history that is not linearizable");
+                + " does not report lost writes: a lost write shows up as a violated invariant, or "
+                  "as a history that is not linearizable");
 }
 
 } // namespace lightcone::scenario::parser

@@ -77,9 +77,9 @@ RenameLine readRename(WordReader& words)
     words.goTo(words.position() - 1);
     RenameLine line;
     line.kind = bareWord(words, {});
-    line.name = bareWord(words, "its name");
+    line.name = bareWord(words, "the current name");
     if (!words.atEnd()) {
-        line.text = quotedText(words, "its new name");
+        line.text = quotedText(words, "the new name");
     }
     words.end();
     return line;
@@ -105,7 +105,7 @@ DrawLine readDraw(WordReader& words)
     DrawLine line;
     line.kind = static_cast<render::GaugeKind>(
         takeOneOf(words, {"value", "tally", "bar", "mark"}, "something to draw"));
-    line.text = quotedText(words, "a text");
+    line.text = quotedText(words, "a string");
     std::vector<std::string> known;
     known.reserve(drawParts.size() + 1);
     for (const auto& part : drawParts) {
@@ -117,12 +117,13 @@ DrawLine readDraw(WordReader& words)
         const auto index = takeOneOf(words, known, "a part of 'draw'");
         const bool isOn = index == drawParts.size();
         if (isOn ? line.on.has_value() : (line.*drawParts.at(index).member).has_value()) {
-            words.wrong("'" + known[index] + "' stands twice in this line", where);
+            words.wrong("'" + known[index] + "' appears twice in this line", where);
         }
         if (isOn) {
             line.on = words.who();
         } else {
-            line.*drawParts.at(index).member = bareWord(words, "a word, or more in parentheses");
+            line.*drawParts.at(index).member =
+                bareWord(words, "a word, or an expression in parentheses");
         }
     }
     checkDrawParts(line, words);
@@ -146,7 +147,7 @@ bool isStageVerb(std::string_view word)
 StageLine readStageLine(WordReader& words)
 {
     StageLine line{words.place()};
-    const auto verb = words.take("a verb");
+    const auto verb = words.take("a statement");
     if (verb == "stage") {
         line.statement =
             PicturesLine{remainingWords(words, "nodes, board, timeline or everything")};
@@ -157,8 +158,9 @@ StageLine readStageLine(WordReader& words)
     } else if (verb == "erase") {
         line.statement = EraseLine{remainingWords(words)};
     } else {
-        line.statement = VisibilityLine{verb == "show",
-                                        remainingWords(words, "what, such as messages or roles")};
+        line.statement = VisibilityLine{
+            verb == "show",
+            remainingWords(words, "what to show or hide, such as messages or roles")};
     }
     return line;
 }

@@ -173,7 +173,7 @@ private:
             }
         }
         for (const auto& word : line.names) {
-            const auto name = knownName(word, drawn, "the name of anything that is drawn");
+            const auto name = knownName(word, drawn, "the name of a drawn item");
             std::erase_if(gauges, [&](const GaugeSlot& slot) { return slot.name == name; });
         }
         if (line.names.empty()) {

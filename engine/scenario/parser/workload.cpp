@@ -88,8 +88,8 @@ Result<node::RequestShare> readShare(std::string_view part, const node::Protocol
         return fail("expected a share such as put:0.5 for '" + std::string(what) + "'");
     }
     if (what.starts_with('{') && !(what.ends_with('}') && what.size() > 2)) {
-        return fail("expected a request's words in braces, such as {put x 1}, found '"
-                    + std::string(what) + "'");
+        return fail("expected a request in braces, such as {put x 1}, found '" + std::string(what)
+                    + "'");
     }
     auto sample = what.starts_with('{') ? sampleOf(what.substr(1, what.size() - 2), protocol, names)
                                         : sampleNamed(what, protocol, names);
@@ -173,7 +173,7 @@ Result<double> parseRate(std::string_view text)
     }
     const auto rate = numberOf(digits);
     if (!rate || !(*rate > 0.001 && *rate <= 1e9)) {
-        return fail("expected a rate such as 200/s");
+        return fail("expected a rate above 0.001/s and up to 1000000000/s, such as 200/s");
     }
     return *rate;
 }

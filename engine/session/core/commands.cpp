@@ -204,8 +204,8 @@ void SessionCore::advanceVariant(const std::function<bool()>& mustYield)
     bool yielded = false;
     Progress progress;
     progress.cancelled = [&] { return yielded = mustYield(); };
-    const auto done =
-        m_running->source ? m_running->source->runAhead(progress) : fail("a line of it is wrong");
+    const auto done = m_running->source ? m_running->source->runAhead(progress)
+                                        : fail("the scenario has an invalid line");
     if (yielded) {
         return;
     }

@@ -185,7 +185,7 @@ void Draft::drop(DraftLine& line, const std::string& why)
     }
     line = {line.comment + text};
     if (repair != m_lines.end() && repair->line) {
-        drop(*repair, "its fault is left out");
+        drop(*repair, "its fault was removed");
     }
 }
 
@@ -197,7 +197,7 @@ void Draft::scheduleFrom(Instant from)
         if (!line->obsolete.empty()) {
             drop(*line, std::string(line->obsolete));
         } else if (line->begin >= from && needsEventNumbers(*line)) {
-            drop(*line, "the events have other numbers");
+            drop(*line, "the event numbers have changed");
         } else if (line->begin >= from && line->isManual()) {
             manual.push_back(line);
         } else if (line->lostRepair) {

@@ -20,7 +20,7 @@ Result<void> checkFaultTimes(Instant from, std::optional<Instant> to, Instant en
 
 Error noLineMade(EventId event)
 {
-    return fail(fmt::format("event {} is not the act of a line", event.value));
+    return fail(fmt::format("event {} is not an action of a scenario line", event.value));
 }
 
 void swapNodesOf(DraftLine& line, const std::string& one, const std::string& other)
@@ -100,7 +100,7 @@ Result<void> Draft::apply(const ChangeFault& change)
     const auto node = change.oldNode || old.nodes.empty() ? change.oldNode : old.nodes.front();
     const bool changesNode = change.newNode && change.newNode != node;
     if (changesNode && std::ranges::count(old.nodes, node) == 0) {
-        return fail("this fault does not name that node");
+        return fail("this fault does not involve that node");
     }
     const auto repair = ownRepairOf(change.fault);
     const bool moves = change.from != old.from;
@@ -108,7 +108,7 @@ Result<void> Draft::apply(const ChangeFault& change)
                 ? std::min(old.from, change.from)
                 : std::min({old.to.value_or(m_end), change.to.value_or(m_end), m_end}));
     if (!line->line) {
-        return fail("this act names an event, so it cannot move");
+        return fail("this action refers to an event number, so it cannot be moved");
     }
     if (addsRule(old.act)) {
         nameRemovedRules();
@@ -148,7 +148,7 @@ Result<void> Draft::setEnd(Lines::iterator fault, std::optional<Instant> to)
     nameRule(*fault);
     const auto ending = scenario::parser::repairOf(*fault->pinned);
     if (!ending) {
-        return fail("no act ends this fault");
+        return fail("no action ends this fault");
     }
     if (fault->isManual()) {
         insert(*ending, *to);

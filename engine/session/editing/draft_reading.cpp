@@ -89,7 +89,7 @@ Result<Draft> Draft::of(const RunSoFar& run, const SimulationView& view, const P
     draft.m_leftScript = view.scriptEnd.has_value();
     draft.split(*parsed);
     if (draft.script().size() != atEnd->lines().size() || atEnd->last() != run.last()) {
-        return fail("this run is not that of its scenario");
+        return fail("this run does not match its scenario");
     }
     draft.readManualActs(view);
     draft.readScript(*atEnd, view);
@@ -170,12 +170,12 @@ void Draft::readScript(const Runner& run, const SimulationView& view)
         const bool isAct = line.as<faults::actions::Act>() != nullptr;
         line.begin = startOfLine(*line.line, clock).value();
         if (isCut || (view.scriptEnd && i >= view.scriptEnd->line)) {
-            line.obsolete = "the run has left it out";
+            line.obsolete = "the run skipped this line";
         } else if (state.is == Is::Failed
                    && (isAct || line.waits() || line.as<scenario::parser::Let>() != nullptr)) {
-            line.obsolete = "it has failed";
+            line.obsolete = "this line failed";
         } else if (line.as<scenario::parser::Stop>() != nullptr && line.begin < m_end) {
-            line.obsolete = "the run has gone on";
+            line.obsolete = "the run continued past this line";
         } else if (isAct && state.is == Is::Done) {
             line.event = actEventBefore(*m_trace, state.at);
             line.begin = (*m_trace)[line.event].at;

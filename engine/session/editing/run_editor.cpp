@@ -75,7 +75,7 @@ Result<void> advanceWhile(Simulation& simulation, Instant end, const Progress& p
         }
         simulation.answered();
         if (fillsTheMemory(before, run.last())) {
-            return fail(fmt::format("a run of {} events fills the memory", run.last().value));
+            return fail(fmt::format("out of memory after {} events", run.last().value));
         }
     }
     return {};
@@ -136,7 +136,7 @@ Result<void> resolveConflict(Draft& draft, DraftLine* line, const std::string& f
         return fail(failure);
     }
     if (!failure.empty() || line->waits() || std::exchange(line->needsTime, true)) {
-        draft.drop(*line, failure.empty() ? "it would delay a later line" : failure);
+        draft.drop(*line, failure.empty() ? "this line would delay a later one" : failure);
     }
     return {};
 }
@@ -199,7 +199,7 @@ Result<RunEditor> RunEditor::of(const RunSoFar& run, const Progress& progress)
 {
     const auto source = Resumable::of(run, progress);
     if (source && source->prior.states) {
-        return fail("it began as a live run, which no scenario can repeat");
+        return fail("the run began as a live run, so no scenario can reproduce it");
     }
     auto draft = source ? Draft::of(run, source->view, progress) : source.error();
     if (!draft) {

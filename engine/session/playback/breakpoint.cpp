@@ -37,7 +37,7 @@ Result<bool> Breakpoint::reached(EventId last, const analysis::query::Cluster* s
         problem = answer ? std::nullopt : std::optional(answer.error());
     }
     if (problem) {
-        return fail("'" + m_query.text() + "' cannot be judged: " + problem->message);
+        return fail("'" + m_query.text() + "' cannot be evaluated: " + problem->message);
     }
     return holds;
 }

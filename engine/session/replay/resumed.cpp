@@ -72,7 +72,7 @@ Result<void> runThrough(Simulation& simulation, Instant end, const Progress& pro
         simulation.advance();
         simulation.answered();
         if (run.last().value > mostEvents || fillsTheMemory(before, run.last())) {
-            return fail(fmt::format("a run of {} events fills the memory", run.last().value));
+            return fail(fmt::format("out of memory after {} events", run.last().value));
         }
     }
     return {};

@@ -185,7 +185,7 @@ public:
         const auto action =
             scenario::parser::actionOf(*act, {&run().plan(), &run().cluster(), &run().world()});
         if (action && !past.wasIdle && isIdleIn(run().world(), *action)) {
-            return fail("it would change nothing");
+            return fail("the action would have no effect");
         }
         return m_simulation.intervene(std::move(*line));
     }
@@ -200,7 +200,7 @@ private:
         if (auto* onMessage = std::get_if<scenario::parser::MessageAction>(&act)) {
             onMessage->message = messageLike(m_past[onMessage->message]);
             if (!onMessage->message) {
-                return fail("no such message is under way");
+                return fail("no such message is in flight");
             }
         } else if (auto* remove = std::get_if<scenario::parser::RemoveRule>(&act);
                    remove != nullptr && past.rule != 0) {
@@ -259,10 +259,10 @@ Result<Reruns> Reruns::of(const RunSoFar& run, const Resumable& source, EventId 
                           Instant until)
 {
     if (!isActOf(run.trace(), run.last().value, first)) {
-        return fail("event " + std::to_string(first.value) + " is not an act");
+        return fail("event " + std::to_string(first.value) + " is not an action");
     }
     if (first <= source.prior.end) {
-        return fail("that part ran on real nodes, so it cannot be run again");
+        return fail("this part of the run used real nodes, so it cannot be rerun");
     }
     Stretch stretch{run, source, std::max(until, run.trace()[first].at)};
     PastActs acts(source.view);
@@ -339,7 +339,7 @@ std::optional<NoWhatIf> whyNoWhatIf(const Branch& branch, EventId act)
 Result<WhatIf> runWithout(const RunSoFar& run, EventId act, const Progress& progress)
 {
     if (!isActOf(run.trace(), run.last().value, act)) {
-        return fail("event " + std::to_string(act.value) + " is not an act");
+        return fail("event " + std::to_string(act.value) + " is not an action");
     }
     const auto source = Resumable::of(run, progress);
     const auto reruns = source ? Reruns::of(run, *source, act, run.end) : source.error();

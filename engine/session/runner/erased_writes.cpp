@@ -179,12 +179,12 @@ analysis::checkers::Verdict judgeErasedWrites(const trace::TracePtr& trace, cons
         const bool isKept = isAmongDiscarded(write, world);
         if (!isKept || !world.recovery().backups()->wouldRaiseAlarm(world)) {
             return Verdict::broken(
-                fmt::format(
-                    "the write of {} to {} was acknowledged at {}, and {}",
-                    std::string_view(*write.value), std::string_view(write.key),
-                    toText(write.until),
-                    isKept ? "it is left only among a node's discarded writes, without an alarm"
-                           : "the nodes have erased its last copy"),
+                fmt::format("the write of {} to {} was acknowledged at {}, and {}",
+                            std::string_view(*write.value), std::string_view(write.key),
+                            toText(write.until),
+                            isKept ? "it survives only among a node's discarded writes, and no "
+                                     "alarm was raised"
+                                   : "the nodes have erased its last copy"),
                 write.reply);
         }
     }

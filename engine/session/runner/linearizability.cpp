@@ -67,8 +67,9 @@ Linearizability judged(const analysis::history::History& history,
     } else if (judgement->standing == analysis::checkers::Standing::NotJudged) {
         found.verdict.text =
             std::ranges::any_of(judgement->keys, &analysis::checkers::KeyJudgement::lackedMemory)
-            ? "it takes too much memory for this window; lightcone-cli check has a --memory for it"
-            : "it takes too long for this window; lightcone-cli check has a --timeout for it";
+            ? "the check needs too much memory for the window; use lightcone-cli check with "
+              "--memory"
+            : "the check takes too long for the window; use lightcone-cli check with --timeout";
     }
     return found;
 }
@@ -83,7 +84,7 @@ LinearizabilityPtr initialOf(const trace::TracePtr& trace)
         return lacks("the requests of this protocol are not about keys and values");
     }
     if (!trace::capabilitiesOf(trace->about()).seesRequests) {
-        return lacks("the requests of this cluster's clients are not seen");
+        return lacks("the client requests of this cluster are not recorded");
     }
     return std::make_shared<const Linearizability>(Linearizability{true, true});
 }

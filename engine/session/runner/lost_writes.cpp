@@ -57,7 +57,7 @@ LostWrites lostWritesOf(const analysis::checkers::Monitor& monitor, const sim::W
         const auto verdict = monitor.checkAt(i).verdict;
         const bool isSuspended =
             verdict.standing() == analysis::checkers::Standing::NotJudged && !verdict.isVacuous();
-        auto why = verdict.isBroken() ? "'" + verdict.rule + "' is broken"
+        auto why = verdict.isBroken() ? "'" + verdict.rule + "' is violated"
             : isSuspended             ? verdict.text
                                       : witness->whyBlind();
         if (!why.empty()) {

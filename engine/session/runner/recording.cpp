@@ -81,7 +81,7 @@ Result<std::string> scenarioTextOf(const std::string& path)
     in.read(text.data(), static_cast<std::streamsize>(text.size()));
     text.resize(static_cast<std::size_t>(in.gcount()));
     if (text.size() > mostScenarioBytes) {
-        return Error{"a scenario can have at most 1 MiB", path};
+        return Error{"the scenario is too large: at most 1 MiB", path};
     }
     return Result<std::string>(boost::system::in_place_value, std::move(text));
 }
@@ -162,7 +162,7 @@ Result<Replayed> replay(const Recording& recording, const Progress& work)
 {
     const auto& about = recording.trace->about();
     if (about.scenario.empty()) {
-        return fail("the run was not simulated, so it cannot be repeated");
+        return fail("the run was not simulated, so it cannot be reproduced");
     }
     auto scenario = scenario::parser::parseScenario(about.scenario, about.origin);
     if (!scenario) {

@@ -81,7 +81,7 @@ Runner::Runner(scenario::parser::PlanPtr plan)
         m_script.remark(
             {lines.front().piece.place().line,
              {},
-             "this is one run: only 'lightcone-cli experiment' reads the lines of an experiment"});
+             "this is a single run: only 'lightcone-cli experiment' reads the experiment lines"});
     }
     const RunOutput none;
     WorldPort port(*this, none);
@@ -303,7 +303,8 @@ Result<void> Runner::intervene(scenario::parser::PlannedLine line, const RunOutp
 {
     const auto* act = std::get_if<scenario::parser::Act>(&line.line.statement);
     if (act == nullptr) {
-        return fail("only actions on the cluster can be done by hand, not '" + line.text + "'");
+        return fail("only actions on the cluster can be performed manually, not '" + line.text
+                    + "'");
     }
     const auto at = last();
     const auto base = at ? (*output.history)[at].at : Instant{};
@@ -329,7 +330,7 @@ std::optional<std::string> Runner::whyNot(const scenario::parser::PlannedLine& l
 {
     const auto* act = std::get_if<scenario::parser::Act>(&line.line.statement);
     if (act == nullptr) {
-        return "only actions on the cluster can be done by hand";
+        return "only actions on the cluster can be performed manually";
     }
     const auto action =
         actionOf(scenario::parser::withNodes(*act, m_named, m_plan->about),
@@ -345,7 +346,7 @@ std::vector<analysis::checkers::Verdict> Runner::failures() const
         if (each.verdict.isBroken() && !m_script.expectsBroken(each.card.name)) {
             all.push_back(
                 analysis::checkers::Verdict::broken(
-                    "'" + each.card.name + "' was broken: " + each.verdict.text, each.recorded)
+                    "'" + each.card.name + "' was violated: " + each.verdict.text, each.recorded)
                     .on(each.card.name));
         }
     }

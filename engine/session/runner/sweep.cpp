@@ -2,6 +2,7 @@
 
 #include "engine/analysis/requests/model.h"
 #include "engine/describe/text.h"
+#include "engine/language/plural.h"
 #include "engine/scenario/parser/binding.h"
 #include "engine/session/runner/simulation.h"
 #include "engine/trace/formats/text/wording.h"
@@ -47,7 +48,7 @@ public:
     {
         const auto answer = column.query.answer(run.cluster());
         if (!answer && !m_problem) {
-            m_problem = fail(fmt::format("'{}' cannot be judged at {}: {}", column.query.text(),
+            m_problem = fail(fmt::format("'{}' cannot be evaluated at {}: {}", column.query.text(),
                                          toText(run.now()), answer.error().message));
         }
         return answer && *answer;
@@ -130,10 +131,11 @@ public:
             }
         }
         if (moments.empty()) {
-            return fail("there is no moment at which " + m_request->who + " does something");
+            return fail("no crash point was found: " + m_request->who + " takes no step");
         }
         for (std::size_t i = 1; i < rows.size(); ++i) {
-            m_work->describe(fmt::format("{} of {} crashes", i, rows.size() - 1));
+            m_work->describe(
+                fmt::format("{} of {}", i, language::counted(rows.size() - 1, "crash", "crashes")));
             if (m_work->cancelled()) {
                 return fail("cancelled");
             }

@@ -104,7 +104,7 @@ private:
             if (!asking->second.isLoad
                 || m_run->now() - request.begun > m_run->plan().settings.client().timeout) {
                 count(act, {Unserved::How::Open}, request.begin,
-                      "nobody had answered when the run ended");
+                      "no node had responded when the run ended");
             }
         } else if (request.outcome != analysis::requests::Outcome::Succeeded) {
             Unserved unserved;
@@ -116,7 +116,8 @@ private:
             auto why = whyOf(request.answer, (*m_trace)[request.end]);
             if (request.isDone()) {
                 unserved.failure = m_trace->about().card.pictures.failures[request.failure].words;
-                why.insert(0, asking->second.isLoad ? "the first answer was " : "the answer was ");
+                why.insert(0,
+                           asking->second.isLoad ? "the first response was " : "the response was ");
             }
             count(act, std::move(unserved), request.end, std::move(why));
         }
@@ -128,15 +129,16 @@ private:
             return std::string(node::lostSession);
         }
         if (answer == node::Answer::Unknown || !event.payload) {
-            return fmt::format("nobody answered within {}: it may still be done, or never",
+            return fmt::format("no response within {}: the request may or may not take effect",
                                lightcone::toText(m_run->plan().settings.client().patience));
         }
         if (const auto* refusal = node::payloadIf<node::Refusal>(event.payload.get())) {
             return refusal->reason;
         }
         if (const auto* redirect = node::payloadIf<node::Redirect>(event.payload.get())) {
-            return redirect->to ? "it is for " + m_trace->about().nameOf(redirect->to) + " to do"
-                                : std::string("it is for another node to do");
+            return redirect->to
+                ? "the request was redirected to " + m_trace->about().nameOf(redirect->to)
+                : std::string("the request was redirected to another node");
         }
         return describe::brief(event.payload->describe(), m_trace->about().names());
     }

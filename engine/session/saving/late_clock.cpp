@@ -75,7 +75,7 @@ std::string correctLateClocks(Recording& file)
             const_cast<trace::Event&>(event).at = Instant(newest - zero);
         });
     file.savedHash.reset();
-    auto note = fmt::format("The clock of {} was {} behind: its first events were moved",
+    auto note = fmt::format("The clock of {} was {} behind, so its first events were shifted",
                             trace.about().nameOf(first.node), toText(lag));
     trace.annotations().put(trace::Annotation{EventId(1), {}, note});
     return note;

@@ -31,8 +31,7 @@ Agreement agreementOf(const scenario::parser::PlanPtr& plan, const SavedMarks& m
         while (simulation.run().last() < event && simulation.advance()) { }
         if (simulation.run().last() < event || fingerprintOf(trace, same, event) != print) {
             return {plan, same,
-                    fmt::format("this run differs from the saved one from an event between #{} "
-                                "({}) and #{} on",
+                    fmt::format("this run diverges from the saved run between #{} ({}) and #{}",
                                 same.value + 1, toText(same ? trace[same].at : Instant{}),
                                 event.value)};
         }
@@ -240,7 +239,7 @@ Result<scenario::parser::PlanPtr> realigned(Result<scenario::parser::PlanPtr> pr
         return again.error();
     }
     auto result = std::make_shared<scenario::parser::Plan>(**again);
-    result->notice = difference + "; what was done by hand happens at the corresponding steps";
+    result->notice = difference + "; manual actions are applied at the corresponding steps";
     return scenario::parser::PlanPtr(std::move(result));
 }
 

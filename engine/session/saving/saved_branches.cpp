@@ -105,9 +105,8 @@ Result<void> runToSavedEnd(RestoredBranch& branch, const RestoredBranch* parent,
             break;
         }
         if (fillsTheMemory(before, run.last())) {
-            branch.notice =
-                fmt::format("the branch '{}' ends early, at event {}: it fills the memory",
-                            branch.saved.name, run.last().value);
+            branch.notice = fmt::format("the branch '{}' ends early, at event {}: out of memory",
+                                        branch.saved.name, run.last().value);
             break;
         }
         if (steps % 4096 == 0) {

@@ -36,7 +36,7 @@ Result<void> SourceView::write(const std::string& path, const Progress& progress
 
 Result<Source::Fork> Source::fork(EventId, const std::string&, const std::string&) const
 {
-    return fail("this run cannot be forked");
+    return fail("this run cannot be branched");
 }
 
 } // namespace lightcone::session

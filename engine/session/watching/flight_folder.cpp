@@ -86,7 +86,7 @@ Result<void> makeOwnFolder(const std::filesystem::path& path)
             return made;
         }
     }
-    return ::mkdir(path.c_str(), S_IRWXU) == -1 ? flightRefusal("make the directory", path, errno)
+    return ::mkdir(path.c_str(), S_IRWXU) == -1 ? flightRefusal("create the directory", path, errno)
                                                 : Result<void>();
 }
 

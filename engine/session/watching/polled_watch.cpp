@@ -19,7 +19,7 @@ struct PolledView final : SourceView
     }
     [[nodiscard]] Result<std::string> scenario() const override
     {
-        return fail("a live run cannot be repeated, so it has no scenario");
+        return fail("a live run cannot be reproduced, so it has no scenario");
     }
 };
 

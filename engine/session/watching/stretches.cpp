@@ -120,7 +120,7 @@ void Stretches::fire(const Result<EventId>& event)
             return;
         }
         m_status.problem = fmt::format(
-            "The trigger is off after {} files: set it again to keep more", mostTriggered);
+            "The trigger is off after {} files: set it again to save more", mostTriggered);
     }
     m_query.reset();
     arm();
@@ -206,7 +206,7 @@ void Stretches::collect()
         m_status.kept.push_back(m_file);
     } else {
         m_status.problem =
-            "The events around the trigger cannot be kept: " + written.error().text();
+            "The events around the trigger cannot be saved: " + written.error().text();
     }
     m_status.keeping.clear();
 }

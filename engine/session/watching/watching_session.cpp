@@ -38,9 +38,8 @@ public:
                 return parsed.error();
             }
             if (parsed->asksPastStates()) {
-                return fail(
-                    "a trigger can ask about events and present states, but not about states "
-                    "at earlier events");
+                return fail("a trigger can refer to events and current states, but not to states "
+                            "at earlier events");
             }
             query = std::move(*parsed);
         }

@@ -120,11 +120,11 @@ std::optional<End> readEnd(const Block& block)
 std::optional<std::string> refusal(BytesView file)
 {
     if (file.substr(0, fileMark.size()) != fileMark.substr(0, file.size()) || file.empty()) {
-        return "is not a Lightcone file: its first bytes are not those of one";
+        return "is not a Lightcone file: it does not begin with the Lightcone signature";
     }
     if (file.size() < preambleSize) {
-        return fmt::format("ends at byte {}, within its first {}: nothing can be read", file.size(),
-                           preambleSize);
+        return fmt::format("ends at byte {}, inside its {}-byte header: nothing can be read",
+                           file.size(), preambleSize);
     }
     ByteReader reader(file.substr(fileMark.size(), preambleSize - fileMark.size()));
     const auto version = static_cast<std::uint16_t>(reader.byte() | reader.byte() << 8);
@@ -133,7 +133,7 @@ std::optional<std::string> refusal(BytesView file)
         return "is damaged at byte 8, in its version: nothing can be read";
     }
     if (version == 0 || version > fileVersion) {
-        return fmt::format("has format version {}, this build reads versions up to {}", version,
+        return fmt::format("has format version {}, but this build reads versions up to {}", version,
                            fileVersion);
     }
     return std::nullopt;
@@ -394,18 +394,17 @@ private:
             return std::nullopt;
         }
         if (m_scan.holes.empty() && !m_scan.ended) {
-            return fmt::format("The file was not written to its end: it goes up to event {}.",
-                               grouped(size));
+            return fmt::format("The file is incomplete: it ends at event {}.", grouped(size));
         }
         if (m_scan.holes.empty()) {
-            return fmt::format("The file says that it has {} events but has {}.",
+            return fmt::format("The file's event count is {}, but it contains {}.",
                                grouped(total.value_or(0)), grouped(size));
         }
         const auto& hole = m_scan.holes.front();
         const auto where = hole.fileEnds
-            ? fmt::format("The file ends too early, in the part that begins at byte {}",
+            ? fmt::format("The file is truncated in the block that begins at byte {}",
                           grouped(hole.offset))
-            : fmt::format("The file is damaged in the part that begins at byte {}",
+            : fmt::format("The file is damaged in the block that begins at byte {}",
                           grouped(hole.offset));
         return where + ": " + lost(size, total, whole) + ".";
     }
@@ -419,7 +418,7 @@ private:
         } else if (!total) {
             parts.push_back(size == 0
                                 ? std::string("all its events are lost")
-                                : fmt::format("what came after event {} is lost", grouped(size)));
+                                : fmt::format("everything after event {} is lost", grouped(size)));
         }
         auto continued = continuations();
         for (const auto& hole : m_scan.holes) {
@@ -436,9 +435,9 @@ private:
             } else if (hole.header->kind == BlockKind::Annotations) {
                 parts.emplace_back("the notes and arrows are lost");
             } else if (hole.header->kind == BlockKind::Reasons) {
-                parts.emplace_back("the reasons of refusals are lost");
+                parts.emplace_back("the reasons for refusals are lost");
             } else if (hole.header->kind == BlockKind::Marks) {
-                parts.emplace_back("what the nodes waited for is lost");
+                parts.emplace_back("the records of what the nodes waited for are lost");
             } else if (hole.header->kind == BlockKind::Rules) {
                 parts.emplace_back("the rules that steps followed are lost");
             } else if (hole.header->kind == BlockKind::Losses) {
@@ -524,7 +523,7 @@ Result<Opened> openLightcone(const std::string& path, const Progress& progress)
         return Error{*why, path};
     }
     if (source->size > largestFile) {
-        return Error{fmt::format("has {} bytes, but a recorded run has at most {} GiB",
+        return Error{fmt::format("has {} bytes, but a trace file can have at most {} GiB",
                                  grouped(source->size), largestFile >> 30U),
                      path};
     }
@@ -535,7 +534,7 @@ Result<Opened> openLightcone(const std::string& path, const Progress& progress)
         }
         return readLightcone(std::move(*bytes), path, progress);
     } catch (const std::bad_alloc&) {
-        return Error{"does not fit into the memory", path};
+        return Error{"does not fit in memory", path};
     }
 }
 

@@ -122,7 +122,7 @@ private:
             // A message is shown where it ends, if that is part of the excerpt.
             const auto end = m_index.endOf(id);
             if (!end || end > m_excerpt->last) {
-                arrow(event.node, "-)", event.peer, m_wording.brief(event) + " (under way)");
+                arrow(event.node, "-)", event.peer, m_wording.brief(event) + " (in flight)");
             }
             return;
         }

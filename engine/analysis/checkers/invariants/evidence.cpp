@@ -137,8 +137,8 @@ std::vector<Check> Evidence::weigh(std::vector<Check> checks) const
             examined += countOf(name);
         }
         const auto lacking = rule.applies
-            ? fmt::format("the run has none of these: {}", fmt::join(rule.events, ", "))
-            : "it does not apply with these settings";
+            ? fmt::format("the run contains none of these events: {}", fmt::join(rule.events, ", "))
+            : "the invariant does not apply with these settings";
         check.verdict = Verdict::holds(examined, lacking).on(check.card.name);
     }
     return checks;

@@ -151,7 +151,7 @@ Result<std::vector<JudgedPart>> partsOf(const History& history, Model model)
         const auto& operation = history.operations()[place];
         if (!knows(model, operation.action)) {
             return fail("expected an operation that the model " + std::string(nameOf(model))
-                            + " knows (" + std::string(actionsOf(model)) + "), found "
+                            + " supports (" + std::string(actionsOf(model)) + "), found "
                             + operation.name.str(),
                         operation.line);
         }
@@ -266,9 +266,9 @@ std::optional<std::string> whyNothingToJudge(const History& history)
     const auto& operations = history.operations();
     if (operations.empty()) {
         const auto others = history.marks().size();
-        return "expected operations of clients, found "
+        return "expected client operations, found "
             + (others == 0 ? std::string("none")
-                           : "only " + std::to_string(others) + " of the nemesis");
+                           : "only " + std::to_string(others) + " from the nemesis");
     }
     const auto count = [&](Ending ending) {
         return std::ranges::count(operations, ending, &Operation::ending);
@@ -276,8 +276,8 @@ std::optional<std::string> whyNothingToJudge(const History& history)
     if (count(Ending::Ok) > 0) {
         return std::nullopt;
     }
-    return "expected an operation that was answered, found " + std::to_string(operations.size())
-        + " without an answer or refused: there is nothing to judge";
+    return "expected at least one completed operation, found " + std::to_string(operations.size())
+        + " that failed or got no response: there is nothing to check";
 }
 
 bool saysWhatItHeld(const History& history)

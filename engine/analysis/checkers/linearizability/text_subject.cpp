@@ -121,13 +121,13 @@ Result<std::unique_ptr<Subject>> textSubject(const History& history, const Place
         }
         const bool isList = isListDatum(operation.value);
         if (!isList && !isTextDatum(operation.value)) {
-            return fail("expected a text or a list in a history with :append, found "
+            return fail("expected a string or a list in a history with :append, found "
                             + operation.value->str(),
                         operation.line);
         }
         kind = kind == nullptr ? &operation : kind;
         if (isList != isListDatum(kind->value)) {
-            return fail("expected a " + std::string(isList ? "text" : "list") + ", as at line "
+            return fail("expected a " + std::string(isList ? "string" : "list") + ", as at line "
                             + std::to_string(kind->line) + ", found " + operation.value->str(),
                         operation.line);
         }

@@ -7,17 +7,17 @@ namespace lightcone::analysis::checkers::raft {
 namespace {
 
 constexpr std::array<RuleCard, ruleCount> ruleCards{{
-    {"One leader a term", "No two nodes lead in the same term.", "Raft §5.2, figure 3",
+    {"One leader a term", "No two nodes are leader in the same term.", "Raft §5.2, figure 3",
      "nothing that was read says who led in which term"},
-    {"One vote a term", "A node gives its vote of a term to one candidate at most.", "Raft §5.2",
+    {"One vote a term", "A node votes for at most one candidate in each term.", "Raft §5.2",
      "nothing that was read says who voted for whom in which term"},
-    {"No term falls", "A node's term only ever rises.", "Raft §5.1, figure 2",
+    {"No term falls", "A node's term never decreases.", "Raft §5.1, figure 2",
      "no node's own term was read twice"},
     {"No vote for an older log",
      "A node refuses a candidate whose log ends in an earlier term than its own, or in the same "
      "term at a lower index.",
      "Raft §5.4.1", "for no vote are the ends of both logs known"},
-    {"No commit index falls", "While a node runs, its commit index only ever rises.",
+    {"No commit index falls", "A node's commit index never decreases, except across a restart.",
      "Raft §5.3, figure 2", "no node states its commit index twice between two starts"},
 }};
 

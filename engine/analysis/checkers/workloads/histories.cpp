@@ -69,7 +69,7 @@ Result<JudgedHistory> judgeOperations(const JudgedWorkload& workload,
     if (answered == 0) {
         return fail(operations.empty()
                         ? "expected a history with operations, found none"
-                        : "expected a history with an answered operation, found none");
+                        : "expected a history with at least one completed operation, found none");
     }
     JudgedHistory judged{std::string(workload.name)};
     const bool ofNodes = names.given.empty();
@@ -200,16 +200,17 @@ std::vector<std::string> JudgedHistory::sentencesOnModels() const
     std::vector<std::string> sentences;
     if (assumed) {
         sentences.emplace_back(
-            "assumed: the model strict-serializable; check --consistency-models names another");
+            "assuming strict-serializable; choose another model with check --consistency-models");
     }
     if (isolation && verdict.holding == Isolation::None) {
-        sentences.emplace_back("no model is known to hold");
+        sentences.emplace_back("no consistency model is known to hold");
     } else if (isolation) {
         const auto names = nameOf(verdict.holding);
         sentences.push_back(fmt::format(
             "the strongest {}{}: {}",
             names.find(',') == std::string::npos ? "model that holds" : "models that hold",
-            workload == "txn-list-append" ? "" : ", as far as registers show", names));
+            workload == "txn-list-append" ? "" : ", as far as a register workload can show",
+            names));
     }
     return sentences;
 }
@@ -228,7 +229,7 @@ Result<JudgedHistory> judgeHistory(std::string_view text, const HistoryOptions& 
         return known.error();
     }
     if (*name == linearizableWorkload) {
-        return fail("expected a history that needs no search for an order");
+        return fail("expected a history that needs no linearizability search");
     }
     auto file = readHistoryFile(text, *name);
     auto judged = file ? judgeOperations(**known, file->operations, file->names, options.isolation)

@@ -2,6 +2,7 @@
 #include "engine/analysis/checkers/workloads/exact_json.h"
 #include "engine/analysis/checkers/workloads/judge.h"
 #include "engine/analysis/checkers/workloads/kafka.h"
+#include "engine/language/plural.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -179,8 +180,9 @@ public:
     [[nodiscard]] WorkloadResult verdict() const override
     {
         return verdictOf([&] { return judge(m_history, isolation()); },
-                         fmt::format("{} transactions on {} keys were judged as {}",
-                                     m_history.size(), m_history.keys().size(),
+                         fmt::format("checked {} on {} against {}",
+                                     language::counted(m_history.size(), "transaction"),
+                                     language::counted(m_history.keys().size(), "key"),
                                      checkers::nameOf(isolation())));
     }
 
@@ -279,10 +281,12 @@ public:
 
     [[nodiscard]] WorkloadResult verdict() const override
     {
+        const auto polls =
+            std::ranges::count(m_history, LogOperation::Kind::Poll, &LogOperation::kind);
         return verdictOf([&] { return judge(m_history); },
-                         fmt::format("{} sends were compared with {} polls", m_sent.size(),
-                                     std::ranges::count(m_history, LogOperation::Kind::Poll,
-                                                        &LogOperation::kind)));
+                         fmt::format("checked {} against {}",
+                                     language::counted(m_sent.size(), "send"),
+                                     language::counted(polls, "poll")));
     }
 
 private:

@@ -2,6 +2,7 @@
 #include "engine/analysis/checkers/transactions/anomaly.h"
 #include "engine/analysis/checkers/workloads/exact_json.h"
 #include "engine/analysis/checkers/workloads/judge.h"
+#include "engine/language/plural.h"
 #include "engine/trace/parsed_number.h"
 
 #include <algorithm>
@@ -46,7 +47,7 @@ public:
 
     [[nodiscard]] std::vector<InvariantCard> rules() const override
     {
-        return {{"the answer is the question", "echo_ok has the value that was sent.", {}}};
+        return {{"the answer is the question", "echo_ok returns the value that was sent.", {}}};
     }
 
     void ended(const WorkloadOperation& operation) override
@@ -72,7 +73,8 @@ public:
     [[nodiscard]] WorkloadResult verdict() const override
     {
         return {.breaches = breaches(),
-                .summary = fmt::format("{} answers were compared", m_count),
+                .summary =
+                    language::counted(m_count, "response was", "responses were") + " checked",
                 .examined = {{rules().front().name, m_count}}};
     }
 
@@ -87,7 +89,7 @@ public:
 
     [[nodiscard]] std::vector<InvariantCard> rules() const override
     {
-        return {{"no id comes twice", "All ids of a run are different.", {}}};
+        return {{"no id comes twice", "All IDs generated in a run are unique.", {}}};
     }
 
     void ended(const WorkloadOperation& operation) override
@@ -112,7 +114,7 @@ public:
     [[nodiscard]] WorkloadResult verdict() const override
     {
         return {.breaches = breaches(),
-                .summary = fmt::format("{} different ids", m_ids.size()),
+                .summary = language::counted(m_ids.size(), "unique ID"),
                 .examined = {{rules().front().name, m_ids.size() > 1 ? m_ids.size() : 0}}};
     }
 
@@ -136,10 +138,10 @@ public:
     [[nodiscard]] std::vector<InvariantCard> rules() const override
     {
         return {{std::string(lostValueRule),
-                 "What a node has acknowledged, or a client has read, is in the last read of every "
-                 "node.",
+                 "Every value that a node has acknowledged or a client has read appears in the "
+                 "final read of every node.",
                  {}},
-                {std::string(invented), "A read has only values that clients have sent.", {}}};
+                {std::string(invented), "A read returns only values that clients have sent.", {}}};
     }
 
     void begun(const WorkloadOperation& operation) override
@@ -198,9 +200,9 @@ public:
         }
         std::ranges::stable_sort(verdict.breaches.begin() + firstLoss, verdict.breaches.end(), {},
                                  &Verdict::event);
-        verdict.summary = fmt::format("{} {} looked for in the last read of {} node{}", count,
-                                      count == 1 ? "value was" : "values were", m_last.size(),
-                                      m_last.size() == 1 ? "" : "s");
+        verdict.summary = fmt::format("{} checked against the final read of {}",
+                                      language::counted(count, "value was", "values were"),
+                                      language::counted(m_last.size(), "node"));
         verdict.examined = {{std::string(lostValueRule), count * m_last.size()},
                             {std::string(invented), m_readCount}};
         if (m_twice) {
@@ -293,8 +295,8 @@ public:
     [[nodiscard]] std::vector<InvariantCard> rules() const override
     {
         return {{std::string(lostAdditionRule),
-                 "The last read of every node is the sum of all acknowledged additions, with or "
-                 "without those whose end is unknown.",
+                 "The final read of every node equals the sum of all acknowledged additions, plus "
+                 "any of the additions whose outcome is unknown.",
                  {}}};
     }
 
@@ -348,8 +350,9 @@ public:
                         .on(lostAdditionRule));
             }
         }
-        verdict.summary = fmt::format("{} additions were compared with the last read of {} nodes",
-                                      m_count, m_last.size());
+        verdict.summary = fmt::format("{} checked against the final read of {}",
+                                      language::counted(m_count, "addition was", "additions were"),
+                                      language::counted(m_last.size(), "node"));
         verdict.examined[std::string(lostAdditionRule)] = m_last.size();
         return verdict;
     }
@@ -369,8 +372,8 @@ public:
     [[nodiscard]] std::vector<InvariantCard> rules() const override
     {
         return {{std::string(linearizable),
-                 "There is an order of all operations on a key that explains every answer, and in "
-                 "which each operation lies between its request and its answer.",
+                 "The operations on each key can be put in one order that explains every response, "
+                 "and in which each operation takes effect between its request and its response.",
                  "Herlihy and Wing 1990"}};
     }
 
@@ -437,8 +440,9 @@ public:
                     Verdict::broken(sentence(m_history, key), event).on(linearizable));
             }
         }
-        verdict.summary = fmt::format("{} operations on {} keys were put in order",
-                                      m_history.operations().size(), judged->keys.size());
+        verdict.summary = fmt::format("checked {} on {} for linearizability",
+                                      language::counted(m_history.operations().size(), "operation"),
+                                      language::counted(judged->keys.size(), "key"));
         verdict.examined[std::string(linearizable)] =
             saysWhatItHeld(m_history) ? m_history.operations().size() : 0;
         return verdict;
@@ -496,8 +500,9 @@ std::optional<StableLatencies> quantilesOf(std::vector<std::int64_t> millisecond
 
 InvariantCard WorkloadJudge::formCard()
 {
-    return {
-        std::string(formRule), "Answers have the type and the fields that the workload names.", {}};
+    return {std::string(formRule),
+            "Responses have the type and the fields that the workload specifies.",
+            {}};
 }
 
 void WorkloadJudge::breach(std::string_view rule, EventId event, std::string text)
@@ -523,7 +528,7 @@ Result<const JudgedWorkload*> judgedWorkload(std::string_view name)
         }
         names.push_back(each.name);
     }
-    return fail(fmt::format("the workload {} is not known: expected one of {}", briefly(name),
+    return fail(fmt::format("unknown workload {}: expected one of {}", briefly(name),
                             fmt::join(names, ", ")));
 }
 

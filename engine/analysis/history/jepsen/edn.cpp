@@ -233,7 +233,7 @@ Result<std::optional<Value>> Reader::readNext()
         return std::optional<Value>();
     }
     if (m_place.ended) {
-        return wrong(fmt::format("expected nothing after the history's end, {}", found()));
+        return wrong(fmt::format("expected nothing after the end of the history, {}", found()));
     }
     auto value = read(0);
     if (!value) {
@@ -245,7 +245,7 @@ Result<std::optional<Value>> Reader::readNext()
 Result<Value> Reader::read(int depth)
 {
     if (depth > mostDepth) {
-        return wrong(fmt::format("expected values at most {} deep", mostDepth));
+        return wrong(fmt::format("expected values nested at most {} levels deep", mostDepth));
     }
     const auto more = skip(depth);
     if (!more) {
@@ -342,10 +342,9 @@ Result<Value> Reader::readSequence(Kind kind, char close, int depth)
             return more.error();
         }
         if (!*more) {
-            return wrong(
-                fmt::format("expected '{}' for the one opened at line {}, column {}, found the "
-                            "end of the text",
-                            close, value.line, value.column));
+            return wrong(fmt::format("expected '{}' to close the bracket at line {}, column {}, "
+                                     "found the end of the text",
+                                     close, value.line, value.column));
         }
         if (peek() == close) {
             break;

@@ -127,8 +127,7 @@ Result<void> Reader::readEscape(std::string& out)
             : std::nullopt;
     }
     if (!point || (*point >= 0xD800U && *point < 0xE000U)) {
-        return wrong(
-            fmt::format("expected a character's four hexadecimal digits after '\\u', {}", found()));
+        return wrong(fmt::format("expected four hexadecimal digits after '\\u', {}", found()));
     }
     describe::appendUtf8(out, *point);
     return {};
@@ -164,10 +163,9 @@ Result<Value> Reader::readText()
         }
     }
     if (atEnd()) {
-        return wrong(
-            fmt::format("expected '\"' for the text that began at line {}, column {}, found the "
-                        "end of the text",
-                        value.line, value.column));
+        return wrong(fmt::format(
+            "expected '\"' to close the string at line {}, column {}, found the end of the text",
+            value.line, value.column));
     }
     take();
     return value;

@@ -209,13 +209,13 @@ Result<void> JepsenKeys::settle(History& history) const
             join(operation, looks);
         } else if (isPair(looks.asked) && isPair(looks.answered)
                    && operation.key != *operation.found) {
-            return fail("expected an answer about the key " + operation.key.str()
-                            + ", for which line " + std::to_string(operation.line)
-                            + " asked, found one about " + operation.found->str(),
+            return fail("expected a response for the key " + operation.key.str() + ", which line "
+                            + std::to_string(operation.line) + " requested, found one for "
+                            + operation.found->str(),
                         operation.lineEnded);
         } else if (!takeKey(operation, looks) && !saysNothing(operation)) {
-            return fail("expected [key value] as the :value of this operation, because others of "
-                        "the history have keys, found "
+            return fail("expected [key value] as the :value of this operation, because other "
+                        "operations in the history have keys, found "
                             + (operation.value ? operation.value->str() : "nil"),
                         operation.line, looks.column);
         }

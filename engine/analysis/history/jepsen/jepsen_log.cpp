@@ -143,7 +143,7 @@ Result<std::optional<Value>> JepsenLog::next()
             auto field = fields.next();
             if (!field && logged->type == "ok" && !nemesis && map.find("f") != nullptr
                 && tellsValues(actionOf(map.find("f")->text))) {
-                return fail("expected a value in EDN as the answer of this operation", m_line);
+                return fail("expected an EDN value as the result of this operation", m_line);
             }
             if (!field || !*field) {
                 break;

@@ -130,7 +130,7 @@ Result<void> JepsenOperation::checkAnswer(const JepsenEntry& completion) const
     const auto f = invocation.word("f");
     const auto wrong = [&](std::string_view member, const Value& asked, const Value& answered) {
         return misfit(invocation, completion,
-                      fmt::format("the answer to :{} {}{}", f, member, excerptOf(asked)),
+                      fmt::format("the response to :{} {}{}", f, member, excerptOf(asked)),
                       std::string(member) + excerptOf(answered));
     };
     const auto* askedKey = invocation.map.find("key");
@@ -160,8 +160,9 @@ JepsenPairing::Paired JepsenPairing::take(JepsenEntry& entry)
             process.retiredAt);
     }
     if (entry.type == Invoke && process.open) {
-        return wrong("process {} begins an operation while the one of line {} is under way",
-                     process.open->invocation.map.line);
+        return wrong(
+            "process {} begins an operation while its operation at line {} is still pending",
+            process.open->invocation.map.line);
     }
     if (entry.type == Ok || entry.type == Fail) {
         if (!process.open) {
@@ -170,7 +171,7 @@ JepsenPairing::Paired JepsenPairing::take(JepsenEntry& entry)
         const auto& invocation = process.open->invocation;
         const auto asked = invocation.word("f");
         if (const auto f = entry.word("f"); f != asked && !f.empty() && !asked.empty()) {
-            return misfit(invocation, entry, fmt::format("the end of :{}", asked),
+            return misfit(invocation, entry, fmt::format("the completion of :{}", asked),
                           fmt::format(":{}", f));
         }
     }

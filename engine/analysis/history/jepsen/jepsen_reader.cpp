@@ -98,7 +98,7 @@ private:
         }
         if (process.kind == Kind::Integer || process.kind == Kind::Nil) {
             const std::string what = process.kind == Kind::Nil ? "or name" : "from 0";
-            return fail("expected a process's number " + what + ", found " + entry.process,
+            return fail("expected a process number " + what + ", found " + entry.process,
                         process.line, process.column);
         }
         if (entry.isOfNemesis()) {

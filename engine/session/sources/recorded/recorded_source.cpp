@@ -42,20 +42,19 @@ Result<scenario::parser::PlanPtr> planOfRecorded(const std::string& text,
                                                  scenario::parser::Protocols known)
 {
     if (text.empty()) {
-        return fail("this recorded run was not simulated, so it cannot continue");
+        return fail("this trace was not simulated, so it cannot be continued");
     }
     auto parsed = scenario::parser::parseScenario(text);
     if (!parsed) {
-        return fail("this is a recorded run whose scenario cannot be read: "
-                    + parsed.error().text());
+        return fail("the scenario of this trace cannot be read: " + parsed.error().text());
     }
     if (scenario::parser::isRealSystem(*parsed)
         && node::findProtocol(parsed->cluster.protocol) == nullptr) {
-        return fail("this run was recorded from a real system, so it cannot continue");
+        return fail("this trace was recorded from a real system, so it cannot be continued");
     }
     auto plan = prepare(std::move(*parsed), {}, known);
     if (!plan) {
-        return fail("this recorded run cannot continue in this build: " + plan.error().text());
+        return fail("this trace cannot be continued in this build: " + plan.error().text());
     }
     return plan;
 }
@@ -87,9 +86,10 @@ Result<std::unique_ptr<Simulation>> repeatWithPlan(const trace::Trace& recorded,
         }
     }
     if (compared < recorded.size() || theirs.value() != ours.value()) {
-        return fail(fmt::format("this build does not repeat the recorded run: it differs at event "
-                                "{}; save it as a scenario to run the same story in this build",
-                                compared + (theirs.value() == ours.value() ? 1 : 0)));
+        return fail(
+            fmt::format("this build does not reproduce the trace: it diverges at event {}; save "
+                        "the trace as a scenario to run the same actions in this build",
+                        compared + (theirs.value() == ours.value() ? 1 : 0)));
     }
     auto& notes = simulation->trace()->annotations();
     for (const auto& each : notes.upTo(simulation->run().last())) {

@@ -22,10 +22,10 @@ Result<void> SimulatedSource::runAhead(const Progress& progress)
     for (auto before = last(); !isOver() && m_simulation->advance(); before = last()) {
         m_simulation->answered();
         if (fillsTheMemory(before, last())) {
-            return fail("it fills the memory");
+            return fail("the run is out of memory");
         }
         if (progress.cancelled()) {
-            return fail("it was cancelled");
+            return fail("the run was cancelled");
         }
     }
     return {};

@@ -117,8 +117,7 @@ bool SimulatedSource::step(Playback& playback, Instant limit)
     if (last() == before) {
         // A line without an event can only end the scenario.
     } else if (fillsTheMemory(before, last())) {
-        stop(playback, Kind::Stopped,
-             fmt::format("a run of {} events fills the memory", last().value));
+        stop(playback, Kind::Stopped, fmt::format("out of memory after {} events", last().value));
     } else if (asks()) {
         stop(playback, Kind::WaitingForAnswer);
     } else if (playback.goal().kind == Goal::Kind::NextText && reachedText(before)) {
@@ -179,8 +178,7 @@ std::optional<std::string> SimulatedSource::whyNotAt(const UserAct& act, EventId
     const auto planned = readAct(run().plan(), act.line);
     const auto why = !planned ? planned.error().message
         : at < m_inherited.prior.end
-        ? "that part ran on real nodes; continue the live run as a "
-          "simulation instead"
+        ? "this part of the run used real nodes; continue the live run as a simulation instead"
         : m_simulation->view().runAt(std::min(at, last()))->whyNot(*planned);
     return why ? std::optional("Cannot " + act.name + " there: " + *why) : std::nullopt;
 }

@@ -36,7 +36,7 @@ struct SimulatedView final : SourceView
     [[nodiscard]] Result<std::string> scenario() const override
     {
         if (prior.states) {
-            return fail("it began as a live run, which no scenario can repeat");
+            return fail("the run began as a live run, so no scenario can reproduce it");
         }
         return {boost::system::in_place_value, scenarioOf(*plan, simulation)};
     }

@@ -131,15 +131,16 @@ std::string Wording::aboutMessage(const Event& event) const
     case Kind::Deliver:
         return fmt::format("receives {} from {}", what, peer);
     case Kind::Drop:
-        return hasUnknownFate(event) ? fmt::format("{} to {} may have arrived", what, peer)
-                                     : fmt::format("{} to {} dies: {}", what, peer, detail(event));
+        return hasUnknownFate(event)
+            ? fmt::format("{} to {} may have arrived", what, peer)
+            : fmt::format("{} to {} is dropped: {}", what, peer, detail(event));
     case Kind::Duplicate:
-        return fmt::format("{} to {} is doubled", what, peer);
+        return fmt::format("{} to {} is duplicated", what, peer);
     case Kind::Request:
         return fmt::format("asks {}: {}", peer, what);
     default:
         return what.empty() ? fmt::format("operation ends: {}", detail(event))
-                            : fmt::format("hears from {}: {} ({})", peer, what, detail(event));
+                            : fmt::format("response from {}: {} ({})", peer, what, detail(event));
     }
 }
 
@@ -151,27 +152,31 @@ std::string Wording::aboutWorld(const Event& event) const
     case Kind::Cut:
         return fmt::format("link to {} is cut{}", name(event.peer), oneWay ? " one way" : "");
     case Kind::Heal:
-        return fmt::format("link to {} carries again{}", name(event.peer),
-                           oneWay ? " one way" : "");
+        return fmt::format("link to {} is healed{}", name(event.peer), oneWay ? " one way" : "");
     case Kind::Rule:
-        return fmt::format("rule {}: {}", detail(event), what);
+        return fmt::format("rule {}: {}", event.detail == 1 ? "added" : "removed", what);
     case Kind::Link:
         return fmt::format("link to {} changes: {}", name(event.peer), what);
     case Kind::Clock:
         return fmt::format("clock changes: {}", what);
     case Kind::Cpu:
-        return fmt::format("processor changes: {}", what);
+        return fmt::format("CPU changes: {}", what);
     case Kind::Disk:
         return fmt::format("disk changes: {}", what);
     case Kind::Expect:
-        return fmt::format("expectation {}: {}", detail(event), what);
+        // Exports keep the words of detail(), because importers read them back.
+        return fmt::format("expectation {}: {}",
+                           event.detail == notJudged ? "not checked"
+                               : event.detail == 1   ? "passed"
+                                                     : "failed",
+                           what);
     case Kind::Violation:
-        return fmt::format("breaks {}: {}", tag(event), what);
+        return fmt::format("violates {}: {}", tag(event), what);
     case Kind::Gap:
         return fmt::format("events are missing here: {}", what);
     default:
         return isNotJudged(event)
-            ? fmt::format("not judged from here on: {} ({})", tag(event), what)
+            ? fmt::format("not checked from here on: {} ({})", tag(event), what)
             : what; // Note, Act, Say, Ask
     }
 }
@@ -188,9 +193,9 @@ std::string Wording::sentence(const Event& event) const
     case Kind::Pause:
         return "is paused";
     case Kind::Resume:
-        return "goes on";
+        return "resumes";
     case Kind::Timer:
-        return fmt::format("{} runs out", tag(event));
+        return fmt::format("{} expires", tag(event));
     case Kind::Write:
         return fmt::format("writes {}", brief(event));
     case Kind::Sync:

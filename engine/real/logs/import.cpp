@@ -91,7 +91,7 @@ Error refusalOf(std::span<const Input> inputs)
     }
     const auto format = unreadableFormatOf(*input);
     return Error{fmt::format("expected a log, a history or a trace, but this is {}{}{}",
-                             format.title.empty() ? "another file" : format.title,
+                             format.title.empty() ? "a different kind of file" : format.title,
                              format.advice.empty() ? "" : ": ", format.advice),
                  input->name};
 }

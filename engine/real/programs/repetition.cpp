@@ -69,8 +69,8 @@ Result<void> Repetition::collect()
             output.lines.push_back({*line, messageOrEmpty(*line)});
         }
         if (output.bytes > mostUnmatched || process->writesTooLong()) {
-            return fail(
-                fmt::format("{} writes far more than the first time", cluster.nameOf(node)));
+            return fail(fmt::format("{} writes far more output than in the first run",
+                                    cluster.nameOf(node)));
         }
     }
     return {};
@@ -158,7 +158,7 @@ Result<bool> Repetition::advance(Duration slice)
         ++m_next;
         const bool same = m_host->repeat(input) && m_host->world().last() == input.last;
         if (!same || m_host->world().over()) {
-            return fail(cluster.problem().value_or("it has taken another course"));
+            return fail(cluster.problem().value_or("the replay diverged from the first run"));
         }
     }
     if (awaitsNotes()) {

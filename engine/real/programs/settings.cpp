@@ -117,7 +117,7 @@ Result<Duration> readInterval(const std::string& text)
 Result<double> readAvailability(const std::string& text)
 {
     const auto share = text == "total" ? Result<double>(1.0) : sim::parseChance(text);
-    return share ? share : fail("expected total or a share from 0 to 1, found '" + text + "'");
+    return share ? share : fail("expected total or a fraction from 0 to 1, found '" + text + "'");
 }
 
 Result<std::vector<std::string>> readConsistencyModels(const std::string& text)
@@ -316,17 +316,17 @@ trace::About aboutOf(const Settings& settings)
     card.invariants.push_back(WorkloadJudge::formCard());
     card.invariants.push_back(
         {std::string(WorkloadJudge::answerRule),
-         "Of each type of request at least one succeeds, and all nodes answer in the end.",
+         "At least one request of each type succeeds, and all nodes eventually respond.",
          {}});
     if (settings.load.availability) {
         card.invariants.push_back({std::string(WorkloadJudge::availabilityRule),
-                                   "At least the wanted share of all operations ends well.",
+                                   "At least the required fraction of all operations succeeds.",
                                    {}});
     }
-    card.invariants.push_back(
-        {std::string(programRule),
-         "Every program answers init, writes only messages to stdout, and does not end by itself.",
-         {}});
+    card.invariants.push_back({std::string(programRule),
+                               "Every program responds to init, writes only messages to stdout, "
+                               "and does not exit on its own.",
+                               {}});
     card.requests = requestsOf(*settings.workload);
     return about;
 }

@@ -238,7 +238,7 @@ Result<TlsPtr> loadTls(const TlsFiles& files)
     if (files.authority.empty()) {
         context.set_default_verify_paths(error);
     } else if (context.load_verify_file(files.authority, error)) {
-        return unusable(files.authority, "the certificate of an authority in PEM");
+        return unusable(files.authority, "a CA certificate in PEM");
     }
     if (files.certificate.empty() != files.key.empty()) {
         return fail("a certificate and its key belong together: expected both or neither");

@@ -55,7 +55,7 @@ public:
     {
         auto message = readNodeMessage(body);
         if (kind != FrameKind::Control || !message || !m_connection) {
-            return fail("expected the answer of a control port");
+            return fail("expected a response from a control port");
         }
         if (const auto* terms = std::get_if<Terms>(&*message)) {
             m_answer.terms = *terms;

@@ -54,7 +54,7 @@ Result<std::vector<MemberAddress>> readMembers(TomlTable& root)
         }
         member.name = (*name)->value;
         if (std::ranges::find(members, member.name, &MemberAddress::name) != members.end()) {
-            return table.wrong(**name, "there are two members '" + member.name + "'");
+            return table.wrong(**name, "duplicate member name '" + member.name + "'");
         }
         auto peer = addressIn(table, "peer");
         auto control = addressIn(table, "control");

@@ -49,7 +49,7 @@ Result<void> writeNew(const fs::path& path, const std::string& text, Secrecy sec
     const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
                             secrecy == Secrecy::Secret ? 0600 : 0644);
     if (file < 0) {
-        return failed("cannot make the file");
+        return failed("cannot create the file");
     }
     std::string_view rest = text;
     while (!rest.empty()) {
@@ -145,7 +145,7 @@ Result<void> makePrivateFolder(const fs::path& path)
         fs::permissions(path, fs::perms::owner_all, error);
     }
     if (error) {
-        return Error{"cannot make the directory: " + error.message(), path.string()};
+        return Error{"cannot create the directory: " + error.message(), path.string()};
     }
     return {};
 }
@@ -190,7 +190,8 @@ Result<void> ClusterFolders::writeUser(Role role, std::string_view rights) const
     if (auto done = writeProof(*this, {name, role, cluster, {}, clusterId}); !done) {
         return done;
     }
-    const auto text = fmt::format("# Where cluster {} is, for somebody who {}.\n", cluster, rights)
+    const auto text =
+        fmt::format("# Connection settings of cluster {}, for a user who {}.\n", cluster, rights)
         + clusterLines(*this) + proofLines(*this) + memberLines(members);
     return writeNew(root / name / "cluster.toml", text, Secrecy::Open);
 }

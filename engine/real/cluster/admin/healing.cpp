@@ -73,12 +73,12 @@ Result<void> endFaults(Admin& admin, const ClusterHealth& health,
         const auto& why = reasons[admin.controlOf(member.name)];
         if (const auto left = std::ranges::find_if(member.status.faults, isMeant);
             left != member.status.faults.end()) {
-            return fail(fmt::format("'{}' still acts on {}{}", left->line, member.name,
+            return fail(fmt::format("'{}' is still active on {}{}", left->line, member.name,
                                     why.empty() ? "" : ": " + why));
         }
         if (!member.whyDown.empty() && !why.empty()) {
-            return fail(
-                fmt::format("{} has not confirmed the end of its faults: {}", member.name, why));
+            return fail(fmt::format("{} has not confirmed that its faults have ended: {}",
+                                    member.name, why));
         }
     }
     return {};

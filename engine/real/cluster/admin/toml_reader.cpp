@@ -21,9 +21,9 @@ std::string_view nameOf(const toml::node& node)
     case toml::node_type::table:
         return "a table";
     case toml::node_type::array:
-        return "a list";
+        return "an array";
     case toml::node_type::string:
-        return "a text";
+        return "a string";
     case toml::node_type::integer:
     case toml::node_type::floating_point:
         return "a number";
@@ -148,7 +148,7 @@ Result<std::optional<Placed<std::string>>> TomlTable::text(std::string_view key)
     if (value == nullptr) {
         return wrong(
             placed(*node, 0),
-            fmt::format("expected a text in quotes for '{}', found {}", key, nameOf(*node)));
+            fmt::format("expected a quoted string for '{}', found {}", key, nameOf(*node)));
     }
     return std::optional(placed(*node, value->get()));
 }
@@ -246,7 +246,7 @@ Result<void> TomlTable::finish() const
         const auto& begin = key.source().begin;
         return errorAt(begin.line, begin.column,
                        fmt::format("unknown key '{}' {}: expected one of {}", key.str(),
-                                   m_inside->name.empty() ? "of this file" : "of " + m_inside->name,
+                                   m_inside->name.empty() ? "in this file" : "in " + m_inside->name,
                                    known));
     }
     return {};

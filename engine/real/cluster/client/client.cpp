@@ -242,7 +242,7 @@ private:
         if (m_welcome.shapes != exchangedShapes(protocol->card())
             && m_welcome.belongs.exchanged != messageShapes(protocol->card())) {
             return fail("the cluster runs an incompatible build of " + m_welcome.protocol + " ("
-                        + m_welcome.software + "), which has other requests");
+                        + m_welcome.software + "), whose request types differ");
         }
         for (const auto& member : m_welcome.members) {
             if (!member.takesRequests) {
@@ -250,13 +250,13 @@ private:
             }
             const auto address = parseAddress(member.peer);
             if (!address) {
-                return fail("the cluster gives an invalid address for " + member.name + ": "
+                return fail("the cluster reports an invalid address for " + member.name + ": "
                             + address.error().message);
             }
             addServer(member, *address);
         }
         if (m_order.empty()) {
-            return fail("no member of the cluster takes requests");
+            return fail("no member of the cluster accepts requests");
         }
         // Among equal nodes, ask the quickest first. Nodes in tiers may give different answers, so
         // there the first address keeps its place.

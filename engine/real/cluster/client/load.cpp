@@ -32,7 +32,7 @@ Result<void> mismatch(const LoadPlan& plan)
         return fail("expected a duration or a number of operations");
     }
     if (plan.loop != node::Loop::Closed && plan.interval <= Duration::zero()) {
-        return fail("expected an open loop with a rate");
+        return fail("expected a rate for an open-loop load");
     }
     return {};
 }

@@ -75,7 +75,7 @@ void Comeback::begin(Host& host, const Membership& membership)
         m_hasCaughtUp = !m_rejoin;
     }
     if (m_rejoin) {
-        m_log(LogLevel::Warning, "takes no part until it has caught up");
+        m_log(LogLevel::Warning, "not participating until caught up");
         host.beginRejoin(*m_rejoin);
     } else {
         m_mayBoot = true;
@@ -293,7 +293,7 @@ void Comeback::advance()
     if (isOver && storeNews() && keep(node::Footing::Whole)) {
         m_host->endRejoin();
         m_log(LogLevel::Info,
-              footing == node::Footing::Founder ? "the cluster has its data again"
+              footing == node::Footing::Founder ? "the cluster has recovered its data"
                                                 : "has caught up, and takes part");
         onNews();
     }
@@ -347,7 +347,7 @@ void Comeback::stepAside(const std::string& why)
     m_causeAside = why;
     m_whyAside =
         fmt::format("{}, so {}, and acknowledged writes may exist only here", why, twoHistories);
-    m_log(LogLevel::Error, "takes no more part", {{"why", m_whyAside}});
+    m_log(LogLevel::Error, "stopped participating", {{"why", m_whyAside}});
     if (const auto marked = markOutdated(*m_files, m_directory, m_whyAside); !marked) {
         m_whyNotKept = marked.error().text();
     }

@@ -71,7 +71,7 @@ public:
             m_log(LogLevel::Warning, "storage repaired", {{"what", *(*storage)->notice()}});
         }
         (*storage)->onDiscarded = [log = m_log](std::size_t count, const auto& file) {
-            log(file ? LogLevel::Warning : LogLevel::Error, "discards writes from its log",
+            log(file ? LogLevel::Warning : LogLevel::Error, "discarding writes from the log",
                 {{"count", std::to_string(count)},
                  {"copy", file ? *file : "none: " + file.error().text()}});
         };

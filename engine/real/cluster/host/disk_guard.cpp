@@ -161,7 +161,7 @@ void DiskGuard::refuse(const std::string& name, Peer& peer, std::uint64_t boot,
 {
     peer.refusedBoot = boot;
     if (std::exchange(peer.refusal, why) != why) {
-        m_log(LogLevel::Error, "refuses a peer", {{"peer", name}, {"why", why}});
+        m_log(LogLevel::Error, "refusing a peer", {{"peer", name}, {"why", why}});
     }
 }
 
@@ -169,7 +169,7 @@ void DiskGuard::meet(const std::string& name, const Hello& hello)
 {
     m_peers[hello.from] = {hello.belongs.boot};
     if (const auto kept = m_records->meet(hello); !kept) {
-        m_log(LogLevel::Warning, "cannot keep what a peer says about its data",
+        m_log(LogLevel::Warning, "cannot store a peer's data report",
               {{"peer", name}, {"why", kept.error().text()}});
     }
 }
@@ -214,7 +214,8 @@ Result<bool> DiskGuard::hear(const std::string& name, NodeId id, BytesView bytes
         return fail(why);
     }
     if (before != heard.forked) {
-        m_log(LogLevel::Error, "ignores a peer that has worked with another copy of a disk",
+        m_log(LogLevel::Error,
+              "ignoring a peer that has worked with another copy of a data directory",
               {{"peer", name}});
     }
     return false;

@@ -53,10 +53,10 @@ Host::Host(const boost::asio::any_io_executor& executor, HostPlan plan,
         }
         m_alarm = whyNone;
         if (whyNone.empty()) {
-            m_log(LogLevel::Info, "the disk has room again");
+            m_log(LogLevel::Info, "the disk has free space again");
         } else {
             m_log(LogLevel::Error,
-                  "the disk is full: the cluster refuses writes until there is room",
+                  "the disk is full: the cluster refuses writes until space is freed",
                   {{"why", whyNone}});
         }
         if (onAlarm) {
@@ -161,7 +161,7 @@ Instant Host::readClock()
         m_paused = true; // for a checkpoint between the two entries
         append(LifeChanged{LifeChange::Resumed, {}}, m_clock.tick(m_wall));
         m_paused = false;
-        m_log(LogLevel::Info, "stood still", {{"for", toText(gap)}});
+        m_log(LogLevel::Info, "process pause", {{"for", toText(gap)}});
     }
     return now;
 }

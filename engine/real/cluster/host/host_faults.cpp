@@ -27,7 +27,7 @@ Result<void> Host::injectFault(const Fault& fault, const std::string& by, const 
     FaultInForce told{.line = line, .by = by};
     const Tell tell = [&] {
         told.entry = static_cast<std::int64_t>(append(FaultInjected{by, line}, tick()));
-        m_log(LogLevel::Warning, "disturbed", {{"by", by}, {"line", line}});
+        m_log(LogLevel::Warning, "fault injected", {{"by", by}, {"line", line}});
     };
     const auto* removal = std::get_if<faults::network::RemoveRule>(&fault);
     if (removal != nullptr && line.empty()) {

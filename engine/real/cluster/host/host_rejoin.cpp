@@ -37,7 +37,7 @@ bool Host::checkFiles()
         m_whyFilesAreLost = inPlace.error().text();
         m_alarm.clear(); // so that the others take writes
         stepAside();
-        m_log(LogLevel::Error, "takes no more part", {{"why", m_whyFilesAreLost}});
+        m_log(LogLevel::Error, "stopped participating", {{"why", m_whyFilesAreLost}});
     }
     return inPlace.has_value();
 }

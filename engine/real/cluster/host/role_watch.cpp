@@ -91,11 +91,11 @@ void RoleWatch::afterStep(const node::Node& node, const node::Setup& setup, cons
 std::string RoleWatch::reason(const node::Setup& setup, const Cause& cause,
                               const node::Effects& effects) const
 {
-    std::string why = "a request came";
+    std::string why = "a request arrived";
     if (cause.timer) {
         why = "the " + m_card->timers.at(*cause.timer) + " timer fired";
     } else if (const auto* sender = setup.member(cause.sender)) {
-        why = "a message came from " + sender->name;
+        why = "a message arrived from " + sender->name;
     }
     for (const auto& effect : effects) {
         if (const auto* note = std::get_if<node::Note>(&effect)) {

@@ -180,25 +180,25 @@ std::string metricsText(const NodeStatus& status, const std::string& software)
                 help, name.ends_with("_total") ? "counter" : "gauge", labels, value);
         }
     };
-    add("build_info", 1, "The node's software.", "{version=\"" + software + "\"}");
+    add("build_info", 1, "The node's software version.", "{version=\"" + software + "\"}");
     add("uptime_seconds", status.upSeconds, "Time since the node started.");
-    add("is_leader", status.leads ? 1 : 0, "Whether this node leads.");
-    add("leader_changes_total", status.leaderChanges, "New leaders that this node has seen.");
+    add("is_leader", status.leads ? 1 : 0, "Whether this node is the leader.");
+    add("leader_changes_total", status.leaderChanges, "Leader changes that this node has seen.");
     add("term", status.termNumber, "The node's term, ballot or epoch.");
     add("committed_index", status.committed, "The last committed entry of the log.");
     add("applied_index", status.applied, "The last applied entry of the log.");
     add("compared_index", status.equalAt, "The last entry at which a peer had the same data.");
     add("peers_unreached", std::ssize(status.unreached), "Peers without a connection.");
     add("peer_round_trip_microseconds", status.roundTripMicroseconds,
-        "The round trip to the farthest peer.");
-    add("requests_total", status.requests, "Requests of clients.");
+        "The round-trip time to the farthest peer.");
+    add("requests_total", status.requests, "Client requests received.");
     add("requests_refused_total", status.refused,
         "Requests refused because of a full disk or their size.");
-    add("messages_received_total", status.messages, "Messages of the protocol.");
-    add("disk_commits_total", status.commits, "Groups of writes that became durable.");
+    add("messages_received_total", status.messages, "Protocol messages received.");
+    add("disk_commits_total", status.commits, "Batches of writes made durable.");
     add("data_bytes", status.dataBytes, "The size of the data directory.");
-    add("disk_free_bytes", status.freeBytes, "Free space beside the data directory.");
-    add("disk_full", status.diskFull ? 1 : 0, "Whether this node's disk stops writes.");
+    add("disk_free_bytes", status.freeBytes, "Free space on the data directory's file system.");
+    add("disk_full", status.diskFull ? 1 : 0, "Whether a full disk blocks writes on this node.");
     const auto pauses =
         std::ranges::count(status.conditions, pausedCondition, &trace::Symptom::name);
     add("alarms", std::ssize(status.alarms) - pauses, "Problems that need an operator.");

@@ -71,7 +71,7 @@ public:
     static Result<FlightReader> open(const std::filesystem::path& path)
     {
         // The mark comes first: any other file may be larger than the memory.
-        const Error isNone{"expected the beginning of a flight recording", path.string()};
+        const Error isNone{"expected a flight recording header", path.string()};
         Bytes mark(flightMark.size(), '\0');
         if (std::ifstream in(path, std::ios::binary);
             in.read(mark.data(), static_cast<std::streamsize>(mark.size())) && mark != flightMark) {
@@ -79,7 +79,7 @@ public:
         }
         const auto size = posixFilesystem().size(path.string());
         if (size && *size > session::memoryLeft().value_or(*size)) {
-            return Error{"does not fit into the memory", path.string()};
+            return Error{"the recording does not fit in memory", path.string()};
         }
         auto bytes = posixFilesystem().read(path.string());
         if (!bytes) {
@@ -215,10 +215,9 @@ session::Recording repeatFlight(const LivePlan& plan, FlightReader* before, Flig
     session::Recording recording{mirrored.trace(),
                                  std::make_shared<mirror::MirroredStates>(mirrored.view())};
     if (mirrored.inputs() == most) {
-        recording.damage =
-            fmt::format("this build takes another step than the recorded nodes after "
-                        "event {}; release 0.2 opens the rest",
-                        mirrored.trace()->size());
+        recording.damage = fmt::format("this build diverges from the recorded nodes after event "
+                                       "{}; use release 0.2 to open the rest",
+                                       mirrored.trace()->size());
     } else if (!whole) {
         recording.damage =
             fmt::format("the file cannot be read after byte {}, so the run ends with event {}",
@@ -230,7 +229,7 @@ session::Recording repeatFlight(const LivePlan& plan, FlightReader* before, Flig
 Result<LivePlan> planOfFlight(const FlightHead& head)
 {
     if (head.inputShape != inputShape() && head.inputShape != inputShapeWithoutDeadlines) {
-        return fail("its inputs have another format");
+        return fail("the recording uses a different input format");
     }
     return livePlan(head.protocol, head.shapes, "as recorded", head.parameters);
 }

@@ -71,7 +71,7 @@ public:
 
     [[nodiscard]] std::string why() const
     {
-        return m_address + ": " + (m_why.empty() ? "it does not answer" : m_why);
+        return m_address + ": " + (m_why.empty() ? "no response" : m_why);
     }
 
     const Explorer* explorer = nullptr;
@@ -149,8 +149,8 @@ Result<void> awaitStatus(const ClusterMonitor& monitor, Duration patience, const
 
 Error notRepeatable(const std::string& protocolId, const std::string& software)
 {
-    return Error{.message = "its nodes run an incompatible build of " + protocolId + " (" + software
-                     + "), whose steps this build cannot repeat",
+    return Error{.message = "the nodes run an incompatible build of " + protocolId + " (" + software
+                     + "), which this build cannot replay",
                  .code = Error::Code::IncompatibleBuild};
 }
 
@@ -172,7 +172,7 @@ Result<LivePlan> livePlan(const std::string& protocolId, std::uint64_t shapes,
 {
     const auto* protocol = node::findProtocol(protocolId);
     if (protocol == nullptr) {
-        return fail("its nodes run '" + protocolId + "', which this build does not know");
+        return fail("the nodes run '" + protocolId + "', which this build does not know");
     }
     const auto& card = protocol->card();
     if (!hasOurTypes(card, shapes)) {
@@ -247,7 +247,7 @@ Result<std::unique_ptr<session::Session>> connect(const ConnectPlan& plan, const
     for (const auto& member : cluster.plan->setup->members) {
         if (std::ranges::find(cluster.members, member.id, &MemberAddress::id)
             == cluster.members.end()) {
-            return fail("the node that answered does not know where " + member.name + " is");
+            return fail("the responding node does not know where " + member.name + " is");
         }
     }
     cluster.distance = found->distance;

@@ -56,19 +56,19 @@ std::optional<std::string> LiveMoment::whyNot(const NodeCommand& command) const
         }
         return supervised
             ? std::nullopt
-            : std::optional(name + " was not started by this program: start it where it runs");
+            : std::optional(name + " was not started by Lightcone: start it on its own machine");
     }
     if (command.kind == NodeCommand::Kind::Crash && supervised) {
         const auto life = world.life(command.targets.front());
         const bool up = life == trace::Life::Up || life == trace::Life::Paused;
-        return up ? std::nullopt : std::optional(std::string("its process is not running"));
+        return up ? std::nullopt : std::optional(std::string("the node's process is not running"));
     }
     std::optional<std::string> why;
     for (const auto target : command.targets) {
         const auto node = std::ranges::find(nodes, target, &session::LiveNode::id);
         std::string wrong;
         if (node == nodes.end()) {
-            wrong = "it is not a member";
+            wrong = "the node is not a member";
         } else if (node->state != session::LiveNode::State::Connected) {
             wrong = node->name + " is not connected";
         } else {

@@ -48,7 +48,8 @@ std::vector<NodeId> idsOf(const scenario::parser::Plan& plan, bool onlyServers)
 std::optional<std::string> whyFull(const mirror::MirroredRun& mirrored)
 {
     if (mirrored.vault().inMemory() + mirrored.logInMemory() >= mostMemory) {
-        return fmt::format("{} has no room for older events", mirrored.vault().folder().string());
+        return fmt::format("{} has no space left for older events",
+                           mirrored.vault().folder().string());
     }
     return std::nullopt;
 }
@@ -101,7 +102,7 @@ struct LiveView final : session::SourceView
 
     [[nodiscard]] Result<std::string> scenario() const override
     {
-        return fail("a live run cannot be repeated, so it has no scenario");
+        return fail("a live run cannot be reproduced, so it has no scenario");
     }
 };
 
@@ -377,7 +378,7 @@ void LiveSource::describe(session::Snapshot& snapshot) const
         snapshot.status = {m_follows ? Kind::Following : Kind::RunningOnNodes};
     } else if (!m_walker) { // it has not stopped at a goal
         snapshot.status = m_full
-            ? session::Status{Kind::Stopped, *m_full + "; connect again to go on"}
+            ? session::Status{Kind::Stopped, *m_full + "; reconnect to continue"}
             : session::Status{Kind::PausedWhileRecording};
     }
 }

@@ -119,7 +119,8 @@ public:
     Result<NodeCommand> operator()(const sim::SetDisk& act) const
     {
         if (act.condition.kind == sim::DiskKind::Forgetful) {
-            return fail("a real disk cannot be made to forget: continue as a simulation for that");
+            return fail(
+                "a real disk cannot be made to lose writes: continue as a simulation to try it");
         }
         return tell({act.node}, act);
     }
@@ -132,7 +133,8 @@ public:
 
     Result<NodeCommand> operator()(const sim::SaveDisk&) const
     {
-        return fail("only a simulation saves and restores disks: continue as one to try it");
+        return fail(
+            "only a simulation can save and restore disks: continue as a simulation to try it");
     }
     Result<NodeCommand> operator()(const sim::RestoreDisk&) const
     {
@@ -141,7 +143,7 @@ public:
 
     Result<NodeCommand> operator()(const sim::SetCpu&) const
     {
-        return fail("only a simulation can slow a processor");
+        return fail("only a simulation can slow down a CPU");
     }
 
     Result<NodeCommand> operator()(const sim::Reseed&) const
@@ -160,8 +162,8 @@ public:
                 return fail(why);
             }
         }
-        return fail("the next event cannot be picked on real nodes: add a rule that holds, drops "
-                    "or delays messages, or continue as a simulation");
+        return fail("real nodes do not support manual stepping: add a rule that holds, drops or "
+                    "delays messages, or continue as a simulation");
     }
 
 private:
@@ -205,12 +207,12 @@ private:
     {
         AdjustLink made;
         if (change.duplicate || change.reorder || change.reorderBy) {
-            return fail("on a real link messages can be delayed and lost; use a rule to duplicate "
+            return fail("a real link can only delay and lose messages; use a rule to duplicate "
                         "them: rule duplicate any");
         }
         if (change.bandwidth) {
-            return fail(
-                "a real link cannot be given a bandwidth: continue as a simulation for that");
+            return fail("the bandwidth of a real link cannot be limited: continue as a simulation "
+                        "to try it");
         }
         made.loss = change.loss;
         if (change.latency) {

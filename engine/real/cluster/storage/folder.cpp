@@ -32,8 +32,8 @@ Result<std::optional<T>> readIfThere(Filesystem& files, const std::string& direc
     const auto bytes = files.read(directory + "/" + name);
     const auto found = bytes ? decode(*bytes) : bytes.error();
     if (!found) {
-        return fail(fmt::format("{}/{} is damaged ({}): put the data directory back as the node "
-                                "left it, or replace the member",
+        return fail(fmt::format("{}/{} is damaged ({}): return the data directory to the state in "
+                                "which the node left it, or replace the member",
                                 directory, name, found.error().message));
     }
     return std::optional(*found);
@@ -47,8 +47,8 @@ Result<FolderIdentity> readIdentity(Filesystem& files, const std::string& direct
     }
     auto found = decodeIdentity(*bytes);
     if (!found) {
-        return fail(fmt::format("{}/{} is damaged ({}): put the data directory back as the node "
-                                "left it, or replace the member",
+        return fail(fmt::format("{}/{} is damaged ({}): return the data directory to the state in "
+                                "which the node left it, or replace the member",
                                 directory, identityName, found.error().message));
     }
     return found;

@@ -85,8 +85,8 @@ public:
         }
         if (m_witness && m_witness->durable >= m_record) {
             return damage(m_out.last.empty() ? witnessName : m_out.last,
-                          fmt::format("shows that the log has lost its end: record {} was durable, "
-                                      "and the log ends with record {}",
+                          fmt::format("shows that the log was truncated: record {} was durable, "
+                                      "but the log ends with record {}",
                                       m_witness->durable, m_record - 1));
         }
         if (const auto noted = hasWitness ? Result<void>() : noteLostWitness(); !noted) {
@@ -96,7 +96,7 @@ public:
             return damage(witnessName, m_whyNoWitness + ", and there is no checkpoint");
         }
         if (!m_whyNoWitness.empty() && m_isClosed) {
-            m_out.notice = fmt::format("{}/{} {}, but the log is whole: it ends with a clean stop",
+            m_out.notice = fmt::format("{}/{} {}, but the log is intact: it ends with a clean stop",
                                        m_directory, witnessName, m_whyNoWitness);
         }
         m_out.nextSegment = m_expected;
@@ -122,8 +122,8 @@ private:
     Error damage(const std::string& name, const std::string& how) const
     {
         return fail(fmt::format(
-            "{}/{} {}: the node does not start, because acknowledged writes would be lost. Put the "
-            "data directory back as the node left it, or replace the member",
+            "{}/{} {}: the node does not start, because acknowledged writes would be lost. Return "
+            "the data directory to the state in which the node left it, or replace the member",
             m_directory, name, how));
     }
 
@@ -175,9 +175,9 @@ private:
         if (bytes >= prepared) {
             return {};
         }
-        return damage(name,
-                      fmt::format("has lost its end: it has {} bytes, and it had at least {}",
-                                  bytes, prepared));
+        return damage(
+            name,
+            fmt::format("was truncated: expected at least {1} bytes, found {0}", bytes, prepared));
     }
 
     /// A directory without a checkpoint is new, or its first boot was interrupted. Its only segment
@@ -367,7 +367,7 @@ private:
             return {};
         }
         if (writes != m_writes) {
-            return fail("it was written by another build than its checkpoint");
+            return fail("the segment and its checkpoint were written by different builds");
         }
         if (m_isOurs) {
             const auto write = m_protocol->payload(node::PayloadRole::Write, record.body);
@@ -422,7 +422,7 @@ Result<Recovered> recover(Filesystem& files, const std::string& directory,
     auto whole = recovery.run();
     if (const auto unproven = whole ? recovery.unprovenEnd() : std::nullopt) {
         return fail(unproven->message
-                    + ": replace the member, or accept that with 'lightcone-node unmark'");
+                    + ": replace the member, or accept the risk with 'lightcone-node unmark'");
     }
     return whole;
 }

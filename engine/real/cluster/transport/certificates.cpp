@@ -18,7 +18,7 @@ using namespace openssl;
 
 Error failure(const std::string& what)
 {
-    return fail("cannot make " + what + ": " + lastError());
+    return fail("cannot create " + what + ": " + lastError());
 }
 
 bool add(X509_NAME* name, const char* field, const std::string& value)
@@ -120,7 +120,7 @@ Result<Credentials> makeAuthority(const std::string& cluster, const Validity& va
     const KeyPtr key(EVP_EC_gen("P-256"));
     const auto certificate = key ? begin(validity, key.get()) : nullptr;
     if (!certificate) {
-        return failure("the authority's key");
+        return failure("the CA key");
     }
     auto* name = X509_get_subject_name(certificate.get());
     if (!add(name, "O", cluster) || !add(name, "CN", cluster + " authority")
@@ -131,7 +131,7 @@ Result<Credentials> makeAuthority(const std::string& cluster, const Validity& va
                    "critical,keyCertSign,cRLSign")
         || !extend(certificate.get(), certificate.get(), NID_subject_key_identifier, "hash")
         || X509_sign(certificate.get(), key.get(), EVP_sha256()) == 0) {
-        return failure("the authority's certificate");
+        return failure("the CA certificate");
     }
     return toPem(certificate.get(), key.get());
 }
@@ -171,13 +171,12 @@ Result<Credentials> renew(const Credentials& authority, const Credentials& old,
     const auto issuerKey = privateKeyOf(authority);
     const auto certificate = certificateOf(old);
     if (!issuerKey || !certificate) {
-        return fail(
-            (issuerKey ? "expected a certificate in PEM: " : "cannot read the authority's key: ")
-            + lastError());
+        return fail((issuerKey ? "expected a certificate in PEM: " : "cannot read the CA key: ")
+                    + lastError());
     }
     if (X509_verify(certificate.get(), issuerKey.get()) != 1) {
         ERR_clear_error();
-        return fail("another authority has issued this certificate");
+        return fail("this certificate was issued by a different CA");
     }
     const BioPtr text(BIO_new(BIO_s_mem()));
     // An authority keeps its serial number, because issued certificates may refer to it.

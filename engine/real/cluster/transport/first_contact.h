@@ -29,7 +29,7 @@ private:
     {
         Dial::Plan plan;
         std::unique_ptr<Dial> dial{};
-        std::string why = "it does not answer";
+        std::string why = "no response";
         Instant notBefore{};
         bool hopeless = false;
     };

@@ -230,7 +230,7 @@ public:
     void onClosed(const std::string& why) override
     {
         if (const auto connection = std::exchange(m_connection, nullptr)) {
-            m_log(LogLevel::Debug, "client gone",
+            m_log(LogLevel::Debug, "client disconnected",
                   {{"from", connection->visitor().address}, {"why", why}});
         }
     }

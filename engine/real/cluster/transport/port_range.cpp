@@ -83,8 +83,7 @@ Result<PortRange> PortRange::reserve(int count)
             return PortRange(static_cast<std::uint16_t>(base), std::move(claim));
         }
     }
-    return fail("this machine has no " + std::to_string(2 * count)
-                + " free ports beside each other");
+    return fail("this machine has no " + std::to_string(2 * count) + " consecutive free ports");
 }
 
 } // namespace lightcone::real::cluster

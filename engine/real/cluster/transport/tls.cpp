@@ -85,7 +85,7 @@ Result<void> readable(const std::string& file, std::string_view what)
 {
     if (file.empty()) {
         return fail("TLS needs " + std::string(what)
-                    + ": authority, certificate and key are given together");
+                    + ": set authority, certificate and key together");
     }
     if (!std::ifstream(file)) {
         return inFile("cannot read " + std::string(what), file);
@@ -99,8 +99,7 @@ Result<void> load(Tls& tls, const TlsFiles& files)
     tls.context.load_verify_file(files.authority, error);
     if (error) {
         ERR_clear_error();
-        return inFile("expected the authority's certificate in PEM: " + error.message(),
-                      files.authority);
+        return inFile("expected a CA certificate in PEM: " + error.message(), files.authority);
     }
     tls.context.use_certificate_chain_file(files.certificate, error);
     if (error) {
@@ -242,7 +241,7 @@ std::string whyByReason(int reason)
 Result<TlsPtr> openTls(const TlsFiles& files)
 {
     for (const auto& [file, what] :
-         {std::pair(&files.authority, "the authority's certificate"),
+         {std::pair(&files.authority, "a CA certificate"),
           std::pair(&files.certificate, "a certificate"), std::pair(&files.key, "a key")}) {
         if (auto there = readable(*file, what); !there) {
             return there.error();
@@ -251,7 +250,7 @@ Result<TlsPtr> openTls(const TlsFiles& files)
     auto tls = std::make_shared<Tls>(Tls{ssl::context(ssl::context::tls), {}, {}, {}});
     auto* context = tls->context.native_handle();
     if (SSL_CTX_set_min_proto_version(context, TLS1_3_VERSION) != 1) {
-        return fail("this OpenSSL does not speak TLS 1.3: " + lastError());
+        return fail("this OpenSSL version does not support TLS 1.3: " + lastError());
     }
     if (auto loaded = load(*tls, files); !loaded) {
         return loaded.error();

@@ -169,7 +169,7 @@ public:
         // Two cases are not logged as problems: a connection that closes at once (a port scan, a
         // health check), and one that is rejected because the port is busy.
         const bool harmless = ended.closedByPeer || ended.rejected == Rejection::Busy;
-        m_log(harmless ? LogLevel::Debug : LogLevel::Warning, "visitor refused",
+        m_log(harmless ? LogLevel::Debug : LogLevel::Warning, "connection rejected",
               {{"port", m_plan.name}, {"from", address}, {"why", ended.why}});
     }
 

@@ -20,7 +20,7 @@ constexpr std::string_view gzipMark = "\x1f\x8b";
 
 Error tooManyBytes(const std::string& name)
 {
-    return Error{"expected at most 1 GiB of logs, all files together and unpacked", name};
+    return Error{"expected at most 1 GiB of logs in total, uncompressed", name};
 }
 
 /// Unpacks all members of a gzip file, as far as they are whole.
@@ -28,7 +28,7 @@ Result<void> unpackGzip(Input& input, std::uint64_t room)
 {
     z_stream stream{};
     if (inflateInit2(&stream, 16 + MAX_WBITS) != Z_OK) {
-        return Error{"there is no memory to unpack it", input.name};
+        return Error{"not enough memory to decompress the file", input.name};
     }
     stream.next_in = reinterpret_cast<Bytef*>(input.text.data());
     stream.avail_in = static_cast<uInt>(input.text.size());
@@ -50,7 +50,7 @@ Result<void> unpackGzip(Input& input, std::uint64_t room)
         return tooManyBytes(input.name);
     }
     if (status != Z_STREAM_END && text.empty()) {
-        return Error{"this gzip file is damaged from its beginning", input.name};
+        return Error{"this gzip file is damaged at its start", input.name};
     }
     input.cut = status != Z_STREAM_END;
     input.text = std::move(text);
@@ -193,8 +193,9 @@ Result<void> findFilesBelow(const std::filesystem::path& folder, std::size_t dep
 {
     namespace fs = std::filesystem;
     if (depth > limits::folderDepth) {
-        return Error{fmt::format("expected folders at most {} deep", limits::folderDepth),
-                     folder.string()};
+        return Error{
+            fmt::format("expected folders nested at most {} levels deep", limits::folderDepth),
+            folder.string()};
     }
     std::error_code problem;
     std::vector<fs::directory_entry> entries;
@@ -240,7 +241,7 @@ Result<std::vector<FoundFile>> findFiles(const std::vector<std::string>& paths)
         } else if (const auto found = findFilesBelow(path, 1, files, seen); !found) {
             return found.error();
         } else if (files.size() == before) {
-            return Error{"the folder has no files: expected logs in it", path};
+            return Error{"the folder is empty: expected log files", path};
         }
     }
     return files;

@@ -144,7 +144,7 @@ Result<Pattern> Pattern::compile(std::string_view text, Ends ends)
     made->match.reset(pcre2_match_data_create_from_pattern(made->program->code.get(), nullptr));
     made->context.reset(pcre2_match_context_create(nullptr));
     if (!made->match || !made->context) {
-        return fail("there is no memory for the pattern");
+        return fail("not enough memory for the pattern");
     }
     pcre2_set_match_limit(made->context.get(), mostPatternSteps);
     pcre2_set_heap_limit(made->context.get(), mostPatternMemory >> 8);

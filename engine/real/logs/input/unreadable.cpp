@@ -19,25 +19,25 @@ struct FileMagic
 
 constexpr std::string_view emptyTitle = "an empty file";
 constexpr std::string_view jsonTitle = "a JSON document";
-constexpr std::string_view namelessTitle = "a history of Jepsen without processes";
+constexpr std::string_view namelessTitle = "a Jepsen history without processes";
 constexpr std::string_view unpackAdvice = "unpack it first";
 constexpr std::array fileMagics{
     FileMagic{0, "PK\3\4", {"a zip archive", unpackAdvice}},
     FileMagic{257, "ustar\0"sv, {"a tar archive", unpackAdvice}},
     FileMagic{257, "ustar  \0"sv, {"a tar archive", unpackAdvice}},
-    FileMagic{0, "\x28\xb5\x2f\xfd", {"a file packed with zstd", unpackAdvice}},
-    FileMagic{0, "\xfd\x37zXZ", {"a file packed with xz", unpackAdvice}},
-    FileMagic{4, "1AY&SY", {"a file packed with bzip2", unpackAdvice}},
-    FileMagic{0, "\x1f\x8b", {"a file packed with gzip twice", unpackAdvice}},
-    FileMagic{0, "LPKSHHRH", {"a journal of systemd", "print it with 'journalctl --file'"}},
-    FileMagic{0, "JEPSEN\0"sv, {"Jepsen's binary record of a test", "open the folder around it"}},
-    FileMagic{0, trace::formats::fileMark, {"a saved run of Lightcone", "open it by itself"}},
-    FileMagic{0, "\xd4\xc3\xb2\xa1", {"a capture of packets"}},
-    FileMagic{0, "\x0a\x0d\x0d\x0a\x1c", {"a capture of packets"}},
-    FileMagic{0, "SQLite format 3\0"sv, {"a database of SQLite"}},
-    FileMagic{0, "\x7f\x45LF", {"a program"}},
-    FileMagic{0, "\x89PNG", {"a picture"}},
-    FileMagic{0, "\xff\xd8\xff", {"a picture"}},
+    FileMagic{0, "\x28\xb5\x2f\xfd", {"a zstd-compressed file", unpackAdvice}},
+    FileMagic{0, "\xfd\x37zXZ", {"an xz-compressed file", unpackAdvice}},
+    FileMagic{4, "1AY&SY", {"a bzip2-compressed file", unpackAdvice}},
+    FileMagic{0, "\x1f\x8b", {"a file compressed twice with gzip", unpackAdvice}},
+    FileMagic{0, "LPKSHHRH", {"a systemd journal", "print it with 'journalctl --file'"}},
+    FileMagic{0, "JEPSEN\0"sv, {"a binary Jepsen test file", "open the folder that contains it"}},
+    FileMagic{0, trace::formats::fileMark, {"a Lightcone trace file", "open it by itself"}},
+    FileMagic{0, "\xd4\xc3\xb2\xa1", {"a packet capture"}},
+    FileMagic{0, "\x0a\x0d\x0d\x0a\x1c", {"a packet capture"}},
+    FileMagic{0, "SQLite format 3\0"sv, {"an SQLite database"}},
+    FileMagic{0, "\x7f\x45LF", {"an executable"}},
+    FileMagic{0, "\x89PNG", {"an image"}},
+    FileMagic{0, "\xff\xd8\xff", {"an image"}},
     FileMagic{0, "%PDF-", {"a PDF document"}},
 };
 
@@ -88,7 +88,7 @@ Unreadable unreadableFormatOf(const Input& input)
         return {"output of the model checker TLC", onlyStates};
     }
     if (start.starts_with('{') && has("\"traceEvents\"")) {
-        return {"a trace in Chrome's format", "Perfetto shows it"};
+        return {"a trace in Chrome's format", "open it in Perfetto"};
     }
     if (start.starts_with("<?xml") || start.starts_with("<svg") || start.starts_with("<html")
         || start.starts_with("<!DOCTYPE") || start.starts_with("<!doctype")) {
@@ -98,7 +98,7 @@ Unreadable unreadableFormatOf(const Input& input)
         return {namelessTitle, "give each operation its :process"};
     }
     if (isJsonDocument(head)) {
-        return {jsonTitle, "'jq -c .[]' writes a list as one object for each line"};
+        return {jsonTitle, "'jq -c .[]' converts an array to one object per line"};
     }
     return {};
 }

@@ -107,7 +107,7 @@ Result<std::vector<Run>> readJepsenRuns(const Job& job)
 {
     const auto found = jepsenRunsOf(job.inputs);
     if (found.empty() || found.size() > limits::runs) {
-        return Error{fmt::format("expected 1 to {} histories or logs of Jepsen, found {}",
+        return Error{fmt::format("expected 1 to {} Jepsen histories or logs, found {}",
                                  limits::runs, found.size()),
                      job.inputs.front().name};
     }

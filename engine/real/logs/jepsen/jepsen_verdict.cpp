@@ -199,10 +199,10 @@ void judgeJepsenHistory(const Job& job, const JepsenFiles& files, const JepsenMa
     const auto workload =
         analysis::checkers::workloadOf(describe::TextSource::of(marks.text), options);
     if (workload && *workload == analysis::checkers::linearizableWorkload) {
-        const auto rule = builder.rule({"Linearizability",
-                                        "Each operation takes effect at one moment between its "
-                                        "request and its answer.",
-                                        "Herlihy and Wing 1990"});
+        const auto rule = builder.rule(
+            {"Linearizability",
+             "Each operation takes effect at one instant between its request and its response.",
+             "Herlihy and Wing 1990"});
         if (const auto searched = searchJepsenOrder(job, marks, builder, rule); !searched) {
             builder.notJudged({}, rule, withLineOf(searched.error()));
         } else if (options.workload.empty()
@@ -218,7 +218,8 @@ void judgeJepsenHistory(const Job& job, const JepsenFiles& files, const JepsenMa
     } else {
         builder.notJudged(
             {},
-            builder.rule({"The workload's rules", "The answers are as the workload demands.", {}}),
+            builder.rule(
+                {"The workload's rules", "The responses satisfy the workload's requirements.", {}}),
             withLineOf(judged.error()));
     }
 }

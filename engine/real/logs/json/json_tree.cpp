@@ -138,7 +138,7 @@ bool JsonTree::readText(std::uint32_t& begin, std::uint32_t& end)
     for (bool escaped = false; m_at < m_text.size(); ++m_at) {
         const char c = m_text[m_at];
         if (c == '\n') {
-            return m_at + 1 < m_text.size() && expect("the end of a text");
+            return m_at + 1 < m_text.size() && expect("the end of a string");
         }
         if (c == '"' && !escaped) {
             end = m_at++;

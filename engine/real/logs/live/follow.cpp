@@ -27,7 +27,7 @@ struct FollowedView final : session::SourceView
     }
     [[nodiscard]] Result<std::string> scenario() const override
     {
-        return fail("a live run cannot be repeated, so it has no scenario");
+        return fail("a live run cannot be reproduced, so it has no scenario");
     }
 
     /// Always whole, because its last events say what was not judged.

@@ -170,7 +170,7 @@ Result<std::vector<EventId>> OnsetFinder::find(const FollowedRun& run, EventId l
         return onsets; // it names something that these lines no longer have
     }
     if (query->asksPastStates()) {
-        return fail("states at earlier events cannot be asked of logs that grow");
+        return fail("states at earlier events cannot be queried while logs are followed");
     }
     std::vector<std::uint32_t> judged;
     std::vector<std::string_view> names;

@@ -28,7 +28,8 @@ LogRevision LogRevision::next(const std::optional<KeptLines::Selection>& selecti
                               const Progress& progress) const
 {
     if (lines.lacksNumbers()) {
-        return {lines, run, "expected at most four billion lines in a log: follow it anew", true};
+        return {lines, run,
+                "expected at most four billion lines in a log: start following it again", true};
     }
     if (selection && !canDropLines(lines, options)) {
         return {lines, run, "this history or trace is too long to be followed: import it", true};

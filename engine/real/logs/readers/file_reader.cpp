@@ -131,8 +131,8 @@ private:
         m_isIgnored = !isText || wasRead(head);
         if (m_isIgnored) {
             report(isText ? State::Ended : State::Refused,
-                   isText ? "its lines were read under another name"
-                          : "expected plain text, found a packed or binary file");
+                   isText ? "the file was already read under another name"
+                          : "expected plain text, found a compressed or binary file");
             m_offset = std::max<off_t>(0, size - std::ssize(head));
             return true;
         }

@@ -55,7 +55,7 @@ Result<void> addLogCommand(FollowPlan& plan, std::string_view line,
 Result<FollowPlan> parseFollowPlan(std::string_view text, const std::filesystem::path& folder)
 {
     if (text.size() > maxPlanBytes || text.find('\0') != text.npos) {
-        return fail("expected a list of logs: a text of at most 64 KiB");
+        return fail("expected a list of logs: a text file of at most 64 KiB");
     }
     text.remove_prefix(text.starts_with("\xef\xbb\xbf") ? 3 : 0);
     FollowPlan plan;

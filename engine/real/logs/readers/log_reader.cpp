@@ -106,7 +106,7 @@ LogReader::Activity LogReader::poll()
         if (waits) {
             m_why.clear(); // It would be told again when the line is complete.
         }
-        const std::pair shown(*m_state, waits ? "its last line is not complete yet" : m_why);
+        const std::pair shown(*m_state, waits ? "the last line is not complete yet" : m_why);
         if (std::exchange(m_reported, shown) != shown) {
             m_sink.setState(m_name, shown.first, shown.second);
         }

@@ -282,7 +282,7 @@ Content Builder::content(const describe::Value& value)
     const auto& shape = record.shape();
     const auto kind = draft.kindKeys.add(fmt::format("\n{}", describe::fingerprint(*shape)));
     if (kind >= limits::kinds) {
-        draft.passLimit(limits::kinds, "kinds of messages");
+        draft.passLimit(limits::kinds, "message types");
         return {};
     }
     auto& archive = *draft.archive;

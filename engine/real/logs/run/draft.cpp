@@ -98,7 +98,7 @@ void Draft::link(Mark mark, Mark after)
 Content Draft::content(std::string_view name, std::span<const Field> fields)
 {
     if (fields.size() > limits::stateFields) {
-        passLimit(limits::stateFields, "fields of a message");
+        passLimit(limits::stateFields, "message fields");
     }
     std::string key(name);
     Bytes bytes;
@@ -108,7 +108,7 @@ Content Draft::content(std::string_view name, std::span<const Field> fields)
     }
     const auto kind = error ? 0 : kindKeys.add(key);
     if (kind >= limits::kinds) {
-        passLimit(limits::kinds, "kinds of messages");
+        passLimit(limits::kinds, "message types");
     }
     if (error) {
         return {};
@@ -136,7 +136,7 @@ void Draft::set(Mark mark, std::string_view name, Scalar value, describe::Facet 
     }
     const auto field = fieldNames.add(name);
     if (field >= limits::stateFields) {
-        passLimit(limits::stateFields, "fields of the state");
+        passLimit(limits::stateFields, "state fields");
         return;
     }
     facets.resize(fieldNames.size());

@@ -245,9 +245,8 @@ Result<std::vector<Run>> readSpans(const Job& job, const std::string& format,
         return read.error();
     }
     if (spans.empty()) {
-        return Error{
-            fmt::format("this is {}, but expected spans with ids in it, found none", format),
-            job.inputs.front().name};
+        return Error{fmt::format("this is {}, but it contains no spans with ids", format),
+                     job.inputs.front().name};
     }
     tellSpans(std::move(spans), builder);
     return finishedAlone(builder, job);

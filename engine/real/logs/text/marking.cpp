@@ -299,7 +299,8 @@ Result<Mapping> markWord(const Mapping& before, std::string_view line, const Mar
     const auto pattern =
         isColumn ? place : contextOfMark(line, *mark, std::min(sentence, mark->begin));
     if (!pattern || (!understood && !mapping.fields.empty())) {
-        return fail("this word cannot be told from the others of its line: write a pattern for it");
+        return fail("this word cannot be distinguished from the others in its line: write a "
+                    "pattern for it");
     }
     if (!understood) {
         mapping.lines.push_back(*pattern);

@@ -430,7 +430,7 @@ private:
                          m_job.inputs.front().name};
         }
         if (m_runs.empty()) {
-            return Error{fmt::format("no line is one of {}", titleOf(m_mapping)),
+            return Error{fmt::format("no line matches the format of {}", titleOf(m_mapping)),
                          m_job.inputs.front().name};
         }
         const auto whole = m_job.finishing();

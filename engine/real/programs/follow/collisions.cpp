@@ -269,8 +269,8 @@ private:
                               : step.label + ".";
             if (replaces) {
                 step.text = fmt::format(
-                    "{} It has not seen the {} that {} wrote, so that addition is lost.", step.text,
-                    first.value, name(first.node));
+                    "{} It has not seen the {} that {} wrote, so that increment is lost.",
+                    step.text, first.value, name(first.node));
             }
             step.event = write->applied;
             step.message = write->send;
@@ -286,9 +286,9 @@ private:
                         first.applied.value, name(second.node), second.value, second.applied.value);
         told.clause = fmt::format("{}two writes collided: {}{}", guess ? "a guess: " : "", writes,
                                   same ? fmt::format(", both after reading {}", basis->value) : "");
-        story.headline = "An addition is lost; " + told.clause;
-        story.evidence = basis ? "A write counts as based on a read if they differ by an addition "
-                                 "that was open at the node."
+        story.headline = "An increment is lost; " + told.clause;
+        story.evidence = basis ? "A write counts as based on a read if their values differ by an "
+                                 "increment that was pending at the node."
                                : "The second write makes the counter smaller.";
         return told;
     }

@@ -1,5 +1,7 @@
 #include "engine/real/programs/follow/spread.h"
 
+#include "engine/language/plural.h"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <tuple>
@@ -18,7 +20,7 @@ std::string_view whyDropped(const trace::Event& drop)
     case trace::DropReason::Rule:
         return "a message rule dropped it";
     case trace::DropReason::Hand:
-        return "the message was dropped by hand";
+        return "the message was dropped manually";
     default:
         return "the network lost the message";
     }
@@ -142,9 +144,10 @@ private:
     void placeOrigin()
     {
         const bool arrived = static_cast<bool>(m_added.arrival);
-        auto& place = put(m_origin, {}, arrived ? m_added.arrival : m_added.request,
-                          arrived ? fmt::format("{} gets it from the client.", name(m_origin))
-                                  : fmt::format("The request has not reached {}.", name(m_origin)));
+        auto& place =
+            put(m_origin, {}, arrived ? m_added.arrival : m_added.request,
+                arrived ? fmt::format("{} receives the value from the client.", name(m_origin))
+                        : fmt::format("The request has not reached {}.", name(m_origin)));
         place.got = m_added.arrival;
         place.received = arrived;
         place.step.way = arrived ? Way::Came : Way::Never;
@@ -175,9 +178,10 @@ private:
             return false;
         }
         const auto& hop = next->hop;
-        auto& place = put(hop.to, hop.from, hop.end,
-                          fmt::format("{} gets it from {}, in a {} message.", name(hop.to),
-                                      name(hop.from), (*m_trace)[hop.end].payload->name()));
+        auto& place =
+            put(hop.to, hop.from, hop.end,
+                fmt::format("{} receives the value from {}, in a {} message.", name(hop.to),
+                            name(hop.from), (*m_trace)[hop.end].payload->name()));
         place.got = hop.end;
         place.received = true;
         place.step.message = hop.send;
@@ -217,9 +221,9 @@ private:
             return false;
         }
         from = from ? from : m_origin;
-        auto& place =
-            put(chosen, from, m_holdings->reads.at(chosen).answer,
-                fmt::format("{} has it from {}; no message shows it.", name(chosen), name(from)));
+        auto& place = put(chosen, from, m_holdings->reads.at(chosen).answer,
+                          fmt::format("{} has the value from {}, but no message contains it.",
+                                      name(chosen), name(from)));
         place.received = true;
         place.step.guess = true;
         return true;
@@ -247,14 +251,15 @@ private:
         }
         const auto who = name(node);
         if (place.got > read.request) {
-            place.step.text = fmt::format("{} gets it only after its last read.", who);
+            place.step.text = fmt::format("{} receives the value only after its last read.", who);
             blame(place, LossCause::Late, Is::Late, fmt::format("it reached {} too late", who));
         } else if (crash) {
-            place.step.text = fmt::format("{} gets it, and loses it in a crash.", who);
+            place.step.text = fmt::format("{} receives the value, and loses it in a crash.", who);
             place.step.event = crash;
             blame(place, LossCause::Forgot, Is::Bad, fmt::format("{} lost it in a crash", who));
         } else {
-            place.step.text = fmt::format("{} gets it, but its last read lacks it.", who);
+            place.step.text =
+                fmt::format("{} receives the value, but omits it from its last read.", who);
             blame(place, LossCause::Ignored, Is::Bad,
                   fmt::format("it reached {}, which did not keep it", who));
         }
@@ -281,7 +286,7 @@ private:
         place.step.message = hop.send;
         place.step.guess = !newest->sure;
         if (!hop.end) {
-            place.step.text = fmt::format("It is still on its way from {} to {}.", from, to);
+            place.step.text = fmt::format("The value is still in flight from {} to {}.", from, to);
             place.step.way = Way::Never;
             blame(place, LossCause::Late, Is::Late,
                   fmt::format("it was still on its way to {}", to));
@@ -289,10 +294,9 @@ private:
         }
         const auto why = whyDropped((*m_trace)[hop.end]);
         place.step.text = dropped == 1
-            ? fmt::format("{} sent it to {}, but {}. Nobody sent it there again.", from, to, why)
-            : fmt::format(
-                "{} sent it to {}, but {}. It was sent there {} times, and lost each time.", from,
-                to, why, dropped);
+            ? fmt::format("{} sent the value to {}, but {}. No node resent it.", from, to, why)
+            : fmt::format("{} sent the value to {}, but {}. All {} attempts were lost.", from, to,
+                          why, dropped);
         place.step.way = Way::Lost;
         blame(place, LossCause::Dropped, Is::Bad,
               fmt::format("it stopped between {} and {}", from, to));
@@ -325,14 +329,18 @@ private:
         place.step.is = has(node) == false ? Is::Bad : Is::Plain;
         if (from && !received(from)) {
             place.step.text = hears
-                ? fmt::format("{} lacks it too. It hears from {}, which lacks it.", who, name(from))
-                : fmt::format("{} lacks it too, like its neighbour {}.", who, name(from));
+                ? fmt::format("{} is missing the value too, as is {}, which sends to it.", who,
+                              name(from))
+                : fmt::format("{} is missing the value too, like its neighbour {}.", who,
+                              name(from));
             return;
         }
         place.step.text = hears
-            ? fmt::format("No message to {} shows it, although {} has it and sends to this node.",
-                          who, name(from))
-            : fmt::format("No message to {} shows it. No node that has it sends to this node.",
+            ? fmt::format(
+                "No message to {} contains the value, although {} has it and sends to this node.",
+                who, name(from))
+            : fmt::format("No message to {} contains the value. No node that has the value sends "
+                          "to this node.",
                           who);
         blame(place, LossCause::Untold, place.step.is,
               fmt::format("no message to {} shows it", who));
@@ -415,8 +423,8 @@ private:
         if (!clause.empty()) {
             const auto missing =
                 std::ranges::count_if(programs, [this](NodeId node) { return has(node) == false; });
-            return fmt::format("{} is missing on {} of {} nodes", m_value, missing,
-                               programs.size());
+            return fmt::format("{} is missing on {} of {}", m_value, missing,
+                               language::counted(programs.size(), "node"));
         }
         EventId newest = m_added.request;
         std::size_t reached = 0;
@@ -426,8 +434,8 @@ private:
             newest = std::max(newest, m_places.at(node).got);
             timed = timed && m_places.at(node).got && !m_places.at(node).step.guess;
         }
-        return reached < programs.size()
-            ? fmt::format("{} has reached {} of {} nodes", m_value, reached, programs.size())
+        return reached < programs.size() ? fmt::format("{} has reached {} of {}", m_value, reached,
+                                                       language::counted(programs.size(), "node"))
             : timed ? fmt::format("{} has reached all nodes within {}", m_value, since(newest))
                     : fmt::format("{} has reached all nodes", m_value);
     }

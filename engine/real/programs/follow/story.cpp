@@ -27,13 +27,12 @@ Result<Story> followCounter(const trace::Trace& trace, EventId last,
         all.push_back(std::move(each.second));
     }
     if (all.empty()) {
-        return fail("no two writes to a key-value service have collided, and no last read of one "
-                    "was stale");
+        return fail("no writes to a key-value service conflicted, and no final read was stale");
     }
     const auto wanted = number.value_or(1);
     if (wanted < 1 || wanted > std::ssize(all)) {
-        return fail(fmt::format("expected the number of a finding from 1 to {}, found {}",
-                                all.size(), wanted));
+        return fail(
+            fmt::format("expected a finding number from 1 to {}, found {}", all.size(), wanted));
     }
     auto story = std::move(all[static_cast<std::size_t>(wanted - 1)].story);
     story.subject = wanted;

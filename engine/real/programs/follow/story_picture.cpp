@@ -249,13 +249,13 @@ private:
                   });
         };
         if (!m_story->ofCounter) {
-            box(Is::Good, "has it");
+            box(Is::Good, "has value");
             box(Is::Late, "too late");
-            box(Is::Bad, "lacks it");
+            box(Is::Bad, "missing");
         }
         line(Way::Lost, false, "message lost");
-        line(Way::Never, false, "nothing came");
-        line(Way::Came, true, "a guess");
+        line(Way::Never, false, "no message");
+        line(Way::Came, true, "inferred");
     }
 
     const Story* m_story;

@@ -74,7 +74,7 @@ public:
                 != fullWait) { // so that the mended program passes
                 m_failing.reset();
             }
-            m_progress->describe("seeing how often it fails: " + m_best.size().text());
+            m_progress->describe("measuring the failure rate: " + m_best.size().text());
             const auto counted = repeat(m_best, m_options.repeats);
             result.repeats = counted.runs;
             result.failed = counted.failed;
@@ -90,8 +90,8 @@ public:
         m_best.repeats = m_options.repeats;
         m_best.atOnce = m_options.threads;
         result.scenario =
-            fmt::format("# Broken: {}\n# Shrunk from {}. {}\n{}", result.rule, result.before.text(),
-                        result.howOften(), scenarioOf(*m_settings, m_best));
+            fmt::format("# Violated: {}\n# Shrunk from {}. {}\n{}", result.rule,
+                        result.before.text(), result.howOften(), scenarioOf(*m_settings, m_best));
         return result;
     }
 
@@ -284,7 +284,7 @@ Result<Shrunk> shrinkFailure(const Settings& settings, const trace::Trace& trace
 {
     auto failure = failureIn(settings, trace);
     if (!failure) {
-        return fail("the run has broken no check: expected a run that fails");
+        return fail("the run passed all checks: expected a run that fails");
     }
     return ProgramShrinker(settings, options, progress, std::move(*failure))
         .shrink(recipeOf(settings, trace, false), withOpenEnd(recipeOf(settings, trace, true)));
@@ -308,8 +308,8 @@ Result<SeedsTried> searchSeeds(const Settings& settings, const SearchOptions& op
                                                  runsAtOnce(options.threads, settings.nodes));
         progress.report(static_cast<double>(seeds.tried) / options.seeds);
         progress.describe(options.keepsSeed
-                              ? "running it as it is written"
-                              : fmt::format("trying the seeds {} to {}", first, first + count - 1));
+                              ? "running the scenario unchanged"
+                              : fmt::format("trying seeds {} to {}", first, first + count - 1));
         const auto runs = sideBySide(
             count, [&](std::size_t i) { return run(withSeed(first + i), progress.cancelled); });
         for (std::size_t i = 0; i < count && !progress.cancelled(); ++i) {

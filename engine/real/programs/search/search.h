@@ -3,6 +3,7 @@
 #include "engine/core/error.h"
 #include "engine/core/progress.h"
 #include "engine/core/time.h"
+#include "engine/language/plural.h"
 #include "engine/trace/trace.h"
 
 #include <chrono>
@@ -35,11 +36,8 @@ struct RunSize
     /// "2 nodes, 1 request, 1 fault"
     [[nodiscard]] std::string text() const
     {
-        const auto some = [](std::size_t count, const char* thing) {
-            return std::to_string(count) + thing + (count == 1 ? "" : "s");
-        };
-        return some(nodes, " node") + ", " + some(requests, " request") + ", "
-            + some(faults, " fault");
+        return language::counted(nodes, "node") + ", " + language::counted(requests, "request")
+            + ", " + language::counted(faults, "fault");
     }
 };
 
@@ -70,9 +68,9 @@ struct Shrunk
 
     [[nodiscard]] std::string howOften() const
     {
-        return repeats == 0 ? "How often it fails was not measured."
+        return repeats == 0 ? "The failure rate was not measured."
                             : "It failed in " + std::to_string(failed) + " of "
-                + std::to_string(repeats) + " runs.";
+                + language::counted(repeats, "run") + ".";
     }
 };
 

@@ -88,7 +88,7 @@ void ProgramSource::giveUp()
 {
     if (!m_acts.empty()) {
         news().problem =
-            "'" + m_acts.front() + "' was not done, because the repetition was stopped";
+            "'" + m_acts.front() + "' was not performed, because the replay was stopped";
     }
     m_acts.clear();
     m_listensUntil = {};
@@ -164,7 +164,7 @@ void ProgramSource::revive(session::Playback& playback)
     if (!done) {
         giveUp();
         playback.stop(session::Status::Kind::Paused);
-        news().problem = "the run cannot be repeated: " + done.error().message;
+        news().problem = "the run cannot be replayed: " + done.error().message;
     } else if (*done) {
         news().problem = repetition->differences();
         m_past.differed = !repetition->differences().empty();
@@ -187,7 +187,7 @@ void ProgramSource::doActs(session::Playback& playback)
     if (m_past.result && !m_acts.empty()) {
         m_acts.clear();
         if (news().problem.value_or("").empty()) {
-            news().problem = "the run is over: step back to go on from an earlier event";
+            news().problem = "the run is over: step back to continue from an earlier event";
         }
     }
     if (!hasPrograms()) {

@@ -19,7 +19,7 @@ std::vector<analysis::checkers::Check> checksOfPrograms(const trace::Trace& trac
     std::vector<analysis::checkers::Check> checks;
     for (const auto& card : trace.about().card.invariants) {
         const auto verdict = analysis::checkers::Verdict::holds(
-            card.name == programRule ? last.value : 0, "it is judged at the end of the run");
+            card.name == programRule ? last.value : 0, "checked at the end of the run");
         checks.push_back({card, verdict, {}, verdict.isVacuous()});
     }
     return checks;
@@ -85,8 +85,8 @@ struct ProgramView final : session::SourceView
             const auto* act = std::get_if<scenario::parser::Act>(&performed.statement);
             if (act != nullptr && std::holds_alternative<scenario::parser::MessageAction>(*act)) {
                 return fail("a scenario cannot repeat '" + toText(*act)
-                            + "', because the messages of programs have other numbers in each run: "
-                              "save the recorded run instead");
+                            + "', because the messages of programs are numbered differently in "
+                              "each run: save the trace instead");
             }
             text += fmt::format(
                 "at {} {}\n",

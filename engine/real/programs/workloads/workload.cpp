@@ -108,15 +108,13 @@ std::unique_ptr<Generator> counting(const WorkloadSettings& /*terms*/)
 }
 
 constexpr std::array theWorkloads{
-    Workload{"echo", "nodes answer with what they were sent", 1, false, false,
-             &counting<&nextEcho>},
-    Workload{"unique-ids", "nodes make ids that are never the same", 1, false, false,
-             &counting<&nextId>},
+    Workload{"echo", "nodes echo each request", 1, false, false, &counting<&nextEcho>},
+    Workload{"unique-ids", "nodes generate unique ids", 1, false, false, &counting<&nextId>},
     Workload{"broadcast", "every value reaches every node", 1, true, true,
              &counting<&nextBroadcast>},
-    Workload{"g-set", "a set that only grows", 1, false, true, &counting<&nextOfSet>},
-    Workload{"g-counter", "a counter that only grows", 1, false, true, &counting<&nextIncrement>},
-    Workload{"pn-counter", "a counter that grows and shrinks", 1, false, true,
+    Workload{"g-set", "a grow-only set", 1, false, true, &counting<&nextOfSet>},
+    Workload{"g-counter", "a grow-only counter", 1, false, true, &counting<&nextIncrement>},
+    Workload{"pn-counter", "a counter with increments and decrements", 1, false, true,
              &counting<&nextChange>},
     Workload{"lin-kv", "a linearizable key-value store", 2, false, false, &counting<&nextOfStore>},
     Workload{"kafka", "logs that clients append to and poll", 1, false, true, &kafkaGenerator},

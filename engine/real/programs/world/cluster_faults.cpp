@@ -122,7 +122,7 @@ std::optional<std::string> Cluster::whyNot(const sim::Action& action) const
     };
     if (const auto message = std::visit(messageOf, action);
         message && !m_flights.contains(*message)) {
-        return fmt::format("message #{} is not under way", message->value);
+        return fmt::format("message #{} is not in flight", message->value);
     }
     if (const auto* remove = std::get_if<sim::RemoveRule>(&action);
         remove != nullptr && !m_network.findRule(remove->rule)) {

@@ -42,7 +42,7 @@ Result<Order> requestOrder(const scenario::parser::Request& request, const Setti
         return to.error();
     }
     if (to->value > settings.nodes) {
-        return fail("only a program takes requests: expected a node such as n1");
+        return fail("only a program accepts requests: expected a node such as n1");
     }
     return Order(SendRequest{std::move(*body), *to});
 }
@@ -53,8 +53,8 @@ Result<Order> loadOrder(const scenario::parser::Load& load)
         return Order(SetRate{});
     }
     if (load.settings.size() != 1 || load.settings.front().key != "rate") {
-        return fail(
-            "the workload decides what programs are asked: expected load rate=100/s or load stop");
+        return fail("the workload determines the requests to programs: expected load rate=100/s or "
+                    "load stop");
     }
     const auto rate = readRate(load.settings.front().value);
     if (!rate) {
@@ -103,16 +103,16 @@ Result<void> checkLine(const scenario::parser::Line& line, const Settings& setti
     const auto* act = std::get_if<scenario::parser::Act>(&line.statement);
     if ((line.when && line.when->kind == scenario::parser::When::Kind::Event)
         || (act != nullptr && std::holds_alternative<scenario::parser::MessageAction>(*act))) {
-        return fail(
-            "the events of programs have other numbers in each run: expected a time or a rule");
+        return fail("the events of programs are numbered differently in each run: expected a time "
+                    "or a rule");
     }
     if (std::holds_alternative<scenario::parser::Ask>(line.statement)) {
-        return fail("programs do not wait for an answer: expected say instead of ask");
+        return fail("a run of programs cannot pause for a question: expected say instead of ask");
     }
     if (const auto* expect = std::get_if<Expect>(&line.statement); expect != nullptr
         && (expect->when == Expect::When::Linearizable || expect->when == Expect::When::NoWriteLost
             || expect->when == Expect::When::NoWriteErased)) {
-        return fail("the workload judges the history of programs: expected no line for it");
+        return fail("the workload already checks the history of programs: remove this line");
     }
     // A query may name a field that no program has shown yet.
     if (act != nullptr && toText(*act).find('(') == std::string::npos) {
@@ -132,7 +132,7 @@ Result<void> checkLine(const scenario::parser::Line& line, const Settings& setti
         const bool remarked = name == WorkloadJudge::twiceRule
             && (about.card.id == "broadcast" || about.card.id == "g-set");
         if (!remarked && std::ranges::find(names, name) == names.end()) {
-            return fail("'" + name + "' is not a check of " + about.card.id + ": "
+            return fail("'" + name + "' is not an invariant of " + about.card.id + ": "
                         + scenario::parser::suggestion(name, names));
         }
     }
@@ -164,11 +164,11 @@ Result<Order> orderOf(const scenario::parser::Statement& statement, const Settin
     }
     const auto* act = std::get_if<scenario::parser::Act>(&statement);
     if (act == nullptr) {
-        return fail("only actions on the cluster can be done by hand, not '" + toText(statement)
-                    + "'");
+        return fail("only actions on the cluster can be performed manually, not '"
+                    + toText(statement) + "'");
     }
     if (std::holds_alternative<faults::actions::SetCpu>(*act)) {
-        return fail("only a simulation can slow a processor");
+        return fail("only a simulation can slow down a CPU");
     }
     if (std::holds_alternative<faults::actions::Reseed>(*act)) {
         return fail("only a simulation can be reseeded");

@@ -73,7 +73,7 @@ const std::shared_ptr<const trace::LoggedStates>& World::states()
 Result<void> World::take(const Input& input)
 {
     if (over()) {
-        return fail("the run is over: step back to go on from an earlier event");
+        return fail("the run is over: step back to continue from an earlier event");
     }
     m_journal.setTime(input.at, input.played);
     switch (input.kind) {
@@ -246,8 +246,8 @@ std::optional<std::string> World::whyNot(const Order& order) const
         return m_cluster.whyNot(*action);
     }
     if (m_phase != Phase::Asking) {
-        return m_phase == Phase::Starting ? "not all nodes have answered init yet"
-                                          : "the run is being judged";
+        return m_phase == Phase::Starting ? "not all nodes have responded to init yet"
+                                          : "the run is being checked";
     }
     const auto* request = std::get_if<SendRequest>(&order);
     if (request != nullptr && !m_clients.hasRoom(receiverOf(*request))) {

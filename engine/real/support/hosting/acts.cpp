@@ -18,7 +18,7 @@ Result<scenario::parser::Statement> readOrder(std::string_view line)
         return fail("a manual action lasts until you end it; remove 'for'");
     }
     if (read->when) {
-        return fail("manual actions run at once; remove 'at'");
+        return fail("manual actions run immediately; remove 'at'");
     }
     return std::move(read->statement);
 }

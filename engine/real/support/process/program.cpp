@@ -91,7 +91,7 @@ Result<std::vector<std::string>> splitCommand(std::string_view command)
     char quote = 0;
     for (const char c : command) {
         if (c == 0) {
-            return fail("expected a command without a zero byte");
+            return fail("expected a command without a NUL byte");
         }
         if (quote == 0 && (c == ' ' || c == '\t')) {
             inWord = false;

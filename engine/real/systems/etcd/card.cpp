@@ -12,18 +12,18 @@ std::vector<node::ParameterCard> etcdParameters()
     return {
         {.name = "nodes", .text = "The number of members.", .range = {1, 9}},
         {.name = "preVote",
-         .text = "Whether a member asks if it could win before it begins an election. etcd 3.4 "
-                 "does not by default, and later versions do."},
+         .text = "Whether a member checks that it could win before it starts an election. Off by "
+                 "default in etcd 3.4, on in later versions."},
         {.name = "heartbeat",
-         .text = "The time between two heartbeats of a leader.",
+         .text = "The interval between a leader's heartbeats.",
          .range = {1ms, 10s}},
         {.name = "electionTimeout",
-         .text = "A follower that hears nothing for this time, or up to twice as long, begins an "
-                 "election.",
+         .text = "A follower starts an election after one to two times this timeout without a "
+                 "message from the leader.",
          .range = {5ms, 50s}},
         {.name = "snapshotThreshold",
-         .text = "The number of entries between two snapshots. A member gets one only if it is "
-                 "more than 5,000 entries behind.",
+         .text = "The number of entries between two snapshots. A member is sent a snapshot only if "
+                 "it is more than 5,000 entries behind.",
          .range = {1, 10'000'000}},
     };
 }
@@ -40,13 +40,13 @@ std::vector<node::WordsCard> etcdMessageWords()
         {"Vote", "", "", Voice::Refusal},
         {"AppendEntries", "entries", "append {entries}"},
         {"AppendEntries", "", "committed up to {leaderCommit}", Voice::Routine},
-        {"Appended", "success and !index", "it is term {term}", Voice::Refusal},
+        {"Appended", "success and !index", "current term {term}", Voice::Refusal},
         {"Appended", "success", "ok, up to {index}", Voice::Consent},
         {"Appended", "", "", Voice::Refusal},
         {"Heartbeat", "confirmsRead", "do I still lead?"},
         {"Heartbeat", "", "heartbeat", Voice::Routine},
         {"HeartbeatReply", "confirmsRead", "yes", Voice::Consent},
-        {"HeartbeatReply", "", "heard", Voice::Routine},
+        {"HeartbeatReply", "", "ack", Voice::Routine},
         {"InstallSnapshot", "", "snapshot, up to {lastIndex}"},
         {"TimeoutNow", "", "take over"},
         {"Propose", "", "propose {commands}"},
@@ -66,14 +66,15 @@ node::Card makeCard()
     card.id = "etcd";
     card.title = "etcd";
     card.family = "Real systems";
-    card.summary = "A key-value store whose members keep one log with Raft.";
+    card.summary = "A key-value store whose members replicate a log with Raft.";
     card.sources = {"https://etcd.io"};
     card.roles = {
-        {"follower", "Answers leaders and candidates, and waits for an election timeout."},
-        {"preCandidate", "Asks whether it would win before it disturbs anybody."},
-        {"candidate", "Asks for votes in a new term."},
-        {"leader", "Takes requests, replicates the log and decides what is committed."},
-        {"learner", "Receives the log without a vote."},
+        {"follower", "Responds to leaders and candidates, and waits for an election timeout."},
+        {"preCandidate",
+         "Checks in a pre-vote whether it could win, before it increments its term."},
+        {"candidate", "Requests votes in a new term."},
+        {"leader", "Accepts client requests, replicates the log and decides what is committed."},
+        {"learner", "Receives the log, but does not vote."},
     };
     card.parameters = etcdParameters();
     for (std::size_t i = 0; i < analysis::checkers::raft::ruleCount; ++i) {
@@ -91,7 +92,7 @@ node::Card makeCard()
         {"", "withheld", "unknown: {withheld}"},
         {"", "role=candidate and votes.size=1", "votes for itself"},
         {"", "role=candidate and votes", "{votes.size} of {quorum} votes"},
-        {"", "role=preCandidate and votes.size=1", "asks the others"},
+        {"", "role=preCandidate and votes.size=1", "runs a pre-vote"},
         {"", "role=preCandidate and votes", "{votes.size} of {quorum} would vote"},
         {"", "role=follower and votedFor and !leader", "voted for {votedFor}"},
     };

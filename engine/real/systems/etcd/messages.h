@@ -182,7 +182,7 @@ constexpr auto facets(describe::Tag<GetSerializable>)
 }
 constexpr auto help(describe::Tag<GetSerializable>)
 {
-    return describe::CommandHelp{"Reads a key from the member's own copy, which may be old.",
+    return describe::CommandHelp{"Reads a key from the member's local replica, which may be stale.",
                                  "getSerializable x", true};
 }
 

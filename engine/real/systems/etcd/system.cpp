@@ -76,8 +76,8 @@ public:
     {
         const auto parameters = describe::fromValue<Parameters>(values).value();
         if (parameters.electionTimeout < 5 * parameters.heartbeat) {
-            return fail(fmt::format("electionTimeout is {}: etcd expects at least five heartbeats, "
-                                    "which is {}",
+            return fail(fmt::format("electionTimeout is {}: etcd requires at least five heartbeat "
+                                    "intervals, which is {}",
                                     toText(parameters.electionTimeout),
                                     toText(5 * parameters.heartbeat)));
         }

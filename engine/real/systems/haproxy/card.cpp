@@ -13,32 +13,34 @@ std::vector<node::ParameterCard> settingsOfHaproxy()
         {.name = "backends", .text = "The number of backends.", .range = {1, 16}},
         {.name = "algorithm", .text = "How HAProxy chooses a backend (balance)."},
         {.name = "retries",
-         .text = "How often HAProxy repeats a request that has failed (retries).",
+         .text = "How many times HAProxy retries a failed request (retries).",
          .range = {0, 20}},
         {.name = "retryOn",
-         .text = "Which failures are repeated: only those of connecting, or also time-outs, broken "
+         .text = "Which failures are retried: only connection failures, or also timeouts, dropped "
                  "connections and errors (retry-on)."},
         {.name = "retriesWrites",
-         .text = "Whether a write is repeated after it has reached a backend (disable-l7-retry)."},
+         .text = "Whether a write is retried after it has reached a backend (disable-l7-retry)."},
         {.name = "redispatch",
-         .text = "Whether each retry chooses a backend anew (option redispatch)."},
+         .text = "Whether each retry may go to a different backend (option redispatch)."},
         {.name = "weights",
-         .text = "The backends' weights from 0 to 256, such as \"3 1 1\"; all 1 if it is empty."},
+         .text = "The backends' weights from 0 to 256, such as \"3 1 1\". If empty, all weights "
+                 "are 1."},
         {.name = "timeout",
-         .text = "How long HAProxy waits in its queue, for a connection, and for an answer.",
+         .text = "HAProxy's timeout for queueing, for connecting and for a response.",
          .range = {10ms, 24h}},
         {.name = "maxConnections",
-         .text = "The most requests at one backend. Others wait in HAProxy; 0 for no limit "
-                 "(maxconn).",
+         .text = "The maximum number of concurrent requests per backend; 0 for no limit. Further "
+                 "requests queue in HAProxy (maxconn).",
          .range = {0, 1000}},
         {.name = "probeEvery",
-         .text = "The time between two health checks; 0 for none (inter).",
+         .text = "The interval between health checks; 0 disables them (inter).",
          .range = {0ms, 24h}},
         {.name = "unhealthyAfter",
-         .text = "After so many failed checks a backend gets no requests (fall).",
+         .text = "The number of failed health checks after which a backend is marked down (fall).",
          .range = {1, 100}},
         {.name = "healthyAfter",
-         .text = "After so many passed checks it gets them again (rise).",
+         .text =
+             "The number of passed health checks after which a backend is marked up again (rise).",
          .range = {1, 100}},
         {.name = "serviceTime",
          .text = "How long a backend works on a request.",
@@ -47,7 +49,7 @@ std::vector<node::ParameterCard> settingsOfHaproxy()
          .text = "How many requests a backend serves at once.",
          .range = {1, 1000}},
         {.name = "queueLimit",
-         .text = "How many more wait at a backend. It refuses any other.",
+         .text = "How many requests can queue at a backend. Further requests are refused.",
          .range = {0, 1000}},
         {.name = "deduplicates",
          .text = "Whether the backends recognise a write that was executed before, by its "
@@ -64,17 +66,17 @@ std::vector<node::WordsCard> wordsOfHaproxy()
         {"Response", "", "error {status}", Voice::Refusal},
         {"Check", "", "healthy?", Voice::Routine},
         {"CheckAnswer", "passed", "healthy", Voice::Routine},
-        {"CheckAnswer", "", "not healthy", Voice::Refusal},
+        {"CheckAnswer", "", "unhealthy", Voice::Refusal},
         {"Fetch", "", "fetch {key}"},
         {"Increment", "", "increment {key}"},
         {"Weigh", "", "new weights: {weights}"},
         {"Drain", "", "drain {backend}"},
-        {"Undrain", "", "use {backend} again"},
+        {"Undrain", "", "undrain {backend}"},
         {"Balance", "", "reload: {algorithm}"},
         {"Slow", "times=1", "normal speed"},
         {"Slow", "", "{times}× slower"},
         {"Fail", "share", "fail requests"},
-        {"Fail", "", "work again"},
+        {"Fail", "", "stop failing"},
         {"Served", "value", "{value} from {backend}, waited {waited}", Voice::Consent},
         {"Served", "", "served by {backend}, waited {waited}", Voice::Consent},
         {"Configured", "", "done: {change}", Voice::Consent},
@@ -132,7 +134,7 @@ std::vector<node::EpisodeCard> episodesOfHaproxy()
                     "{actor} made {node} fail all requests"),
         ofCondition("failingBackend", "Condition failing", "fault",
                     "{actor} made {node} fail some requests"),
-        ofCondition("healthyBackend", "Condition", "recovery", "{node} works as before"),
+        ofCondition("healthyBackend", "Condition", "recovery", "{node} works normally again"),
         {"unhealthy",
          "",
          {{"each", "backends"},
@@ -143,7 +145,7 @@ std::vector<node::EpisodeCard> episodesOfHaproxy()
          "",
          {{"each", "backends"},
           {"state", "standing=drained"},
-          {"title", "{node} got no new requests: drained"}}},
+          {"title", "{node} was drained and got no new requests"}}},
         {"full",
          "",
          {{"role", "full"},
@@ -169,15 +171,15 @@ node::Pictures picturesOfHaproxy()
     pictures.facts = {
         {"", "alarms", "{alarms}", Voice::Refusal},
         {"", "member=balancer and queue", "{queue} waiting"},
-        {"", "algorithm=roundrobin|static-rr", "picks in turn"},
-        {"", "algorithm=leastconn", "picks the least busy"},
-        {"", "algorithm=random", "picks at random"},
+        {"", "algorithm=roundrobin|static-rr", "round robin"},
+        {"", "algorithm=leastconn", "least connections"},
+        {"", "algorithm=random", "random"},
         {"", "algorithm", "{algorithm}"},
         {"", "check", "{check}", Voice::Refusal},
-        {"", "failing", "fails", Voice::Refusal},
+        {"", "failing", "failing", Voice::Refusal},
         {"", "wrote and !queue", "wrote {wrote}"},
         {"", "member=backend and slow!=1", "slow ×{slow}", Voice::Refusal},
-        {"", "queue", "{queue} open"},
+        {"", "queue", "{queue} pending"},
         {"", "member=backend", "idle"},
     };
     pictures.lines = {{"member=balancer", "member=backend"}};
@@ -201,23 +203,23 @@ node::Card haproxyCard()
     card.id = "haproxy";
     card.title = "HAProxy";
     card.family = "Traffic";
-    card.summary = "A real HAProxy before small backends, which can be slow, fail or crash.";
+    card.summary = "A real HAProxy in front of small backends, which can slow down, fail or crash.";
     card.sources = {"HAProxy 2.6, doc/configuration.txt and doc/management.txt"};
     card.layout = node::Layout::Tiers;
     card.roles = {
-        {"balancer", "Chooses a backend for each request, and checks their health."},
+        {"balancer", "Chooses a backend for each request, and checks the backends' health."},
         {"backend", "Serves requests, on a database that all backends share."},
         {"degraded", "A backend that is slow, or fails requests."},
         {"full", "A backend whose queue is full."},
         {"suspect", "A watched server that has failed a health check, and still gets requests."},
         {"down", "A watched server that fails its health checks."},
         {"drained", "A watched server that gets no new requests."},
-        {"maintenance", "A watched server that is switched off in HAProxy."},
+        {"maintenance", "A watched server that is disabled in HAProxy."},
     };
     card.parameters = settingsOfHaproxy();
     card.invariants = {{"a write is executed at most once",
-                        "No request changes the database twice. HAProxy does not promise this if "
-                        "it repeats requests that have reached a backend.",
+                        "No request changes the database twice. HAProxy does not guarantee this if "
+                        "it retries requests that have reached a backend.",
                         "RFC 9110, section 9.2.2"}};
     card.pictures = picturesOfHaproxy();
     return card;

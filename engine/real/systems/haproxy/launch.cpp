@@ -1,3 +1,4 @@
+#include "engine/language/plural.h"
 #include "engine/real/systems/haproxy/parts.h"
 #include "engine/real/systems/haproxy/wire.h"
 
@@ -25,8 +26,8 @@ Result<std::vector<std::uint64_t>> weightsOf(const Parameters& parameters)
         weights.assign(parameters.backends, 1);
     }
     if (!fit || weights.size() != parameters.backends) {
-        return fail(fmt::format("weights: expected {} weights from 0 to {}", parameters.backends,
-                                mostWeight));
+        return fail(fmt::format("weights: expected {} from 0 to {}",
+                                language::counted(parameters.backends, "weight"), mostWeight));
     }
     return weights;
 }

@@ -140,11 +140,11 @@ constexpr describe::CommandHelp help(describe::Tag<Weigh>)
 }
 constexpr describe::CommandHelp help(describe::Tag<Drain>)
 {
-    return {"The backend gets no new requests.", "drain b1"};
+    return {"Stops sending new requests to the backend.", "drain b1"};
 }
 constexpr describe::CommandHelp help(describe::Tag<Undrain>)
 {
-    return {"The backend gets requests again.", "undrain b1"};
+    return {"Resumes sending requests to the backend.", "undrain b1"};
 }
 constexpr describe::CommandHelp help(describe::Tag<Balance>)
 {
@@ -152,11 +152,12 @@ constexpr describe::CommandHelp help(describe::Tag<Balance>)
 }
 constexpr describe::CommandHelp help(describe::Tag<Slow>)
 {
-    return {"The backend that is asked takes so many times as long.", "slow 10"};
+    return {"Multiplies the target backend's service time by this factor.", "slow 10"};
 }
 constexpr describe::CommandHelp help(describe::Tag<Fail>)
 {
-    return {"The backend that is asked fails this share of its requests; at 1 also its checks.",
+    return {"Makes the target backend fail this fraction of its requests. At 1, its health checks "
+            "fail too.",
             "fail 0.5"};
 }
 

@@ -102,8 +102,8 @@ Result<Keywords> keywordsInUri(std::string_view rest)
     if (auto words = parseKeywords(uri + strictQuery(rest.substr(place.size())))) {
         return std::move(*words);
     }
-    return fail(parseKeywords(uri) ? "expected parameters of libpq, as name=value, after the ?"
-                                   : "expected a URI as psql takes it, with %25 for a % itself");
+    return fail(parseKeywords(uri) ? "expected libpq parameters, as name=value, after the ?"
+                                   : "expected a URI that psql accepts, with %25 for a literal %");
 }
 
 Result<Keywords> keywordsInAddress(std::string_view word)
@@ -117,7 +117,7 @@ Result<Keywords> keywordsInAddress(std::string_view word)
     }
     if (!isUri(word) && word.find('@') != nowhere) {
         return fail("expected postgresql:// before a password, and %2C or %20 for a comma or a "
-                    "blank in it");
+                    "space in it");
     }
     return keywordsInUri(word.substr(isUri(word) ? word.find("//") + 2 : 0));
 }
@@ -127,8 +127,8 @@ Result<Keywords> keywordsInPairs(std::string_view text)
     if (auto words = parseKeywords(std::string(text))) {
         return std::move(*words);
     }
-    return fail("expected parameters of libpq as name=value, with single quotes around a value "
-                "that has blanks");
+    return fail("expected libpq parameters as name=value, with single quotes around a value that "
+                "contains spaces");
 }
 
 Result<Endpoint> connectionIn(std::string_view text, bool isPairs)
@@ -190,7 +190,7 @@ Result<std::vector<Endpoint>> readConnections(std::string_view text)
         text.remove_prefix(word.size());
         auto read = connectionIn(word, isPairs);
         if (isUri(word) && seemsCut(word, text)) {
-            read = fail("expected %20 for a blank in a URI, or a comma and a blank after it");
+            read = fail("expected %20 for a space in a URI, or a comma and a space after the URI");
         }
         if (!read) {
             return fail(fmt::format("address {}: {}", endpoints.size() + 1, read.error().message));

@@ -11,7 +11,7 @@ std::vector<node::ParameterCard> settingsOfPostgres()
     using namespace std::chrono_literals;
     return {
         {.name = "standbys",
-         .text = "The number of standbys. The primary is one more. Shards have none.",
+         .text = "The number of standbys, not counting the primary. Shards have no standbys.",
          .range = {0, 8}},
         {.name = "synchronous",
          .text = "How many standbys must confirm a commit; 0 for asynchronous replication "
@@ -19,30 +19,30 @@ std::vector<node::ParameterCard> settingsOfPostgres()
          .range = {0, "standbys"}},
         {.name = "synchronousCommit", .text = "What a commit waits for (synchronous_commit)."},
         {.name = "rejoin",
-         .text = "Whether a server that has missed a promotion restarts as a fresh copy of the new "
-                 "primary. Otherwise an old primary returns as a primary."},
+         .text = "Whether a server that missed a promotion restarts from a base backup of the new "
+                 "primary. Otherwise an old primary restarts as a primary."},
         {.name = "linkTimeout",
-         .text = "The time without a byte after which a primary or a standby closes their "
-                 "connection (wal_sender_timeout, wal_receiver_timeout).",
+         .text = "The idle timeout of a replication connection (wal_sender_timeout, "
+                 "wal_receiver_timeout).",
          .range = {1s, 24h}},
         {.name = "lockTimeout",
          .text = "How long a statement waits for a lock (lock_timeout).",
          .range = {1ms, 24h}},
         {.name = "fsync",
-         .text = "Whether commits are forced to the disk. A crash of a process loses nothing "
-                 "without it (fsync)."},
+         .text = "Whether commits are flushed to disk. A process crash loses no data either way "
+                 "(fsync)."},
         {.name = "shards",
-         .text = "From 2 on: the number of servers that share the accounts, behind a coordinator "
-                 "of two-phase commit.",
+         .text = "With 2 or more, the accounts are sharded over this many servers, behind a "
+                 "two-phase commit coordinator.",
          .range = {1, 8}},
         {.name = "balance",
-         .text = "The money with which an account begins.",
+         .text = "The initial balance of each account.",
          .range = {0, 1'000'000'000}},
         {.name = "voteTimeout",
-         .text = "How long the coordinator waits for the answer of a shard.",
+         .text = "How long the coordinator waits for a shard's response.",
          .range = {10ms, 24h}},
         {.name = "retry",
-         .text = "The time after which the coordinator repeats a commit, or looks for prepared "
+         .text = "The interval at which the coordinator retries a commit, or looks for prepared "
                  "transactions again.",
          .range = {10ms, 24h}},
     };
@@ -79,11 +79,11 @@ std::vector<node::WordsCard> wordsOfPostgres()
         {"AskPrepared", "", "what is prepared?", Voice::Routine},
         {"Prepared", "", "{transactions.size} prepared", Voice::Routine},
         {"Transfer", "", "move {amount} from {from} to {to}"},
-        {"Promote", "", "be primary"},
+        {"Promote", "", "become primary"},
         {"Follow", "", "follow {primary}"},
         {"Cancel", "", "cancel the wait"},
-        {"Heuristic", "outcome=committed", "commit by hand"},
-        {"Heuristic", "", "abort by hand"},
+        {"Heuristic", "outcome=committed", "force commit"},
+        {"Heuristic", "", "force abort"},
         {"Result", "outcome=found", "value {value}", Voice::Consent},
         {"Committed", "", "committed", Voice::Consent},
         {"Aborted", "", "aborted: {reason}"},
@@ -161,14 +161,14 @@ node::Pictures picturesOfPostgres()
     pictures.fields = {{"epoch", "!epoch", ""}, {"epoch", "", "timeline"}};
     pictures.facts = {
         {"", "alarms", "{alarms}", Voice::Refusal},
-        {"", "role=primary and strays", "is replaced", Voice::Refusal},
+        {"", "role=primary and strays", "superseded", Voice::Refusal},
         {"", "strays", "has diverged", Voice::Refusal},
-        {"", "waiting=1", "a commit waits", Voice::Refusal},
-        {"", "waiting", "{waiting} commits wait", Voice::Refusal},
+        {"", "waiting=1", "1 commit waiting", Voice::Refusal},
+        {"", "waiting", "{waiting} commits waiting", Voice::Refusal},
         {"", "inDoubt=1", "in doubt", Voice::Refusal},
         {"", "inDoubt", "{inDoubt} in doubt", Voice::Refusal},
-        {"", "link=down and primary", "misses {primary}", Voice::Refusal},
-        {"", "link=down", "does not stream", Voice::Refusal},
+        {"", "link=down and primary", "no link to {primary}", Voice::Refusal},
+        {"", "link=down", "not streaming", Voice::Refusal},
         {"", "role=backup and primary", "follows {primary}"},
         {"", "role=subscriber and sources", "follows {sources.last}"},
         // The streams of a watched server may also lead to subscribers.
@@ -191,8 +191,8 @@ node::Pictures picturesOfPostgres()
         {"Promote", "role=backup", "promote"},
         {"Attach a standby", "role=primary", "follow {node}", "link=down"},
         {"Cancel waiting commits", "waiting", "cancel"},
-        {"Commit by hand", "inDoubt", "heuristic 0 committed"},
-        {"Abort by hand", "inDoubt", "heuristic 0 aborted"},
+        {"Force commit", "inDoubt", "heuristic 0 committed"},
+        {"Force abort", "inDoubt", "heuristic 0 aborted"},
     };
     pictures.episodes = episodesOfPostgres();
     pictures.failures = {{"Aborted", "", "aborted"}};
@@ -212,23 +212,24 @@ node::Card postgresCard()
     card.roles = {
         {"primary", "Orders the writes and ships them."},
         {"backup", "A standby: replays the primary's WAL, and can be promoted."},
-        {"coordinator", "Lightcone's own: asks the shards for their votes, and logs the decision."},
+        {"coordinator",
+         "Lightcone's own coordinator: collects the shards' votes, and logs the decision."},
         {"participant", "A shard: a server that has some of the accounts."},
         {"subscriber", "A watched server that gets changes by logical replication."},
     };
     card.parameters = settingsOfPostgres();
     card.invariants = {
         {"no acknowledged write is lost",
-         "A write that a client was told is done is in the data of each later primary. PostgreSQL "
-         "promises this only with synchronous commit, if the standby with the most WAL is "
-         "promoted.",
+         "Every later primary has each acknowledged write. PostgreSQL guarantees this only with "
+         "synchronous commit, and only if the standby with the most WAL is promoted.",
          "Gray et al. 1996", true},
         {"atomicity",
-         "A transfer is committed at all its shards or at none, and as its client was told.",
+         "A transfer commits on all its shards or on none, and the client's response matches that "
+         "outcome.",
          "Bernstein et al. 1987, §7.3", true},
         {"money is conserved",
-         "While nothing is in doubt, the accounts have together what they began with.", "Gray 1978",
-         true},
+         "While no transaction is in doubt, the sum of all balances equals the initial sum.",
+         "Gray 1978", true},
     };
     card.pictures = picturesOfPostgres();
     return card;
@@ -249,7 +250,7 @@ void adaptCardToWatching(node::Card& card)
     auto& words = card.pictures.fields;
     words.insert(words.end(),
                  {{"offset", "", "WAL position"},
-                  {"standbyLag", "", "lag of standbys"},
+                  {"standbyLag", "", "standby lag"},
                   {"waiting", "", "waiting commits"},
                   {"slotBytes", "", "WAL kept for slots"},
                   {"inDoubt", "", "prepared transactions"},

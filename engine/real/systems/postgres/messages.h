@@ -244,15 +244,13 @@ constexpr auto help(describe::Tag<Transfer>)
 
 constexpr auto help(describe::Tag<Promote>)
 {
-    return describe::CommandHelp{"Makes the standby that gets it a primary (pg_promote).",
-                                 "promote"};
+    return describe::CommandHelp{"Promotes the target standby to primary (pg_promote).", "promote"};
 }
 
 constexpr auto help(describe::Tag<Follow>)
 {
     return describe::CommandHelp{
-        "Makes the standby that gets it stream from another member (primary_conninfo).",
-        "follow n2"};
+        "Makes the target standby stream from another member (primary_conninfo).", "follow n2"};
 }
 
 constexpr auto help(describe::Tag<Cancel>)
@@ -263,8 +261,8 @@ constexpr auto help(describe::Tag<Cancel>)
 
 constexpr auto help(describe::Tag<Heuristic>)
 {
-    return describe::CommandHelp{"Ends a prepared transaction by hand at the shard that gets it. "
-                                 "Transaction 0 means the oldest.",
+    return describe::CommandHelp{"Manually commits or aborts a prepared transaction on the target "
+                                 "shard. Transaction 0 means the oldest.",
                                  "heuristic 0 aborted"};
 }
 

@@ -27,7 +27,8 @@ struct Impossibility
     {
         return system.traits().cuts == Cuts::Lose ? ""
                                                   : system.card().title
-                + " sends a stream in which no message can be missing: expected cut or a delay";
+                + " uses a byte stream, from which single messages cannot be dropped: expected cut "
+                  "or a delay";
     }
 
     static std::string ofEnds(NodeId from, NodeId to)
@@ -153,8 +154,8 @@ Result<void> checkRealLines(Plan& plan)
     for (const auto& line : scenario.lines) {
         if (line.when && line.when->kind == scenario::parser::When::Kind::Event) {
             return failAt(line.place,
-                          "the events of a real system have other numbers in each run: expected a "
-                          "time, or until");
+                          "the events of a real system are numbered differently in each run: "
+                          "expected a time, or until");
         }
         if (const auto* act = std::get_if<scenario::parser::Act>(&line.statement)) {
             if (const auto action = actionOf(*act, plan); !action) {
@@ -271,7 +272,7 @@ Result<sim::Action> actionOf(const scenario::parser::Act& act, const Plan& plan,
                              const analysis::query::Cluster* nodes)
 {
     if (std::holds_alternative<faults::actions::SetCpu>(act)) {
-        return fail("only a simulation can slow a processor");
+        return fail("only a simulation can slow down a CPU");
     }
     if (std::holds_alternative<faults::actions::Reseed>(act)) {
         return fail("only a simulation can be reseeded");
@@ -282,7 +283,7 @@ Result<sim::Action> actionOf(const scenario::parser::Act& act, const Plan& plan,
         return fail("a program has its own timers, clock and disk, which cannot be changed");
     }
     if (std::holds_alternative<scenario::parser::MessageAction>(act)) {
-        return fail("the messages of a real system do not wait to be picked: expected a rule");
+        return fail("real systems do not support manual stepping: expected a rule");
     }
     auto action = scenario::parser::actionOf(act, {plan.bound.get(), nodes});
     auto why = action ? std::visit(Impossibility{*plan.system}, *action) : std::string();

@@ -131,7 +131,7 @@ Result<std::unique_ptr<Processes>> Processes::prepare(const Plan& plan,
     auto folder = (parent / clusterFolderPrefix).string() + "XXXXXX";
     if (::mkdtemp(folder.data()) == nullptr) {
         return fail(
-            fmt::format("no folder can be made in '{}': {}", parent.string(), wordsOfErrno()));
+            fmt::format("cannot create a folder in '{}': {}", parent.string(), wordsOfErrno()));
     }
     std::unique_ptr<Processes> made(new Processes(plan, std::move(folder)));
     const auto& setup = *plan.bound->setup;
@@ -208,7 +208,7 @@ Result<void> Processes::addSite(const node::Member& member, std::uint16_t proxyP
     }
     const auto folder = std::filesystem::path(m_folder) / member.name;
     if (::mkdir(folder.c_str(), S_IRWXU) != 0) {
-        return fail("'" + folder.string() + "' cannot be made: " + wordsOfErrno());
+        return fail("'" + folder.string() + "' cannot be created: " + wordsOfErrno());
     }
     m_layout.sites.push_back({member, *peerPort, *clientPort, proxyPort, folder});
     for (std::uint32_t i = 0; i < m_plan->system->traits().sparePorts; ++i) {

@@ -273,7 +273,7 @@ void Run::tick()
         judge();
     }
     if (session::fillsTheMemory(std::exchange(m_ticked, m_recorder.last()), m_recorder.last())) {
-        m_report.problem = fmt::format("a run of {} events fills the memory", m_ticked.value);
+        m_report.problem = fmt::format("out of memory after {} events", m_ticked.value);
         m_stops = true;
     }
     m_served = {}; // the judge of the history makes no event
@@ -342,11 +342,11 @@ void Run::awaitReadiness()
         m_script.begin();
         m_faults.begin();
     } else if (m_loop.now() > Instant(longestClusterStart)) {
-        m_report.problem =
-            fmt::format("{} is not ready after {}: {}",
-                        about().members[static_cast<std::size_t>(late - members.begin())].name,
-                        toText(longestClusterStart),
-                        late->silence.empty() ? "it has not found its cluster" : late->silence);
+        m_report.problem = fmt::format(
+            "{} is not ready after {}: {}",
+            about().members[static_cast<std::size_t>(late - members.begin())].name,
+            toText(longestClusterStart),
+            late->silence.empty() ? "the member has not joined its cluster" : late->silence);
     }
 }
 
@@ -544,7 +544,7 @@ Report runToEnd(const PlanPtr& plan, const std::function<bool()>& stopped)
     for (const auto end = run.loop().now(); !stopped() && !run.knowsWritesUpTo(end);) {
         run.turn(moment);
     }
-    run.stop(stopped() ? "it was stopped before its end" : "");
+    run.stop(stopped() ? "the run was stopped early" : "");
     const EventId last(run.states()->trace()->size());
     while (!stopped() && !run.judgeHistory(last)) {
         run.loop().turn(moment);

@@ -11,40 +11,40 @@ std::vector<node::ParameterCard> settingsOfRedis()
     using namespace std::chrono_literals;
     return {
         {.name = "replicas",
-         .text = "The number of replicas. The primary is one more.",
+         .text = "The number of replicas, not counting the primary.",
          .range = {0, 8}},
         {.name = "sentinels",
-         .text = "The number of Sentinels. Without them no replica takes over.",
+         .text = "The number of Sentinels. Without Sentinels there is no failover.",
          .range = {0, 7}},
         {.name = "quorum",
-         .text = "How many Sentinels must miss the primary before a failover; 0 for a majority.",
+         .text = "How many Sentinels must consider the primary down before a failover; 0 for a "
+                 "majority.",
          .range = {0, "sentinels"}},
         {.name = "suspectAfter",
-         .text = "The time without an answer after which a Sentinel gives up a server "
+         .text = "The time without a response after which a Sentinel considers a server down "
                  "(down-after-milliseconds).",
          .range = {100ms, 24h}},
         {.name = "failoverTimeout",
-         .text = "The time limit of a step of a failover. After twice this time it is tried again "
-                 "(failover-timeout).",
+         .text = "The timeout for each step of a failover. A failover is retried after twice this "
+                 "time (failover-timeout).",
          .range = {100ms, 24h}},
         {.name = "linkTimeout",
-         .text = "The time without a byte after which a primary or a replica closes their "
-                 "connection, in whole seconds (repl-timeout).",
+         .text = "The idle timeout of a replication connection, in whole seconds (repl-timeout).",
          .range = {2s, 24h}},
         {.name = "minReplicas",
-         .text = "A primary refuses writes while fewer replicas are in touch "
+         .text = "The minimum number of connected replicas that a primary needs to accept writes "
                  "(min-replicas-to-write).",
          .range = {0, "replicas"}},
         {.name = "maxLag",
-         .text = "How long a replica counts as in touch after its acknowledgement, in whole "
+         .text = "How long a replica counts as connected after its last acknowledgement, in whole "
                  "seconds (min-replicas-max-lag).",
          .range = {1s, 24h}},
         {.name = "appendOnly",
          .text = "Whether servers write their data to a file. Otherwise they restart empty "
                  "(appendonly)."},
         {.name = "chatter",
-         .text = "Whether all that Sentinels say is shown: also their pings to each other, and the "
-                 "hellos that servers pass on."},
+         .text = "Whether to show all Sentinel traffic, including pings between Sentinels and the "
+                 "hellos that servers forward."},
     };
 }
 
@@ -61,8 +61,8 @@ std::vector<node::WordsCard> wordsOfRedis()
         {"Handshake", "", "handshake: {option}", Voice::Routine},
         {"AskSync", "history", "sync, after {offset}"},
         {"AskSync", "", "sync, from the start"},
-        {"PartialSync", "", "go on, after {offset}", Voice::Consent},
-        {"FullSync", "", "start anew, at {offset}"},
+        {"PartialSync", "", "resume after {offset}", Voice::Consent},
+        {"FullSync", "", "full sync at {offset}"},
         {"Snapshot", "", "snapshot, up to {offset}"},
         {"AskInfo", "", "status?", Voice::Routine},
         {"Info", "isPrimary", "primary, at {offset}", Voice::Routine},
@@ -76,7 +76,7 @@ std::vector<node::WordsCard> wordsOfRedis()
         {"Vote", "granted", "yes", Voice::Consent},
         {"Vote", "votedFor", "voted for {votedFor}", Voice::Refusal},
         {"Vote", "", "", Voice::Refusal},
-        {"Promote", "", "be primary"},
+        {"Promote", "", "become primary"},
         {"Follow", "", "follow {primary}"},
         {"Obeyed", "", "done", Voice::Consent},
         {"Command", "", "{name}"},
@@ -94,14 +94,15 @@ node::Pictures picturesOfRedis()
         {"", "alarms", "{alarms}", Voice::Refusal},
         {"", "cluster=unknown", "one shard, cluster unknown", Voice::Refusal},
         {"", "failover=electing", "asks for votes"},
-        {"", "failover=promoting", "promotes one"},
+        {"", "failover=promoting", "promoting"},
         {"", "role=monitor and link=down", "{primary} is down", Voice::Refusal},
-        {"", "link=suspect", "misses {primary}", Voice::Refusal},
+        {"", "link=suspect", "no link to {primary}", Voice::Refusal},
         {"", "role=monitor and primary", "{primary} is primary"},
-        {"", "role=joining", "gets a snapshot"},
-        {"", "role=primary and strays", "is replaced", Voice::Refusal},
-        {"", "link=down", "misses {primary}", Voice::Refusal},
+        {"", "role=joining", "loading snapshot"},
+        {"", "role=primary and strays", "superseded", Voice::Refusal},
+        {"", "link=down", "no link to {primary}", Voice::Refusal},
         {"", "role=backup", "follows {primary}"},
+        {"", "role=primary and slots=1", "serves 1 slot"},
         {"", "role=primary and slots", "serves {slots} slots"},
         {"", "role=primary and cluster", "one shard"},
         {"", "role=primary and acknowledged.size=1", "has a replica"},
@@ -127,20 +128,19 @@ node::Card redisCard()
     card.id = "redis";
     card.title = "Redis";
     card.family = "Storage";
-    card.summary = "A real Redis primary with replicas, and Sentinels that replace it.";
+    card.summary = "A real Redis primary with replicas, and Sentinels for failover.";
     card.sources = {"Redis 7.0.15, src/replication.c and src/sentinel.c"};
     card.roles = {
         {"primary", "Orders the writes and ships them."},
         {"backup", "Receives the primary's writes, and may take over."},
-        {"joining", "A replica that replaces its data by a snapshot."},
-        {"monitor", "A Sentinel: watches the servers, and replaces the primary."},
+        {"joining", "A replica that is replacing its data with a snapshot."},
+        {"monitor", "A Sentinel: monitors the servers, and performs failovers."},
     };
     card.parameters = settingsOfRedis();
-    card.invariants = {
-        {"no acknowledged write is lost",
-         "A write that a client was told is done stays. Redis does not promise this, because a "
-         "primary answers before its replicas have the write.",
-         "Gray et al. 1996", true}};
+    card.invariants = {{"no acknowledged write is lost",
+                        "Every acknowledged write survives. Redis does not guarantee this, because "
+                        "a primary responds before its replicas have the write.",
+                        "Gray et al. 1996", true}};
     card.pictures = picturesOfRedis();
     return card;
 }

@@ -26,7 +26,7 @@ struct SystemView final : session::SourceView
                 return action.error();
             }
         } else if (!std::holds_alternative<scenario::parser::Stop>(*statement)) {
-            return fail("only actions on the cluster can be done by hand, not '"
+            return fail("only actions on the cluster can be performed manually, not '"
                         + toText(*statement) + "'");
         }
         return {boost::system::in_place_value, toText(*statement)};

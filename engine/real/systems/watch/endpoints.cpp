@@ -23,7 +23,7 @@ Result<void> undoPercentEscapes(std::string_view text, std::string& plain)
         const auto* end = digits.data() + digits.size();
         unsigned char byte = 0;
         if (digits.size() != 2 || std::from_chars(digits.data(), end, byte, 16).ptr != end) {
-            return fail("expected two hexadecimal digits after each %, and %25 for a % itself");
+            return fail("expected two hexadecimal digits after each %, and %25 for a literal %");
         }
         plain += static_cast<char>(byte);
         i += 2;
@@ -106,9 +106,9 @@ private:
             return {};
         }
         if (m_endpoint.scheme.empty()) {
-            return fail(fmt::format("expected {}:// before a password, and %2C or %20 for a comma "
-                                    "or a blank in it",
-                                    m_conventions.scheme));
+            return fail(fmt::format(
+                "expected {}:// before a password, and %2C or %20 for a comma or a space in it",
+                m_conventions.scheme));
         }
         auto password = text.substr(0, at);
         if (m_conventions.hasResource && password.find_first_of("/?") != std::string_view::npos) {
@@ -198,8 +198,8 @@ Watchable watchableOf(const System& system, const Environment& environment)
     made.group = {conventions.group, conventions.groupHint};
     made.namesMembers = conventions.namesMembers;
     if (conventions.hasSentinels) {
-        made.otherPassword = {"Sentinels' password", "only if they have another one"};
-        made.group = {"Sentinels' group", "only if they watch several primaries"};
+        made.otherPassword = {"Sentinel password", "only if it is different"};
+        made.group = {"Sentinel group", "only with several primaries"};
     }
     const auto readNamed = [&](const std::string& name) {
         auto value = name.empty() ? std::string() : environment(name);

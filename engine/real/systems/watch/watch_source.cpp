@@ -234,7 +234,7 @@ Result<void> awaitMembers(Loop& loop, const Discovery& discovery, const Progress
     if (discovery.anyAnswers()) {
         return {};
     }
-    std::string why = "no member tells its status";
+    std::string why = "no member reports its status";
     for (const auto& node : discovery.nodes()) {
         const bool namesIt = node.why.find(node.address) != std::string::npos;
         why += "; " + (namesIt ? node.why : node.address + ": " + node.why);

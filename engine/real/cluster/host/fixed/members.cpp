@@ -30,10 +30,10 @@ std::string wayToOtherMembers(const node::Protocol& protocol, const FolderMember
         return "'lightcone-node reconfigure' accepts the new members";
     }
     return changesMembers(protocol.card())
-        ? "'lightcone-cli member' changes the members of a running cluster, and if the others are "
-          "lost for good, 'lightcone-node recover --alone' goes on without them"
-        : "if the others are lost for good, 'lightcone-node recover' starts the cluster again "
-          "with the new members";
+        ? "'lightcone-cli member' changes the members of a running cluster, and if the other "
+          "members are permanently lost, 'lightcone-node recover --alone' continues without them"
+        : "if the other members are permanently lost, 'lightcone-node recover' restarts the "
+          "cluster with the new members";
 }
 
 } // namespace
@@ -104,11 +104,10 @@ Result<void> checkMembers(Filesystem& files, const std::string& directory,
     if (fits) {
         return keepMembers(files, directory, wanted);
     }
-    return fail(fmt::format(
-        "{} belongs to a cluster of {}, but the configuration has {}, which can lose acknowledged "
-        "writes: put the members back; {}",
-        directory, *stored ? membersText(**stored) : "more members", membersText(wanted),
-        wayToOtherMembers(protocol, wanted)));
+    return fail(fmt::format("{} belongs to a cluster of {}, but the configuration has {}, which "
+                            "can lose acknowledged writes: restore the member list; {}",
+                            directory, *stored ? membersText(**stored) : "more members",
+                            membersText(wanted), wayToOtherMembers(protocol, wanted)));
 }
 
 } // namespace lightcone::real::cluster

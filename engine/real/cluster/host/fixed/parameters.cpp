@@ -64,8 +64,9 @@ Result<void> checkParameters(Filesystem& files, const std::string& directory,
             ? rescue.contradiction(setup, disk)
             : std::string();
         !why.empty() && harmfulChanges(protocol, disk, *stored, wanted).empty()) {
-        return fail(fmt::format("{} was written with other parameters, because {}: put them back",
-                                directory, printable(why)));
+        return fail(fmt::format(
+            "{} was written with different parameters, because {}: restore the old values",
+            directory, printable(why)));
     }
     std::erase_if(wanted.fixed,
                   [&](const auto& each) { return isNew(each) && !rescue.mayLearn(each, disk); });
@@ -77,10 +78,10 @@ Result<void> checkParameters(Filesystem& files, const std::string& directory,
         return keepParameters(files, directory, wanted);
     }
     return fail(fmt::format(
-        "{} cannot follow {}: put the parameter back{}", directory, changes.front().text,
+        "{} is incompatible with {}: restore the old value{}", directory, changes.front().text,
         changes.front().kind == node::Reconfiguration::Kind::Loses
             ? ", or stop all members and accept this with 'lightcone-node reconfigure'"
-            : "; a new cluster can have the new value at once"));
+            : "; only a new cluster can use the new value"));
 }
 
 } // namespace lightcone::real::cluster

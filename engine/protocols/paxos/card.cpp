@@ -10,8 +10,8 @@ std::vector<node::ParameterCard> parameterCards()
     using namespace std::chrono_literals;
     return {
         {.name = "mode",
-         .text = "What the nodes agree on: single is one value, multi is a log of commands under a "
-                 "leader."},
+         .text = "What the nodes agree on: one value (single), or a log of commands under a leader "
+                 "(multi)."},
         {.name = "nodes", .text = "The number of nodes.", .range = {1, 99}},
         {.name = "proposers", .text = "The nodes that propose, such as \"n1 n2\"; empty for all."},
         {.name = "acceptors",
@@ -20,74 +20,75 @@ std::vector<node::ParameterCard> parameterCards()
          .text = "The nodes that learn a single decree, such as \"n5\"; empty for all. Proposers "
                  "always learn, and with mode=multi all nodes do."},
         {.name = "quorums",
-         .text = "Which acceptors are a quorum: counted is any q1 of them in phase 1 and any q2 in "
-                 "phase 2, grid is a whole row in phase 1 and a whole column in phase 2."},
+         .text = "How quorums are formed: counted takes any q1 acceptors in phase 1 and any q2 in "
+                 "phase 2; grid takes a whole row in phase 1 and a whole column in phase 2."},
         {.name = "q1",
-         .text =
-             "How many acceptors must promise; 0 for the minimum that q2 allows, or a majority."},
+         .text = "The phase 1 quorum: how many acceptors must promise. 0 means the minimum that q2 "
+                 "allows, or a majority."},
         {.name = "q2",
-         .text = "How many acceptors must accept; 0 for the minimum that q1 allows, or a majority. "
-                 "Together q1 and q2 must be more than all acceptors."},
+         .text = "The phase 2 quorum: how many acceptors must accept. 0 means the minimum that q1 "
+                 "allows, or a majority. q1 + q2 must exceed the number of acceptors."},
         {.name = "columns",
-         .text = "The number of acceptors in a row of the grid. They must fill whole rows."},
+         .text = "The number of acceptors in a row of the grid. All rows must be full."},
         {.name = "learning",
-         .text = "Which nodes acceptors tell: distinguished is their proposer, which tells the "
-                 "others; everyone is every learner."},
+         .text = "Which nodes the acceptors notify: their proposer, which notifies the learners "
+                 "(distinguished), or every learner (everyone)."},
         {.name = "electionTimeoutLow",
-         .text = "The shortest time without a leader's message after which a proposer tries to "
-                 "lead, longer than the heartbeat.",
+         .text = "The minimum election timeout; must be longer than the heartbeat interval. A "
+                 "proposer that receives no heartbeat within its timeout tries to become leader.",
          .range = {{}, 24h}},
         {.name = "electionTimeoutHigh",
-         .text = "The longest such time. Each timeout is random between the two.",
+         .text = "The maximum election timeout. Each timeout is chosen at random between the "
+                 "minimum and the maximum.",
          .range = {"electionTimeoutLow", 24h}},
-        {.name = "heartbeat",
-         .text = "The longest time between two messages of a leader.",
-         .range = {1us, 24h}},
+        {.name = "heartbeat", .text = "The leader's heartbeat interval.", .range = {1us, 24h}},
         {.name = "preVote",
-         .text = "Whether a proposer asks if the acceptors miss a leader too, before it tries to "
-                 "lead. One that is catching up always asks.",
+         .text = "Whether a proposer runs a pre-vote before it tries to become leader. A proposer "
+                 "that is catching up always does.",
          .live = "true"},
         {.name = "retry",
-         .text = "The time after which an unanswered request is sent again.",
+         .text = "How long a node waits for a response before it resends a message.",
          .range = {1us, 24h}},
         {.name = "backOff",
-         .text = "The longest first pause of a rejected proposer of a single decree. It is random "
-                 "and doubles with each rejection.",
+         .text = "The maximum initial backoff of a rejected proposer (mode=single). The backoff is "
+                 "random, and doubles with each rejection.",
          .range = {0ns, 24h}},
-        {.name = "mostBackOff", .text = "The longest pause.", .range = {"backOff", 24h}},
+        {.name = "mostBackOff",
+         .text = "The upper limit of the backoff.",
+         .range = {"backOff", 24h}},
         {.name = "catchUp",
-         .text = "How often a learner of a single decree asks the others while it does not know "
-                 "the value.",
+         .text = "How often a learner polls the other nodes until it knows the chosen value "
+                 "(mode=single).",
          .range = {1us, 24h}},
         {.name = "reads",
-         .text = "How a leader answers reads: log sends them through the log, lease relies on no "
-                 "other node leading for a while."},
+         .text = "How a leader serves reads: log replicates them through the log, and lease relies "
+                 "on a time-limited leader lease."},
         {.name = "leaseDriftBound",
          .text = "The factor by which one node's clock may be faster than another's before a lease "
                  "becomes unsafe.",
          .range = {1, 10}},
         {.name = "window",
-         .text = "The maximum number of open slots of a leader: the alpha of the paper.",
+         .text = "The maximum number of slots that a leader has in progress (alpha in the paper).",
          .range = {1, 10'000}},
         {.name = "maxBatch",
          .text = "The maximum number of slots in one message.",
          .range = {1, 100'000}},
         {.name = "snapshotThreshold",
-         .text = "The number of executed commands between two snapshots, which shorten the log; 0 "
-                 "for never."},
+         .text = "The number of executed commands between two snapshots, which compact the log; 0 "
+                 "disables snapshots."},
         {.name = "snapshotChunk",
-         .text = "The maximum part of a snapshot in one message, in characters (two for a byte).",
+         .text = "The maximum size of a snapshot chunk, in characters (two per byte).",
          .live = "262144",
          .range = {1, 1 << 24}},
         {.name = "catchUpWindow",
-         .text = "The maximum number of unanswered bytes to a node that catches up. A slow link "
-                 "gets fewer; 0 for no limit, and no regard for what is on its way.",
+         .text = "The maximum number of bytes in flight to a node that is catching up. A slow link "
+                 "gets fewer; 0 disables flow control.",
          .range = {0, 1 << 25}},
         {.name = "catchUpLog",
-         .text = "By how many bytes of log a snapshot is postponed while a node catches up, or by "
-                 "twice the store if that is more; 0 for none."},
+         .text = "How many bytes the log may grow while a snapshot is postponed for a node that is "
+                 "catching up (at least twice the size of the store); 0 for no postponement."},
         node::releaseCard(),
-        {.name = "mistake", .text = "Enables a mistake that people really make."},
+        {.name = "mistake", .text = "Injects a bug that occurs in real implementations."},
     };
 }
 
@@ -95,13 +96,13 @@ std::vector<node::RequestCard> requestCards()
 {
     return {
         {"propose",
-         "Asks for a value to be chosen, and answers which one was (mode=single).",
+         "Proposes a value, and returns the value that was chosen (mode=single).",
          "propose blue",
          {},
          false},
         {"inquire", "Asks which value was chosen, if any (mode=single).", "inquire", {}, true},
         {.name = "campaign",
-         .text = "The node that is asked acts as if it had not heard from a leader for too long.",
+         .text = "Makes the node try to become leader, as if its election timer had expired.",
          .sample = "campaign",
          .needsOperator = true},
     };
@@ -110,8 +111,7 @@ std::vector<node::RequestCard> requestCards()
 std::vector<node::MistakeCard> mistakeCards()
 {
     return {
-        {"forgetsPromise",
-         "An acceptor does not write down its promise, and forgets it in a crash.",
+        {"forgetsPromise", "An acceptor does not persist its promise, and forgets it in a crash.",
          "promises are kept"},
         {"ignoresAccepted",
          "A proposer proposes its own value, even if the promises report an accepted one.",
@@ -120,18 +120,19 @@ std::vector<node::MistakeCard> mistakeCards()
          "Ballot numbers do not include the proposer's id, so two proposers can use the same one.",
          "ballots are unique"},
         {"disjointQuorums",
-         "A quorum of phase 1 is one acceptor too small: it need not meet those of phase 2.",
+         "The phase 1 quorum is one acceptor too small, so it may not intersect a phase 2 quorum.",
          "a chosen value stays chosen", "", "nodes=5 q1=4 q2=2"},
         {"skipsOpenSlots", "A new leader treats open slots as empty, instead of finishing them.",
          "learned means chosen", "mode=multi"},
         {"acceptsBeforeDurable",
-         "An acceptor answers before the accepted value is on its disk, and a crash loses the "
+         "An acceptor responds before the accepted value is on disk, so a crash can lose the "
          "value.",
          "learned means chosen"},
-        {"staleReads", "A leader answers reads at once, without making sure that it still leads.",
+        {"staleReads",
+         "A leader serves reads immediately, without confirming that it is still the leader.",
          "fresh reads", "mode=multi"},
         {"countsLostVotes",
-         "A proposer still counts the promise of an acceptor whose disk was replaced since.",
+         "A proposer still counts the promise of an acceptor whose disk has since been replaced.",
          "a chosen value stays chosen",
          "",
          "",
@@ -157,8 +158,8 @@ node::Card Paxos::card()
     card.id = "paxos";
     card.title = "Paxos";
     card.family = "Consensus";
-    card.summary =
-        "Numbered proposals and quorums that meet: a value, or a log of them, is chosen for good.";
+    card.summary = "Numbered proposals and intersecting quorums choose a value, or a log of "
+                   "values, irrevocably.";
     card.sources = {
         "Leslie Lamport, Paxos Made Simple, ACM SIGACT News 32 (4), 2001",
         "Leslie Lamport, The Part-Time Parliament, ACM Transactions on Computer Systems 16 (2), "
@@ -169,22 +170,23 @@ node::Card Paxos::card()
         "Diego Ongaro, Consensus: Bridging Theory and Practice, Stanford University, 2014",
     };
     card.roles = {
-        {"follower", "Could lead, but currently follows another node."},
+        {"follower", "Can become leader, but currently follows another node."},
         {"proposer", "Could propose the single decree, but is currently idle (mode=single)."},
         {"acceptor", "Promises and accepts, and never proposes."},
         {"learner", "Only learns what was chosen."},
-        {"preparing", "Gathers promises for a new ballot: phase 1."},
-        {"proposing", "Gathers acceptances of a single decree: phase 2."},
-        {"leader", "Did phase 1 once for all slots, and proposes each command in the next one."},
+        {"preparing", "Collects promises for a new ballot (phase 1)."},
+        {"proposing", "Collects acceptances for a single decree (phase 2)."},
+        {"leader",
+         "Has completed phase 1 for all slots, and proposes each command in the next free slot."},
     };
     card.variables = {
         {"electionTimeout",
-         "election time-out",
+         "election timeout",
          "unavailable",
          {"electionTimeoutLow", "electionTimeoutHigh"},
          "parameters.mode=multi"},
         {"nodes", "number of nodes", "p50"},
-        {"q2", "quorum of phase 2", "p50"},
+        {"q2", "phase 2 quorum", "p50"},
     };
     card.layout = node::Layout::Ring;
     card.parameters = parameterCards();

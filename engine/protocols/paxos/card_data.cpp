@@ -45,7 +45,7 @@ void describeData(node::Pictures& pictures)
                        ballotsBoard(false, true),
                        ballotsBoard(false, false)};
     pictures.messages = {
-        {"Prepare", "!ballot", "does anybody lead?"},
+        {"Prepare", "!ballot", "is there a leader?"},
         {"Prepare", "", "prepare {ballot}"},
         {"Promise", "entries and parameters.mode=single",
          "has {entries}: promises {ballot}, accepted in {entries.0.ballot}", Voice::Consent},
@@ -54,14 +54,14 @@ void describeData(node::Pictures& pictures)
         {"Accept", "", "accept {entries}, ballot {ballot}"},
         {"Accepted", "entries", "accepted {entries}, ballot {ballot}", Voice::Consent},
         {"Accepted", "", "accepted, ballot {ballot}", Voice::Consent},
-        {"Nack", "!ballot", "hears no leader", Voice::Consent},
+        {"Nack", "!ballot", "has no leader", Voice::Consent},
         {"Nack", "", "it has promised ballot {promised}", Voice::Refusal},
         {"Heartbeat", "", "heartbeat", Voice::Routine},
         {"Alive", "", "still here", Voice::Routine},
-        {"Learn", "snapshot", "next piece"},
+        {"Learn", "snapshot", "next chunk"},
         {"Learn", "", "what is chosen?"},
         {"Chosen", "", "{entries} is chosen", Voice::Consent},
-        {"SnapshotPiece", "done", "snapshot, last piece"},
+        {"SnapshotPiece", "done", "snapshot, last chunk"},
         {"SnapshotPiece", "", "snapshot, up to {last}"},
         {"Propose", "", "propose {value}"},
         {"Inquire", "", "what is chosen?"},
@@ -69,7 +69,7 @@ void describeData(node::Pictures& pictures)
         {"Campaign", "", "campaign"},
         {"Decision", "value", "{value} is chosen", Voice::Consent},
         {"Decision", "", "nothing is chosen"},
-        {"CampaignBegun", "", "campaign begun"},
+        {"CampaignBegun", "", "campaigning"},
     };
 }
 

@@ -288,19 +288,20 @@ private:
 
 void addChoiceInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
-    addInvariant<LearnedMeansChosen>(list, "learned means chosen",
-                                     "What a node takes for chosen is on the disks of a quorum.",
-                                     "Paxos Made Simple, §2.1 and §2.3");
+    addInvariant<LearnedMeansChosen>(
+        list, "learned means chosen",
+        "A node learns a value only if it is on the disks of a quorum.",
+        "Paxos Made Simple, §2.1 and §2.3");
     addInvariant<ChosenStaysChosen>(
         list, "a chosen value stays chosen",
-        "Once a ballot has chosen a value, higher ballots propose no other.",
+        "Once a value is chosen, every higher ballot proposes that value.",
         "Paxos Made Simple, §2.2, P2b");
     addInvariant<Agreement>(list, "agreement",
                             "No two nodes ever learn different values for the same slot.",
                             "Paxos Made Simple, §2.1 and §3");
     addInvariant<StateMachineSafety>(
         list, "state machine safety",
-        "All nodes execute the same commands in the same order, without leaving out a slot.",
+        "All nodes execute the same commands in the same order, without skipping a slot.",
         "Paxos Made Simple, §3");
 }
 

@@ -19,8 +19,8 @@ Result<void> between(std::string_view name, std::uint32_t value, std::uint32_t l
 Result<void> validateTimes(const Parameters& parameters)
 {
     if (parameters.electionTimeoutLow <= parameters.heartbeat) {
-        return fail(fmt::format("electionTimeoutLow: expected more than the heartbeat ({}), or "
-                                "followers suspect a healthy leader",
+        return fail(fmt::format("electionTimeoutLow: expected more than the heartbeat interval "
+                                "({}); otherwise followers suspect a healthy leader",
                                 toText(parameters.heartbeat)));
     }
     return {};
@@ -33,9 +33,9 @@ Result<void> validateQuorums(const Parameters& parameters, std::uint32_t accepto
             return fail("q1, q2: a grid's rows and columns are its quorums; expected 0 for both");
         }
         if (parameters.columns == 0 || acceptors % parameters.columns != 0) {
-            return fail(fmt::format("columns: expected a number that divides the {} acceptors into "
-                                    "whole rows, found {}",
-                                    acceptors, parameters.columns));
+            return fail(
+                fmt::format("columns: expected a divisor of the number of acceptors ({}), found {}",
+                            acceptors, parameters.columns));
         }
         return {};
     }
@@ -48,8 +48,8 @@ Result<void> validateQuorums(const Parameters& parameters, std::uint32_t accepto
     const bool both = parameters.q1 != 0 && parameters.q2 != 0;
     const bool meet = parameters.q1 + parameters.q2 > acceptors;
     if (both && !meet && parameters.mistake != Mistake::DisjointQuorums) {
-        return fail(fmt::format("q1, q2: expected more than {} together, or a quorum of phase 1 "
-                                "and one of phase 2 need not meet; found {} and {}",
+        return fail(fmt::format("q1, q2: expected a sum above {}, so that phase 1 and phase 2 "
+                                "quorums intersect; found {} and {}",
                                 acceptors, parameters.q1, parameters.q2));
     }
     return {};
@@ -104,8 +104,8 @@ Result<void> validate(const Parameters& parameters)
     }
     for (std::uint32_t number = 1; number <= parameters.nodes; ++number) {
         if (!named.contains(NodeId(number))) {
-            return fail(fmt::format("proposers, acceptors, learners: expected each node in one of "
-                                    "them, n{} is in none",
+            return fail(fmt::format("proposers, acceptors, learners: expected each node in at "
+                                    "least one list, but n{} is in none",
                                     number));
         }
     }

@@ -308,15 +308,14 @@ void addProposalInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
                                 "The Part-Time Parliament, B1; Paxos Made Simple, §2.5");
     addInvariant<PromisesAreKept>(
         list, "promises are kept",
-        "An acceptor never forgets a promise, and never accepts a proposal below it.",
+        "An acceptor never forgets a promise, and never accepts a proposal with a lower ballot.",
         "Paxos Made Simple, §2.2, P1a");
-    addInvariant<Validity>(list, "validity", "Nothing is chosen that nobody asked for.",
+    addInvariant<Validity>(list, "validity", "Only a value that was proposed can be chosen.",
                            "Paxos Made Simple, §2.1");
-    addInvariant<ValuesFollowPromises>(
-        list, "values follow promises",
-        "A proposal has the value of the highest-numbered one that its quorum had accepted, if "
-        "there is any.",
-        "Paxos Made Simple, §2.2, P2c");
+    addInvariant<ValuesFollowPromises>(list, "values follow promises",
+                                       "A proposal has the value of the highest-numbered proposal "
+                                       "that its quorum had accepted, if any.",
+                                       "Paxos Made Simple, §2.2, P2c");
 }
 
 } // namespace lightcone::protocols::paxos

@@ -264,8 +264,8 @@ void addReadInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<FreshReads>(list, "fresh reads",
                              "A read never returns an older value than any client had seen before "
-                             "the read began. This is judged with mode=single, and with "
-                             "reads=lease, which needs clocks within leaseDriftBound.",
+                             "the read began. Checked with mode=single, and with reads=lease, "
+                             "which needs clock drift within leaseDriftBound.",
                              "Paxos Made Simple, §3; Gray and Cheriton, Leases, SOSP 1989");
 }
 

@@ -11,30 +11,29 @@ std::vector<node::ParameterCard> parameterCards()
     return {
         {.name = "nodes", .text = "The number of initial voters.", .range = {1, 99}},
         {.name = "spares",
-         .text = "The number of further servers, which can be started and added later.",
+         .text = "The number of spare servers, which can be started and added later.",
          .range = {0, 99}},
         {.name = "electionTimeoutLow",
-         .text = "The shortest election timeout, longer than the heartbeat. A follower that hears "
-                 "nothing for its timeout begins an election.",
+         .text = "The minimum election timeout; must be longer than the heartbeat interval. A "
+                 "follower that receives no heartbeat within its timeout starts an election.",
          .range = {{}, 24h}},
         {.name = "electionTimeoutHigh",
-         .text = "The longest election timeout. Each timeout is random between the two.",
+         .text = "The maximum election timeout. Each timeout is chosen at random between the "
+                 "minimum and the maximum.",
          .range = {"electionTimeoutLow", 24h}},
-        {.name = "heartbeat",
-         .text = "The longest time between two messages of a leader.",
-         .range = {1us, 24h}},
+        {.name = "heartbeat", .text = "The leader's heartbeat interval.", .range = {1us, 24h}},
         {.name = "preVote",
-         .text = "Whether a node asks if it could win before it begins an election. Without "
-                 "checkQuorum, others answer yes although they hear from a leader, so a node that "
-                 "comes back can depose a healthy leader."},
+         .text = "Whether a node runs a pre-vote before it starts an election. Without "
+                 "checkQuorum, nodes grant pre-votes even while they have a leader, so a rejoining "
+                 "node can depose a healthy leader."},
         {.name = "checkQuorum",
-         .text = "Whether a leader steps down that has not heard from a majority for the longest "
-                 "election timeout. Nodes also do not vote within the shortest one after they have "
-                 "heard from a leader."},
+         .text = "Whether a leader steps down if no majority has responded within the maximum "
+                 "election timeout. Nodes also refuse to vote within the minimum election timeout "
+                 "after a leader's message."},
         {.name = "readMode",
          .text =
-             "How a leader answers reads: readIndex asks a majority whether it still leads, lease "
-             "relies on no other node being elected for a while, log sends reads through the log."},
+             "How a leader serves reads: readIndex confirms its leadership with a majority, lease "
+             "relies on a time-limited leader lease, and log replicates reads through the log."},
         {.name = "leaseDriftBound",
          .text = "The factor by which one node's clock may be faster than another's before a lease "
                  "becomes unsafe.",
@@ -44,44 +43,44 @@ std::vector<node::ParameterCard> parameterCards()
          .live = "512",
          .range = {1, 100'000}},
         {.name = "window",
-         .text = "The maximum number of unanswered AppendEntries to one follower.",
+         .text = "The maximum number of unacknowledged AppendEntries per follower.",
          .range = {1, 1'000}},
         {.name = "grouped",
-         .text =
-             "Whether a leader sends commands that arrive together in one message while its own "
-             "disk writes them. Otherwise each command is sent at once, after its own write.",
+         .text = "Whether a leader batches commands that arrive together, and replicates them in "
+                 "parallel with its own disk write. Otherwise each command is written and then "
+                 "sent on its own.",
          .live = "true"},
         {.name = "thriftyDelay",
-         .text = "With grouped: a leader sends entries at once only to as many followers as a "
-                 "majority needs. The others get them together, at most this much later; 0 sends "
-                 "to all at once.",
+         .text = "With grouped: a leader sends entries immediately only to as many followers as a "
+                 "majority needs. The other followers get them in a batch, after at most this "
+                 "delay; 0 sends to all immediately.",
          .live = "20ms",
          .range = {0s, 24h}},
         {.name = "snapshotThreshold",
-         .text = "The number of executed entries between two snapshots, which shorten the log; 0 "
-                 "for never.",
+         .text = "The number of applied entries between two snapshots, which compact the log; 0 "
+                 "disables snapshots.",
          .live = "20000"},
         {.name = "snapshotChunk",
-         .text = "The maximum part of a snapshot in one InstallSnapshot, in characters (two for a "
-                 "byte).",
+         .text = "The maximum size of a snapshot chunk in one InstallSnapshot, in characters (two "
+                 "per byte).",
          .live = "262144",
          .range = {1, 1 << 24}},
         {.name = "catchUpWindow",
-         .text = "The maximum number of unanswered bytes to a node that catches up. A slow link "
-                 "gets fewer; 0 for no limit, and no regard for what is on its way.",
+         .text = "The maximum number of bytes in flight to a node that is catching up. A slow link "
+                 "gets fewer; 0 disables flow control.",
          .range = {0, 1 << 25}},
         {.name = "catchUpLog",
-         .text = "By how many bytes of log a snapshot is postponed while a node catches up, or by "
-                 "twice the store if that is more; 0 for none."},
+         .text = "How many bytes the log may grow while a snapshot is postponed for a node that is "
+                 "catching up (at least twice the size of the store); 0 for no postponement."},
         {.name = "checksNewMajority",
-         .text = "Whether a leader refuses a change of members if half of the new voters have not "
-                 "answered for the longest election timeout.",
+         .text = "Whether a leader refuses a membership change if half of the new voters have not "
+                 "responded within the maximum election timeout.",
          .forOldSteps = true},
         {.name = "logs",
-         .text = "The initial logs: a term for each entry and what it puts, if anything: \"n1: 1 1 "
-                 "4:x=1; n2: 1\"; empty for none."},
+         .text = "The initial logs, with each entry's term and optional write, such as \"n1: 1 1 "
+                 "4:x=1; n2: 1\". By default, the logs are empty."},
         node::releaseCard(),
-        {.name = "mistake", .text = "Enables a mistake that people really make."},
+        {.name = "mistake", .text = "Injects a bug that occurs in real implementations."},
     };
 }
 
@@ -89,8 +88,8 @@ std::vector<node::RequestCard> requestCards()
 {
     return {
         {.name = "addServer",
-         .text = "Adds a voter, one of the spares: it catches up as a learner first, then joint "
-                 "consensus takes it in.",
+         .text = "Adds a spare server as a voter. The server catches up as a learner, and then "
+                 "joins through joint consensus.",
          .sample = "addServer n6",
          .needsOperator = true},
         {.name = "removeServer",
@@ -102,12 +101,13 @@ std::vector<node::RequestCard> requestCards()
          .sample = "changeMembers {n1, n2, n6}",
          .needsOperator = true},
         {.name = "transferLeadership",
-         .text = "Transfers leadership to another voter; during joint consensus to one that stays.",
+         .text = "Transfers leadership to another voter. During joint consensus, the target must "
+                 "be in the new configuration.",
          .sample = "transferLeadership n3",
          .needsOperator = true},
         {.name = "campaign",
-         .text = "The node that is asked acts as if its election timer ran out. With "
-                 "readMode=lease it refuses while its leader may hold a lease.",
+         .text = "Makes the node start an election, as if its election timer had expired. With "
+                 "readMode=lease, the node refuses while its leader may hold a lease.",
          .sample = "campaign",
          .needsOperator = true},
     };
@@ -120,27 +120,29 @@ std::vector<node::MistakeCard> mistakeCards()
          "The leader commits entries of earlier terms as soon as a majority holds them (figure 8 "
          "of the paper).",
          "leader completeness", "", "nodes=5 maxBatch=1 window=1 preVote=false checkQuorum=false"},
-        {"forgetsVote", "A node does not write down whom it voted for, and forgets it in a crash.",
+        {"forgetsVote", "A node does not persist its vote, and forgets it in a crash.",
          "election safety", "", "nodes=3 preVote=false checkQuorum=false"},
         {"readsFromDeposedLeader",
-         "A leader answers reads at once, without making sure that it still leads.", "fresh reads"},
+         "A leader serves reads immediately, without confirming that it is still the leader.",
+         "fresh reads"},
         {"unsafeMembershipChange",
-         "The members change in one step, without joint consensus: two majorities need not meet.",
+         "The membership changes in one step, without joint consensus, so the old and new "
+         "majorities may not overlap.",
          "election safety", "", "nodes=3 spares=2"},
         {"acknowledgesBeforeDurable",
-         "Log entries are acknowledged before they are on disk, and a crash takes them back.",
+         "Log entries are acknowledged before they are on disk, so a crash can lose them.",
          "durable acknowledgements"},
         {"noConsistencyCheck",
-         "A follower accepts entries without comparing what comes before them.", "log matching"},
+         "A follower accepts entries without checking that the previous entry matches.",
+         "log matching"},
         {"countsUnwritten",
-         "A grouping leader counts its own log before its disk has it.",
+         "A leader that batches entries counts its own copy before it is on disk.",
          "durable acknowledgements",
          "grouped=true",
          "nodes=3",
          {"disks"}},
         {"forgetsClients",
-         "The servers do not remember which requests of a client they have executed, so a repeated "
-         "one is executed again.",
+         "Servers do not deduplicate client requests, so a retried request is executed again.",
          "once only"},
         {"changesMembersTooEarly",
          "Members are added and removed one at a time, and a new leader does not wait until an "
@@ -151,17 +153,18 @@ std::vector<node::MistakeCard> mistakeCards()
          {},
          {"removeServer"}},
         {"heartbeatsWithoutDisk",
-         "Heartbeats do not wait for the disk: a leader whose disk hangs keeps the others quiet.",
+         "Heartbeats do not wait for the disk, so a leader whose disk hangs prevents a new "
+         "election.",
          "working leader",
          "",
          "nodes=3",
          {"disks"}},
         {"leaseGuardsOnlyHigherTerms",
-         "A follower that has renewed a lease ignores only candidates of a higher term. A late "
-         "answer raises its term, and then it votes.",
+         "A follower that has renewed a lease ignores only candidates with a higher term. Once a "
+         "late response raises its term, it votes despite the lease.",
          "fresh reads", "readMode=lease", "nodes=3"},
         {"countsLostVotes",
-         "A candidate still counts the vote of a node whose disk was replaced since.",
+         "A candidate still counts the vote of a node whose disk has since been replaced.",
          "leader completeness",
          "",
          "",
@@ -177,23 +180,24 @@ node::Card Raft::card()
     card.id = "raft";
     card.title = "Raft";
     card.family = "Consensus";
-    card.summary = "A leader, elected by a majority, replicates one log of commands to all.";
+    card.summary = "A leader, elected by a majority, replicates a log of commands to all servers.";
     card.sources = {
         "Diego Ongaro, Consensus: Bridging Theory and Practice, Stanford University, 2014",
         "Diego Ongaro, John Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX "
         "ATC 2014",
     };
     card.roles = {
-        {"follower", "Answers leaders and candidates, and waits for an election timeout."},
-        {"preCandidate", "Asks whether it would win before it disturbs anybody."},
-        {"candidate", "Asks for votes in a new term."},
-        {"leader", "Takes requests, replicates the log and decides what is committed."},
-        {"learner", "Receives the log without a vote."},
+        {"follower", "Responds to leaders and candidates, and waits for an election timeout."},
+        {"preCandidate",
+         "Checks in a pre-vote whether it could win, before it increments its term."},
+        {"candidate", "Requests votes in a new term."},
+        {"leader", "Accepts client requests, replicates the log and decides what is committed."},
+        {"learner", "Receives the log, but does not vote."},
     };
     card.layout = node::Layout::Ring;
     card.variables = {
         {"electionTimeout",
-         "election time-out",
+         "election timeout",
          "unavailable",
          {"electionTimeoutLow", "electionTimeoutHigh"}},
         {"nodes", "number of nodes", "p50"},

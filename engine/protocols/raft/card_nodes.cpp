@@ -8,16 +8,16 @@ void describeNodes(node::Pictures& pictures)
     pictures.facts = {
         {"", "role=candidate and votes.size=1", "votes for itself"},
         {"", "role=candidate", "{votes.size} of {quorum} votes"},
-        {"", "role=preCandidate and votes.size=1", "asks the others"},
+        {"", "role=preCandidate and votes.size=1", "runs a pre-vote"},
         {"", "role=preCandidate", "{votes.size} of {quorum} would vote"},
-        {"", "role=leader and transfer", "hands over to {transfer.to}"},
+        {"", "role=leader and transfer", "transfers to {transfer.to}"},
         {"", "role=leader and change", "new members"},
         {"", "receiving", "gets a snapshot"},
         {"", "role=follower and votedFor and !leader", "voted for {votedFor}"},
     };
     pictures.lines = {{"role=leader", "role!=leader"}};
     pictures.offers = {
-        {"Hand over", "role=leader", "transferLeadership {other}"},
+        {"Transfer leadership", "role=leader", "transferLeadership {other}"},
         {"Make leader", "role=follower", "transferLeadership {node}",
          "role=leader and configurations.last.configuration.voters.{node}"},
         {"Join", "role!=leader", "addServer {node}",

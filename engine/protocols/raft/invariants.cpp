@@ -650,28 +650,27 @@ std::vector<std::unique_ptr<node::Invariant>> Raft::invariants(const node::Setup
                                  "Ongaro 2014, figure 3.2 and §3.4");
     addInvariant<LeaderAppendOnly>(
         list, "leader append-only",
-        "While a node leads, its log only grows: no entry changes or vanishes.",
+        "A leader only appends to its log: it never overwrites or deletes an entry.",
         "Ongaro 2014, figure 3.2 and §3.5");
-    addInvariant<LogMatching>(
-        list, "log matching",
-        "Two logs that agree on the term at one index are equal from their beginning to there.",
-        "Ongaro 2014, figure 3.2 and §3.5");
+    addInvariant<LogMatching>(list, "log matching",
+                              "If two logs have an entry with the same index and term, they are "
+                              "identical up to that index.",
+                              "Ongaro 2014, figure 3.2 and §3.5");
     addInvariant<LeaderCompleteness>(
         list, "leader completeness",
-        "No leader lacks an entry that was committed in an earlier term.",
+        "A leader has every entry that was committed in an earlier term.",
         "Ongaro 2014, figure 3.2 and §3.6");
-    addInvariant<StateMachineSafety>(
-        list, "state machine safety",
-        "All servers that execute an index execute the same entry there.",
-        "Ongaro 2014, figure 3.2 and §3.6.3");
+    addInvariant<StateMachineSafety>(list, "state machine safety",
+                                     "No two servers apply different entries at the same index.",
+                                     "Ongaro 2014, figure 3.2 and §3.6.3");
     addInvariant<FreshReads>(list, "fresh reads",
-                             "A read sees every change of its key that was committed before it "
-                             "reached its leader. This is judged with readMode=readIndex, and with "
-                             "lease, which needs clocks within leaseDriftBound.",
+                             "A read sees every write to its key that was committed before the "
+                             "read reached the leader. Checked with readMode=readIndex, and with "
+                             "lease, which needs clock drift within leaseDriftBound.",
                              "Ongaro 2014, §6.4");
     addInvariant<DurableAcknowledgements>(
         list, "durable acknowledgements",
-        "When a command is answered, it is on the disks of a majority.",
+        "A command is acknowledged only when it is on the disks of a majority.",
         "Ongaro 2014, §3.6.2 and §3.8");
     addServiceInvariants(list);
     return list;

@@ -46,7 +46,7 @@ Result<Entry> parseEntry(std::string_view word)
     const auto colon = word.find(':');
     const auto term = number<Term>(word.substr(0, colon));
     if (!term || *term == 0) {
-        return fail(fmt::format("logs: expected an entry's term from 1, found '{}'", word));
+        return fail(fmt::format("logs: expected a term of at least 1, found '{}'", word));
     }
     Entry entry{*term, {}, NoOp{}};
     if (colon != std::string_view::npos) {
@@ -70,7 +70,7 @@ Result<Entries> parseLog(std::string_view text)
             return entry.error();
         }
         if (!log.empty() && log.back().term > entry->term) {
-            return fail(fmt::format("logs: terms never decrease along a log, found {} after {}",
+            return fail(fmt::format("logs: terms must not decrease within a log, found {} after {}",
                                     entry->term, log.back().term));
         }
         log.push_back(std::move(*entry));
@@ -95,13 +95,13 @@ std::optional<Index> mismatch(const Entries& a, const Entries& b)
 Result<void> validateTimes(const Parameters& parameters)
 {
     if (parameters.electionTimeoutLow <= parameters.heartbeat) {
-        return fail(fmt::format("electionTimeoutLow: expected more than the heartbeat ({}), or "
-                                "followers suspect a healthy leader",
+        return fail(fmt::format("electionTimeoutLow: expected more than the heartbeat interval "
+                                "({}); otherwise followers suspect a healthy leader",
                                 toText(parameters.heartbeat)));
     }
     if (parameters.readMode == ReadMode::Lease && !parameters.checkQuorum) {
-        return fail("readMode: a lease needs checkQuorum, which keeps others from being elected "
-                    "while it lasts");
+        return fail("readMode: a lease needs checkQuorum, which prevents another leader's election "
+                    "while the lease is valid");
     }
     return {};
 }
@@ -125,16 +125,16 @@ Result<std::map<NodeId, Entries>> parseLogs(std::string_view text, std::uint32_t
             return log.error();
         }
         if (!logs.emplace(NodeId(id), std::move(*log)).second) {
-            return fail(fmt::format("logs: {} is there twice", name));
+            return fail(fmt::format("logs: {} is given twice", name));
         }
     }
     for (auto a = logs.begin(); a != logs.end(); ++a) {
         for (auto b = std::next(a); b != logs.end(); ++b) {
             if (const auto index = mismatch(a->second, b->second)) {
-                return fail(fmt::format(
-                    "logs: n{} and n{} have the same term at index {} but are not the same up to "
-                    "there, which is impossible in Raft (log matching)",
-                    a->first.value, b->first.value, *index));
+                return fail(
+                    fmt::format("logs: n{} and n{} have the same term at index {} but differ at or "
+                                "before that index, which is impossible in Raft (log matching)",
+                                a->first.value, b->first.value, *index));
             }
         }
     }

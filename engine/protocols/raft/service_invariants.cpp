@@ -173,7 +173,7 @@ void addServiceInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
                            "Ongaro 2014, §6.3");
     addInvariant<WorkingLeader>(
         list, "working leader",
-        "A leader whose heartbeats are answered can write: its entries reach a disk.",
+        "A leader whose heartbeats are acknowledged can write: its entries reach a disk.",
         "hashicorp/raft, issue 503 (2022)");
 }
 

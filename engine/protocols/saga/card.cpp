@@ -13,32 +13,33 @@ std::vector<node::ParameterCard> parameterCards()
     using namespace std::chrono_literals;
     return {
         {.name = "mode",
-         .text = "Who decides what happens next: orchestrated is an orchestrator with a saga log, "
-                 "choreographed is each service, which reacts to the others."},
+         .text = "How a saga is coordinated: by an orchestrator with a saga log (orchestrated), or "
+                 "by services that react to each other's events (choreographed)."},
         {.name = "script",
-         .text = "The services with their numbers, and the sagas with their steps, in the language "
-                 "of the manual's page on sagas."},
-        {.name = "timeout", .text = "The time limit for a step's answer.", .range = {1us, 24h}},
+         .text = "The services with their values, and the sagas with their steps. The manual's "
+                 "page on sagas describes the syntax."},
+        {.name = "timeout", .text = "The timeout for a step's response.", .range = {1us, 24h}},
         {.name = "retries",
-         .text = "How often a step or a compensation is tried again.",
+         .text = "How many times a step or a compensation is retried.",
          .range = {0, 100}},
         {.name = "backOff",
-         .text = "The longest first pause between two attempts. It doubles with each attempt.",
+         .text = "The maximum initial backoff between two attempts. It doubles with each attempt.",
          .range = {1us, 24h}},
-        {.name = "mostBackOff", .text = "The longest pause.", .range = {"backOff", 24h}},
+        {.name = "mostBackOff",
+         .text = "The upper limit of the backoff.",
+         .range = {"backOff", 24h}},
         {.name = "semanticLock",
-         .text = "Whether numbers that a saga may still undo are locked for others, which try "
-                 "again later."},
+         .text = "Whether a saga locks the values that it may still compensate. Other sagas retry "
+                 "later."},
         {.name = "commutative",
-         .text = "Whether a number that others have changed since it was read is changed by the "
-                 "difference instead of being overwritten."},
+         .text = "Whether a step applies a delta instead of overwriting a value that another saga "
+                 "has changed since it was read."},
         {.name = "reread",
-         .text = "Whether a step declines to overwrite a number that others have changed since it "
-                 "was read."},
+         .text = "Whether a step declines to overwrite a value that another saga has changed since "
+                 "it was read."},
         {.name = "versionFile",
-         .text =
-             "Whether services record the updates of a number and replay them in the order of the "
-             "sagas' numbers, so that restoring an old value undoes no other saga's change."},
+         .text = "Whether services record the updates to a value and replay them in saga order, so "
+                 "that restoring an old value does not lose another saga's change."},
         {.name = "countsOnce",
          .text = "Whether versionFile and commutative consider what a step has read. Otherwise a "
                  "change can be lost or count twice.",
@@ -48,7 +49,7 @@ std::vector<node::ParameterCard> parameterCards()
                  "compensation of another step.",
          .forOldSteps = true},
         node::releaseCard(),
-        {.name = "mistake", .text = "Enables a mistake that people really make."},
+        {.name = "mistake", .text = "Injects a bug that occurs in real implementations."},
     };
 }
 
@@ -56,25 +57,26 @@ std::vector<node::RequestCard> requestCards()
 {
     return {
         {"start",
-         "Begins the named saga, or the script's first one, and answers how it ended.",
+         "Starts the named saga, or the script's first one, and returns its outcome.",
          "start trip {price=120}",
          {},
          false},
-        {"get", "Reads a number, even while a saga is changing it.", "get balance", {}, true},
+        {"get", "Reads a value, even while a saga is changing it.", "get balance", {}, true},
         {"cancel",
-         "Undoes a saga that has not passed its pivot (orchestrated).",
+         "Cancels and compensates a saga that has not passed its pivot (orchestrated).",
          "cancel 1",
          {},
          false},
         {.name = "resume",
-         .text = "Tries a parked compensation again.",
+         .text = "Retries a parked compensation.",
          .sample = "resume 1",
          .needsOperator = true},
         {.name = "settle",
-         .text = "Reports that a person has undone a parked step. The saga then continues.",
+         .text = "Reports that an operator has compensated a parked step manually. The saga then "
+                 "continues.",
          .sample = "settle 1",
          .needsOperator = true},
-        {"status", "Asks one node what it knows of a saga.", "status 1", {}, true},
+        {"status", "Returns one node's view of a saga.", "status 1", {}, true},
     };
 }
 
@@ -102,26 +104,27 @@ std::vector<node::MistakeCard> mistakeCards()
 {
     return {
         {"noSagaLog",
-         "The orchestrator keeps its sagas only in memory. In a choreography, the services do that "
-         "with their events.",
+         "The orchestrator keeps its sagas only in memory. In a choreography, the services keep "
+         "their events only in memory.",
          "sagas are remembered"},
-        {"forwardCompensation", "Compensations run from the first step on.",
+        {"forwardCompensation", "Compensations run in forward order instead of in reverse.",
          "compensations in reverse", "", poor},
-        {"notIdempotent", "A service that is asked twice does it twice.", "effects exactly once"},
+        {"notIdempotent", "A service executes a duplicate request a second time.",
+         "effects exactly once"},
         {"compensatesUnrun",
-         "The step that was declined is undone like those before it, whether it ran or not.",
+         "A declined step is compensated like the steps before it, whether it ran or not.",
          "only what ran is undone", "", poor},
         {"noTombstone",
          "A service forgets a compensation that arrives before its step, although the step may "
          "still arrive.",
          "steps in order", "", "retries=0 timeout=20ms"},
         {"compensatesAfterPivot",
-         "The whole saga is undone when a step after the pivot keeps failing.",
+         "The whole saga is compensated when a step after the pivot keeps failing.",
          "no return after the pivot", "", failing},
-        {"answersBeforeDurable", "A service says done before its disk has it.", "steps in order"},
+        {"answersBeforeDurable", "A service reports a step as done before it is on disk.",
+         "steps in order"},
         {"readsPastLocks",
-         "Semantic locks keep out steps that change numbers, not those that only "
-         "read them.",
+         "Semantic locks block steps that write a value, but not steps that only read it.",
          "locked numbers are left alone", "semanticLock=true", reading},
     };
 }
@@ -154,23 +157,23 @@ node::Card Saga::card()
     card.id = "saga";
     card.title = "Saga";
     card.family = "Transactions";
-    card.summary = "Local transactions one after the other, and compensations that undo them in "
-                   "reverse when one cannot be done.";
+    card.summary = "A sequence of local transactions. If one fails, compensations undo the earlier "
+                   "ones in reverse order.";
     card.sources = {
         "Hector Garcia-Molina, Kenneth Salem, Sagas, SIGMOD 1987",
         "Chris Richardson, Microservices Patterns, Manning 2018, chapter 4",
     };
     card.roles = {
-        {"idle", "No saga is under way here."},
-        {"running", "An orchestrator whose saga goes forward."},
-        {"compensating", "An orchestrator whose saga is being undone."},
-        {"holding", "A service with changes that may still be undone."},
-        {"retrying", "A service that tries something again by itself."},
-        {"parked", "A compensation keeps failing and waits for a person."},
+        {"idle", "No saga is in progress on this node."},
+        {"running", "An orchestrator that is executing a saga's steps."},
+        {"compensating", "An orchestrator that is compensating a saga."},
+        {"holding", "A service with changes that may still be compensated."},
+        {"retrying", "A service that is retrying an operation on its own."},
+        {"parked", "A compensation keeps failing, and waits for an operator."},
     };
     card.layout = node::Layout::Tiers;
     card.variables = {
-        {"timeout", "time-out of a step", "failed"},
+        {"timeout", "step timeout", "failed"},
         {"mode", "coordination", "p50"},
         {"retries", "retries", "failed"},
     };

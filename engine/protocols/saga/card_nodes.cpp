@@ -15,19 +15,19 @@ void describeNodes(node::Pictures& pictures)
     // Traffic would use up the default stocks within seconds.
     pictures.fields.push_back({"newRun.script", "", defaultScript(1'000'000)});
     pictures.facts = {
-        {"", "alarm", "needs a person", Voice::Refusal},
+        {"", "alarm", "needs operator", Voice::Refusal},
         {"", "accepted.last.saga=0", "will fail a step", Voice::Refusal},
-        {"", "role=holding", "may be undone"},
+        {"", "role=holding", "provisional"},
         {"", "member=orchestrator and waitingFor.size=1", "waits for {waitingFor}"},
         {"", "member=orchestrator and waitingFor", "waits for {waitingFor.size} services"},
     };
     // In a choreography each service tells the next, which is the order of their tiers.
     pictures.lines = {{"member=orchestrator", "member=service", "mode=orchestrated"}};
     pictures.fields.insert(pictures.fields.end(), {{"newRun.far.timeout", "", "500ms"}});
-    pictures.traffic = {{"", "Clients start sagas, and wait for their ends.", "arrivals=even", 10,
-                         "clientTimeout=2s clientPatience=10s"}};
+    pictures.traffic = {{"", "Clients start sagas, and wait for their outcomes.", "arrivals=even",
+                         10, "clientTimeout=2s clientPatience=10s"}};
     pictures.meters = {
-        {"under way", "member=orchestrator", "waiting", {"step", "again", "undo", "withdraw"}},
+        {"in progress", "member=orchestrator", "waiting", {"step", "again", "undo", "withdraw"}},
         {"waited for",
          "member=service",
          "awaited",

@@ -165,8 +165,8 @@ private:
 void addNumberInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<ChangesCountOnce>(list, "changes count once",
-                                   "With versionFile or commutative, a number that no step "
-                                   "replaces contains each change exactly once.",
+                                   "With versionFile or commutative, a value that no step "
+                                   "overwrites reflects each change exactly once.",
                                    "Richardson 2018, §4.3.2");
 }
 

@@ -23,8 +23,8 @@ std::string defaultScript(std::int64_t trips)
 Result<void> validate(const Parameters& parameters)
 {
     if (parameters.versionFile && (parameters.commutative || parameters.reread)) {
-        return fail("versionFile: a version file settles the order of updates by itself; expected "
-                    "neither commutative nor reread beside it");
+        return fail("versionFile: cannot be combined with commutative or reread, because a version "
+                    "file already orders the updates");
     }
     const auto script = parseScript(parameters.script);
     return script ? Result<void>{} : script.error();

@@ -171,28 +171,29 @@ struct LockedNumbersAreLeftAlone
 
 void addStepInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
-    addInvariant<EachEffect<StepsInOrder>>(
-        list, "steps in order",
-        "A step runs only when all earlier steps are done and on disk, and none of them is undone.",
-        "Garcia-Molina and Salem 1987, §1: T1, T2, … Tn");
+    addInvariant<EachEffect<StepsInOrder>>(list, "steps in order",
+                                           "A step runs only when all earlier steps are done and "
+                                           "on disk, and none of them is compensated.",
+                                           "Garcia-Molina and Salem 1987, §1: T1, T2, … Tn");
     addInvariant<EachEffect<OnlyWhatRan>>(list, "only what ran is undone",
                                           "A compensation runs only after its step has run.",
                                           "Garcia-Molina and Salem 1987, §1: … Tj, Cj, … C2, C1");
     addInvariant<EachEffect<NoReturnAfterThePivot>>(
         list, "no return after the pivot",
-        "Nothing is undone once the pivot, or a step that follows it, has run.",
+        "Nothing is compensated once the pivot, or a step that follows it, has run.",
         "Richardson 2018, §4.1.3");
     addInvariant<EachEffect<CompensationsInReverse>>(
         list, "compensations in reverse",
-        "A step is undone only when all steps after it that ran are undone.",
+        "A step is compensated only after all later steps that ran are compensated.",
         "Garcia-Molina and Salem 1987, §1: … Tj, Cj, … C2, C1");
     addInvariant<EachEffect<ExactlyOnce>>(
         list, "effects exactly once",
-        "A step and its compensation take effect at most once, however often they are asked for.",
+        "A step and its compensation take effect at most once, however often they are requested.",
         "Richardson 2018, §3.3.6");
     addInvariant<EachEffect<LockedNumbersAreLeftAlone>>(
         list, "locked numbers are left alone",
-        "With semanticLock, no step reads or changes what another saga may still undo.",
+        "With semanticLock, no step reads or changes a value that another saga may still "
+        "compensate.",
         "Richardson 2018, §4.3.2");
 }
 

@@ -102,8 +102,8 @@ private:
 void addAnswerInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<AbortIsFinal>(list, "an abort is final",
-                               "A request that was answered with an abort never commits, however "
-                               "late a copy of it arrives. This needs logsAborts.",
+                               "A request that was reported as aborted never commits, however late "
+                               "a duplicate arrives. This needs logsAborts.",
                                "Lightcone's addition");
 }
 

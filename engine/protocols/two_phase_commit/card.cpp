@@ -12,7 +12,7 @@ std::vector<node::ParameterCard> parameterCards()
         {.name = "variant",
          .text = "The commit protocol: presumedNothing, presumedAbort and presumedCommit differ in "
                  "what is forced to disk, acknowledged and remembered. threePhase does not block "
-                 "when its coordinator crashes, but is unsafe on a network that can be cut."},
+                 "when its coordinator crashes, but is unsafe under network partitions."},
         {.name = "coordinators",
          .text = "The number of coordinators: tm1, tm2, …",
          .range = {1, 20}},
@@ -24,44 +24,47 @@ std::vector<node::ParameterCard> parameterCards()
              "The owners and initial values of keys, such as \"p1: a=100 b; p2: c=5\". For other "
              "keys the last character decides: a and 1 belong to p1, b and 2 to p2, and so on."},
         {.name = "readOnlyVotes",
-         .text = "Whether a participant that has changed nothing ends its part with its vote."},
+         .text = "Whether a participant that has changed nothing votes read-only and skips the "
+                 "second phase."},
         {.name = "cooperative",
          .text = "Whether a participant in doubt also asks the other participants."},
         {.name = "deadlocks",
-         .text = "How deadlocks are prevented: waitDie lets only older transactions wait for "
-                 "younger ones, timeout gives up after lockTimeout."},
+         .text = "How deadlocks are handled: with waitDie, only older transactions wait for "
+                 "younger ones; with timeout, a transaction aborts after lockTimeout."},
         {.name = "lockTimeout",
          .text = "How long a transaction waits for a lock with deadlocks=timeout.",
          .range = {1us, 24h}},
         {.name = "restarts",
-         .text = "How often a transaction that died because of a lock is tried again.",
+         .text = "How many times a transaction is retried after a lock conflict has aborted it.",
          .range = {0, 1000}},
         {.name = "restartAfter",
-         .text = "The shortest pause before that. The pause is random and at most twice as long.",
+         .text = "The minimum delay before a transaction is retried. The delay is random, up to "
+                 "twice this value.",
          .range = {0ns, 24h}},
         {.name = "workTimeout",
-         .text = "The time limit for a transaction's reads and writes. A participant without a "
-                 "message for twice as long aborts alone.",
+         .text = "The timeout for a transaction's reads and writes. A participant that gets no "
+                 "message for twice as long aborts unilaterally.",
          .range = {1us, 24h}},
         {.name = "voteTimeout",
          .text = "How long a coordinator waits for votes before it aborts.",
          .range = {1us, 24h}},
         {.name = "retry",
-         .text = "The time after which a coordinator sends unanswered messages again.",
+         .text = "How long a coordinator waits for a response before it resends a message.",
          .range = {1us, 24h}},
         {.name = "inquiry",
-         .text = "How long a participant in doubt waits between questions; with threePhase longer "
-                 "than voteTimeout.",
+         .text = "The interval at which a participant in doubt asks for the decision; with "
+                 "threePhase, it must be longer than voteTimeout.",
          .range = {1us, 24h}},
         {.name = "logsAborts",
-         .text = "Whether an abort is on disk before the client hears of it. Otherwise a late copy "
-                 "of the request can commit after a crash."},
+         .text = "Whether an abort is logged before it is reported to the client. Otherwise a "
+                 "delayed duplicate of the request can commit after a crash."},
         {.name = "checksGuesses",
-         .text = "Whether heuristic needs the transaction's number while a guess from before a "
-                 "restart is open. Otherwise a retry can decide a second transaction.",
+         .text =
+             "Whether heuristic needs the transaction's number while a heuristic decision from "
+             "before a restart is unresolved. Otherwise a retry can decide a second transaction.",
          .forOldSteps = true},
         node::releaseCard(),
-        {.name = "mistake", .text = "Enables a mistake that people really make."},
+        {.name = "mistake", .text = "Injects a bug that occurs in real implementations."},
     };
 }
 
@@ -69,21 +72,21 @@ std::vector<node::RequestCard> requestCards()
 {
     return {
         {"transact",
-         "Runs reads, writes, additions and withdrawals atomically. A withdrawal must leave at "
-         "least 0.",
+         "Runs reads, writes, additions and withdrawals atomically. A withdrawal must not make a "
+         "value negative.",
          "transact [read a, write b 5, add c 10]",
          {},
          false},
         {"transfer",
-         "Takes an amount from one number and adds it to another.",
+         "Subtracts an amount from one key and adds it to another.",
          "transfer a b 10",
          {},
          false},
         {"read", "Reads the value of a key, as a transaction of its own.", "read a", {}, true},
         {"write", "Sets a key to a value, as a transaction of its own.", "write a 1", {}, false},
         {.name = "heuristic",
-         .text = "An operator decides for a participant in doubt, and may be wrong. Transaction 0 "
-                 "means the one in doubt.",
+         .text = "Forces a heuristic decision, which may be wrong, on a participant in doubt. "
+                 "Transaction 0 means the transaction that is in doubt.",
          .sample = "heuristic 0 committed",
          .needsOperator = true},
     };
@@ -93,17 +96,17 @@ std::vector<node::MistakeCard> mistakeCards()
 {
     return {
         {"votesBeforeForced",
-         "A participant votes yes before its prepare record is on disk, and a crash takes it back.",
+         "A participant votes yes before its prepare record is on disk, so a crash can lose the "
+         "record.",
          "a yes vote is durable"},
         {"tellsBeforeLogging",
          "The coordinator announces a commit before the decision is on its disk.",
          "a decision is logged before it is told"},
-        {"abortsAloneAfterYes",
-         "A participant in doubt gets tired of waiting and aborts on its own.",
+        {"abortsAloneAfterYes", "A participant in doubt times out and aborts unilaterally.",
          "AC1: one decision"},
         {"forgetsTooEarly",
-         "The coordinator forgets a commitment before everybody has acknowledged it, and presumes "
-         "abort when it is asked.",
+         "The coordinator forgets a commit before all participants have acknowledged it, and "
+         "presumes abort when it is asked.",
          "nothing is forgotten too early", "variant!=presumedCommit"},
         {"releasesAtPrepare",
          "A participant releases its locks when it votes instead of when it knows the decision.",
@@ -119,8 +122,8 @@ node::Card TwoPhaseCommit::card()
     card.id = "two_phase_commit";
     card.title = "Two-phase commit";
     card.family = "Transactions";
-    card.summary = "A transaction over several participants happens everywhere or nowhere: all are "
-                   "asked, then all are told.";
+    card.summary = "A transaction commits on all participants or on none: the coordinator collects "
+                   "their votes, then announces the decision.";
     card.sources = {
         "C. Mohan, Bruce Lindsay, Ron Obermarck, Transaction Management in the R* Distributed "
         "Database Management System, ACM TODS 11 (4), 1986",
@@ -133,21 +136,24 @@ node::Card TwoPhaseCommit::card()
         "Control for Distributed Database Systems, ACM TODS 3 (2), 1978",
     };
     card.roles = {
-        {"idle", "Has nothing to do."},
+        {"idle", "Has no active transaction."},
         {"working", "Reads and writes for a transaction, and may still abort it."},
         {"blocked", "Waits for a lock that another transaction holds."},
-        {"collecting", "The coordinator gathers votes."},
+        {"collecting", "The coordinator collects votes."},
         {"inDoubt", "Has voted yes, holds its locks, and does not know the decision."},
         {"preCommitting", "The coordinator of a three-phase commit announces that all voted yes."},
         {"preCommitted", "Knows that all voted yes, and waits for the order to commit."},
-        {"terminating", "A participant decides in the place of the coordinator."},
-        {"recovering", "The coordinator has lost the end of a transaction in a crash, and asks."},
-        {"committing", "Has decided to commit; not everybody has acknowledged."},
-        {"aborting", "Has decided to abort; not everybody has acknowledged."},
+        {"terminating",
+         "A participant runs the termination protocol, and decides in place of the coordinator."},
+        {"recovering",
+         "The coordinator has restarted without a transaction's outcome, and asks the "
+         "participants."},
+        {"committing", "Has decided to commit, and waits for acknowledgements."},
+        {"aborting", "Has decided to abort, and waits for acknowledgements."},
     };
     card.variables = {
         {"variant", "commit protocol", "forcedWrites"},
-        {"voteTimeout", "time-out for votes", "failed"},
+        {"voteTimeout", "vote timeout", "failed"},
         {"participants", "number of participants", "p50"},
     };
     card.layout = node::Layout::Tiers;

@@ -73,10 +73,10 @@ void describeData(node::Pictures& pictures)
         {"VoteNo", "", "{why}", Voice::Refusal},
         {"VoteReadOnly", "", "read-only", Voice::Consent},
         {"PreCommit", "", "all voted yes"},
-        {"PreCommitted", "", "heard", Voice::Consent},
+        {"PreCommitted", "", "ack", Voice::Consent},
         {"Commit", "", "commit", Voice::Consent},
         {"Abort", "", "abort"},
-        {"Ack", "damaged", "damage: decided otherwise by hand"},
+        {"Ack", "damaged", "damage: wrong heuristic decision"},
         {"Ack", "", "confirmed"},
         {"AskDecision", "", "what was decided?"},
         {"Uncertain", "", "I do not know"},
@@ -94,12 +94,12 @@ void describeData(node::Pictures& pictures)
         {"Transfer", "", "move {amount} from {from} to {to}"},
         {"Read", "", "read {key}"},
         {"Write", "", "write {key}={value}"},
-        {"Heuristic", "outcome=committed", "commit by hand"},
-        {"Heuristic", "", "abort by hand"},
+        {"Heuristic", "outcome=committed", "force commit"},
+        {"Heuristic", "", "force abort"},
         {"Committed", "values.size=1", "committed, read {values.last}", Voice::Consent},
         {"Committed", "", "committed", Voice::Consent},
         {"Aborted", "", "aborted: {reason}"},
-        {"Resolved", "", "decided by hand"},
+        {"Resolved", "", "manual decision"},
     };
 }
 

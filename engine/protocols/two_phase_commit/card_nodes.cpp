@@ -19,11 +19,11 @@ void describeNodes(node::Pictures& pictures)
         {"", "phase=inDoubt", "in doubt", Voice::Refusal},
         {"", "phase=preCommitting", "all voted yes"},
         {"", "phase=preCommitted", "pre-committed"},
-        {"", "phase=terminating", "decides instead"},
+        {"", "phase=terminating", "takes over"},
         {"", "phase=recovering", "asks for the outcome", Voice::Refusal},
         {"", "phase=committing", "decided to commit", Voice::Consent},
         {"", "phase=aborting", "decided to abort", Voice::Refusal},
-        {"", "damages", "guessed wrong", Voice::Refusal},
+        {"", "damages", "wrong outcome", Voice::Refusal},
     };
     pictures.lines = {{"member=coordinator", "member=participant"}};
     pictures.fields.insert(pictures.fields.end(),
@@ -34,11 +34,11 @@ void describeNodes(node::Pictures& pictures)
                             {"newRun.far.lockTimeout", "", "1s"},
                             {"newRun.far.restartAfter", "", "200ms"}});
     // On a slower disk, a fault is likely to find a participant in doubt.
-    pictures.traffic = {{"", "Each transaction writes two of 300 keys. A disk takes 5 ms.",
+    pictures.traffic = {{"", "Each transaction writes two of 300 keys. A disk write takes 5 ms.",
                          R"(arrivals=even keys=300 mix="{transact [write a 1, write b 1]}:1")", 30,
                          "sync=5ms clientTimeout=1s clientPatience=2s"}};
     pictures.meters = {
-        {"under way", "member=coordinator", "waiting", {"work", "votes", "preCommit", "rerun"}},
+        {"in progress", "member=coordinator", "waiting", {"work", "votes", "preCommit", "rerun"}},
         {"waited for", "member=participant", "awaited", {"work", "votes", "preCommit"}}};
     pictures.evidence = {
         {"AC1: one decision", "", {"Commit", "Abort", "transact", "transfer", "read", "write"}},

@@ -355,16 +355,15 @@ void addCommitmentInvariants(std::vector<std::unique_ptr<node::Invariant>>& list
     addInvariant<OneDecision>(list, "AC1: one decision",
                               "No two nodes decide a transaction differently.",
                               "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC1");
-    addInvariant<NoReversal>(list, "AC2: no reversal", "What a node has decided stays decided.",
+    addInvariant<NoReversal>(list, "AC2: no reversal", "A node never reverses its decision.",
                              "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC2");
     addInvariant<CommitNeedsAllVotes>(
         list, "AC3: commit needs all votes",
         "A commit needs a yes from every participant or, with readOnlyVotes, a read-only vote.",
         "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC3");
-    addInvariant<AbortNeedsAReason>(
-        list, "AC4: abort needs a reason",
-        "A transaction is only aborted where something failed or somebody voted no.",
-        "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC4");
+    addInvariant<AbortNeedsAReason>(list, "AC4: abort needs a reason",
+                                    "A transaction aborts only after a failure or a no vote.",
+                                    "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC4");
     addInvariant<DoubtIsAsked>(list, "AC5: doubt asks",
                                "A participant in doubt keeps asking for the decision.",
                                "Bernstein, Hadzilacos, Goodman 1987, §7.3, AC5");

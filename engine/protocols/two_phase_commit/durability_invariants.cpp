@@ -318,10 +318,11 @@ void addDurabilityInvariants(std::vector<std::unique_ptr<node::Invariant>>& list
         "A coordinator forgets a decision only when no participant is in doubt, or when it would "
         "presume the same decision.",
         "Mohan, Lindsay, Obermarck 1986, PA and PC");
-    addInvariant<AcknowledgedSurvives>(list, "acknowledged commits survive",
-                                       "If a client hears of a commit, all participants that voted "
-                                       "yes have the transaction on disk, and none undoes it.",
-                                       "Gray 1978; Bernstein, Hadzilacos, Goodman 1987, §7.3, AC2");
+    addInvariant<AcknowledgedSurvives>(
+        list, "acknowledged commits survive",
+        "If a commit is reported to a client, all participants that voted yes have the transaction "
+        "on disk, and none rolls it back.",
+        "Gray 1978; Bernstein, Hadzilacos, Goodman 1987, §7.3, AC2");
 }
 
 } // namespace lightcone::protocols::two_phase_commit

@@ -354,7 +354,7 @@ void addIsolationInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
                               "Gray 1978; Bernstein, Hadzilacos, Goodman 1987, §3.2");
     addInvariant<ConflictSerializability>(
         list, "conflict serializability",
-        "The committed transactions could have happened one after the other.",
+        "The committed transactions are equivalent to some serial execution.",
         "Bernstein, Hadzilacos, Goodman 1987, §2.3");
 }
 

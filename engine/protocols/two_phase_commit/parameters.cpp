@@ -12,8 +12,8 @@ Result<void> validateTimes(const Parameters& parameters)
 {
     if (parameters.variant == Variant::ThreePhase && parameters.inquiry <= parameters.voteTimeout) {
         return fail(
-            fmt::format("inquiry: expected more than voteTimeout ({}) with variant=threePhase, or "
-                        "participants suspect a healthy coordinator; found {}",
+            fmt::format("inquiry: expected more than voteTimeout ({}) with variant=threePhase, so "
+                        "that participants do not suspect a healthy coordinator; found {}",
                         toText(parameters.voteTimeout), toText(parameters.inquiry)));
     }
     return {};

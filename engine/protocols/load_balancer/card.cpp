@@ -10,31 +10,34 @@ std::vector<node::ParameterCard> agentCards()
     using namespace std::chrono_literals;
     return {
         {.name = "timeout",
-         .text = "How long an agent waits for an attempt, longer than upstreamTimeout.",
+         .text = "How long an agent waits for an attempt. Must be longer than upstreamTimeout.",
          .range = {1us, 24h}},
         {.name = "deadline",
-         .text = "The time limit of a request with all its attempts.",
+         .text = "The deadline of a request, including all its attempts.",
          .range = {"timeout", 24h}},
         {.name = "attempts",
          .text = "The maximum number of attempts for a request.",
          .range = {1, 100}},
         {.name = "backOff",
-         .text = "The longest first pause before another attempt. It is random and doubles with "
-                 "each failure.",
+         .text = "The maximum backoff before the first retry. The backoff is random, and doubles "
+                 "with each failure.",
          .range = {0ns, 24h}},
-        {.name = "mostBackOff", .text = "The longest pause.", .range = {"backOff", 24h}},
+        {.name = "mostBackOff",
+         .text = "The upper limit of the backoff.",
+         .range = {"backOff", 24h}},
         {.name = "retryBudget",
-         .text = "How many further attempts each request pays for: 0.2 is one for five requests.",
+         .text = "The number of retries that each request adds to the budget: 0.2 allows one retry "
+                 "per five requests.",
          .range = {0, 100}},
         {.name = "retryReserve",
-         .text = "How many further attempts can be saved; 0 means no further attempts.",
+         .text = "The maximum number of retries that the budget can hold; 0 disables retries.",
          .range = {0, 1'000'000}},
         {.name = "hedgeAfter",
-         .text = "The time after which an agent begins a second attempt in parallel; 0 for never.",
+         .text = "The time after which an agent sends a hedged attempt in parallel; 0 for never.",
          .range = {0ns, 24h}},
         {.name = "passOnAfter",
-         .text = "The number of consecutive failed requests after which an agent sends clients to "
-                 "another agent first; 0 for never.",
+         .text = "The number of consecutive failed requests after which an agent redirects clients "
+                 "to another agent first; 0 for never.",
          .range = {0, 50}},
         {.name = "cancels",
          .text = "Whether an attempt that is no longer needed is withdrawn from the queue."},
@@ -49,8 +52,8 @@ std::vector<node::ParameterCard> balancerCards()
          .text = "How a balancer chooses a backend: random, roundRobin, weightedRandom, "
                  "smoothWeighted, leastConnections, twoChoices, boundedHash or maglev."},
         {.name = "strategy",
-         .text = "What it uses besides its own open requests: none, performance (peak-EWMA "
-                 "latency), load (reports of backends) or geography."},
+         .text = "What a balancer considers besides its own pending requests: none, performance "
+                 "(peak-EWMA latency), load (backend load reports) or geography."},
         {.name = "weights",
          .text = "The weights of the backends, such as \"5 1 1\", each from 0 to 1000; empty: 1."},
         {.name = "keepsTurns",
@@ -58,15 +61,16 @@ std::vector<node::ParameterCard> balancerCards()
                  "backends come and go. Otherwise a healthy backend can starve.",
          .forOldSteps = true},
         {.name = "tolerance",
-         .text = "With strategy performance or load: algorithms that ignore the cost leave out "
+         .text = "With strategy performance or load: algorithms that ignore the cost exclude "
                  "backends that cost more than this many times the median.",
          .range = {1, 1000}},
         {.name = "reports",
-         .text =
-             "When backends report their load: responses is with each response, and requests sent "
-             "since then count too; probes is with health checks only, and nothing else counts."},
+         .text = "When backends report their load. With responses, each response carries a report, "
+                 "and the balancer adds the requests sent since. With probes, only health checks "
+                 "carry a report, and nothing is added."},
         {.name = "latencyMemory",
-         .text = "The time after which a measured latency counts 1/e.",
+         .text =
+             "The decay time of the latency average: after this time, a sample has the weight 1/e.",
          .range = {1us, 24h}},
         {.name = "regions",
          .text = "The region of each backend, such as \"eu eu us us\". Agents and balancers are "
@@ -87,37 +91,38 @@ std::vector<node::ParameterCard> balancerCards()
          .text = "With maglev: the size of the lookup table, a prime number.",
          .range = {2, 100'000}},
         {.name = "upstreamTimeout",
-         .text = "How long a balancer waits for a backend, less than timeout.",
+         .text = "How long a balancer waits for a backend. Must be less than timeout.",
          .range = {1us, 24h}},
         {.name = "maxInFlight",
-         .text =
-             "The circuit breaker: the maximum number of a balancer's open requests at a backend.",
+         .text = "The circuit breaker: the maximum number of a balancer's pending requests at a "
+                 "backend.",
          .range = {1, 1'000'000}},
         {.name = "probeEvery",
          .text = "How often a balancer checks each backend's health.",
          .range = {1us, 24h}},
         {.name = "unhealthyAfter",
-         .text =
-             "The number of consecutive failed checks after which a backend is down; 0 for never.",
+         .text = "The number of consecutive failed health checks after which a backend is marked "
+                 "down; 0 for never.",
          .range = {0, 1000}},
         {.name = "healthyAfter",
-         .text = "The number of successful checks after which it is up again.",
+         .text = "The number of successful health checks after which a backend is marked up again.",
          .range = {1, 1000}},
         {.name = "ejectAfter",
          .text = "The number of consecutive failed requests after which a backend is ejected; 0 "
                  "for never.",
          .range = {0, 1000}},
         {.name = "ejectFor",
-         .text =
-             "The duration of the first ejection. Each further one is longer, up to five times.",
+         .text = "The duration of the first ejection. Each further ejection is longer, up to five "
+                 "times as long.",
          .range = {1us, 24h}},
         {.name = "forgiveEvery",
-         .text = "The healthy time after which a backend's next ejection is one step shorter; 0 "
-                 "for never.",
+         .text = "How long a backend must be healthy before its next ejection becomes one step "
+                 "shorter; 0 for never.",
          .range = {0ns, 24h}},
         {.name = "mostEjected", .text = "The maximum share of ejected backends.", .range = {0, 1}},
         {.name = "slowStart",
-         .text = "The time until a backend that is back gets its full share; 0 for at once.",
+         .text = "The time over which a recovered backend ramps up to its full share; 0 disables "
+                 "slow start.",
          .range = {0ns, 24h}},
     };
 }
@@ -136,19 +141,19 @@ std::vector<node::ParameterCard> backendCards()
         {.name = "spread", .text = "The sigma of logNormal.", .range = {0, 5}},
         {.name = "slowShare", .text = "The share of slow requests with bimodal.", .range = {0, 1}},
         {.name = "slowTimes",
-         .text = "The factor by which those are slower.",
+         .text = "With bimodal: the factor by which slow requests are slower.",
          .range = {1, 10'000}},
         {.name = "concurrency",
          .text = "The number of requests that a backend serves at once.",
          .range = {1, 10'000}},
         {.name = "queueLimit",
-         .text = "The number of further requests that can wait there.",
+         .text = "The maximum number of requests that can wait in a backend's queue.",
          .range = {0, 1'000'000}},
         {.name = "warmUp",
          .text = "How long a backend is slower after it has started.",
          .range = {0ns, 24h}},
         {.name = "coldTimes",
-         .text = "The factor by which a request takes longer at first.",
+         .text = "The factor by which requests take longer at the start of the warm-up.",
          .range = {1, 1000}},
     };
 }
@@ -166,7 +171,8 @@ std::vector<node::ParameterCard> parameterCards()
         cards.insert(cards.end(), more.begin(), more.end());
     }
     cards.push_back(node::releaseCard());
-    cards.push_back({.name = "mistake", .text = "Enables a mistake that people really make."});
+    cards.push_back(
+        {.name = "mistake", .text = "Injects a bug that occurs in real implementations."});
     return cards;
 }
 
@@ -175,15 +181,15 @@ std::vector<node::RequestCard> requestCards()
     return {
         {"fetch", "Fetches the content of a key from the service.", "fetch x", {}, true},
         {.name = "weigh",
-         .text = "Gives the backends other weights, all at once. Asked of a balancer.",
+         .text = "Sets new weights for all backends at once. Send this request to a balancer.",
          .sample = "weigh [5, 1, 1, 1]",
          .needsOperator = true},
         {.name = "drain",
-         .text = "The backend gets no new requests. Asked of a balancer.",
+         .text = "Stops sending new requests to a backend. Send this request to a balancer.",
          .sample = "drain b1",
          .needsOperator = true},
         {.name = "undrain",
-         .text = "The backend gets requests again. Asked of a balancer.",
+         .text = "Resumes sending requests to a drained backend. Send this request to a balancer.",
          .sample = "undrain b1",
          .needsOperator = true},
         {.name = "slow",
@@ -200,8 +206,7 @@ std::vector<node::RequestCard> requestCards()
 std::vector<node::MistakeCard> mistakeCards()
 {
     return {
-        {"unlimitedRetries",
-         "Agents ignore their retry budget. Their retries keep an overload going.",
+        {"unlimitedRetries", "Agents ignore their retry budget. Their retries prolong an overload.",
          "retries within the budget"},
         {"failuresLookIdle",
          "A failed request counts as finished, so a backend that fails at once looks idle and "
@@ -210,16 +215,15 @@ std::vector<node::MistakeCard> mistakeCards()
          "algorithm=leastConnections ejectAfter=0 unhealthyAfter=0 attempts=1 clients=50 "
          "serviceTime=80ms"},
         {"noSlowStart",
-         "A backend that has returned gets its full share at once, although it is still cold.",
+         "A recovered backend gets its full share immediately, although it is still cold.",
          "slow start", "slowStart!=0s", "algorithm=leastConnections warmUp=2s coldTimes=8"},
-        {"weightsOneByOne",
-         "New weights are set one backend after the other, with requests in between.",
+        {"weightsOneByOne", "New weights are set one backend at a time, with requests in between.",
          "one version, one set of weights", "", "algorithm=smoothWeighted"},
         {"shallowHealthChecks",
-         "A health check passes while the process lives, and the balancer trusts it more than "
-         "failed requests.",
+         "A health check passes as long as the process is running, and the balancer trusts it more "
+         "than failed requests.",
          "failing backends are ejected"},
-        {"forgetsDraining", "A balancer forgets in a crash which backends were drained.",
+        {"forgetsDraining", "After a crash, a balancer forgets which backends were drained.",
          "only backends that are up"},
     };
 }
@@ -232,7 +236,8 @@ node::Card LoadBalancer::card()
     card.id = "load_balancer";
     card.title = "Load balancing";
     card.family = "Traffic";
-    card.summary = "Agents, balancers and backends with real queues: who gets the next request.";
+    card.summary =
+        "Agents, balancers and backends with real queues: which backend gets the next request.";
     card.sources = {
         "Michael Mitzenmacher, The Power of Two Choices in Randomized Load Balancing, IEEE "
         "Transactions on Parallel and Distributed Systems 12 (10), 2001",
@@ -260,7 +265,7 @@ node::Card LoadBalancer::card()
     card.variables = {
         {"algorithm", "algorithm", "p99"},
         {"backends", "number of backends", "p99"},
-        {"timeouts", "time-outs of an attempt", "p99", {"upstreamTimeout", "timeout", "deadline"}},
+        {"timeouts", "attempt timeouts", "p99", {"upstreamTimeout", "timeout", "deadline"}},
     };
     card.parameters = parameterCards();
     card.requests = requestCards();

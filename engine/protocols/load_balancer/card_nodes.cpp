@@ -11,7 +11,7 @@ void describeNodes(node::Pictures& pictures)
         {"", "member=balancer and parameters.algorithm=random", "picks at random"},
         {"", "member=balancer and parameters.algorithm=roundRobin and !parameters.weights",
          "picks in turn"},
-        {"", "queue", "{queue} open"},
+        {"", "queue", "{queue} pending"},
     };
     pictures.lines = {{"member=agent", "member=balancer"}, {"member=balancer", "member=backend"}};
     pictures.offers = {

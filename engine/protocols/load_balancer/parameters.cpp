@@ -23,8 +23,8 @@ bool isPrime(std::uint32_t value)
 Result<void> validateAgents(const Parameters& p)
 {
     if (p.upstreamTimeout >= p.timeout) {
-        return fail(fmt::format("upstreamTimeout: expected less than timeout ({}), or a silent "
-                                "backend makes agents suspect the balancer, found {}",
+        return fail(fmt::format("upstreamTimeout: expected less than timeout ({}), or an "
+                                "unresponsive backend makes agents suspect the balancer, found {}",
                                 toText(p.timeout), toText(p.upstreamTimeout)));
     }
     return {};
@@ -33,9 +33,9 @@ Result<void> validateAgents(const Parameters& p)
 Result<void> validateBalancers(const Parameters& p)
 {
     if (!isPrime(p.tableSize) || p.tableSize < p.backends) {
-        return fail(fmt::format("tableSize: expected a prime number not below the number of "
-                                "backends, found {}",
-                                p.tableSize));
+        return fail(fmt::format(
+            "tableSize: expected a prime number that is at least the number of backends, found {}",
+            p.tableSize));
     }
     return {};
 }
@@ -44,8 +44,8 @@ Result<void> validateRegions(const Parameters& p)
 {
     const auto regions = wordsOf(p.regions);
     if (!regions.empty() && regions.size() != p.backends) {
-        return fail(fmt::format("regions: expected a region for each of the {} backends, found {}",
-                                p.backends, regions.size()));
+        return fail(fmt::format("regions: expected a region per backend ({}), found {}", p.backends,
+                                regions.size()));
     }
     if (regions.empty() && p.strategy == Strategy::Geography) {
         return fail("regions: expected a region for each backend with strategy=geography, as in "
@@ -126,8 +126,8 @@ Result<std::vector<Distance>> parseDistances(std::string_view text)
         text.remove_prefix(std::min(comma + 1, text.size()));
         const auto far = words.size() == 3 ? parseDuration(words[2]) : Result<Duration>(fail(""));
         if (!far || *far < Duration::zero()) {
-            return fail("distances: expected two regions and how far they are from each other, as "
-                        "in \"eu us 40ms, us ap 60ms\"");
+            return fail("distances: expected two regions and the distance between them, as in \"eu "
+                        "us 40ms, us ap 60ms\"");
         }
         distances.push_back({words[0], words[1], *far});
     }

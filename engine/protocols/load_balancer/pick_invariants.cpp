@@ -482,12 +482,12 @@ void addPickInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
         "Site Reliability Engineering, chapter 20, Least-Loaded Round Robin");
     addInvariant<SlowStart>(
         list, "slow start",
-        "A backend that has returned gets no more requests at once than its slow start allows.",
+        "A recovered backend gets no more concurrent requests than its slow start allows.",
         "HAProxy Configuration Manual, slowstart");
     addInvariant<FailingBackendsAreEjected>(
         list, "failing backends are ejected",
-        "A backend is ejected after ejectAfter failures in a row, unless that is 0 or too many are "
-        "ejected already.",
+        "A backend is ejected after ejectAfter failures in a row, unless ejectAfter is 0 or too "
+        "many backends are ejected already.",
         "Envoy documentation, outlier detection");
 }
 

@@ -270,18 +270,17 @@ private:
 void addRequestInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<AnsweredOnce>(list, "answered once",
-                               "Every request that an agent has taken is answered once, or "
-                               "reported as failed, unless the agent crashes.",
+                               "Every request that an agent has accepted gets exactly one "
+                               "response, or is reported as failed, unless the agent crashes.",
                                "Site Reliability Engineering, chapter 22");
     addInvariant<RetriesWithinBudget>(
         list, "retries within the budget",
         "An agent retries no more often than its retry budget allows.",
         "Site Reliability Engineering, chapter 21; Bronson et al., HotOS 2021");
-    addInvariant<InFlightWithinLimits>(
-        list, "in flight within limits",
-        "No more requests are in flight to a backend, in service or in its queue than the limits "
-        "say.",
-        "Site Reliability Engineering, chapter 21");
+    addInvariant<InFlightWithinLimits>(list, "in flight within limits",
+                                       "The requests that are in flight to a backend, in service "
+                                       "or in its queue never exceed their limits.",
+                                       "Site Reliability Engineering, chapter 21");
     addInvariant<OneVersionOneSetOfWeights>(
         list, "one version, one set of weights",
         "A version always means the same weights, on all balancers.",

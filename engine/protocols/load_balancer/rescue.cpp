@@ -77,7 +77,7 @@ public:
         using Kind = node::Replacement::Kind;
         const Plan plan(*static_cast<const Parameters*>(setup.typed.get()));
         if (plan.tierOf(self) != Tier::Balancers) {
-            return {Kind::Works, "keeps no data, so nothing is lost"};
+            return {Kind::Works, "stores no data, so nothing is lost"};
         }
         if (plan.balancers.size() == 1) {
             return {Kind::Loses,
@@ -85,8 +85,8 @@ public:
                     "requests again, with the weights of the configuration"};
         }
         return {Kind::Works,
-                "gets the weights and the drained backends from the other balancers. That needs "
-                "all of them"};
+                "gets the weights and the drained backends from the other balancers. This requires "
+                "all of them to be up"};
     }
 
     [[nodiscard]] node::Position positionOf(const node::Node& node, bool withDetail) const override

@@ -17,13 +17,14 @@ std::vector<node::ParameterCard> parameterCards()
          .text = "The number of initial storage nodes: s1, s2, …",
          .range = {1, 40}},
         {.name = "spares",
-         .text = "The number of further ones, which can be started and added.",
+         .text = "The number of spare storage nodes, which can be started and added later.",
          .range = {0, 40}},
         {.name = "routers",
-         .text = "The number of routers, which clients ask: r1, r2, …",
+         .text = "The number of routers, which receive the clients' requests: r1, r2, …",
          .range = {1, 9}},
         {.name = "slots",
-         .text = "The number of equal parts into which modulo and rendezvous divide the hashes.",
+         .text =
+             "The number of equal slots into which modulo and rendezvous divide the hash space.",
          .range = {1, 4096}},
         {.name = "tokens",
          .text = "The number of positions on the ring (virtual nodes) of a node with weight 1 "
@@ -46,27 +47,29 @@ std::vector<node::ParameterCard> parameterCards()
          .text = "The maximum number of shards that move at once.",
          .range = {1, 1000}},
         {.name = "cancelsMoves",
-         .text = "Whether a move is cancelled when its shard gets another destination before the "
+         .text = "Whether a move is cancelled when its shard gets a new destination before the "
                  "handover. Otherwise a move to a dead node waits for that node.",
          .forOldSteps = true},
         {.name = "silentAfter",
          .text = "The number of missed reports after which no shard moves to or from a node; 0 for "
                  "never.",
          .range = {0, 10'000}},
-        {.name = "splitKeys", .text = "A range with more keys is split; 0 for never."},
+        {.name = "splitKeys",
+         .text = "The number of keys above which a range is split; 0 for never."},
         {.name = "splitLoad",
-         .text = "A range with more requests per second is split; 0 for never."},
+         .text = "The number of requests per second above which a range is split; 0 for never."},
         {.name = "mergeKeys",
-         .text = "Two neighbours with at most this many keys together are merged; 0 for never."},
+         .text =
+             "Two adjacent ranges with at most this many keys in total are merged; 0 for never."},
         {.name = "balance",
          .text = "Whether shards move automatically when one node gets far more requests than the "
                  "others (strategy=range or column)."},
         {.name = "loadMemory",
          .text = "The number of reports over which balance and splitLoad average the load; 0 to "
-                 "act on each report, even on its noise.",
+                 "act on each report without smoothing.",
          .range = {0, 10'000}},
         {.name = "retry",
-         .text = "The time after which unanswered messages are sent again.",
+         .text = "The time without a response after which a message is resent.",
          .range = {1us, 24h}},
         {.name = "report",
          .text = "How often a storage node reports its load.",
@@ -75,22 +78,23 @@ std::vector<node::ParameterCard> parameterCards()
          .text = "How long an old owner keeps its copy of a shard.",
          .range = {0ns, 24h}},
         {.name = "lease",
-         .text = "How long a storage node serves after its last answered report, at least two "
-                 "reports; 0 for no limit, and then no node can be declared lost.",
+         .text =
+             "How long a storage node may serve after its last acknowledged report, at least two "
+             "report intervals; 0 for no limit, in which case no node can be declared lost.",
          .range = {0ns, 24h}},
         {.name = "leaseDriftBound",
          .text = "The factor by which one node's clock may be faster than another's before a lease "
                  "becomes unsafe.",
          .range = {1, 10}},
         node::releaseCard(),
-        {.name = "mistake", .text = "Enables a mistake that people really make."},
+        {.name = "mistake", .text = "Injects a bug that occurs in real implementations."},
     };
 }
 
 std::vector<node::RequestCard> requestCards()
 {
     return {
-        {"put", "Sets a key, row or row.column, to a value.", "put x 1", {}, false},
+        {"put", "Sets a key (row or row.column) to a value.", "put x 1", {}, false},
         {"scan",
          "Reads a range of rows, with some columns or all. The end is excluded; an empty end means "
          "no limit.",
@@ -99,16 +103,16 @@ std::vector<node::RequestCard> requestCards()
          true},
         {"project", "Reads some columns of one row, or all.", "project x {name, price}", {}, true},
         {.name = "add",
-         .text = "A storage node that was started joins.",
+         .text = "Adds a running storage node to the cluster.",
          .sample = "add s4",
          .needsOperator = true},
         {.name = "drain",
-         .text = "A storage node gives all its shards to others.",
+         .text = "Moves all shards off a storage node.",
          .sample = "drain s2",
          .needsOperator = true},
         {.name = "lose",
-         .text = "A storage node is gone for good: once its lease is over its shards begin empty "
-                 "elsewhere.",
+         .text = "Declares a storage node permanently lost. Once its lease expires, its shards "
+                 "restart empty on other nodes.",
          .sample = "lose s2",
          .needsOperator = true},
         {.name = "move",
@@ -117,11 +121,11 @@ std::vector<node::RequestCard> requestCards()
          .sample = "move 1 s2",
          .needsOperator = true},
         {.name = "split",
-         .text = "Divides a range at a row, or in its middle.",
+         .text = "Splits a range at a row, or in its middle.",
          .sample = "split 1 g",
          .needsOperator = true},
         {.name = "merge",
-         .text = "Joins a range with the one to its right.",
+         .text = "Merges a range with the one to its right.",
          .sample = "merge 1",
          .needsOperator = true},
         {.name = "rebalance",
@@ -136,16 +140,15 @@ std::vector<node::MistakeCard> mistakeCards()
 {
     return {
         {"noVersionCheck",
-         "Routers do not send their version of the map, and storage nodes answer from outdated "
-         "copies.",
+         "Routers do not send their version of the map, and storage nodes serve from stale copies.",
          "fresh reads", "", "strategy=range bounds=\"n\""},
         {"oldOwnerServes",
-         "The old owner goes on serving a shard that it has handed over, until it hears that the "
-         "new one has it.",
+         "The old owner keeps serving a shard after the handover, until it learns that the new "
+         "owner has the shard.",
          "one owner", "", "strategy=range bounds=\"n\""},
         {"moduloSoldAsCheap",
-         "The map service promises that a change of nodes moves only the new node's keys, while "
-         "the hash is taken modulo their number.",
+         "The map service claims that adding or removing a node moves only that node's keys, "
+         "although keys are placed by hash modulo the number of nodes.",
          "monotone resizing", "strategy=modulo"},
     };
 }
@@ -170,13 +173,12 @@ node::Card Partitioning::card()
     };
     card.roles = {
         {"router",
-         "Takes clients' requests to the nodes that own their keys, by its copy of the "
-         "map."},
+         "Routes client requests to the nodes that own the keys, using its copy of the map."},
         {"mapService",
          "Assigns shards to nodes, numbers each version of the map, and coordinates moves."},
         {"storage",
-         "Holds shards, answers for those that it owns, and gives them away when it is "
-         "told to."},
+         "Stores shards, serves those that it owns, and hands them over when the map service "
+         "orders a move."},
     };
     card.layout = node::Layout::Tiers;
     card.variables = {

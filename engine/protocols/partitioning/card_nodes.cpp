@@ -7,9 +7,9 @@ void describeNodes(node::Pictures& pictures)
     pictures.fields.insert(pictures.fields.end(),
                            {{"version", "member=storage", ""}, {"version", "!version", ""}});
     pictures.facts = {
-        {"", "directory.changes", "changes the map"}, {"", "outgoing", "sends keys"},
-        {"", "holdings.incoming", "gets keys"},       {"", "asks.size=1", "1 open request"},
-        {"", "asks", "{asks.size} open requests"},
+        {"", "directory.changes", "changing the map"}, {"", "outgoing", "sending keys"},
+        {"", "holdings.incoming", "receiving keys"},   {"", "asks.size=1", "1 pending"},
+        {"", "asks", "{asks.size} pending"},
     };
     pictures.lines = {{"member=router", "member=storage"}, {"outgoing", "holdings.incoming"}};
     pictures.offers = {
@@ -19,7 +19,7 @@ void describeNodes(node::Pictures& pictures)
     };
     pictures.fields.insert(pictures.fields.end(),
                            {{"newRun.tokens", "", "6"}, {"newRun.far.retry", "", "400ms"}});
-    pictures.traffic = {{"", "Clients read and write 64 keys, which lie on all nodes.",
+    pictures.traffic = {{"", "Clients read and write 64 keys, spread over all nodes.",
                          R"(arrivals=even keys=64 mix="put:1 get:1")", 80,
                          "clientTimeout=200ms clientPatience=500ms"}};
     pictures.meters = {{"{} keys", "member=storage", "received", {"Do", "Gather"}}};

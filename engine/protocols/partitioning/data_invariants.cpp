@@ -274,15 +274,15 @@ void addDataInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
     list.push_back(std::make_unique<node::HostedLossWitness<FreshReads>>(
         node::InvariantCard{"fresh reads",
                             "A read sees the last acknowledged write, across moves. Writes of a "
-                            "node that was declared lost are not judged.",
+                            "node that was declared lost are not checked.",
                             "Chang et al. 2006, §5.2; DeCandia et al. 2007, §6.2"}));
     addInvariant<WholeScans>(list, "whole scans",
-                             "A scan has each key once, as it was at some instant since the scan "
-                             "began. Writes of a node that was declared lost are not judged.",
+                             "A scan returns each key once, as it was at some instant since the "
+                             "scan began. Writes of a node that was declared lost are not checked.",
                              "Chang et al. 2006, §2");
     addInvariant<OnceOnly>(list, "once only",
-                           "A write counts once, however often it is sent and wherever its shard "
-                           "is, unless a node of that shard is declared lost.",
+                           "A write takes effect once, however often it is sent and wherever its "
+                           "shard is, unless a node of that shard is declared lost.",
                            "Ongaro 2014, §6.3");
     addInvariant<NothingLost>(
         list, "nothing lost",

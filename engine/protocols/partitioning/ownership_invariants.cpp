@@ -320,7 +320,7 @@ public:
 void addOwnershipInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<OneOwner>(list, "one owner",
-                           "A node answers for a key only while it is the key's only owner.",
+                           "A node serves a key only while it is the key's only owner.",
                            "Chang et al. 2006, §5.2; Corbett et al. 2012, §2.2");
     addInvariant<VersionsOnlyGrow>(list, "versions only grow",
                                    "No node or router ever returns to an older version of the map.",

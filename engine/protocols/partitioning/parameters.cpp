@@ -36,8 +36,8 @@ std::optional<std::uint32_t> numberOf(std::string_view text)
 Result<void> validateTimes(const Parameters& parameters)
 {
     if (parameters.lease != Duration(0) && parameters.lease < 2 * parameters.report) {
-        return fail(fmt::format("lease: expected 0 or at least two reports ({}), or nodes stop "
-                                "serving between them",
+        return fail(fmt::format("lease: expected 0 or at least two report intervals ({}), or "
+                                "leases expire between reports",
                                 toText(2 * parameters.report)));
     }
     return {};
@@ -49,7 +49,7 @@ Result<void> validateThresholds(const Parameters& parameters)
         parameters.splitKeys != 0 || parameters.splitLoad != 0 || parameters.mergeKeys != 0;
     if (reshapes && parameters.strategy != Strategy::Range) {
         return fail("splitKeys, splitLoad, mergeKeys: expected 0 unless strategy=range, the only "
-                    "one that splits and merges shards automatically");
+                    "strategy that splits and merges shards automatically");
     }
     if (parameters.splitKeys != 0 && 2 * parameters.mergeKeys > parameters.splitKeys) {
         return fail(fmt::format(
@@ -57,7 +57,8 @@ Result<void> validateThresholds(const Parameters& parameters)
             parameters.splitKeys));
     }
     if (parameters.balance && isHashed(parameters.strategy)) {
-        return fail("balance: expected strategy=range or column, a hash says where its keys are");
+        return fail("balance: expected strategy=range or column, because with the other strategies "
+                    "the hash determines where keys are");
     }
     return {};
 }
@@ -79,8 +80,8 @@ Result<Weights> parseWeights(const Parameters& parameters)
         const auto weight =
             number ? numberOf(std::string_view(word).substr(equals + 1)) : std::nullopt;
         if (!weight || *number == 0 || *number > stores || *weight == 0 || *weight > 16) {
-            return fail(fmt::format("weights: expected words such as s1=2, of s1 to s{} and from 1 "
-                                    "to 16, found '{}'",
+            return fail(fmt::format("weights: expected entries such as s1=2, with a node from s1 "
+                                    "to s{} and a weight from 1 to 16, found '{}'",
                                     stores, word));
         }
         weights[storeId(parameters, *number)] = *weight;
@@ -110,8 +111,8 @@ Result<std::vector<std::vector<std::string>>> parseGroups(const Parameters& para
         const auto bar = rest.find('|');
         groups.push_back(wordsOf(rest.substr(0, bar)));
         if (groups.back().empty()) {
-            return fail("groups: expected columns such as \"name price | text | stock\", found a "
-                        "group without any");
+            return fail("groups: expected columns such as \"name price | text | stock\", found an "
+                        "empty group");
         }
         for (const auto& column : groups.back()) {
             if (!known.insert(column).second) {

@@ -17,7 +17,7 @@ public:
         using Kind = node::Replacement::Kind;
         const auto& role = setup.member(self)->role;
         if (role == "router") {
-            return {Kind::Works, "keeps no data, and gets the map from the others"};
+            return {Kind::Works, "stores no data, and gets the map from the other nodes"};
         }
         return {Kind::Breaks,
                 role == "storage"
@@ -65,7 +65,7 @@ public:
     {
         using Kind = node::Reconfiguration::Kind;
         return {before.name == "strategy" ? Kind::Breaks : Kind::Loses,
-                "stored keys would be looked for in other shards"};
+                "stored keys would be looked up in the wrong shards"};
     }
 
     /// The shards that it owns, or has begun to hand over.

@@ -14,62 +14,65 @@ std::vector<node::ParameterCard> logParameterCards()
                  "chain passes writes from the head to the tail, quorum writes to W of N nodes and "
                  "reads from R."},
         {.name = "nodes",
-         .text = "The number of nodes with data. The monitor is one more.",
+         .text = "The number of data nodes, not counting the monitor.",
          .range = {1, 99}},
         {.name = "acknowledge",
-         .text = "When a primary acknowledges a write: sync when all backups have it, semiSync "
-                 "when k have it, async at once."},
-        {.name = "k", .text = "How many backups are enough with semiSync.", .range = {1, 98}},
+         .text = "When a primary acknowledges a write: sync when all backups have stored it, "
+                 "semiSync when k backups have, async immediately."},
+        {.name = "k",
+         .text = "The number of backups that must store a write with semiSync.",
+         .range = {1, 98}},
         {.name = "fallBack",
-         .text = "Whether semiSync acknowledges writes while its view has fewer than k backups, "
-                 "which can lose them. Otherwise they wait."},
+         .text = "Whether semiSync acknowledges writes while the view has fewer than k backups. "
+                 "Such writes can be lost. Otherwise writes wait."},
         {.name = "reads",
-         .text = "Who answers reads: single is the primary or the tail, any includes backups (CRAQ "
-                 "on a chain)."},
+         .text = "Which nodes serve reads: single is the primary or the tail, any includes backups "
+                 "(CRAQ on a chain)."},
         {.name = "guarantees",
-         .text = "What a session can rely on with reads=any: none, readYourWrites, monotonicReads "
-                 "or both."},
+         .text = "The session guarantees with reads=any: none, readYourWrites, monotonicReads or "
+                 "both."},
         {.name = "maxStaleness",
-         .text = "The maximum age of the copy of a backup that answers; 0 for no limit.",
+         .text = "The maximum staleness of a backup that serves reads; 0 for no limit.",
          .range = {0ns, 24h}},
         {.name = "heartbeat",
-         .text = "The longest time between two messages of a node.",
+         .text = "The heartbeat interval: the longest time between two messages from a node.",
          .range = {1us, 24h}},
         {.name = "suspectAfter",
-         .text = "The time without a message after which the monitor gives up a node, longer than "
-                 "the heartbeat.",
+         .text = "The time without a message after which the monitor considers a node failed. Must "
+                 "be longer than the heartbeat.",
          .range = {1us, 24h}},
         {.name = "lease",
-         .text = "How long a node may serve after it last asked the monitor, longer than the "
-                 "heartbeat.",
+         .text = "How long a node may serve after it last requested a lease from the monitor. Must "
+                 "be longer than the heartbeat.",
          .range = {1us, 24h}},
         {.name = "leaseDriftBound",
          .text = "The factor by which one node's clock may be faster than another's before a lease "
                  "becomes unsafe.",
          .range = {1, 10}},
         {.name = "dropAfter",
-         .text = "How long a write waits for a member that only the monitor hears, before the view "
-                 "changes; 0 for ever.",
+         .text = "How long a write waits for a member that can reach only the monitor, before the "
+                 "view changes; 0 for no limit.",
          .range = {0ns, 24h}},
         {.name = "window",
-         .text = "The maximum number of shipped writes without an answer.",
+         .text = "The maximum number of shipped writes that are not yet acknowledged.",
          .range = {1, 100'000}},
         {.name = "maxBatch",
          .text = "The maximum number of writes in one message.",
          .range = {1, 100'000}},
         {.name = "snapshotThreshold",
-         .text = "The number of writes between two snapshots, which shorten the log; 0 for never."},
+         .text =
+             "The number of writes between two snapshots, which truncate the log; 0 for never."},
         {.name = "snapshotChunk",
-         .text = "The maximum part of a snapshot in one message, in characters (two for a byte).",
+         .text = "The maximum size of a snapshot chunk, in characters (two per byte).",
          .live = "262144",
          .range = {1, 1 << 24}},
         {.name = "catchUpWindow",
-         .text = "The maximum number of unanswered bytes to a node that catches up. A slow link "
-                 "gets fewer; 0 for no limit, and no regard for what is on its way.",
+         .text = "The maximum number of bytes in flight to a node that is catching up. A slow link "
+                 "gets fewer; 0 disables flow control.",
          .range = {0, 1 << 25}},
         {.name = "catchUpLog",
-         .text = "By how many bytes of log a snapshot is postponed while a node catches up, or by "
-                 "twice the store if that is more; 0 for none."},
+         .text = "How many bytes the log may grow while a snapshot is postponed for a node that is "
+                 "catching up (at least twice the size of the store); 0 for no postponement."},
     };
 }
 
@@ -77,24 +80,24 @@ std::vector<node::ParameterCard> viewParameterCards()
 {
     return {
         {.name = "admitsUnderLoad",
-         .text = "Whether a node is admitted that lacks only the writes that are on their way to "
-                 "it. Otherwise a distant node stays out while clients write.",
+         .text = "Whether a node is admitted when it is missing only the writes that are in flight "
+                 "to it. Otherwise a distant node stays out of the view while clients write.",
          .forOldSteps = true},
         {.name = "repeatsSeal",
-         .text = "Whether the monitor asks a silent backup again before it chooses a primary. "
-                 "Otherwise one lost message can cost acknowledged writes.",
+         .text = "Whether the monitor asks an unresponsive backup again before it chooses a "
+                 "primary. Otherwise one lost message can lose acknowledged writes.",
          .forOldSteps = true},
         {.name = "countsUnacknowledged",
-         .text = "Whether discarded writes also count as lost if they were certainly never "
-                 "acknowledged.",
+         .text = "Whether discarded writes also count as lost when they are known to be "
+                 "unacknowledged.",
          .forOldSteps = true},
         {.name = "dropsDeaf",
-         .text = "Whether a primary, head or tail that does not hear the monitor leaves the view. "
-                 "Otherwise a one-way cut stops the service.",
+         .text = "Whether a primary, head or tail that receives no messages from the monitor "
+                 "leaves the view. Otherwise a one-way cut stops the service.",
          .forOldSteps = true},
         {.name = "avoidsDeadViews",
-         .text = "Whether a view shrinks only to members that still report, and a last member "
-                 "that has lost data hands it to replicas that have the data.",
+         .text = "Whether a view shrinks only to members that still report, and whether a last "
+                 "member that has lost data passes the view to replicas that have the data.",
          .forOldSteps = true},
     };
 }
@@ -104,42 +107,47 @@ std::vector<node::ParameterCard> quorumParameterCards()
     using namespace std::chrono_literals;
     return {
         {.name = "n",
-         .text = "The number of nodes that keep a key, at most all of them (quorum).",
+         .text = "The replication factor: the number of nodes that store a key, at most all nodes "
+                 "(quorum).",
          .range = {1, {}}},
-        {.name = "r", .text = "How many of them must answer a read (quorum).", .range = {1, "n"}},
+        {.name = "r",
+         .text = "The number of replicas that must respond to a read (quorum).",
+         .range = {1, "n"}},
         {.name = "w",
-         .text = "How many of them must have a write before it is acknowledged (quorum).",
+         .text =
+             "The number of replicas that must store a write before it is acknowledged (quorum).",
          .range = {1, "n"}},
         {.name = "versions",
-         .text = "How the newer of two versions is found (quorum): vectorClock by what their "
-                 "writers had seen, which may keep both; lastWriterWins by a timestamp."},
+         .text = "How versions are ordered (quorum): vectorClock by causality, which keeps "
+                 "concurrent versions as siblings; lastWriterWins by timestamp."},
         {.name = "sloppy",
-         .text = "Whether others stand in for nodes that do not answer, and keep a hint for them "
-                 "(quorum)."},
-        {.name = "readRepair",
-         .text = "Whether a read updates nodes that lacked something (quorum)."},
+         .text = "Whether to use a sloppy quorum with hinted handoff: other nodes store writes for "
+                 "replicas that do not respond (quorum)."},
+        {.name = "readRepair", .text = "Whether a read repairs stale replicas (quorum)."},
         {.name = "hintAfter",
-         .text = "The time without an answer after which another node stands in (quorum).",
+         .text =
+             "The time without a response after which a fallback node replaces a replica (quorum).",
          .range = {1us, 24h}},
         {.name = "handoff",
          .text = "How often hints are sent to their owners (quorum).",
          .range = {1us, 24h}},
         {.name = "antiEntropy",
-         .text = "How often a node compares a range with another node (quorum).",
+         .text = "The anti-entropy interval: how often a node compares a key range with another "
+                 "node (quorum).",
          .range = {1us, 24h}},
         {.name = "merkleDepth",
-         .text = "The depth of the trees for this comparison (quorum).",
+         .text = "The depth of the Merkle trees for anti-entropy (quorum).",
          .live = "16",
          .range = {0, 16}},
         {.name = "giveUpAfter",
-         .text = "The time limit of an operation without enough answers (quorum).",
+         .text = "The timeout of an operation that gets too few responses (quorum).",
          .range = {1us, 24h}},
         {.name = "retiresOldDisk",
          .text = "Whether a replaced or restored node writes under a new name, and waits for the "
-                 "writes that its old disk confirmed. Otherwise writes can be lost (quorum).",
+                 "writes that its old disk acknowledged. Otherwise writes can be lost (quorum).",
          .forOldSteps = true},
         node::releaseCard(),
-        {.name = "mistake", .text = "Enables a mistake that people really make."},
+        {.name = "mistake", .text = "Injects a bug that occurs in real implementations."},
     };
 }
 
@@ -170,11 +178,11 @@ std::vector<node::MistakeCard> mistakeCards()
 {
     return {
         {"noFencing",
-         "The monitor does not wait for the old primary's lease, and the old primary ignores its "
-         "end. So two primaries serve.",
+         "The monitor does not wait for the old primary's lease to expire, and the old primary "
+         "ignores the expiry. As a result, two primaries serve.",
          "one unfenced primary", "strategy!=quorum", "acknowledge=async"},
         {"acknowledgesOnReceipt",
-         "A backup answers before the write is on its disk, and a crash takes it back.",
+         "A backup acknowledges a write before it is on disk, so a crash loses the write.",
          "no acknowledged write is lost", "strategy!=quorum"},
         {"promotesLaggard", "The monitor promotes the backup that is furthest behind.",
          "the least lag is promoted", "strategy!=quorum", "acknowledge=async"},
@@ -182,15 +190,14 @@ std::vector<node::MistakeCard> mistakeCards()
          "R + W equals N, so a read can miss a write. The store still claims strong consistency.",
          "the latest write is seen", "strategy=quorum"},
         {"trustsClocks",
-         "The last writer wins by its coordinator's clock alone, and a clock that is behind loses "
-         "writes.",
+         "Last-writer-wins relies on the coordinator's clock alone, so a clock that is behind "
+         "loses writes.",
          "the latest write is seen",
          "strategy=quorum versions=lastWriterWins",
          "",
          {"clocks"}},
         {"trustsOldHeartbeats",
-         "A link of a chain shortens its log to match a heartbeat, although newer messages have "
-         "overtaken it.",
+         "A chain node truncates its log to match a heartbeat that newer messages have overtaken.",
          "no acknowledged write is lost", "strategy=chain", "reorder=5% reorderBy=200ms"},
     };
 }
@@ -203,7 +210,7 @@ node::Card Replication::card()
     card.id = "replication";
     card.title = "Replication";
     card.family = "Storage";
-    card.summary = "The same store on several nodes, by primary and backups, a chain, or quorums.";
+    card.summary = "One store on several nodes, with primary-backup, chain or quorum replication.";
     card.sources = {
         "Peter A. Alsberg, John D. Day, A Principle for Resilient Sharing of Distributed "
         "Resources, ICSE 1976",
@@ -217,21 +224,21 @@ node::Card Replication::card()
         "Solution, SIGMOD 1996",
     };
     card.roles = {
-        {"monitor", "Decides who serves together, and keeps no data."},
-        {"primary", "Orders the writes and ships them."},
+        {"monitor", "Decides which nodes are in the view, and stores no data."},
+        {"primary", "Orders writes and ships them to the backups."},
         {"backup", "Receives the primary's writes, and may take over."},
-        {"head", "Where writes enter the chain."},
+        {"head", "The first node of the chain, which accepts writes."},
         {"middle", "Passes writes to the next node of the chain."},
-        {"tail", "Where writes are done and reads are answered."},
-        {"joining", "Is not in the view: catches up until it is let in."},
-        {"fenced", "Its lease has run out: must not serve."},
+        {"tail", "The last node of the chain, which commits writes and serves reads."},
+        {"joining", "A node outside the view, which catches up until it is admitted."},
+        {"fenced", "A node whose lease has expired, so it must not serve requests."},
         {"replica", "A replica in a quorum store, which has no leader."},
     };
     card.layout = node::Layout::Ring;
     card.variables = {
         {"acknowledge", "acknowledgement", "p50", {}, "parameters.strategy=primaryBackup"},
         {"failoverTimeout",
-         "failover time-out",
+         "failover timeout",
          "unavailable",
          {"suspectAfter", "lease"},
          "parameters.strategy!=quorum"},

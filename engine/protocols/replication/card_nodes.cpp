@@ -7,12 +7,12 @@ void describeNodes(node::Pictures& pictures)
     using node::Voice;
     pictures.fields.push_back({"epoch", "parameters.strategy=quorum", ""});
     pictures.facts = {
-        {"", "watch.sealing", "changes the view"},
-        {"", "role=monitor", "watches them"},
-        {"", "role=fenced", "its lease is over", Voice::Refusal},
+        {"", "watch.sealing", "changing the view"},
+        {"", "role=monitor", "watches nodes"},
+        {"", "role=fenced", "lease expired", Voice::Refusal},
         {"", "waitsFor", "waits for {waitsFor}"},
-        {"", "receiving", "gets a snapshot"},
-        {"", "role=joining", "catches up"},
+        {"", "receiving", "loading snapshot"},
+        {"", "role=joining", "catching up"},
         {"", "conflicts", "has siblings", Voice::Refusal},
         {"", "hints.size=1", "keeps a hint"},
         {"", "hints", "keeps {hints.size} hints"},

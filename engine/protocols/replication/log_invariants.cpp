@@ -228,8 +228,8 @@ void addLogInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
         "van Renesse and Schneider 2004, section 3, Update Propagation Invariant");
     addInvariant<LossesAreReported>(
         list, "losses are reported",
-        "With async and semiSync, a new primary has every write that it confirmed to the old one. "
-        "A node that discards an acknowledged write reports it.",
+        "With async and semiSync, a new primary has every write that it acknowledged to the old "
+        "one. A node that discards an acknowledged write reports it.",
         "Gray, Helland, O'Neil and Shasha 1996");
 }
 

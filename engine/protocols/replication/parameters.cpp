@@ -14,8 +14,8 @@ Result<void> validateTimes(const Parameters& parameters)
             toText(parameters.heartbeat)));
     }
     if (parameters.lease <= parameters.heartbeat) {
-        return fail(fmt::format("lease: expected more than the heartbeat ({}), or it runs out "
-                                "before it is renewed",
+        return fail(fmt::format("lease: expected more than the heartbeat ({}), or the lease "
+                                "expires before it is renewed",
                                 toText(parameters.heartbeat)));
     }
     return {};

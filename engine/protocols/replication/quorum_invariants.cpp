@@ -273,16 +273,16 @@ private:
 void addQuorumInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<LatestWriteIsSeen>(list, "the latest write is seen",
-                                    "With R + W > N and no stand-ins, a read returns the last "
+                                    "With R + W > N and no sloppy quorum, a read returns the last "
                                     "acknowledged write or a newer one.",
                                     "Gifford 1979; DeCandia et al. 2007, section 4.5");
     addInvariant<NothingIsDropped>(list, "nothing is dropped",
-                                   "A replica drops a version only for a newer one. So replicas "
+                                   "A replica drops a version only for a newer one, so replicas "
                                    "that received the same writes are equal.",
                                    "DeCandia et al. 2007, section 4.4; Shapiro et al. 2011");
     addInvariant<HintsComeHome>(
         list, "hints come home",
-        "A stand-in keeps a write for another node until that node has it on disk.",
+        "A node keeps a hint until the replica that it is meant for has the write on disk.",
         "DeCandia et al. 2007, section 4.6");
 }
 

@@ -220,17 +220,17 @@ void addReadInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
     addInvariant<FreshReads>(
         list, "reads are fresh",
         "In a chain, and with acknowledge=sync and reads=single, a read sees every write "
-        "acknowledged before it was asked. With these settings the store is linearizable.",
+        "acknowledged before the read began. With these settings the store is linearizable.",
         "van Renesse and Schneider 2004, section 2; Terrace and Freedman 2009, section 2.4");
     addInvariant<SessionGuarantees>(
         list, "session guarantees",
-        "With reads=any, a backup answers a client only if it has the writes that the client has "
-        "made or seen, as far as the setting guarantees asks for them.",
+        "With reads=any, a backup serves a client only if it has the writes that the client has "
+        "made or seen, to the extent that the parameter guarantees requires.",
         "Terry et al. 1994, section 3");
     addInvariant<BoundedStaleness>(
         list, "bounded staleness",
-        "With a maxStaleness above 0, a backup's answer includes every acknowledged write that is "
-        "older, unless a failover has lost it.",
+        "With maxStaleness above 0, a backup's response includes every acknowledged write older "
+        "than that bound, unless a failover has lost the write.",
         "Alonso, Barbara and Garcia-Molina 1990");
 }
 

@@ -347,22 +347,23 @@ public:
         const bool isQuorum = settings.strategy == Strategy::Quorum;
         if (self.value > settings.nodes) {
             return {Kind::Works,
-                    "learns the view from the replicas. That needs all of them with their data"};
+                    "learns the view from the replicas. This requires all replicas to be up with "
+                    "their data"};
         }
         if (isQuorum ? settings.n == 1 : settings.nodes == 1) {
             return {Kind::Breaks, "had the only copy of its keys"};
         }
-        std::string text = isQuorum
-            ? "copies its keys from the others, and counts for no read or write until it has them"
-            : "leaves the view, and joins it again when it has caught up. That needs the monitor "
-              "and another member of the view";
+        std::string text = isQuorum ? "copies its keys from the other replicas, and does not count "
+                                      "towards any quorum until it has them"
+                                    : "leaves the view, and rejoins when it has caught up. This "
+                                      "requires the monitor and another member of the view";
         const bool mayLose = isQuorum ? settings.w == 1 || settings.sloppy
                                       : settings.strategy == Strategy::PrimaryBackup
                 && (settings.acknowledge == Acknowledge::Async
                     || (isSemiSync(settings) && settings.fallBack));
         if (mayLose) {
-            text += ". With these settings, acknowledged writes that had not reached the others "
-                    "may be lost";
+            text += ". With these settings, acknowledged writes that had not reached the other "
+                    "nodes may be lost";
         }
         return {Kind::Works, std::move(text)};
     }
@@ -411,7 +412,7 @@ public:
         using Kind = node::Reconfiguration::Kind;
         const auto value = now != nullptr ? now->value : std::string();
         if (before.name == "strategy" && (before.value == "quorum" || value == "quorum")) {
-            return {Kind::Breaks, "a quorum store and a log do not find each other's keys"};
+            return {Kind::Breaks, "a quorum store and a log cannot read each other's keys"};
         }
         const bool grows =
             std::pair(value.size(), value) > std::pair(before.value.size(), before.value);
@@ -431,17 +432,17 @@ public:
         const auto& machine = node::machineOf<Replication>(node);
         const auto& settings = machine.parameters();
         if (alone) {
-            return fail("replication has fixed members, so it cannot go on with --alone");
+            return fail("replication has fixed members, so it cannot continue with --alone");
         }
         if (machine.isMonitor()) {
-            return fail("the monitor keeps no keys: expected a replica");
+            return fail("the monitor stores no keys: expected a replica");
         }
         if (settings.strategy != Strategy::Quorum) {
             const View view{machine.promised() + 1, {machine.self()}};
             return std::vector{node::makePayloadOf<Write>(TakeView{view})};
         }
         if (settings.n < settings.nodes) {
-            return fail("with n below nodes, no replica has all keys");
+            return fail("when n is less than nodes, no replica has all keys");
         }
         // Its data may be an older copy, and clients may still have contexts with later dots.
         return renaming(machine, describe::hashOf(machine.versions()) + machine.writer().value);

@@ -232,19 +232,19 @@ void addServingInvariants(std::vector<std::unique_ptr<node::Invariant>>& list)
 {
     addInvariant<OneUnfencedPrimary>(
         list, "one unfenced primary",
-        "After a node has answered in a new view, no primary or link answers in a role that it has "
-        "lost. When a chain grows, its old tail may answer reads until the new tail does.",
+        "Once a node has responded in a new view, no primary or chain node responds in a role that "
+        "it has lost. When a chain grows, its old tail may serve reads until the new tail does.",
         "Gray and Cheriton, Leases, SOSP 1989; van Renesse and Schneider 2004, section 2");
     using Witness = node::HostedLossWitness<NothingAcknowledgedIsLost>;
-    list.push_back(std::make_unique<Witness>(node::InvariantCard{
-        "no acknowledged write is lost",
-        "A write is acknowledged only when the promised number of disks have it. With sync and in "
-        "a chain, the next primary has it too, and no member discards it. With async and semiSync, "
-        "a failover can lose it.",
-        "Alsberg and Day 1976; van Renesse and Schneider 2004, section 3"}));
+    list.push_back(std::make_unique<Witness>(
+        node::InvariantCard{"no acknowledged write is lost",
+                            "A write is acknowledged only when the required number of disks have "
+                            "it. With sync and in a chain, the next primary has it too, and no "
+                            "member discards it. With async and semiSync, a failover can lose it.",
+                            "Alsberg and Day 1976; van Renesse and Schneider 2004, section 3"}));
     addInvariant<LeastLagIsPromoted>(
         list, "the least lag is promoted",
-        "The most up-to-date backup that answered becomes the primary.",
+        "The most up-to-date backup that responded becomes the primary.",
         "MySQL and PostgreSQL manuals, on failover");
 }
 

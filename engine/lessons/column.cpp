@@ -1,6 +1,7 @@
 #include "engine/lessons/column.h"
 
 #include "engine/core/ascii.h"
+#include "engine/language/plural.h"
 #include "engine/render/drawing/label.h"
 #include "engine/render/drawing/staging.h"
 #include "engine/scenario/parser/line_kind.h"
@@ -115,7 +116,7 @@ private:
                 add(Kind::Choice, told(line.choices[i]), fmt::format("answer {}", i));
             }
         } else if (const auto given = m_machine.given(m_machine.stop()->line)) {
-            add(Kind::Note, own("You said: {answer}", {told(*given)}));
+            add(Kind::Note, own("Your answer: {answer}", {told(*given)}));
         }
     }
 
@@ -126,7 +127,7 @@ private:
         const auto answer = told(line.answer.value_or(""));
         add(Kind::Earlier, told(line.text));
         if (isWrong) {
-            add(Kind::Wrong, own("You said: {answer}", {told(*given)}));
+            add(Kind::Wrong, own("Your answer: {answer}", {told(*given)}));
         }
         add(Kind::Right, given && !isWrong ? own("Right: {answer}", {answer}) : answer);
         addOutcome(line.because, !isWrong);
@@ -148,7 +149,7 @@ private:
         if (const auto reason = render::reasonOf(run(), refusal)) {
             add(Kind::Alarm, own("{node} refused: {why}", {who, m_host.words.said(reason->text)}));
         }
-        add(Kind::Link, own("Show the moment of this text again"), "now");
+        add(Kind::Link, own("Return to this step"), "now");
     }
 
     bool tellFailedLine()
@@ -158,7 +159,7 @@ private:
             return line.kind == LineResult::Kind::Expect && line.state == LineResult::State::Failed;
         });
         if (failed != lines.end()) {
-            add(Kind::Alarm, own("The story expected: {line}", {failed->text}));
+            add(Kind::Alarm, own("The lesson expected: {line}", {failed->text}));
         }
         return failed != lines.end();
     }
@@ -166,16 +167,16 @@ private:
     void tellEnd()
     {
         if (m_machine.story().hasMore()) {
-            addText(own("The story ends here: it no longer fits this run."));
+            addText(own("The lesson ends here: it no longer matches this run."));
             tellFailedLine();
             return;
         }
         const auto score = m_machine.score();
         const auto asked = static_cast<std::size_t>(
             std::ranges::count(m_machine.lines(), true, &LineResult::judged));
-        addText(own(score.decided == 0         ? "That was the lesson."
+        addText(own(score.decided == 0         ? "Lesson complete."
                         : score.right == asked ? "Every answer was right."
-                                               : "Right at the first try: {right} of {all}.",
+                                               : "Right on the first try: {right} of {all}.",
                     {std::to_string(score.right), std::to_string(asked)}));
         for (const auto wrong : score.wrong) {
             if (const auto& line = m_machine.lines()[wrong];
@@ -210,10 +211,11 @@ private:
             addFigures();
         } else {
             if (m_machine.isNarrating()) {
-                addText(own(m_host.plays ? "The run is yours. It goes on without the story."
-                                : m_machine.snapshot().finished
-                                ? "Nothing more happens by itself. Do something, or go back."
-                                : "The run is yours. It waits until you act or play on."));
+                addText(
+                    own(m_host.plays ? "You are in control. The run continues without the lesson."
+                            : m_machine.snapshot().finished
+                            ? "No more events are pending. Take an action, or go back."
+                            : "You are in control. The run waits until you act or press Play."));
             }
             add(Kind::Note, m_host.howToAct);
         }
@@ -230,19 +232,19 @@ private:
 
     void tellMistake()
     {
-        addText(own("This run makes a mistake: {mistake}", {told(m_host.mistake->text)}));
+        addText(own("This run has an injected bug: {mistake}", {told(m_host.mistake->text)}));
         if (m_machine.isOnItsWay()) {
             return;
         }
         const auto before = m_column.entries.size();
         for (const auto& check : m_machine.snapshot().checks) {
             if (check.verdict.isBroken()) {
-                add(Kind::Alarm, own("Broken: {check}", {told(check.card.name)}));
+                add(Kind::Alarm, own("Violated: {check}", {told(check.card.name)}));
                 add(Kind::Note, told(check.verdict.text));
             }
         }
         if (m_column.entries.size() == before && !tellFailedLine()) {
-            add(Kind::Note, own("In this run it broke no check."));
+            add(Kind::Note, own("The bug violated no invariant in this run."));
         }
     }
 
@@ -288,7 +290,7 @@ private:
         if (!task.solution.empty()) {
             add(Kind::Link, own("Show a solution"), "solution");
         }
-        add(Kind::Link, own("Begin the task again"), "task");
+        add(Kind::Link, own("Restart the task"), "task");
     }
 
     void tellHint(const scenario::parser::Task& task)
@@ -356,7 +358,7 @@ std::vector<OfferGroup> offersOf(const LessonMachine& machine, const render::Wor
         }
     }
     groups.push_back(
-        {Kind::Tasks, phrased(words, all.tasks.size() == 1 ? "Task" : "Tasks"), isIdle});
+        {Kind::Tasks, phrased(words, language::plural(all.tasks.size(), "Task", "Tasks")), isIdle});
     for (std::size_t i = 0; i < all.tasks.size(); ++i) {
         add((machine.isSolved(i) ? "✓  " : "") + told(all.tasks[i].text), fmt::format("task {}", i),
             trial.task == i);

@@ -234,7 +234,7 @@ Result<void> checkClaim(const session::Recording& lesson, scenario::parser::Cont
         }
         if (seed == 0 && !better->number) {
             return fail(
-                fmt::format("the run with {} has no {}: expected a load or requests that give one",
+                fmt::format("the run with {} has no {}: expected a load or requests to measure",
                             claim.better, claim.figure));
         }
         const bool holds = isBetter(*measure, *better, *worse);
@@ -272,7 +272,7 @@ Result<std::vector<Measure>> measuresOf(const scenario::parser::Control& control
 std::string_view labelOf(Measure::Kind kind)
 {
     const auto* row = tableRowOf(kind);
-    return row != nullptr ? row->label : "Broken checks";
+    return row != nullptr ? row->label : "Violations";
 }
 
 Result<Duration> spanOf(const scenario::parser::Control& control)

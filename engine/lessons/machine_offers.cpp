@@ -247,7 +247,7 @@ void LessonMachine::makeJudge()
     const auto end = lessonEndIn(*m_lesson, storyEnd(), *trace, all);
     auto made = end ? TaskJudge::of(offers().tasks[m_trial.task.value()], trace, end->event,
                                     !variation.settings.empty())
-                    : fail("a line of the lesson has failed with these choices");
+                    : fail("a line of the lesson fails with these choices");
     m_judging.trace = trace;
     m_trial.status = {};
     m_trial.counts = !variation.isShown && !(end && forksBefore(end->event));

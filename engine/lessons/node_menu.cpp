@@ -85,7 +85,7 @@ std::vector<MenuGroup> nodeMenuOf(const trace::About& about, const trace::Cluste
             {Kind::Links, actsOnLinks(about, state, node, words), phrased(words, "Links")},
             {Kind::Clock, of(faults::actions::Menu::Clock), phrased(words, "Clock")},
             {Kind::Disk, of(faults::actions::Menu::Disk), phrased(words, "Disk")},
-            {Kind::Cpu, of(faults::actions::Menu::Cpu), phrased(words, "Processor")},
+            {Kind::Cpu, of(faults::actions::Menu::Cpu), phrased(words, "CPU")},
             requests};
 }
 

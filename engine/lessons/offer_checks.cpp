@@ -114,8 +114,9 @@ Result<void> checkWaiting(const scenario::parser::Scenario& lesson,
     if (!status) {
         return status.error();
     }
-    return status->state == TaskStatus::State::Solved ? fail("its goal is reached without an act")
-                                                      : Result<void>();
+    return status->state == TaskStatus::State::Solved
+        ? fail("its goal is reached without any action")
+        : Result<void>();
 }
 
 Result<void> checkSolution(const scenario::parser::Scenario& lesson,

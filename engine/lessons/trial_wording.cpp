@@ -108,10 +108,10 @@ std::string spanInWords(const render::Words& words, const scenario::parser::Cont
     const auto span = read ? *read : Duration{};
     return phrased(words,
                    control.setting.empty()
-                       ? "Both for the {time} after this choice, with the same random numbers."
+                       ? "Both runs are measured for {time} after this choice, with the same seed."
                        : span == Duration{}
-                       ? "Both for the whole run, with the same random numbers."
-                       : "Both for the whole run and {time} more, with the same random numbers.",
+                       ? "Both runs are measured in full, with the same seed."
+                       : "Both runs are measured in full plus {time}, with the same seed.",
                    {lightcone::toText(span)});
 }
 
@@ -135,12 +135,12 @@ std::string TrialWording::standing() const
 {
     const auto& status = trial.status;
     if (!trial.problem.empty()) {
-        return phrased(words, "This task cannot be judged: {why}", {trial.problem});
+        return phrased(words, "This task cannot be checked: {why}", {trial.problem});
     }
     if (!trial.counts) {
-        return phrased(
-            words,
-            "This run does not count: it continues a try or a solution, or changes the past.");
+        return phrased(words,
+                       "This run does not count: it continues an example or a solution, or changes "
+                       "earlier events.");
     }
     const bool failed = status.state == TaskStatus::State::Failed;
     const auto why = status.holdsSince && !failed
@@ -202,8 +202,8 @@ std::optional<ComparedChoices> TrialWording::comparison() const
             compared.failures.push_back(
                 phrased(words, "With “{choice}” the lesson cannot run: {why}", {name, failure}));
         } else if (side == 1 && figures->at(side).missesAWait) {
-            compared.notes.push_back(phrased(
-                words, "With “{choice}”, the run goes differently from the story.", {name}));
+            compared.notes.push_back(
+                phrased(words, "With “{choice}”, the run differs from the lesson.", {name}));
         }
     }
     return compared;

@@ -100,7 +100,7 @@ Result<std::string> webFile(const std::filesystem::path& resources, const std::s
     const auto file = resources / "web" / name;
     auto text = language::readText(file);
     if (text.empty()) {
-        return Error{"this part of a web page cannot be read", file.string()};
+        return Error{"cannot read this web page resource", file.string()};
     }
     return Result<std::string>(boost::system::in_place_value, std::move(text));
 }

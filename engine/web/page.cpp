@@ -89,7 +89,7 @@ std::string bodyOf(const Story& story, const Neighbours& neighbours, const std::
     const auto pictures = picture("nodes", "Nodes") + "<div id=\"lower\">"
         + element("button", own("Data"), R"( data-lower="board")")
         + element("button", own("Messages"), R"( data-lower="timeline")") + "</div>"
-        + picture("board", "Data") + picture("timeline", "Messages") + picture("gauges", "Figures");
+        + picture("board", "Data") + picture("timeline", "Messages") + picture("gauges", "Metrics");
     return "<header>\n" + place + "<span id=\"clock\"></span>"
         + element("button", "◐", R"( id="shade")" + label("Light or dark"))
         + element("h1", story.title) + "<nav id=\"dots\">" + dots + "</nav>\n" + notice
@@ -101,7 +101,7 @@ std::string bodyOf(const Story& story, const Neighbours& neighbours, const std::
         + "</main>\n<footer id=\"film-keys\">\n"
         + element("button", "←", R"( id="back")" + label("Back"))
         + element("button", "↻", R"( id="again")" + label("Show this step again"))
-        + "<button id=\"play\"" + label("Play by itself") + "></button>\n"
+        + "<button id=\"play\"" + label("Autoplay") + "></button>\n"
         + element("button", own("Continue"),
                   fmt::format(
                       R"( id="next" data-last="{}")",
@@ -121,8 +121,8 @@ std::string noticeOf(const Source& source, const Wording& wording, const Neighbo
     }
     return why ? element("p", wording.own(why->sentence), R"( class="paper")")
                : element("p",
-                         wording.own("The engine does not run in this browser, or has stopped. The "
-                                     "page shows a still of each step."),
+                         wording.own("The simulator does not run in this browser, or has stopped. "
+                                     "The page shows a static picture of each step."),
                          R"( id="failure" role="alert" hidden)");
 }
 

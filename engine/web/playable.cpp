@@ -29,11 +29,11 @@ std::optional<OnlyAFilm> whyOnlyAFilm(const Source& source)
     const auto parsed = scenario::parser::parseScenario(scenarioToPlay(source));
     if (!parsed || parsed->cluster.protocol == scenario::parser::programCluster
         || scenario::parser::isRealSystem(*parsed)) {
-        return OnlyAFilm{
-            "This page is a film, because only a simulated run can go on in a browser."};
+        return OnlyAFilm{"This page is not interactive, because only a simulated run can continue "
+                         "in a browser."};
     }
     if (!modules::isShipped(parsed->cluster.protocol)) {
-        return OnlyAFilm{"This page is a film, because its protocol is a module for one machine, "
+        return OnlyAFilm{"This page is not interactive, because its protocol is a native module, "
                          "which a browser cannot run.",
                          true};
     }

@@ -18,6 +18,7 @@
 #include "engine/web/scenes/scene.h"
 
 #include <algorithm>
+#include <array>
 #include <fmt/ranges.h>
 
 namespace lightcone::web {
@@ -28,6 +29,9 @@ using explain::episodes::Episode;
 
 constexpr double reportWidth = 960;
 constexpr std::size_t mostPictured = 12; ///< episodes; a ticket takes no large files
+
+/// Indexed by analysis::checkers::Standing.
+constexpr std::array verdictLabels{"not checked", "holds", "suspect", "violated"};
 
 class ReportWriter
 {
@@ -318,7 +322,7 @@ private:
             items += element(
                 "li",
                 fmt::format("{}: {}{}", m_words.said(check.card.name),
-                            m_own(nameOf(verdict.standing())),
+                            m_own(verdictLabels.at(static_cast<std::size_t>(verdict.standing()))),
                             verdict.text.empty() ? "" : " (" + m_words.said(verdict.text) + ")"));
         }
         return items.empty() ? items

@@ -120,7 +120,7 @@ Result<std::vector<Listed>> lessonsOf(const SiteOptions& options)
                 : "";
             auto page = entry.file.lexically_relative(options.scenarios).replace_extension(".html");
             if (page == "index.html") {
-                return Error{"a lesson cannot have the name of the site's first page",
+                return Error{"a lesson cannot be named 'index', which is the site's home page",
                              entry.file.string()};
             }
             // A lesson of another folder has a page of its own here, which leads on in this path.
@@ -167,7 +167,7 @@ std::string listOfPath(const SiteOptions& options, std::span<const Listed> lesso
     for (std::size_t i = 0; i < lessons.size(); ++i) {
         const auto& [entry, page, pathTitle, pathId, terms, picture] = lessons[i];
         if (i > 0 && lessons[i - 1].entry.core && !entry.core) {
-            list += "</ol>\n" + element("h3", own("Deeper")) + "<ol>\n";
+            list += "</ol>\n" + element("h3", own("In depth")) + "<ol>\n";
         }
         list += fmt::format(R"(<li{}{}><a href="{}">{})",
                             options.play ? fmt::format(R"( data-page="{}")", address(page)) : "",
@@ -194,7 +194,7 @@ Result<Document> indexOf(const SiteOptions& options, std::span<const Listed> les
 {
     const auto& own = wording.own;
     Document index{own("Distributed protocols, step by step"),
-                   own("Short lessons with moving pictures. Each one shows a run of the protocol."),
+                   own("Short animated lessons. Each one shows a run of the protocol."),
                    {},
                    options.play};
     std::string links;
@@ -222,8 +222,8 @@ Result<Document> indexOf(const SiteOptions& options, std::span<const Listed> les
                 R"(<input id="search" type="search" placeholder="{0}" aria-label="{0}" hidden>)",
                 escaped(own("Search the lessons")))
             + R"(<ol id="found"></ol>)";
-        paths +=
-            element("p", own("No lesson has these words."), R"( id="nothing" hidden)") + *script;
+        paths += element("p", own("No lesson matches your search."), R"( id="nothing" hidden)")
+            + *script;
     }
     index.body = "<body class=\"course\">\n" + element("h1", index.title)
         + element("p", index.description) + search + "<nav>\n" + links + "</nav>\n" + paths
@@ -261,7 +261,7 @@ Result<void> put(const std::filesystem::path& file, const Result<std::string>& t
     std::error_code problem;
     std::filesystem::create_directories(file.parent_path(), problem);
     return problem
-        ? Error{"the folder cannot be made: " + problem.message(), file.parent_path().string()}
+        ? Error{"the folder cannot be created: " + problem.message(), file.parent_path().string()}
         : writeFile(file, *text);
 }
 

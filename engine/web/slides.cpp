@@ -295,7 +295,7 @@ Result<Drawing> still(const Source& source, Still what, const TextMeasure& measu
         return story.error();
     }
     if (what == Still::Stage && !story->recording.states) {
-        return fail("the nodes cannot be drawn, because this run does not have their states");
+        return fail("the nodes cannot be drawn, because this trace does not contain their states");
     }
     const auto moment = Moment::at(*story, story->steps.back());
     Drawing drawing{slideWidth, slideHeight, {}};

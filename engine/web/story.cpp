@@ -318,7 +318,7 @@ Result<Story> storyOf(const Source& source, const Progress& progress)
         story->steps = stepsOfRun(*story, last);
     }
     if (story->steps.size() > mostSteps) {
-        return fail(fmt::format("expected at most {} steps, found {}: export a shorter stretch",
+        return fail(fmt::format("expected at most {} steps, found {}: export a shorter time range",
                                 mostSteps, story->steps.size()));
     }
     for (auto& step : story->steps) {

@@ -14,12 +14,12 @@ std::string labelOfLeg(const analysis::requests::Leg& leg, const episodes::Narra
 {
     using Kind = analysis::requests::Leg::Kind;
     if (leg.kind == Kind::Line) { // its cause is that of other requests
-        return narrator.say("it waited for a free client");
+        return narrator.say("the request waited for a free client");
     }
     const auto who = leg.node ? narrator.names(std::span(&leg.node, 1)) : "";
     if (leg.kind == Kind::Travel || leg.kind == Kind::Disk) {
         return narrator.say(leg.kind == Kind::Disk ? "{who} waited for its disk"
-                                                   : "its messages were under way",
+                                                   : "messages were in flight",
                             {{"who", who}});
     }
     if (leg.cause) {
@@ -28,11 +28,11 @@ std::string labelOfLeg(const analysis::requests::Leg& leg, const episodes::Narra
             return wait;
         }
     }
-    return narrator.say(leg.kind == Kind::Work        ? "{who} worked on it"
-                            : leg.kind == Kind::Retry ? "{who} waited for its next try"
+    return narrator.say(leg.kind == Kind::Work        ? "{who} processed the request"
+                            : leg.kind == Kind::Retry ? "{who} waited to retry"
                             : leg.kind == Kind::Queue || leg.kind == Kind::Lock
-                            ? "it waited for its turn at {who}"
-                            : "the run does not show where this time went",
+                            ? "the request was queued at {who}"
+                            : "the trace does not show where this time went",
                         {{"who", who}});
 }
 

@@ -17,7 +17,7 @@ const char* patternOfSuspect(const Line& line)
     using episodes::Type;
     const auto& fault = line.episode;
     if (line.kind == Line::Kind::LoadRise) {
-        return "the rise of the load";
+        return "the load increase";
     }
     switch (fault.type) {
     case Type::Crash:
@@ -28,25 +28,26 @@ const char* patternOfSuspect(const Line& line)
     case Type::Partition:
         return fault.groups.size() == 2 ? "the isolation of {node}" : "the partition";
     case Type::Cut:
-        return "the cut";
+        return "the cut link";
     case Type::Link:
-        return "the changed link";
+        return "the link change";
     case Type::Network:
-        return "the changed network";
+        return "the network change";
     case Type::Rule:
         return "the message rule";
     case Type::Clock:
-        return "the wrong clock of {node}";
+        return "the clock skew of {node}";
     case Type::Cpu:
-        return "the slow processor of {node}";
+        return "the slow CPU of {node}";
     case Type::Disk:
-        return "the bad disk of {node}";
+        return "the disk fault of {node}";
     case Type::DiskReplaced:
-        return fault.verb == faults::actions::Verb::RestoreDisk ? "the older disk" : "the new disk";
+        return fault.verb == faults::actions::Verb::RestoreDisk ? "the disk restore"
+                                                                : "the disk replacement";
     case Type::Close:
         return "the closed connection";
     case Type::Message:
-        return "the act on a message";
+        return "the message fault";
     default:
         return fault.nodes.empty() ? "the operator's request" : "the fault of {node}";
     }
@@ -80,13 +81,13 @@ std::vector<std::string> namesOfSuspects(const Incident& incident, const trace::
 
 /// By Column: its heading, and the harm within a sentence.
 constexpr std::array<std::pair<const char*, const char*>, allColumns.size()> columnLabels{
-    {{"lost writes", "The added lost writes took {what}"},
-     {"outage", "The added outage took {what}"},
-     {"errors", "The added errors took {what}"},
-     {"stale reads", "The added stale reads took {what}"},
-     {"slow", "The added slow requests took {what}"},
-     {"waiting", "The added waiting requests took {what}"},
-     {"successes", "The drop in successes took {what}"}}};
+    {{"lost writes", "The extra lost writes were caused by {what}"},
+     {"outage", "The extra outage was caused by {what}"},
+     {"errors", "The extra errors were caused by {what}"},
+     {"stale reads", "The extra stale reads were caused by {what}"},
+     {"slow", "The extra slow requests were caused by {what}"},
+     {"waiting", "The extra waiting requests were caused by {what}"},
+     {"successes", "The drop in successes was caused by {what}"}}};
 
 std::string conclusionText(const Conclusion& conclusion, const Incident& incident,
                            const std::vector<std::string>& names, const Narrator& narrator)
@@ -95,15 +96,15 @@ std::string conclusionText(const Conclusion& conclusion, const Incident& inciden
     const Narrator::Places places{{"what", names.front()},
                                   {"number", render::grouped(names.size())}};
     if (conclusion.kind == Kind::NoWorse) {
-        return narrator.say(names.size() == 1 ? "It goes no better without {what}"
-                                              : "It goes no better without the faults",
+        return narrator.say(names.size() == 1 ? "The run is no better without {what}"
+                                              : "The run is no better without the faults",
                             places);
     }
     if (conclusion.kind == Kind::Chance) {
-        return narrator.say("The differences may be chance");
+        return narrator.say("The differences may be due to chance");
     }
     if (conclusion.kind == Kind::NoneNeeded) {
-        return narrator.say("Without any one fault, much of the harm remains");
+        return narrator.say("Removing any single fault leaves much of the impact");
     }
     std::vector<std::string> needed;
     for (const auto index : conclusion.needed) {
@@ -119,7 +120,7 @@ std::string conclusionText(const Conclusion& conclusion, const Incident& inciden
         : areAllFaults && needed.size() > 2  ? narrator.say("all {number} faults", places)
                                              : narrator.listed(needed);
     return narrator.say(conclusion.isOfAllHarm
-                            ? "It took {what}"
+                            ? "Caused by {what}"
                             : columnLabels.at(static_cast<std::size_t>(conclusion.column)).second,
                         {{"what", what}});
 }
@@ -145,12 +146,12 @@ TableText textOf(const Incident& incident, const CostTable& table, const trace::
     const episodes::Episode none;
     const Narrator narrator(none, about, words);
     if (table.seeds.empty()) {
-        return {
-            narrator.say(table.state == State::Measuring ? "Measuring what each fault cost…"
-                             : table.state == State::TooLong
-                             ? "The run is too long to measure what each fault cost."
-                             : "The run cannot be repeated to measure what each fault cost: {why}.",
-                         {{"why", words.said(table.problem)}})};
+        return {narrator.say(
+            table.state == State::Measuring ? "Measuring the impact of each fault…"
+                : table.state == State::TooLong
+                ? "The run is too long to measure the impact of each fault."
+                : "The run cannot be repeated to measure the impact of each fault: {why}.",
+            {{"why", words.said(table.problem)}})};
     }
     const auto names = namesOfSuspects(incident, about, words);
     const auto columns = columnsOf(incident, table);
@@ -161,7 +162,7 @@ TableText textOf(const Incident& incident, const CostTable& table, const trace::
     for (std::size_t i = 0; i < table.rows.size(); ++i) {
         const auto& omitted = table.rows[i];
         auto& row = text.rows.emplace_back();
-        row.label = narrator.say(omitted.empty()           ? "as it ran"
+        row.label = narrator.say(omitted.empty()           ? "actual run"
                                      : omitted.size() == 1 ? "without {what}"
                                      : omitted.size() == 2 ? "without both"
                                                            : "without any of them",
@@ -182,11 +183,11 @@ TableText textOf(const Incident& incident, const CostTable& table, const trace::
         narrator.say(isChance || isConfirmed ? "{sentence}." : "{sentence}, in this run.",
                      {{"sentence", conclusionText(conclusion, incident, names, narrator)}});
     text.seeds = narrator.say(
-        table.state == State::Measuring     ? "Trying other seeds…"
-            : others == 0                   ? "The run is too long to try other seeds."
-            : isChance                      ? "With {number} of {all} other seeds it is worse too."
-            : others == 1                   ? (conclusion.agreeing == 1 ? "One other seed agrees."
-                                                                        : "One other seed does not agree.")
+        table.state == State::Measuring ? "Trying other seeds…"
+            : others == 0               ? "The run is too long to try other seeds."
+            : isChance    ? "The run is also worse with {number} of {all} other seeds."
+            : others == 1 ? (conclusion.agreeing == 1 ? "One other seed agrees."
+                                                      : "One other seed does not agree.")
             : conclusion.agreeing == others ? "{all} other seeds agree."
                                             : "{number} of {all} other seeds agree.",
         {{"number", std::to_string(conclusion.agreeing)}, {"all", std::to_string(others)}});

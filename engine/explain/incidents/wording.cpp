@@ -104,12 +104,11 @@ private:
         }
         const bool hasAnswers =
             std::ranges::any_of(all, [](const auto& each) { return each.answers > 0; });
-        const auto text = timed(!m_seesClients   ? (hasAnswers ? "No success was seen for {time}"
-                                                               : "No answers were seen for {time}")
-                                    : hasAnswers ? "No request succeeded for {time}"
-                                                 : "No answers for {time}",
+        const auto text = timed(!m_seesClients ? (hasAnswers ? "No success was seen for {time}"
+                                                             : "No responses were seen for {time}")
+                                               : "Outage of {time}",
                                 m_incident.impact.tally.outage);
-        return all.size() > 1 ? say("{what}, in {number} gaps",
+        return all.size() > 1 ? say("{what}, in {number} intervals",
                                     {{"what", text}, {"number", render::grouped(all.size())}})
             : all.back().open ? say("{what} so far", {{"what", text}})
                               : text;
@@ -151,8 +150,8 @@ private:
         const auto& tally = impact.tally;
         const auto failures = this->failures();
         std::array errors{std::pair(tally.unanswered,
-                                    counted(tally.unanswered, "A request got no answer",
-                                            "{number} requests got no answer")),
+                                    counted(tally.unanswered, "A request timed out",
+                                            "{number} requests timed out")),
                           std::pair(tally.refused,
                                     counted(tally.refused, "A request was refused",
                                             "{number} requests were refused")),
@@ -168,8 +167,8 @@ private:
                         errors[1].second,
                         errors[2].second,
                         outageLeads ? "" : outage(),
-                        counted(impact.staleReads, "A read returned an old value",
-                                "{number} reads returned an old value"),
+                        counted(impact.staleReads, "A read returned a stale value",
+                                "{number} reads returned a stale value"),
                         counted(impact.slow, "A successful request took over {time}",
                                 "{number} successful requests took over {time}"),
                         counted(impact.waiting, "A request was still waiting",
@@ -187,7 +186,7 @@ private:
             return {};
         }
         return say(m_incident.usual > Duration::zero()
-                       ? "{number} succeeded, with a median of {time}; {usual} is usual"
+                       ? "{number} succeeded, with a median of {time}; the baseline is {usual}"
                        : "{number} succeeded, with a median of {time}",
                    {{"number", render::grouped(count)},
                     {"time", episodes::durationText(m_incident.median, m_about, m_words)},
@@ -213,8 +212,9 @@ private:
             row.details = std::move(wording.lines);
         } else if (episode.is(
                        Type::Divergence)) { // samples of states do not know the exact figures
-            row.text = narrator.say(episode.open ? "{node} has entries that the new leader lacks"
-                                                 : "The new leader replaced entries of {node}");
+            row.text =
+                narrator.say(episode.open ? "{node} has entries that the new leader is missing"
+                                          : "The new leader replaced entries of {node}");
         } else if (episode.is(Type::CatchUp) && !episode.open) {
             row.text = narrator.say("{node} caught up");
         } else if (episode.is(Type::Labelled) && episode.sample && !episode.keys.empty()) {
@@ -223,7 +223,7 @@ private:
                            {{"what", row.text}, {"number", render::grouped(episode.keys.size())}});
         }
         if (line.keys > 0) {
-            row.details.push_back(narrator.say("{node} has answered for {number} of {all} keys.",
+            row.details.push_back(narrator.say("{node} has responded for {number} of {all} keys.",
                                                {{"number", render::grouped(line.keys)},
                                                 {"all", render::grouped(m_incident.keysAsked)}}));
         }
@@ -243,7 +243,7 @@ private:
                 ? (isOne ? "{node} was down" : "{node} were down")
                 : fault.is(Type::Pause)     ? (isOne ? "{node} was paused" : "{node} were paused")
                 : fault.is(Type::Partition) ? (isOne ? "{node} was cut off" : "{node} were cut off")
-                : fault.is(Type::Silence)   ? "{node} did not answer"
+                : fault.is(Type::Silence)   ? "{node} did not respond"
                                             : nullptr;
             if (pattern != nullptr && fault.from <= typical.request.wanted + typical.latency
                 && fault.to >= typical.request.wanted) {
@@ -260,22 +260,21 @@ private:
         const auto& failures = m_about.card.pictures.failures;
         const auto outcome = request.outcome;
         auto text = say(
-            typical.isStale                     ? "A typical request, {name}, read an old value"
+            typical.isStale                     ? "A typical request, {name}, read a stale value"
                 : outcome == Outcome::Succeeded ? "A typical request, {name}, took {time}"
                 : outcome == Outcome::Failed
                 ? "A typical request, {name}, was {failure} after {time}"
                 : outcome == Outcome::Refused
                 ? "A typical request, {name}, was refused after {time}"
-                : outcome == Outcome::Unknown
-                ? "A typical request, {name}, was given up after {time}"
-                : "A typical request, {name}, has waited for {time}",
+                : outcome == Outcome::Unknown ? "A typical request, {name}, timed out after {time}"
+                                              : "A typical request, {name}, has waited for {time}",
             {{"name", analysis::requests::nameOf(request.id, m_about)},
              {"failure",
               outcome == Outcome::Failed ? m_words.said(failures.at(request.failure).words) : ""},
              {"time", episodes::durationText(typical.latency, m_about, m_words)}});
         auto wait = typical.cause ? m_narrator.waitClause(*typical.cause) : "";
         if (typical.waitedInLine) { // its cause is that of other requests, and may be long past
-            wait = say("it waited for a free client");
+            wait = say("the request waited for a free client");
         } else if (typical.hasOtherWaits && !wait.empty()) {
             wait = say("among other things, {why}", {{"why", wait}});
         }

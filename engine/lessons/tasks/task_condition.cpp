@@ -90,7 +90,7 @@ Result<void> TaskCondition::bind()
         return query.error();
     }
     if (query->asksPastStates()) {
-        return fail("expected a goal without states behind 'preceded by'");
+        return fail("expected a goal without state conditions after 'preceded by'");
     }
     if (m_is == Is::Confirmed && !query->asksEvents()) {
         return fail("expected a query about a request after 'confirmation of'");
@@ -111,8 +111,8 @@ Result<void> TaskCondition::bindInvariant(std::string name)
     const auto& card = m_trace->about().card;
     const auto found = std::ranges::find(card.invariants, name, &node::InvariantCard::name);
     if (found == card.invariants.end()) {
-        return fail(
-            fmt::format("expected a check of {} after 'broken', found '{}'", card.title, name));
+        return fail(fmt::format("expected an invariant of {} after 'broken', found '{}'",
+                                card.title, name));
     }
     m_invariant = static_cast<std::size_t>(found - card.invariants.begin());
     return {};

@@ -59,7 +59,7 @@ Result<std::vector<std::string>> allowedVerbs(const scenario::parser::Condition&
     auto verbs = scenario::parser::splitOutsideQuotes(only.text, ' ');
     for (const auto& verb : verbs) {
         if (std::ranges::count(known, verb) == 0) {
-            return fail(fmt::format("there is no act '{}'; {}", verb,
+            return fail(fmt::format("there is no action '{}'; {}", verb,
                                     scenario::parser::suggestion(verb, known)),
                         only.line);
         }

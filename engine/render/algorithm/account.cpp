@@ -335,7 +335,7 @@ private:
                 return other.row == rule.row && &other != &rule && &other != except;
             });
             const auto [title, rest] = titleAndRest(toldOf(step, rule));
-            texts.push_back(joined(say(more > 0 ? "{deed} (and {more} more like it)." : "{deed}.",
+            texts.push_back(joined(say(more > 0 ? "{deed} (and {more} similar)." : "{deed}.",
                                        {{"deed", title}, {"more", std::to_string(more)}}),
                                    &rule <= main ? rest : ""));
         }
@@ -348,12 +348,12 @@ private:
         const auto& timers = m_about.card.timers;
         if (event.kind == Is::Deliver) {
             return say(
-                "{node} gets “{message}” from {peer}",
+                "{node} receives “{message}” from {peer}",
                 {{"node", name(event.node)}, {"message", label(step)}, {"peer", name(event.peer)}});
         }
-        return say(event.kind == Is::Timer       ? "The timer “{timer}” of {node} runs out"
+        return say(event.kind == Is::Timer       ? "The “{timer}” timer of {node} expires"
                        : event.kind == Is::Start ? "{node} starts for the first time"
-                                                 : "{node} starts again from its disk",
+                                                 : "{node} restarts from its disk",
                    {{"node", name(event.node)},
                     {"timer", event.tag < timers.size() ? m_words.named(timers[event.tag]) : "?"}});
     }
@@ -367,7 +367,8 @@ private:
                  message});
         } else if (event.kind == Is::Timer && event.cause) {
             add({Part::Trigger, triggerOf(step),
-                 say("It was set {time} earlier.", {{"time", timeBetween(event.cause, step)}})});
+                 say("The timer was set {time} earlier.",
+                     {{"time", timeBetween(event.cause, step)}})});
             addMishaps(event.cause, step, hasGround);
         } else {
             add({Part::Trigger, triggerOf(step)});
@@ -454,7 +455,7 @@ private:
             }
         }
         if (writes && part == Part::Then) {
-            add({part, {}, say("It writes to its disk.")});
+            add({part, {}, say("The node writes to its disk.")});
         }
         for (const auto& each : sent) {
             add({part,
@@ -464,7 +465,7 @@ private:
                  each.first});
         }
         if (untold > 0) {
-            add({part, {}, say("It sends {more} more.", {{"more", grouped(untold)}})});
+            add({part, {}, say("The node sends {more} more.", {{"more", grouped(untold)}})});
         }
     }
 
@@ -488,22 +489,24 @@ private:
         if (const auto* row = Scope(m_about, &value).choose(m_about.card.pictures.meanings, type)) {
             text = row->words;
         } else if (channel == trace::Channel::Request) {
-            text = "The client {from} asks {to} to carry out this request.";
+            text = "Client {from} sends this request to {to}.";
         } else if (channel == trace::Channel::Reply) {
             text = type == "Redirect"
-                ? "{from} is not in charge, and tells the client {to} to ask elsewhere."
+                ? "{from} does not handle this request, and redirects client {to}."
                 : type == "Refusal"
-                ? "{from} tells the client {to} that it cannot confirm its request."
-                : "{from} tells the client {to} how its request ended.";
+                ? "{from} responds to client {to} that it cannot confirm the request."
+                : "{from} sends the result of the request to client {to}.";
         }
         return fillTold(text, m_trace, send, {}, {}, m_words).text;
     }
 
     [[nodiscard]] std::string lossOf(const trace::Event& drop) const
     {
-        constexpr std::array byReason{
-            "The network lost it.", "It was lost: the link from {from} to {to} was cut.",
-            "It was lost: {to} was down.", "A message rule dropped it.", "It was dropped by hand."};
+        constexpr std::array byReason{"The network dropped the message.",
+                                      "The message was lost: the link from {from} to {to} was cut.",
+                                      "The message was lost: {to} was down.",
+                                      "A message rule dropped the message.",
+                                      "The message was dropped manually."};
         return say(byReason.at(drop.detail < byReason.size() ? drop.detail : 0),
                    {{"from", name(drop.node)}, {"to", name(drop.peer)}});
     }
@@ -514,13 +517,14 @@ private:
         for (const auto id : effectsOf(message)) {
             const auto& event = m_trace[id];
             if (event.kind == Is::Duplicate) {
-                add({Part::Fate, say("A second copy of it travels too."), {}, Link::Message, id});
+                add({Part::Fate, say("The message was duplicated."), {}, Link::Message, id});
             } else if (event.kind == Is::Drop && !std::exchange(hasEnded, true)) {
                 add({Part::Fate, lossOf(event), {}, Link::Event, id});
             } else if (event.kind == Is::Deliver && !std::exchange(hasEnded, true)) {
                 add({Part::Fate,
                      {},
-                     say(m_sees.seesTimes ? "It reached {to} after {time}." : "It reached {to}.",
+                     say(m_sees.seesTimes ? "The message reached {to} after {time}."
+                                          : "The message reached {to}.",
                          {{"to", name(event.node)}, {"time", timeBetween(message, id)}})});
                 addStops(Part::Fate, id);
                 if (trace::isStep(event) && m_sees.seesCauses) {
@@ -541,14 +545,14 @@ private:
             : trace::ClusterState();
         const auto flight = std::ranges::find(state.flights, message, &trace::Flight::message);
         if (flight == state.flights.end()) {
-            return "The run does not show whether it arrived.";
+            return "The trace does not show whether the message arrived.";
         }
         const auto* receiver = state.node(flight->to);
         const auto life = receiver != nullptr ? receiver->life : trace::Life::Up;
-        return flight->held                ? "It is being held back."
-            : life == trace::Life::Paused  ? "It has not arrived: {to} is paused."
-            : life == trace::Life::Crashed ? "It is still under way, but {to} is down."
-                                           : "It is still under way.";
+        return flight->held                ? "The message is being held back."
+            : life == trace::Life::Paused  ? "The message has not arrived: {to} is paused."
+            : life == trace::Life::Crashed ? "The message is still in flight, but {to} is down."
+                                           : "The message is still in flight.";
     }
 
     /// None while it has the role with which it first started.

@@ -419,8 +419,8 @@ private:
                 marks.count(rule.name, m_isLit[row] ? m_view.step : m_sheet.state.event);
             const auto previous = marks.use(rule.name, passed - (m_isLit[row] ? 2 : 1));
             const auto next = marks.use(rule.name, passed);
-            link(Control::Previous, "Last time", bool(previous), previous);
-            link(Control::Next, "Next time", next && next <= m_view.last, next);
+            link(Control::Previous, "Previous use", bool(previous), previous);
+            link(Control::Next, "Next use", next && next <= m_view.last, next);
         }
         if (m_view.isInWindow) {
             link(Control::Code, "Show the code", true, {});
@@ -435,12 +435,12 @@ private:
         const auto& words = m_sheet.words;
         const auto& body = m_sheet.body;
         if (hasMarks() && !m_sheet.isAsking()) {
-            m_sheet.explain({words.said("times so far")});
+            m_sheet.explain({words.said("uses so far")});
         }
         if (m_view.step) {
             const auto& step = (*m_sheet.trace)[m_view.step];
             const auto* text =
-                m_main ? "lit: the step of {} at {}" : "no rule: the step of {} at {}";
+                m_main ? "highlighted: step of {} at {}" : "no rule applies: step of {} at {}";
             m_sheet.text(
                 {{body.x + indent, m_sheet.captionLine()},
                  fill(words.said(text), {m_sheet.about.nameOf(step.node), toText(step.at)}),

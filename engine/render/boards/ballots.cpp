@@ -369,7 +369,7 @@ private:
             tell(fmt::format("must propose {}", m_choices.front().value), Ink::Cursor, ballot);
         } else if (!round.hasProposal() && (!m_learned || !m_sheet.path("slots").empty())) {
             tell(isGrid ? "a whole row has promised"
-                        : fmt::format("promised by {}: enough", promisers.size()),
+                        : fmt::format("promised by {}: a quorum", promisers.size()),
                  Ink::Cursor, ballot);
         }
     }
@@ -383,7 +383,7 @@ private:
                 nodes.insert(action.node);
             }
         }
-        tell(!m_quorums.among(nodes, false).empty() ? "not chosen before enough disks have it"
+        tell(!m_quorums.among(nodes, false).empty() ? "not chosen until a quorum has it on disk"
                  : m_quorums.columns != 0
                  ? "no whole column has accepted"
                  : fmt::format("accepted by {}, needs {}", nodes.size(), m_quorums.acceptances),
@@ -404,13 +404,13 @@ private:
             parts.push_back(words.said(fmt::format("slot {}", m_history.slot)));
         }
         if (m_hasLost) {
-            parts.push_back(words.said("struck: lost in a crash"));
+            parts.push_back(words.said("struck out: lost in crash"));
         }
         if (m_hasUnwritten) {
             parts.push_back(words.said("disk: still writing"));
         }
         if (m_shown.size() < m_history.rounds.size()) {
-            parts.push_back(words.said("other ballots are folded"));
+            parts.push_back(words.said("other ballots are hidden"));
         }
         parts.push_back(words.said("solid: accepted"));
         m_sheet.explain(parts);

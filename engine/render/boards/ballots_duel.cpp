@@ -141,7 +141,7 @@ private:
         const bool isOutbid = m_bids[place].ballot < m_bids.back().ballot && !m_chosen;
         auto state = node->life != trace::Life::Up
             ? m_sheet.roleText(*node)
-            : TextItem{{}, isOutbid ? m_sheet.words.said("outbid") : "", Ink::Muted, 11};
+            : TextItem{{}, isOutbid ? m_sheet.words.said("preempted") : "", Ink::Muted, 11};
         state.at = {box.x + box.width + 6, name.at.y};
         m_sheet.drawing.add(name, subject);
         m_sheet.text(std::move(state), rivalWidth - box.width - 10, subject);

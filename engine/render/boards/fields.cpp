@@ -111,14 +111,14 @@ void drawFields(Sheet& sheet)
         }
     }
     if (nodes.size() < all) {
-        sheet.caption(sheet.words.said(fmt::format("{} more nodes", all - nodes.size())),
+        sheet.caption(sheet.words.counted(all - nodes.size(), "1 more node", "{} more nodes"),
                       Ink::Muted, body.x + body.width);
     }
     if (rows < fields.size()) {
-        sheet.caption(sheet.words.said(fmt::format("{} more fields", fields.size() - rows)),
+        sheet.caption(sheet.words.counted(fields.size() - rows, "1 more field", "{} more fields"),
                       Ink::Muted, body.x);
     }
-    sheet.explain({sheet.words.said("a click shows where a value was set")});
+    sheet.explain({sheet.words.said("click a value to see where it was set")});
 }
 
 } // namespace lightcone::render

@@ -61,7 +61,7 @@ private:
         const bool isLast = column + 1 == parts.size();
         const auto range = column == 0 && isLast ? "all keys"
             : column == 0                        ? "before " + parts[1].begin
-            : isLast                             ? part.begin + " and on"
+            : isLast                             ? part.begin + " and up"
                                                  : part.begin + " – " + parts[column + 1].begin;
         const double x = left(column) + m_width / 2 - 2;
         const auto subject = m_sheet.subjectOf(cellOfPart(m_sheet, m_map, part));
@@ -88,15 +88,15 @@ private:
                                                       NodeId node)
     {
         if (copy == nullptr) {
-            return part.movesTo == node ? "moves here" : "";
+            return part.movesTo == node ? "incoming" : "";
         }
         switch (copy->copyState) {
         case CopyState::Leaving:
-            return "handed over";
+            return "transferred";
         case CopyState::Arriving:
             return "being copied";
         case CopyState::Old:
-            return "old copy";
+            return "stale copy";
         case CopyState::Owned:
             break;
         }

@@ -373,9 +373,7 @@ void drawKeyCounts(Sheet& sheet, const KeyMap& map, const Rect& room)
         }
         drawHolder(sheet, map, *node, {room.x, y, room.width / 2, pitch - 2});
         sheet.text({{room.x + room.width / 2, y + 13},
-                    node->state.exists()
-                        ? sheet.words.said(keys == 1 ? "1 key" : grouped(keys) + " keys")
-                        : "?",
+                    node->state.exists() ? sheet.words.counted(keys, "1 key", "{} keys") : "?",
                     Ink::Text,
                     13},
                    room.width / 2);
@@ -403,7 +401,7 @@ void drawKeyRing(Sheet& sheet, const KeyMap& map)
         map.parts, [](const MapPart& part) { return static_cast<bool>(part.movesTo); });
     std::vector parts{sheet.words.said("colour: owner")};
     if (moves) {
-        parts.push_back(sheet.words.said("dashed: moves here"));
+        parts.push_back(sheet.words.said("dashed: incoming"));
     } else if (map.total > 0 && hashedPlace(sheet, "")) {
         parts.push_back(sheet.words.said("dot: the hash of a key"));
     }

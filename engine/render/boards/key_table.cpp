@@ -110,7 +110,7 @@ public:
         std::vector parts{m_sheet.words.said("colour: owner")};
         if (shown < m_map.total) {
             parts.push_back(
-                m_sheet.words.said(fmt::format("{} more cells", grouped(m_map.total - shown))));
+                m_sheet.words.counted(m_map.total - shown, "1 more cell", "{} more cells"));
         }
         m_sheet.explain(parts);
     }

@@ -44,7 +44,7 @@ std::vector<std::pair<std::string, Ink>> factsOfHolder(Sheet& sheet, const KeyMa
     std::vector<std::pair<std::string, Ink>> facts;
     if (std::ranges::count(map.asked, node.id) > 0
         || (sheet.options.request && sheet.options.request->asks(node.id))) {
-        facts.emplace_back(words.said("asked"), Ink::Cursor);
+        facts.emplace_back(words.said("queried"), Ink::Cursor);
     }
     if (const auto* until = heldAs(sheet.field(node, "lease"), describe::ShapeKind::Instant);
         until != nullptr && hasLeases(sheet)) {
@@ -285,7 +285,7 @@ void drawKeyRows(Sheet& sheet, const KeyMap& map, const Rect& room)
     }
     if (shown < all) {
         sheet.text({{room.x, room.y + pitch * static_cast<double>(shown) + 12},
-                    sheet.words.said(fmt::format("{} more nodes", all - shown)),
+                    sheet.words.counted(all - shown, "1 more node", "{} more nodes"),
                     Ink::Muted,
                     10.5},
                    room.width);
@@ -322,7 +322,7 @@ void drawKeys(Sheet& sheet)
     const auto& words = sheet.words;
     const auto shape = sheet.path("shape");
     if (map.parts.empty()) {
-        sheet.explain({words.said("no node tells who owns the keys")});
+        sheet.explain({words.said("no node reports the key owners")});
         drawKeyRows(sheet, map, body);
         return;
     }
@@ -345,7 +345,7 @@ void drawKeys(Sheet& sheet)
             drawKeyMoves(sheet, map, {body.x, body.y + body.height - tally, body.width, tally});
         }
         sheet.explain({words.said(shape == "slots" ? "number: slot" : "colour: owner"),
-                       words.said("dashed: moves here")});
+                       words.said("dashed: incoming")});
     }
     concludeKeys(sheet, map, tellsMoves);
 }

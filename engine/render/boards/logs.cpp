@@ -515,8 +515,8 @@ private:
         };
         add(m_hasLost, diskMark(at, true), "lost in the crash");
         add(m_hasUnwritten, diskMark(at, false), "not on disk");
-        add(m_hasMatch, matchMark(at), "the leader's match");
-        add(m_hasNext, nextMark(at), "it sends this next");
+        add(m_hasMatch, matchMark(at), "match index");
+        add(m_hasNext, nextMark(at), "next index");
     }
 
     Sheet& m_sheet;

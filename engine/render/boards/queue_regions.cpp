@@ -126,11 +126,12 @@ private:
             drawLane(*lanes[i], {inside.x, y, inside.width, pitch - 3});
         }
         if (shown < lanes.size()) {
-            m_sheet.text({{inside.x, y + 12},
-                          m_sheet.words.said(fmt::format("{} more nodes", lanes.size() - shown)),
-                          Ink::Muted,
-                          10.5},
-                         inside.width);
+            m_sheet.text(
+                {{inside.x, y + 12},
+                 m_sheet.words.counted(lanes.size() - shown, "1 more node", "{} more nodes"),
+                 Ink::Muted,
+                 10.5},
+                inside.width);
         }
     }
 

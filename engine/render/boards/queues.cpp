@@ -86,7 +86,7 @@ public:
         }
         if (m_shown < all) {
             m_sheet.text({{body.x, y(m_shown) + 12},
-                          m_sheet.words.said(fmt::format("{} more nodes", all - m_shown)),
+                          m_sheet.words.counted(all - m_shown, "1 more node", "{} more nodes"),
                           Ink::Muted,
                           10.5},
                          body.width);
@@ -265,7 +265,7 @@ private:
             }
         }
         if (queueShows(m_sheet, "key")) {
-            addColumn(words.said("often asked"), 74, {}, first,
+            addColumn(words.said("hot key"), 74, {}, first,
                       [&](const QueueLane& lane) { return keysOf(lane); });
         }
     }
@@ -365,7 +365,7 @@ private:
         const auto& body = m_sheet.body;
         const TextItem title{
             {body.x, top + 14},
-            m_sheet.words.said(m_sheet.options.request ? "this request went to" : "last choices"),
+            m_sheet.words.said(m_sheet.options.request ? "this request went to" : "recent picks"),
             Ink::Muted,
             10.5};
         const double left = body.x + m_sheet.measure.width(title.text, title.face, title.size) + 10;
@@ -470,8 +470,7 @@ void drawQueueTotals(Sheet& sheet)
     for (const auto& [kind, word] :
          {std::pair(trace::Kind::Request, "arriving"), std::pair(trace::Kind::Reply, "leaving")}) {
         if (const auto rate = recentRate(sheet, kind); rate && sheet.staging.shows("rates")) {
-            write(sheet.words.said(fmt::format("{}: {} a second", word, *rate)), Ink::Text,
-                  Typeface::Ui);
+            write(sheet.words.said(fmt::format("{}: {}/s", word, *rate)), Ink::Text, Typeface::Ui);
         }
     }
 }

@@ -1,3 +1,4 @@
+#include "engine/language/plural.h"
 #include "engine/render/boards/replicas_copies.h"
 #include "engine/trace/duration_text.h"
 
@@ -245,8 +246,8 @@ private:
         const auto writes = log.last() < newest.last() ? writesAfter(log.last(), newest)
                                                        : std::optional<std::uint64_t>(0);
         const auto count = writes.value_or(newest.last() - log.last());
-        const auto* unit =
-            writes ? (count == 1 ? " write" : " writes") : (count == 1 ? " entry" : " entries");
+        const std::string unit(writes ? language::plural(count, " write", " writes")
+                                      : language::plural(count, " entry", " entries"));
         return count == 0
             ? ""
             : m_sheet.words.said(grouped(count) + (m_pitch < 120 ? "" : unit) + " behind");
@@ -276,7 +277,7 @@ private:
         }
         const bool runs = log.node->life != Life::Crashed;
         if (!log.entries.empty() && log.isUnwritten(log.last())) {
-            const auto* brief = runs ? "unsaved" : "lost";
+            const auto* brief = runs ? "unsynced" : "lost";
             const auto* full = runs ? "not on disk" : "lost in the crash";
             lines.emplace_back(words.said(m_pitch < 90 ? brief : full),
                                runs ? Ink::Cursor : Ink::Bad);
@@ -308,7 +309,10 @@ private:
         }
         const auto text = strays ? "differs"
             : *lag == 0          ? "up to date"
-                                 : grouped(*lag) + (m_pitch < 120 ? " B behind" : " bytes behind");
+                                 : grouped(*lag)
+                + std::string(m_pitch < 120
+                                  ? " B behind"
+                                  : language::plural(*lag, " byte behind", " bytes behind"));
         const auto ink = *lag > 0 ? Ink::Cursor : Ink::Good;
         centred(m_sheet.words.said(text), boxAt(column), m_bottom - 8, strays ? Ink::Bad : ink, 11);
     }
@@ -374,7 +378,7 @@ private:
         auto look = lookOf(held, log.node->life == Life::Crashed);
         if (held.is == Is::Old) {
             // Colour alone does not say it.
-            const auto word = m_sheet.words.said("old");
+            const auto word = m_sheet.words.said("stale");
             const double needed = m_sheet.measure.width(word + look.text, Typeface::Data, 12) + 12;
             look.number = needed <= rect.width ? word : "";
         }
@@ -403,7 +407,7 @@ private:
         }
         for (const auto& log : m_copies.replicas) {
             if (m_copies.strays(log)) {
-                tell(m_sheet.about.nameOf(log.node->id) + " has another history", Ink::Bad);
+                tell(m_sheet.about.nameOf(log.node->id) + " has diverged", Ink::Bad);
             }
         }
         const auto first = std::ranges::find(m_keys, m_first, &ReplicaKey::key);
@@ -429,13 +433,13 @@ private:
         }
         const auto* newest = m_copies.newest();
         if (hasSiblings) {
-            tell(fmt::format("versions of {} that have not seen each other", row.key), Ink::Strong);
+            tell(fmt::format("concurrent versions of {}", row.key), Ink::Strong);
         } else if (newest != nullptr && !m_sheet.options.request) {
             tellOfNewestWrite(*newest);
         } else if (!old.empty()) {
-            tell(fmt::format("{} is old on{}", row.key, old), Ink::Cursor);
+            tell(fmt::format("{} is stale on{}", row.key, old), Ink::Cursor);
         } else if (m_copies.differIn(row.key)) {
-            tell(fmt::format("the copies of {} differ", row.key), Ink::Cursor);
+            tell(fmt::format("the replicas of {} differ", row.key), Ink::Cursor);
         }
     }
 
@@ -482,7 +486,7 @@ private:
             if (needed && operation.holds(m_sheet.path("open"))) {
                 const auto answers =
                     operation.text(m_sheet.path(reads ? "readAnswers" : "writeAnswers"), {});
-                tell(fmt::format("{} has {} of {} answers", m_sheet.about.nameOf(log.node->id),
+                tell(fmt::format("{} has {} of {} responses", m_sheet.about.nameOf(log.node->id),
                                  answers, *needed),
                      Ink::Cursor);
                 return;
@@ -495,18 +499,17 @@ private:
         const auto& words = m_sheet.words;
         std::vector<std::string> parts;
         if (m_folded > 0) {
-            parts.push_back(words.said(
-                m_folded == 1 ? "1 more key" : fmt::format("{} more keys", grouped(m_folded))));
+            parts.push_back(words.counted(m_folded, "1 more key", "{} more keys"));
         }
         if (m_foldedNodes > 0) {
-            parts.push_back(words.said(fmt::format("{} more nodes", m_foldedNodes)));
+            parts.push_back(words.counted(m_foldedNodes, "1 more node", "{} more nodes"));
         }
         if (m_hasComing) {
-            parts.push_back(words.said("dashed: received, not yet confirmed"));
+            parts.push_back(words.said("dashed: received, not yet applied"));
         }
         if (parameter("readQuorum") && parameter("writeQuorum")) {
             parts.push_back(
-                words.said(fmt::format("a write needs {}, a read {}", *parameter("writeQuorum"),
+                words.said(fmt::format("quorums: write {}, read {}", *parameter("writeQuorum"),
                                        *parameter("readQuorum"))));
         }
         if (m_keys.empty()) {

@@ -193,7 +193,7 @@ TextItem Sheet::roleText(const trace::NodeState& node) const
     }
     if (isUnheard) {
         const bool isLog = trace::capabilitiesOf(about).readsLines;
-        return {{}, words.said(isLog ? "no later line" : "no answer"), Ink::Muted, 10.5};
+        return {{}, words.said(isLog ? "log ends here" : "no response"), Ink::Muted, 10.5};
     }
     const auto& covered = options.covered;
     if (std::ranges::find(covered, path("role", Facet::Role)) != covered.end()) {
@@ -244,7 +244,7 @@ Rows Sheet::rows(std::vector<const trace::NodeState*> nodes, double top, double 
     }
     if (rows.nodes.size() < all) {
         text({{body.x, rows.y(rows.nodes.size()) + 11},
-              words.said(fmt::format("{} more nodes", all - rows.nodes.size())),
+              words.counted(all - rows.nodes.size(), "1 more node", "{} more nodes"),
               Ink::Muted,
               10.5},
              body.width);

@@ -112,23 +112,23 @@ private:
         const auto any = [&](auto test) { return std::ranges::any_of(m_chain.steps, test); };
         switch (m_chain.end) {
         case StepChain::End::None:
-            return {m_chain.number == 0 ? "not begun" : "", Ink::Muted};
+            return {m_chain.number == 0 ? "not started" : "", Ink::Muted};
         case StepChain::End::Completed:
-            return {"all done", Ink::Good};
+            return {"completed", Ink::Good};
         case StepChain::End::Compensated:
             return any([](const ChainStep& step) { return step.undo.is == Is::Done; })
-                ? StepRemark{"all undone", Ink::Cursor}
+                ? StepRemark{"compensated", Ink::Cursor}
                 : StepRemark{"nothing done", Ink::Bad};
         case StepChain::End::Forgotten:
-            return {"forgotten half done", Ink::Bad};
+            return {"abandoned midway", Ink::Bad};
         case StepChain::End::Open:
             break;
         }
         if (any([](const ChainStep& step) { return step.undo.is == Is::Parked; })) {
-            return {"waits for a person", Ink::Bad};
+            return {"needs an operator", Ink::Bad};
         }
         return any([](const ChainStep& step) { return step.undo.is != Is::Ahead; })
-            ? StepRemark{"turns back", Ink::Cursor}
+            ? StepRemark{"compensating", Ink::Cursor}
             : StepRemark{};
     }
 
@@ -175,20 +175,20 @@ private:
             return {fmt::format("parked after {}×", action.failures), Ink::Bad};
         }
         if (action.is == Is::Asked && action.failures > 0) {
-            return {action.lockedOut ? "locked out" : fmt::format("failed {}×", action.failures),
+            return {action.lockedOut ? "blocked" : fmt::format("failed {}×", action.failures),
                     Ink::Bad};
         }
         if (action.is == Is::Asked) {
-            return {action.asks > 1 ? fmt::format("asked {}×", action.asks) : "under way"};
+            return {action.asks > 1 ? fmt::format("sent {}×", action.asks) : "pending"};
         }
         if (action.is == Is::Done && action.fate == WriteFate::Writing
             && m_sheet.staging.shows("disks")) {
             return {"not on disk", Ink::Muted};
         }
         if (action.is == Is::Done && action.asks > 1) {
-            return {fmt::format("asked {}×", action.asks), Ink::Muted};
+            return {fmt::format("sent {}×", action.asks), Ink::Muted};
         }
-        return action.unanswered ? StepRemark{"no answer yet"} : StepRemark{};
+        return action.unanswered ? StepRemark{"no response yet"} : StepRemark{};
     }
 
     [[nodiscard]] StepRemark remarkOn(const ChainStep& step) const
@@ -201,7 +201,7 @@ private:
             return {"never ran", Ink::Muted};
         }
         if (action.is == Is::Asked && step.undo.is != Is::Ahead) {
-            return {"given up", Ink::Bad};
+            return {"timed out", Ink::Bad};
         }
         if (!step.read.empty() && action.fate != WriteFate::Lost) {
             return step.dirty ? StepRemark{"dirty read of " + step.read, warningInk(m_sheet.words)}
@@ -278,7 +278,7 @@ private:
             const bool passed = step.action.is == Is::Done && !m_sheet.isAsking();
             const double y = m_back + m_height / 2 + 4;
             centred(index, y, m_sheet.words.said("pivot"), Ink::Strong, Typeface::UiBold);
-            centred(index, y + m_size + 3, passed ? m_sheet.words.said("no way back") : "",
+            centred(index, y + m_size + 3, passed ? m_sheet.words.said("cannot undo") : "",
                     Ink::Strong, Typeface::Ui);
         }
         if (divides) {
@@ -462,9 +462,10 @@ void drawSteps(Sheet& sheet)
             .draw();
     }
     drawCaptionsOfSteps(sheet, facts, drawNumbersOfSteps(sheet, facts, sheet.body.y + room));
-    std::vector<std::string> parts{sheet.words.said("dashed: not settled")};
+    std::vector<std::string> parts{sheet.words.said("dashed: pending")};
     if (facts.hidden > 0) {
-        parts.insert(parts.begin(), sheet.words.said(fmt::format("{} more beside", facts.hidden)));
+        parts.insert(parts.begin(),
+                     sheet.words.said(fmt::format("{} more in progress", facts.hidden)));
     }
     sheet.explain(parts);
 }

@@ -212,8 +212,9 @@ private:
                                part.open ? "branches" : "outcomes");
             if (m_threePhases) {
                 cell(row, lane, PreCommit,
-                     part.preCommitted ? CellLook{Style::Solid, m_words.said("heard"), Ink::Strong}
-                                       : CellLook{},
+                     part.preCommitted
+                         ? CellLook{Style::Solid, m_words.said("received"), Ink::Strong}
+                         : CellLook{},
                      part.preCommit, "branches");
             }
             drawVoteOrDecision(row, lane, Decision, part.decision,
@@ -308,11 +309,11 @@ private:
         }
         std::string memory;
         if (part.unconfirmed.size() == 1) {
-            memory = m_sheet.about.nameOf(part.unconfirmed.front()) + " has not confirmed";
+            memory = m_sheet.about.nameOf(part.unconfirmed.front()) + " has not acked";
         } else if (!part.unconfirmed.empty()) {
-            memory = fmt::format("{} have not confirmed", part.unconfirmed.size());
+            memory = fmt::format("{} have not acked", part.unconfirmed.size());
         } else if (!part.open && (part.decision.is != Is::Nothing || !part.asked.empty())) {
-            memory = "has forgotten it";
+            memory = "forgotten";
         }
         const auto rect = rectOf(row, lane, Locks);
         m_sheet.text({{rect.x + 4, rect.centre().y + 4},
@@ -454,7 +455,7 @@ private:
         return !stuck.empty()
             && say(stuck.size() == 2 ? fmt::format("deadlock: T{} wait for each other",
                                                    fmt::join(stuck, " and T"))
-                                     : "deadlock: they wait in a circle",
+                                     : "deadlock: circular wait",
                    Ink::Bad, Locks);
     }
 
@@ -485,7 +486,7 @@ private:
                     const auto age = ageOf(lock->since, node);
                     return say(age.empty()
                                    ? fmt::format("T{} waits for {}", facts.number, lock->key)
-                                   : fmt::format("T{} has waited for {} for {}", facts.number,
+                                   : fmt::format("T{} has been blocked on {} for {}", facts.number,
                                                  lock->key, age),
                                warningInk(m_words), Locks);
                 }
@@ -520,12 +521,13 @@ private:
             parts.push_back(m_words.said(fmt::format("transaction {}", m_shown.front().number)));
         }
         if (m_count > m_shown.size()) {
-            parts.push_back(m_words.said(fmt::format("{} more beside", m_count - m_shown.size())));
+            parts.push_back(
+                m_words.said(fmt::format("{} more in progress", m_count - m_shown.size())));
         }
-        parts.push_back(m_words.said("dashed: not settled"));
+        parts.push_back(m_words.said("dashed: pending"));
         m_sheet.explain(parts);
         const std::array meanings{"forced to disk", "not on disk", "lost in the crash",
-                                  "decided by hand"};
+                                  "manual decision"};
         Point at{m_sheet.body.x + 6, m_sheet.body.y + m_sheet.body.height - 4};
         for (const auto sign : {Forced, Writing, Lost, ByHand}) {
             const TextItem text{

@@ -9,10 +9,12 @@ AbsenceWords absenceWords(const trace::About& about, const trace::Event& begin, 
 {
     const auto source = trace::capabilitiesOf(about);
     if (trace::contactOf(about, begin)) {
-        return {words.said("not known"), words.said("{} gives no answer"), words.said("no answer")};
+        return {words.said("no contact"), words.said("{} is unresponsive"),
+                words.said("no response")};
     }
     if (!source.seesCrashes) {
-        return {words.said("no answer"), words.said("{} gives no answer"), words.said("no answer")};
+        return {words.said("no response"), words.said("{} is unresponsive"),
+                words.said("no response")};
     }
     if (begin.kind == trace::Kind::Crash
         && begin.detail == static_cast<std::uint8_t>(trace::CrashReason::Stopped)) {

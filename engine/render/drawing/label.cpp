@@ -192,13 +192,13 @@ Label labelOf(const trace::Trace& trace, EventId id, const Words& words)
 {
     const auto& event = trace[id];
     const auto* payload = payloadAt(trace, id);
-    if (payload == nullptr) {
-        return {event.kind == Kind::Reply ? words.said("unknown") : "?", Ink::Muted};
-    }
     if (event.kind == Kind::Reply
         && event.detail == static_cast<std::uint8_t>(node::Answer::Unknown)
-        && payload->name() == refusalName) {
-        return {words.said("unknown"), Ink::Muted}; // it may still take effect
+        && (payload == nullptr || payload->name() == refusalName)) {
+        return {words.said("timed out"), Ink::Muted}; // it may still take effect
+    }
+    if (payload == nullptr) {
+        return {event.kind == Kind::Reply ? words.said("unknown") : "?", Ink::Muted};
     }
     const auto send = sendBehind(trace, id);
     const auto channel = send       ? static_cast<Channel>(trace[send].detail)

@@ -17,13 +17,13 @@ struct LegendWords
     std::string authority = "A thick border: {}";
     std::string epoch = "The node's {}";
     std::string timer = "The time until its timer fires";
-    std::string client = "A client: what it asked last, and what it was told";
-    std::string way = "The way that data takes";
-    std::string message = "A message on its way";
+    std::string client = "A client, with its last request and response";
+    std::string way = "The data path";
+    std::string message = "A message in flight";
     std::string refusal = "A refusal";
     std::string heartbeat = "A heartbeat";
     std::string stream = "Many requests: fresh, waiting, waiting for long";
-    std::string answers = "Their answers: served, refused";
+    std::string answers = "Their responses: succeeded, refused";
     std::string lost = "A lost message falls down";
     std::string held = "A message that a message rule holds back";
     std::string wall =

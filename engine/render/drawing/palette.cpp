@@ -36,13 +36,13 @@ Result<Palette> Palette::read(std::string_view tokens, Shade shade)
     boost::system::error_code problem;
     const auto document = boost::json::parse(tokens, problem);
     if (problem) {
-        return fail("the colours are not JSON: " + problem.message());
+        return fail("the theme is not valid JSON: " + problem.message());
     }
     const std::string name = shade == Shade::Dark ? "dark" : "light";
     const auto* object = document.if_object();
     const auto* set = object != nullptr ? object->if_contains(name) : nullptr;
     if (set == nullptr || !set->is_object()) {
-        return fail("the colours have no set named \"" + name + "\"");
+        return fail("the theme has no colour set named \"" + name + "\"");
     }
     Palette palette;
     for (std::size_t i = 0; i < tokenNames.size(); ++i) {
@@ -51,7 +51,7 @@ Result<Palette> Palette::read(std::string_view tokens, Shade shade)
         const auto colour = text != nullptr ? parseColour(*text) : std::nullopt;
         if (!colour) {
             return fail("the colour " + name + "." + std::string(tokenNames[i])
-                        + " is missing or not like #0F131A");
+                        + " is missing or invalid: expected a value such as #0F131A");
         }
         palette.colours[i] = *colour;
     }
@@ -62,7 +62,7 @@ Result<Palette> Palette::read(std::string_view tokens, Shade shade)
         const auto colour = text != nullptr ? parseColour(*text) : std::nullopt;
         if (!colour) {
             return fail("the colour " + name + ".owners[" + std::to_string(i)
-                        + "] is missing or not like #0F131A");
+                        + "] is missing or invalid: expected a value such as #0F131A");
         }
         palette.colours[static_cast<std::size_t>(Ink::Owner0) + i] = *colour;
     }

@@ -26,7 +26,7 @@ std::set<NodeId> slowedNodesAt(const trace::Trace& trace, EventId last)
 std::string utilisationText(const trace::About& about, const trace::Utilisation& busy,
                             const Words& words)
 {
-    const auto what = busy.resource == trace::Resource::Cpu ? words.said("processor")
+    const auto what = busy.resource == trace::Resource::Cpu ? words.said("CPU")
         : busy.resource == trace::Resource::Uplink
         ? words.said("all its links")
         : fill(words.said("link to {}"), {about.nameOf(busy.peer)});

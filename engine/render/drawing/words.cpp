@@ -3,6 +3,7 @@
 #include "engine/core/ascii.h"
 #include "engine/describe/facet.h"
 #include "engine/describe/shape.h"
+#include "engine/language/plural.h"
 #include "engine/render/drawing/staging.h"
 
 #include <algorithm>
@@ -201,6 +202,11 @@ std::string Words::said(std::string_view text) const
         found = phrases->find(withNodeNames(text, staging->nodeWords, true));
     }
     return withNodeNames(found ? std::string_view(*found) : text, staging->nodeWords, false);
+}
+
+std::string Words::counted(std::uint64_t count, std::string_view one, std::string_view other) const
+{
+    return said(fill(language::plural(count, one, other), {grouped(count)}));
 }
 
 std::string Words::named(std::string_view name) const

@@ -50,6 +50,11 @@ struct Words
     /// The translation of a note, a reason or another text of a protocol; otherwise the text.
     [[nodiscard]] std::string said(std::string_view text) const;
 
+    /// Returns the singular or the plural text, whichever fits the count, translated. The count
+    /// replaces {}: `counted(n, "1 more node", "{} more nodes")`.
+    [[nodiscard]] std::string counted(std::uint64_t count, std::string_view one,
+                                      std::string_view other) const;
+
     /// A role's, timer's or field's name for users: its translation, or "pre-candidate" for
     /// "preCandidate".
     [[nodiscard]] std::string named(std::string_view name) const;

@@ -98,11 +98,11 @@ private:
             addToClient(id, event);
         }
         if (std::ranges::binary_search(m_wanted.idleTries, id)) {
-            addNote(id, event.node, m_words.said("asks again"), Ink::Muted);
+            addNote(id, event.node, m_words.said("retries"), Ink::Muted);
         } else if (event.kind == Is::Send && event.node && event.peer) {
             addMessage(id, end, event.node, event.peer);
         } else if (event.kind == Is::Reply && gotNoAnswer(m_trace, id)) {
-            addNote(id, event.node, m_words.said("gives up"), Ink::Bad);
+            addNote(id, event.node, m_words.said("times out"), Ink::Bad);
         } else if (isOfClient && !m_seesClients && event.node && event.peer) {
             const bool asks = event.kind == Is::Request;
             addMessage(id, id, asks ? event.node : event.peer, asks ? event.peer : event.node);
@@ -239,7 +239,7 @@ private:
         std::uint64_t count = 0;
         std::for_each(middle, rows.end() - kept, [&](const Row& row) { count += row.count; });
         *middle = {.kind = Row::Kind::Note,
-                   .text = fill(m_words.said("{} more are left out"), {grouped(count)}),
+                   .text = fill(m_words.said("{} more not shown"), {grouped(count)}),
                    .ink = Ink::Muted,
                    .event = middle->event};
         rows.erase(middle + 1, rows.end() - kept);

@@ -153,7 +153,7 @@ private:
         std::map<std::string_view, std::pair<std::string, std::size_t>> ways;
         for (const auto peer : peers) {
             auto& [names, count] = ways[!m_cuts.contains({peer, node})       ? "cannot reach {}"
-                                            : !m_cuts.contains({node, peer}) ? "cannot hear {}"
+                                            : !m_cuts.contains({node, peer}) ? "no messages from {}"
                                                                              : "cut off from {}"];
             names += (count++ == 0 ? "" : " ") + about.nameOf(peer);
         }

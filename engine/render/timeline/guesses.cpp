@@ -27,7 +27,7 @@ std::string keyOfGuesses(const Drawing& timeline, const trace::About& about, con
             diamond = diamond || std::holds_alternative<PathItem>(item.shape);
         }
     }
-    std::string key = diamond ? words.said("diamond: its cause is a guess") : "";
+    std::string key = diamond ? words.said("diamond: cause is a guess") : "";
     if (dotted) {
         key += key.empty() ? "" : " · ";
         key += words.said(trace::guessesCauses(about) ? "dotted: linked by a guess"

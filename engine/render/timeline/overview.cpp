@@ -24,7 +24,7 @@ void drawFork(OverviewFrame& frame, Instant fork, double base)
     const double top = overviewTop - 4;
     frame.drawing.add(
         RectItem{{scale.gutter, top, x - scale.gutter, scale.height - top}, 0, {Ink::Line, 0.3}});
-    const auto text = frame.words.said("the same up to here");
+    const auto text = frame.words.said("identical up to here");
     const double width = frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
     if (x == scale.x(fork) && !frame.label({x - width - 7, base}, text, Ink::Cursor, {})) {
         frame.label({x + 7, base}, "← " + text, Ink::Cursor, {});
@@ -209,7 +209,7 @@ double overviewGutter(const trace::About& about, const Words& words, const TextM
                                              Typeface::Ui, OverviewFrame::type));
         }
     }
-    for (const auto* word : {"faults", "answers"}) {
+    for (const auto* word : {"faults", "responses"}) {
         widest = std::max(widest, measure.width(words.said(word), Typeface::Ui, 12));
     }
     return std::clamp(std::ceil(widest) + 14, 54.0, 180.0);

@@ -31,7 +31,7 @@ std::vector<AnswerKind> answerKinds(const OverviewFrame& frame)
     const auto& words = frame.words;
     const bool isRoutine = analysis::requests::refusesRoutinely(trace::capabilitiesOf(frame.about));
     std::vector<AnswerKind> kinds{
-        {&index.unanswered(), words.said("{} unanswered"), {Ink::Bad, 0.65}},
+        {&index.unanswered(), words.said("{} timed out"), {Ink::Bad, 0.65}},
         {&index.refusals(),
          words.said("{} refused"),
          {isRoutine ? Ink::Faint : Ink::Bad, 0.42},
@@ -172,16 +172,11 @@ private:
     void drawGap(const AnswerGap& gap, const Rect& rect)
     {
         const auto& words = m_frame.words;
-        const bool hasFailures =
-            std::ranges::any_of(m_frame.index.failures(), [&](const auto& each) {
-                return countBetween(each.second, gap.from, gap.to + Duration(1)) > 0;
-            });
-        const auto* none = hasFailures ? "no success for {}" : "none for {}";
         // A log without times cannot tell the length.
-        const auto text =
-            gap.length.empty() ? words.said("none") : fill(words.said(none), {gap.length});
+        const auto text = gap.length.empty() ? words.said("outage")
+                                             : fill(words.said("outage of {}"), {gap.length});
         const auto subject = m_frame.subjectOf(Subject::Kind::Operation, m_frame.eventAt(gap.from),
-                                               {}, words.said("answers") + ": " + text);
+                                               {}, words.said("responses") + ": " + text);
         m_frame.drawing.add(RectItem{rect, 0, {Ink::Bad, rect.width > 12 ? 0.16 : 0.4}}, subject);
         const double width = m_frame.measure.width(text, Typeface::UiBold, OverviewFrame::type);
         const auto middle = rect.centre();
@@ -272,7 +267,7 @@ private:
 
 void drawAnswers(OverviewFrame& frame, const Rect& strip)
 {
-    frame.title(strip.centre().y, frame.words.said("answers"), Ink::Muted, Typeface::Ui);
+    frame.title(strip.centre().y, frame.words.said("responses"), Ink::Muted, Typeface::Ui);
     AnswerStrip(frame, strip).draw();
 }
 

@@ -82,10 +82,10 @@ FaultTexts textsOfNodes(const OverviewFrame& frame, const FaultBar& bar)
     const bool isSilent =
         trace::isSilence(frame.index.trace(), (*bar.spans)[bar.place.first].event);
     const auto* singular = bar.target->kind == Kind::Pause ? "{} is paused"
-        : isSilent                                         ? "{} gives no answer"
+        : isSilent                                         ? "{} is unresponsive"
                                                            : "{} is down";
     const auto* plural = bar.target->kind == Kind::Pause ? "{} are paused"
-        : isSilent                                       ? "{} give no answer"
+        : isSilent                                       ? "{} are unresponsive"
                                                          : "{} are down";
     const auto pattern = frame.words.said(one ? singular : plural);
     const auto names = namesInRow(frame.about, bar.nodes);

@@ -269,7 +269,7 @@ public:
         drawName();
         if (m_lane.isRest) {
             const auto text =
-                fill(m_frame.words.said("{} more nodes"), {grouped(m_lane.nodes.size())});
+                m_frame.words.counted(m_lane.nodes.size(), "1 more node", "{} more nodes");
             m_frame.label({m_frame.scale.gutter + 6, m_y + 4}, text, Ink::Muted, {});
             return;
         }
@@ -519,7 +519,7 @@ private:
         const auto& spans = m_frame.index.rolesOf(m_node);
         const auto& span = spans[bar.first];
         const auto text = bar.count > 1
-            ? fill(m_frame.words.said("{} short states"), {grouped(bar.count)})
+            ? fill(m_frame.words.said("{} brief states"), {grouped(bar.count)})
             : bandWords(m_frame, m_node, span);
         const auto subject = m_frame.subjectOf(Subject::Kind::Event, span.event, m_node,
                                                text + "\n" + m_frame.timeOf(spans, bar));

@@ -309,7 +309,7 @@ std::vector<AxisCaption> AxisCaptions::of(EventId id, ArrowLook& look)
         captions.push_back(ofNote(id));
     } else if (event.kind == Kind::Reply && !m_crowd.has(id)
                && static_cast<node::Answer>(event.detail) == node::Answer::Unknown) {
-        const auto* words = gotNoAnswer(m_frame.trace, id) ? "no answer" : "outcome unknown";
+        const auto* words = gotNoAnswer(m_frame.trace, id) ? "timed out" : "outcome unknown";
         captions.push_back({m_frame.options.words.said(words), Ink::Strong, Typeface::UiBold,
                             Subject{Subject::Kind::Event, id, event.node, event.peer}, event.node});
     }

@@ -70,7 +70,7 @@ Result<Drawing> timelinePicture(const trace::TracePtr& trace, const SvgOptions& 
         wanted.last ? std::min(wanted.last, EventId(index.size())) : EventId(index.size());
     if (first > last) {
         return fail("there is nothing to draw: the run has " + std::to_string(index.size())
-                    + " events, and the part begins with event " + std::to_string(first.value));
+                    + " events, but the range begins at event " + std::to_string(first.value));
     }
     auto options = wanted.look;
     options.lanes = allLanes(index, options);

@@ -62,12 +62,12 @@ namespace {
 std::string ruleWords(const trace::About& about, const trace::Event& event, const Words& words)
 {
     if (event.detail == 0) {
-        return words.said("messages pass again");
+        return words.said("message rule removed");
     }
     const auto rule = event.payload ? event.payload->describe() : describe::Value{};
     const Scope scope(about, &rule);
     if (!scope.holds("action=drop|hold|delay|duplicate")) {
-        return words.said("some messages are disturbed");
+        return words.said("some messages are affected");
     }
     const bool some = scope.holds("message") || scope.holds("chance!=1") || scope.holds("limit");
     const auto* fate = scope.holds("action=drop") ? "lost"
@@ -86,7 +86,7 @@ std::string diskWords(const trace::About& about, const trace::Event& event, cons
 {
     const auto disk = event.payload ? event.payload->describe() : describe::Value{};
     return Scope(about, &disk).holds("kind=forgetful")
-        ? words.said("the disk will forget in a crash")
+        ? words.said("disk loses writes in a crash")
         : words.said("disk") + ": " + conditionOf(event);
 }
 
@@ -118,7 +118,7 @@ std::string landmarkWords(const trace::About& about, const trace::Event& event, 
     case Kind::Link:
         return words.said("network") + ": " + conditionOf(event);
     case Kind::Cpu:
-        return words.said("processor") + ": " + conditionOf(event);
+        return words.said("CPU") + ": " + conditionOf(event);
     case Kind::Clock:
         return words.said("clock") + ": " + conditionOf(event);
     case Kind::Disk:
@@ -127,8 +127,8 @@ std::string landmarkWords(const trace::About& about, const trace::Event& event, 
         return words.said("events are missing");
     case Kind::Violation:
         return event.tag < about.card.invariants.size()
-            ? fill(words.said("broken: {}"), {words.said(about.card.invariants[event.tag].name)})
-            : words.said("a check is broken");
+            ? fill(words.said("violated: {}"), {words.said(about.card.invariants[event.tag].name)})
+            : words.said("invariant violated");
     default:
         return {};
     }

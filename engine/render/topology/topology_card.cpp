@@ -338,8 +338,8 @@ private:
         }
         if (m_isOld) {
             const bool isLog = trace::capabilitiesOf(m_context.about).readsLines;
-            return line(m_words.said(isLog ? "no later line" : "no answer"), base, right, cardType,
-                        Ink::Muted);
+            return line(m_words.said(isLog ? "log ends here" : "no response"), base, right,
+                        cardType, Ink::Muted);
         }
         if (m_isCovered && !m_role.name.empty()) {
             // The width is fixed, so that it does not reveal the role.

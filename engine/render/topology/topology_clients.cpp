@@ -24,7 +24,7 @@ Label toldIn(const Exchange& exchange, const trace::Trace& trace, const Words& w
         return {named ? fill(words.waitsFor, {name}) : "", Ink::Muted};
     }
     if (gotNoAnswer(trace, exchange.reply)) {
-        return {words.said("got no answer"), Ink::Bad};
+        return {words.said("timed out"), Ink::Bad};
     }
     auto label = labelOf(trace, exchange.reply, words);
     // An answer may be bad news, such as "aborted": only the card can call it good.
@@ -134,7 +134,7 @@ void drawClients(Drawing& drawing, const CardContext& context, const TopologyLay
         if (layout.crowdCount > 0
             && RequestStatuses(context.about, trace, context.state.event, context.state.now)
                    .isUnderLoad()) {
-            told = {words.said("send many requests"), Ink::Muted};
+            told = {words.said("sending requests"), Ink::Muted};
         } else if (const auto found = exchanges.find(client); found != exchanges.end()
                    && (!found->second.request
                        || staging.showsMessage(*trace, found->second.request))) {

@@ -240,7 +240,7 @@ Chart chartOf(const Study& study, ChartKind kind, const Language& say)
         chart.up = axis.ticks(say);
         addCurves(chart, study, axis, say);
     } else {
-        chart.key = say("dot: one run · line: the share of runs with at most that figure");
+        chart.key = say("dot: one run · line: the share of runs at or below that value");
         chart.across = axis.ticks(say);
         addDistributions(chart, study, axis, say);
     }

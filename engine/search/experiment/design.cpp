@@ -60,7 +60,7 @@ void readVariation(WordReader& words, Design& design)
     for (list.remove_prefix(equals + 1); values.empty() || !list.empty();) {
         const auto where = rest.placeOf(rest.text.size() - list.size());
         if (values.emplace_back(takeValue(list)).empty()) {
-            words.wrong("expected values with commas between them", where);
+            words.wrong("expected comma-separated values", where);
         }
     }
     shareUnit(values);
@@ -91,7 +91,7 @@ void readMeasure(WordReader& words, Design& design)
     if (words.takeIf("from")) {
         design.from = words.duration("a time such as 2s");
         if (design.from < Duration::zero()) {
-            words.wrong("expected a time from 0s on", words.place(1));
+            words.wrong("expected a time of 0s or later", words.place(1));
         }
         return;
     }
@@ -136,7 +136,7 @@ Expectation readExpectation(WordReader& words)
         return expectation;
     }
     expectation.relation = oneOf({"<", "<=", "==", ">=", ">"}, "<, <=, ==, >= or >");
-    expectation.figure = words.take("a figure such as 500ms");
+    expectation.figure = words.take("a value such as 500ms");
     if (words.takeIf("with")) {
         expectation.with = readCase(words);
     }
@@ -146,7 +146,7 @@ Expectation readExpectation(WordReader& words)
 void readDesignLine(faults::actions::LogicalLine sentence, Design& design)
 {
     WordReader words(sentence);
-    const auto verb = words.take("a verb");
+    const auto verb = words.take("a keyword");
     if (verb == "if") {
         const auto only = words.setting("a varied value such as down=2");
         const auto taken = static_cast<std::ptrdiff_t>(words.position());
@@ -163,7 +163,7 @@ void readDesignLine(faults::actions::LogicalLine sentence, Design& design)
     } else if (verb == "measure") {
         readMeasure(words, design);
     } else if (verb == "published") {
-        design.published.push_back({std::string(words.take("a figure such as 475ms")),
+        design.published.push_back({std::string(words.take("a value such as 475ms")),
                                     words.text("its source"),
                                     words.takeIf("with") ? readCase(words) : std::vector<Setting>(),
                                     sentence.piece.place()});

@@ -62,7 +62,7 @@ void checkSize(const Design& design)
         const auto* run = std::get_if<scenario::parser::RunFor>(&line.statement);
         constexpr Duration longest = std::chrono::hours(1);
         if ((run != nullptr && run->time > longest) || (line.when && line.when->time > longest)) {
-            throw failAt(line.place, "expected at most an hour in a run of an experiment");
+            throw failAt(line.place, "expected each run of an experiment to last at most one hour");
         }
         waits = waits || run != nullptr || line.when || line.length
             || std::holds_alternative<scenario::parser::Until>(line.statement);

@@ -61,8 +61,7 @@ std::string freeScenarioOf(const Experiment&, std::size_t run);
 
 using Samples = std::vector<Sample>; ///< by run
 
-constexpr const char* outOfMemory =
-    "the memory is used up: expected fewer threads, or a shorter run";
+constexpr const char* outOfMemory = "out of memory: use fewer threads or a shorter run";
 
 struct Work
 {

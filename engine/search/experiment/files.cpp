@@ -277,7 +277,8 @@ Result<void> mergeShard(std::optional<Study>& study, const json::value& shard)
         const auto run = each.at("run").to_number<std::size_t>();
         if (study->samples.at(run).state != Sample::State::Missing
             || !experiment.caseOf(run).plan) {
-            return fail(fmt::format("run {} is one too many: expected each shard once", run));
+            return fail(
+                fmt::format("run {} is a duplicate or unexpected: expected each shard once", run));
         }
         study->samples[run] = sampleIn(each, experiment.measure.unit);
     }

@@ -311,13 +311,13 @@ remarksOf(const MeasuredRun& run, const MeasureCard& card, const FaultWatch& fau
         all.push_back(
             {last->line.place.line,
              {},
-             fmt::format("the run ends with '{}', so what follows from it is not measured",
-                         last->text)});
+             fmt::format("the run ends with '{}', so its effects are not measured", last->text)});
     }
     if (card.needs == MeasureCard::Needs::OpenLoad && mostWaitedForClients(run)) {
-        all.push_back({run.runner.plan().scenario.cluster.firstLine,
-                       {},
-                       "most requests waited for a free client, and their latencies include that"});
+        all.push_back(
+            {run.runner.plan().scenario.cluster.firstLine,
+             {},
+             "most requests waited for a free client, and their latencies include that wait"});
     }
     std::vector<scenario::interpreter::Remark> kept;
     for (auto& each : all) {
@@ -341,7 +341,7 @@ std::span<const MeasureCard> measureCards()
         cardOfRow<Measure::Unavailable>("unavailable", Needs::Requests),
         cardOfRow<Measure::WaitP50>("p50", Needs::OpenLoad),
         cardOfRow<Measure::WaitP90>("p90", Needs::OpenLoad),
-        {"p95", "latency of the slowest 5 % (p95)", Unit::Time, Needs::OpenLoad, waitAtP95},
+        {"p95", "p95 latency", Unit::Time, Needs::OpenLoad, waitAtP95},
         cardOfRow<Measure::WaitP99>("p99", Needs::OpenLoad),
         cardOfRow<Measure::MeanWait>("latency", Needs::OpenLoad),
         cardOfRow<Measure::SuccessRate>("throughput", Needs::Requests),
@@ -358,7 +358,7 @@ std::span<const MeasureCard> measureCards()
         {"until", "time until a query holds", Unit::Time, Needs::Query, timeUntilMatch},
         {"count", "how often a query holds", Unit::Count, Needs::Query, matchCount},
         {"ever", "whether a query ever holds", Unit::Share, Needs::Query, anyMatch,
-         "it holds in {a} of {b} runs"},
+         "the query holds in {a} of {b} runs"},
     };
     return cards;
 }

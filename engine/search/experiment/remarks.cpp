@@ -68,7 +68,7 @@ private:
         }
         if (!shares.empty() && shares.rbegin()->first - shares.begin()->first > 0.05) {
             remarks.push_back(
-                m_say("Mind that the share of failed requests differs: {a}.",
+                m_say("Note that the share of failed requests differs: {a}.",
                       {listText({shares.rbegin()->second, shares.begin()->second}, m_say)}));
         }
     }
@@ -82,23 +82,24 @@ private:
         if (const auto list = counts(&CaseOutcome::nevers); !list.empty()) {
             remarks.push_back(
                 m_experiment.measure.needs == MeasureCard::Needs::Query
-                    ? m_say("Runs in which it never happens count as the longest: {a}.", {list})
+                    ? m_say("Runs in which the query never holds count as the longest: {a}.",
+                            {list})
                     : m_say(
                         "Runs in which too many requests are never served count as the worst: {a}.",
                         {list}));
         }
         if (const auto run = m_outcome.firstNotApplied) {
-            remarks.push_back(m_say("Runs in which a fault could not be applied are counted apart: "
-                                    "{a}. The first: {b}.",
-                                    {counts(&CaseOutcome::notApplied),
-                                     m_say(m_study.samples[*run].trouble->notApplied)}));
+            remarks.push_back(m_say(
+                "Runs in which a fault could not be applied are excluded: {a}. The first: {b}.",
+                {counts(&CaseOutcome::notApplied),
+                 m_say(m_study.samples[*run].trouble->notApplied)}));
         }
         if (const auto list = counts(&CaseOutcome::withoutFigure); !list.empty()) {
-            remarks.push_back(
-                m_say("Runs with nothing to measure are counted apart: {a}.", {list}));
+            remarks.push_back(m_say("Runs with nothing to measure are excluded: {a}.", {list}));
             if (m_experiment.measure.needs == MeasureCard::Needs::Keys) {
-                remarks.push_back(m_say("They have no answered read. A load sends reads with {a}.",
-                                        {"mix=\"put:1 get:1\""}));
+                remarks.push_back(
+                    m_say("No read completed in those runs. To send reads, give the load {a}.",
+                          {"mix=\"put:1 get:1\""}));
             }
         }
     }
@@ -170,16 +171,17 @@ private:
              || (variesLoad && measure.needs == MeasureCard::Needs::OpenLoad))
             && !anyCase(
                 [](const sim::Settings& each) { return each.cpuTime > Duration::zero(); })) {
-            remarks.push_back(m_say("Steps take no processor time here, so this does not show what "
-                                    "a node can serve. Our real nodes have about {a}.",
+            remarks.push_back(m_say("Steps take no CPU time here, so the result does not show a "
+                                    "node's capacity. Lightcone's real nodes have about {a}.",
                                     {faults::actions::toText(limits)}));
         } else if (measure.name == "throughput") {
             const auto& members = m_experiment.cluster->about.members;
             const auto front = std::ranges::find(members, true, &node::Member::takesRequests);
             if (front != members.end() && !front->role.empty()) {
-                remarks.push_back(m_say("Every request passes {a} or a node of the same role. Once "
-                                        "those are busy, more of the other nodes serve no more.",
-                                        {front->name}));
+                remarks.push_back(
+                    m_say("Every request passes through {a} or a node of the same role. Once those "
+                          "nodes are saturated, adding other nodes does not raise throughput.",
+                          {front->name}));
             }
         }
         const bool crashes = std::ranges::any_of(design.lines, [](const RunLine& each) {
@@ -187,13 +189,14 @@ private:
             return act != nullptr && act->verb == faults::actions::Verb::Crash;
         });
         if (crashes && measure.needs == MeasureCard::Needs::LossWitness) {
-            remarks.push_back(anyCase([](const sim::Settings& each) { return !each.hasLimits(); })
-                                  ? m_say("All that a node has sent survives its crash here. With "
-                                          "{a} and a narrow link, its unsent bytes are lost.",
-                                          {faults::actions::toText(limits)})
-                                  : m_say("A crash loses only the bytes that wait for bandwidth "
-                                          "here. Real connections also hold bytes back after a "
-                                          "lost packet, and while their window is full."));
+            remarks.push_back(
+                anyCase([](const sim::Settings& each) { return !each.hasLimits(); })
+                    ? m_say("Here, everything that a node has sent survives its crash. With {a} "
+                            "and a low-bandwidth link, its unsent bytes are lost.",
+                            {faults::actions::toText(limits)})
+                    : m_say("A crash loses only the bytes that wait for bandwidth "
+                            "here. Real connections also hold bytes back after a "
+                            "lost packet, and while their window is full."));
         }
     }
 
@@ -230,20 +233,20 @@ private:
                    return each.aboveZero < each.ranked.size();
                })) {
             remarks.push_back(
-                m_say("A pause counts as 0 s unless it is longer than 100 ms and than four usual "
-                      "latencies, so a slow cluster hides longer ones."));
+                m_say("An outage counts as 0 s unless it exceeds both 100 ms and four times the "
+                      "baseline latency, so a slow cluster hides longer outages."));
         }
         if (hasFork(design)) {
-            remarks.push_back(m_say("All runs share the past up to the fork, and the timers that "
-                                    "are running then, so they may differ little."));
+            remarks.push_back(m_say("All runs share the same events up to the fork, including the "
+                                    "pending timers, so they may differ little."));
         }
         if (design.isDelayed) {
-            remarks.push_back(m_say(
-                "Your faults come 2 s later here, so that slower settings have started by then."));
+            remarks.push_back(m_say("Your faults are delayed by 2 s here, so that clusters with "
+                                    "slower settings have time to start."));
         }
         if (m_experiment.opensLoad) {
             remarks.push_back(m_say(
-                "The load is open here, because a closed loop hides outages from latencies."));
+                "The load is open-loop here, because a closed loop hides outages from latencies."));
         }
         for (std::size_t i = 0; i < m_outcome.held.size(); ++i) {
             if (const auto& expected = design.expectations[i]; !m_outcome.held[i]) {

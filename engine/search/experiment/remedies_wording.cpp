@@ -34,7 +34,7 @@ std::string variableLabel(const Variable& variable, const Language& say)
 
 std::string remedyLabel(const Remedy& remedy, const Language& say)
 {
-    return say("{a} {b} instead of {c}",
+    return say("{a} = {b} (was {c})",
                {variableLabel(remedy.variable, say), valueText(remedy.value, say),
                 valueText(remedy.variable.own, say)});
 }
@@ -43,7 +43,7 @@ std::string remediesAnswer(const Remedies& found, const Language& say)
 {
     if (!found.isDone) {
         return found.ranked.empty() ? say("Trying other settings…")
-                                    : say("Confirming the best on fresh seeds…");
+                                    : say("Confirming the best settings on fresh seeds…");
     }
     if (const auto* winner = found.winner()) {
         const std::vector figures{remedyLabel(*winner, say), harmLabel(found.harm, say),
@@ -51,17 +51,18 @@ std::string remediesAnswer(const Remedies& found, const Language& say)
                                   harmText(*winner, found.harm, say)};
         return 2 * winner->impact.of(found.harm) > found.baseline.impact.of(found.harm)
             ? say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm a gain, but most of the "
-                  "harm remains.",
+                  "impact remains.",
                   figures)
             : say("With {a}: {b} down from {c} to {d}. Fresh seeds confirm that it helps.",
                   figures);
     }
     if (found.baseline.impact.of(found.harm) == 0) {
-        return say("The repeated run has no such harm, so no setting was tried.");
+        return say("The rerun shows no such impact, so no setting was tried.");
     }
-    return !found.ranked.empty() ? say("None of these is shown to help: the gains may be chance.")
-        : found.rejected.empty() ? say("None of these helps.")
-                                 : say("None of these helps without doing other harm.");
+    return !found.ranked.empty()
+        ? say("No setting is shown to help: the gains may be due to chance.")
+        : found.rejected.empty() ? say("None of these settings helps.")
+                                 : say("None of these settings helps without side effects.");
 }
 
 RemediesText::Row remedyRow(const Remedies& found, const Remedy& remedy, const Language& say)
@@ -73,9 +74,9 @@ RemediesText::Row remedyRow(const Remedies& found, const Remedy& remedy, const L
     for (const auto column : explain::incidents::allColumns) {
         if (column != Column::Successes
             && remedy.impact.of(column) > found.baseline.impact.of(column)) {
-            worse.push_back(say("{a} {b} instead of {c}",
-                                {harmLabel(column, say), harmText(remedy, column, say),
-                                 harmText(found.baseline, column, say)}));
+            worse.push_back(say("{a} up from {b} to {c}",
+                                {harmLabel(column, say), harmText(found.baseline, column, say),
+                                 harmText(remedy, column, say)}));
         }
     }
     row.caveat = worse.empty() ? "" : say("But in this run: {a}.", {listText(worse, say)});
@@ -100,14 +101,14 @@ std::vector<std::string> remediesRemarks(const Remedies& found, const Language& 
     using Drawback = Remedy::Drawback;
     std::vector<std::string> remarks;
     for (const auto& [drawback, reason] :
-         {std::pair(Drawback::BrokenChecks, say("Ruled out for breaking a check")),
+         {std::pair(Drawback::BrokenChecks, say("Ruled out for violating an invariant")),
           std::pair(Drawback::LostWrites, say("Ruled out for losing writes")),
           std::pair(Drawback::StaleReads, say("Ruled out for stale reads")),
           std::pair(Drawback::Unserved, say("Ruled out for serving fewer requests"))}) {
         std::vector<std::string> labels;
         for (const auto& each : found.rejected) {
             if (each.drawback == drawback) {
-                labels.push_back(variableLabel(each.variable, say) + " "
+                labels.push_back(variableLabel(each.variable, say) + " = "
                                  + valueText(each.value, say));
             }
         }
@@ -140,8 +141,8 @@ std::vector<std::string> remediesRemarks(const Remedies& found, const Language& 
     if (found.isShortened) {
         remarks.push_back(say("The incident is long, so only its beginning is measured."));
     }
-    remarks.push_back(
-        say("Each fault keeps its time. It hits the same node, or one with the same role."));
+    remarks.push_back(say(
+        "Each fault occurs at its original time, on the same node or on one with the same role."));
     return remarks;
 }
 

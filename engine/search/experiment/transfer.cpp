@@ -519,7 +519,7 @@ Result<Design> designOfFork(const std::string& scenario, const session::WhatIf& 
     auto past = PastRun::of(scenario, progress);
     const EventId omitted(whatIf.fork.value + 1);
     if (!past || omitted > past->end().last()) {
-        return past ? fail("the run no longer has this act") : past.error();
+        return past ? fail("the run no longer has this action") : past.error();
     }
     const auto forkAt = past->timeOf(omitted);
     Design design{.cluster = past->end().plan().scenario.cluster,
@@ -582,7 +582,7 @@ Result<Design> readDesign(const std::string& text, const std::string& file,
         return design;
     }
     if (std::ranges::any_of(lines, [](const RunLine& each) { return each.only.has_value(); })) {
-        return Error{"other runs have other events: expected a time, as in: at 2s", file,
+        return Error{"event numbers differ between runs: expected a time, as in: at 2s", file,
                      click->line.place.line, 1};
     }
     const auto transferred = designOfRun(text, progress);

@@ -20,7 +20,7 @@ Result<void> spellOutRanges(Variation& variation, const std::function<bool(std::
             continue;
         }
         if (*first > *last || *last - *first >= mostCases) {
-            return fail(fmt::format("expected a rising range of at most {} numbers, found '{}'",
+            return fail(fmt::format("expected an ascending range of at most {} numbers, found '{}'",
                                     mostCases, value));
         }
         for (std::uint64_t number = *first; number <= *last; ++number) {

@@ -20,11 +20,11 @@ const std::vector<node::VariableCard>& commonVariables()
 {
     static const std::vector<node::VariableCard> cards{
         {"geography", "regions", "p90"},
-        {"latency", "network delay", "p50"},
-        {"loss", "lost messages", "p99"},
-        {"sync", "disk delay", "p50"},
+        {"latency", "network latency", "p50"},
+        {"loss", "packet loss", "p99"},
+        {"sync", "disk latency", "p50"},
         {"load.rate", "requests per second", "p99"},
-        {"clientTimeout", "client's time-out", "unavailable"},
+        {"clientTimeout", "client timeout", "unavailable"},
     };
     return cards;
 }

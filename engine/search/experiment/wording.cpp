@@ -97,7 +97,7 @@ public:
             addVerdict(*m_outcome.best, told);
         } else if (m_outcome.isJudged) {
             told.result = m_outcome.broken > 0
-                ? m_say("No value that could be measured keeps all checks.")
+                ? m_say("Every value that could be measured violates an invariant.")
                 : m_say("Too few runs could be measured for a result.");
         }
         std::ranges::move(remarksBesideVerdict(m_study, m_say), std::back_inserter(told.remarks));
@@ -150,15 +150,15 @@ private:
         if (!m_outcome.firstBroken) {
             return m_outcome.done == 0 || m_experiment.cluster->about.card.invariants.empty() ? ""
                 : m_outcome.done == 1
-                ? m_say("No check is broken in this run.")
-                : m_say("No check is broken in {a} runs.", {grouped(m_outcome.done)});
+                ? m_say("No invariant is violated in this run.")
+                : m_say("No invariant is violated in {a} runs.", {grouped(m_outcome.done)});
         }
         const auto run = *m_outcome.firstBroken;
-        return m_say("A check is broken in {a} of {b} runs, first “{c}” with {d} and seed {e}.",
-                     {grouped(m_outcome.broken), grouped(m_outcome.done),
-                      m_say(m_study.samples[run].trouble->broken),
-                      name(run % m_outcome.cases.size()),
-                      std::to_string(m_experiment.seedOf(run))});
+        return m_say(
+            "An invariant is violated in {a} of {b} runs, first “{c}” with {d} and seed {e}.",
+            {grouped(m_outcome.broken), grouped(m_outcome.done),
+             m_say(m_study.samples[run].trouble->broken), name(run % m_outcome.cases.size()),
+             std::to_string(m_experiment.seedOf(run))});
     }
 
     /// For an experiment on one act; otherwise empty.
@@ -426,7 +426,7 @@ private:
         return seen.size() < 2
             ? text
             : m_say(
-                "{a} Time-outs do not follow the distances: they stay those for {b}.",
+                "{a} Timeouts do not scale with distance: they keep their values for {b}.",
                 {text,
                  valueText(sim::settingText(m_experiment.cluster->settings, "geography"), m_say)});
     }
@@ -443,14 +443,14 @@ private:
             return formOf<faults::actions::Link>(each.line) != nullptr
                 || formOf<faults::actions::SetDisk>(each.line) != nullptr;
         });
-        auto text = withDistances(m_say(
-            "Simulated: network delay {a}, loss {b}, bandwidth {c}, regions: {d}, disk delay {e}.",
-            {setting("latency"), setting("loss"), setting("bandwidth"), setting("geography"),
-             setting("sync")}));
+        auto text = withDistances(m_say("Simulated: network latency {a}, loss {b}, bandwidth {c}, "
+                                        "regions: {d}, disk latency {e}.",
+                                        {setting("latency"), setting("loss"), setting("bandwidth"),
+                                         setting("geography"), setting("sync")}));
         if (std::ranges::any_of(m_experiment.cases, [](const auto& each) {
                 return each.plan && each.plan->settings.hasLimits();
             })) {
-            text = m_say("{a} Each node: processor time for a step {b}, bandwidth {c}.",
+            text = m_say("{a} Each node: CPU time per step {b}, bandwidth {c}.",
                          {text, setting("cpuTime"), setting("nodeBandwidth")});
         }
         return changes ? m_say("{a} The scenario changes links or disks later.", {text}) : text;
@@ -470,7 +470,7 @@ private:
         }
         return own.isWinner            ? m_say("ahead")
             : isTradeOff(place)        ? m_say("usually behind")
-            : !own.isWorse             ? m_say("not told apart")
+            : !own.isWorse             ? m_say("inconclusive")
             : m_experiment.takesMean() ? m_say("behind")
                                        : m_say("behind by {a}", {gain(own.againstBest)});
     }
@@ -479,10 +479,10 @@ private:
     [[nodiscard]] std::vector<std::vector<std::string>> table() const
     {
         std::vector<std::vector<std::string>> rows{
-            {m_say("value"), m_say("runs"), m_say("broken"),
+            {m_say("value"), m_say("runs"), m_say("violated"),
              m_experiment.takesMean() ? m_say("mean") : m_say("median"), m_say("95 % interval"),
              m_say("published"), m_say("9 of 10 runs"), m_say("worst"), m_say("never"),
-             m_say("apart"), m_say("verdict")}};
+             m_say("excluded"), m_say("verdict")}};
         const auto some = [](std::size_t count) { return count > 0 ? grouped(count) : ""; };
         for (std::size_t i = 0; i < m_outcome.cases.size(); ++i) {
             const auto& own = m_outcome.cases[i];
@@ -603,13 +603,13 @@ std::string runText(const Study& study, std::size_t run, const Language& say)
     const auto& experiment = study.experiment;
     const auto& sample = study.samples[run];
     auto text = sample.isMeasured() ? figureText(sample.figure, experiment.measure.unit, say)
-                                    : say("apart");
+                                    : say("excluded");
     if (sample.figure == never && experiment.measure.needs != MeasureCard::Needs::Query) {
         text = say("too many requests are never served");
     }
     text = say("{a}: {b}", {say(experiment.measure.words), text});
     if (sample.isBroken()) {
-        text = say("{a}, and “{b}” is broken", {text, say(sample.trouble->broken)});
+        text = say("{a}, and “{b}” is violated", {text, say(sample.trouble->broken)});
     }
     return say("Seed {a} with {b} · {c}",
                {std::to_string(experiment.seedOf(run)),

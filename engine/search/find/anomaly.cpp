@@ -14,7 +14,7 @@ Result<void> checkJudgeable(Anomaly anomaly, const scenario::parser::Plan& plan)
     }
     if (anomaly != Anomaly::None && !analysis::history::hasHistory(plan.about)) {
         return fail("the requests of " + plan.about.card.id
-                    + " are not about keys and values, so its runs have no history to judge");
+                    + " are not about keys and values, so its runs have no history to check");
     }
     return {};
 }

@@ -182,16 +182,16 @@ std::string narrated(const Draft& draft, const Symptom& breach, bool explained)
     if (breach.isInvariant) {
         const auto& cards = plan->protocol->card().invariants;
         const auto card = std::ranges::find(cards, breach.what, &node::InvariantCard::name);
-        text = fmt::format("# How this breaks: {}\n", breach.what);
-        text += card != cards.end() ? "# The check: " + card->text + "\n" : "";
+        text = fmt::format("# Invariant violated: {}\n", breach.what);
+        text += card != cards.end() ? "# The invariant: " + card->text + "\n" : "";
         text += "# What happens: " + breach.how + "\n";
     } else {
-        text = "# How it comes to this\n# This line fails: " + breach.what + "\n";
+        text = "# Failed expectation\n# This line fails: " + breach.what + "\n";
         text += breach.anomaly() != Anomaly::None ? "# What happens: " + breach.how + "\n" : "";
     }
     if (!explained) {
-        text += "# It fails without the acts too, and without any one act or setting.\n"
-                "# So no cause is known, and nothing was left out.\n";
+        text += "# The run also fails without its actions, and without any single action or "
+                "setting.\n# So no cause is known, and nothing was left out.\n";
     }
     text += toText(draft.cluster) + "\n";
     for (std::size_t i = 0; i < draft.lines.size(); ++i) {
@@ -201,7 +201,7 @@ std::string narrated(const Draft& draft, const Symptom& breach, bool explained)
             sentence = faults::actions::narrationOf(*act, after[i]);
         } else if (std::holds_alternative<scenario::parser::Stop>(line.statement)
                    && breach.isInvariant) {
-            sentence = fmt::format("This breaks {}: {}.", breach.what, breach.how);
+            sentence = fmt::format("This violates {}: {}.", breach.what, breach.how);
         }
         if (!sentence.empty()) {
             // At the time of the act, so that nothing is told before it happens.

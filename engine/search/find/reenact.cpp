@@ -231,7 +231,7 @@ std::optional<Lesson> searchNear(Draft draft, const Symptom& breach, const Progr
 Result<Lesson> reenact(const trace::TracePtr& trace, EventId last, const Progress& work)
 {
     if (node::findProtocol(trace->about().card.id) == nullptr) {
-        return fail(fmt::format("the run is one of '{}', which this build cannot simulate",
+        return fail(fmt::format("the run uses the protocol '{}', which this build cannot simulate",
                                 trace->about().card.id));
     }
     const auto failure = failureOf(trace, last, work);
@@ -252,11 +252,12 @@ Result<Lesson> reenact(const trace::TracePtr& trace, EventId last, const Progres
     if (auto lesson = searches ? searchNear(draft, breach, work) : std::nullopt) {
         return std::move(*lesson);
     }
-    return fail(work.cancelled()
-                    ? cancelledText
-                    : fmt::format("no simulation of the run's faults and requests fails as it "
-                                  "does ({})",
-                                  breach.what));
+    return fail(
+        work.cancelled()
+            ? cancelledText
+            : fmt::format(
+                "no simulation of the run's faults and requests reproduces its failure ({})",
+                breach.what));
 }
 
 } // namespace lightcone::search::find

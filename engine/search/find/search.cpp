@@ -1,5 +1,6 @@
 #include "engine/search/find/search.h"
 
+#include "engine/language/plural.h"
 #include "engine/search/find/needs.h"
 #include "engine/search/find/random/walk.h"
 #include "engine/search/find/shrink.h"
@@ -155,11 +156,12 @@ public:
                 takeRuns(walk(round++));
             }
             m_work.report(share());
-            m_work.describe(fmt::format("{} steps, {} states, {} found", m_findings.steps, states(),
-                                        m_findings.list.size()));
+            m_work.describe(
+                fmt::format("{}, {}, {} found", language::counted(m_findings.steps, "step"),
+                            language::counted(states(), "state"), m_findings.list.size()));
         }
         if (!m_problem.empty()) {
-            return fail("the question cannot be judged: " + m_problem);
+            return fail("the query cannot be evaluated: " + m_problem);
         }
         m_findings.states = states();
         return std::move(m_findings);

@@ -147,7 +147,7 @@ private:
         m_blocks.push_back(std::move(samples));
         m_blocks.push_back(
             {"field",
-             m_page.own("A line, such as: {}", {"isolate " + m_about.members.front().name}),
+             m_page.own("An action, such as: {}", {"isolate " + m_about.members.front().name}),
              "act"});
     }
 
@@ -241,9 +241,9 @@ private:
         m_blocks.push_back({"button", m_page.own("From the start"), "restart"});
         if (m_page.isLesson()) {
             m_blocks.push_back({.kind = "list",
-                                .text = m_page.own("Forget my work…"),
+                                .text = m_page.own("Reset my progress…"),
                                 .input = "forget",
-                                .options = {{"all", m_page.own("Forget my answers and tasks")}}});
+                                .options = {{"all", m_page.own("Delete my answers and tasks")}}});
         } else {
             m_blocks.push_back({"heading", m_page.own("Start with other settings")});
             m_blocks.push_back({.kind = "field",
@@ -386,7 +386,7 @@ void PageState::chooseTable(const session::Branch& shown, bool isWanted)
         measured = {shown.trace, *incident};
         const auto source = session::Resumable::behind(shown.states.get());
         costs.emplace(session::RunSoFar::of(shown),
-                      source ? Result<session::Resumable>(*source) : fail("it is no simulation"),
+                      source ? Result<session::Resumable>(*source) : fail("it is not a simulation"),
                       *incident);
     }
 }

@@ -74,8 +74,8 @@ void addMistakes(Blocks& blocks, const PageState& page)
     for (const auto i : suggested) {
         blocks.push_back({"button",
                           suggested.size() == 1
-                              ? page.own("Break it")
-                              : page.own("Break it: {}", {page.wording.told(known[i].text)}),
+                              ? page.own("Inject the bug")
+                              : page.own("Inject a bug: {}", {page.wording.told(known[i].text)}),
                           fmt::format("mistake {}", i), page.mistake == i});
     }
 }
@@ -186,8 +186,7 @@ Blocks footerOf(const PageState& page)
                                     : Block{"main", page.own("Play freely"), "free"});
         return keys;
     }
-    keys.push_back(
-        {"key", "▷", "automatic", machine.isAutomatic(), true, page.own("Play by itself")});
+    keys.push_back({"key", "▷", "automatic", machine.isAutomatic(), true, page.own("Autoplay")});
     keys.push_back({"main",
                     phase == Phase::Asking ? page.own("Choose an answer") : page.own("Continue"),
                     "next",

@@ -19,7 +19,7 @@ using Picture = LiveStage::Picture;
 
 constexpr std::array allPictures{Picture::Nodes, Picture::Board, Picture::Timeline,
                                  Picture::Gauges};
-constexpr std::array namesOfPictures{"Nodes", "Data", "Messages", "Figures"};
+constexpr std::array namesOfPictures{"Nodes", "Data", "Messages", "Metrics"};
 
 constexpr Duration fallTime = milliseconds(700);
 constexpr Duration glideTime = milliseconds(250);

@@ -32,7 +32,7 @@ Progress cancelledAfter(Duration time)
 
 std::string tookTooLong()
 {
-    return fmt::format("This run takes more than {}, which is the limit of a page.",
+    return fmt::format("This run takes more than {}, which is the limit for a web page.",
                        trace::durationText(longestWork, trace::Precision::Seconds));
 }
 
@@ -287,8 +287,8 @@ bool PageSession::isFull()
     if (branch().trace->size() < mostPageEvents) {
         return false;
     }
-    m_problem = fmt::format("This run has reached {} events, which is the limit of a page. Save "
-                            "it, and go on in Lightcone.",
+    m_problem = fmt::format("This run has reached {} events, which is the limit for a web page. "
+                            "Save it, and continue in Lightcone.",
                             render::grouped(mostPageEvents));
     return true;
 }

@@ -203,7 +203,7 @@ void Player::Page::resume(const std::string& work, std::string_view attempt)
         }
     } else if (!work.empty()) {
         resume(work != m_work ? m_work : std::string());
-        notice = own("The earlier work cannot be used: {}", {begun.error().text()});
+        notice = own("Your saved progress cannot be loaded: {}", {begun.error().text()});
     }
 }
 
@@ -451,7 +451,7 @@ void Player::Page::save()
     session->pause();
     const auto text = session->view().asSession(session->cursor().event).value();
     if (text.size() > session::mostScenarioBytes) {
-        notice = own("This session is larger than 1 MiB, which is the limit of a file.");
+        notice = own("This session exceeds the file size limit of 1 MiB.");
         return;
     }
     // Free play, or an attempt at another task, may have solved a task too.
@@ -473,7 +473,7 @@ bool Player::Page::takeForKeeping(std::string_view verb, const Arguments& argume
     } else if (verb == "copied") {
         notice = arguments.number(0) == 1 ? own("The link is copied.")
             : arguments.text.size() > 2   ? std::string(arguments.text.substr(2))
-                                          : own("The address bar has the link.");
+                                          : own("Copy the link from the address bar.");
     } else if (verb == "save") {
         save();
     } else if (verb == "link" || verb == "open") {

@@ -105,13 +105,13 @@ std::vector<std::string> modules::missing()
 
 Error modules::notBuilt(std::string_view name)
 {
-    return fail("a page has no module " + std::string(name));
+    return fail("a web page cannot load the module " + std::string(name));
 }
 
 Result<void> trace::formats::saveLightcone(const std::string&, const Trace&, EventId,
                                            const SaveOptions&)
 {
-    return fail("a page cannot write a recording");
+    return fail("a web page cannot write a trace file");
 }
 
 std::optional<std::uint64_t> session::memoryLeft(const std::filesystem::path&)

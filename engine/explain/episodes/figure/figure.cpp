@@ -110,7 +110,7 @@ Figure figureOf(const Episode& episode, const Finder& finder, const trace::Trace
     }
     if (witness) {
         addFaultsOfProtocol(figure.strand, *witness, trace, words);
-        figure.key = render::fill(words.said("Of the requests, only {} is drawn."),
+        figure.key = render::fill(words.said("Only request {} is drawn."),
                                   {analysis::requests::nameOf(witness->request.id, about)});
     }
     return withKeyOfGuesses(std::move(figure), words);

@@ -66,10 +66,10 @@ Result<RequestStory> requestStoryOf(const trace::TracePtr& trace, std::string_vi
     }
     const auto slowest = finder.requestStory({.to = Instant::max()}, now);
     return Error{
-        slowest ? fmt::format("the run has no request '{}': expected a name such as {}, its "
-                              "slowest",
-                              name, analysis::requests::nameOf(slowest->request.id, trace->about()))
-                : "the run shows no requests"};
+        slowest ? fmt::format(
+            "the run has no request '{}': expected a name such as {} (the slowest request)", name,
+            analysis::requests::nameOf(slowest->request.id, trace->about()))
+                : "the trace contains no requests"};
 }
 
 } // namespace lightcone::explain::episodes

@@ -54,7 +54,7 @@ std::string Narrator::clause(const analysis::requests::Wait& wait) const
     }
     return peers.empty()
         ? ""
-        : say(wait.kind == node::MarkKind::Misses ? "{node} waited to hear from {peers}"
+        : say(wait.kind == node::MarkKind::Misses ? "{node} waited for a message from {peers}"
                                                   : "{node} waited for {peers}",
               places);
 }
@@ -87,7 +87,7 @@ std::string Narrator::clauseOfLinks(std::span<const Obstacle> all) const
         return say("messages {where} did not arrive", places);
     }
     return say(first.kind == Obstacle::Kind::Lost           ? "messages {where} were lost"
-                   : first.kind == Obstacle::Kind::Late     ? "messages {where} were late"
+                   : first.kind == Obstacle::Kind::Late     ? "messages {where} were delayed"
                    : senders.size() + receivers.size() == 2 ? "the link {where} was cut"
                                                             : "links {where} were cut",
                places);
@@ -101,13 +101,13 @@ std::string Narrator::clause(std::span<const Obstacle> obstacles) const
          {"{who} was paused", "{who} were paused"},
          {"{who} had lost its disk", "{who} had lost their disks"},
          {"the disk of {who} was slow", "the disks of {who} were slow"},
-         {"the clock of {who} was wrong", "the clocks of {who} were wrong"},
+         {"the clock of {who} was skewed", "the clocks of {who} were skewed"},
          {"an operator had intervened at {who}", "an operator had intervened at {who}"},
          {"a connection of {who} was closed", "connections of {who} were closed"},
          {},
          {},
          {},
-         {"the processor of {who} was slow", "the processors of {who} were slow"},
+         {"the CPU of {who} was slow", "the CPUs of {who} were slow"},
          {"the queue of {who} was full", "the queues of {who} were full"}}};
     std::map<Obstacle::Kind, std::vector<Obstacle>> byKind;
     for (auto each : obstacles) {
@@ -164,11 +164,11 @@ std::string Narrator::clause(const analysis::requests::Cause& cause) const
     const auto aside =
         std::stable_partition(obstacles.begin(), obstacles.end(), std::not_fn(&Obstacle::isAside));
     extend(why, "{one}, and {other}", clause(std::span<const Obstacle>(obstacles.begin(), aside)));
-    extend(why, "{one}; besides, {other}",
+    extend(why, "{one}; in addition, {other}",
            clause(std::span<const Obstacle>(aside, obstacles.end())));
     if (!beliefs.empty() && !text.empty()) {
         extend(text, "{one}, while {other}", beliefs);
-        extend(text, "{one}. It came to that because {other}", why);
+        extend(text, "{one}. This happened because {other}", why);
         return text;
     }
     text += beliefs;
@@ -206,11 +206,10 @@ std::string Narrator::spent() const
     std::vector<std::string> shares;
     shares.reserve(all.size());
     for (const auto& [node, length] : all) {
-        shares.push_back(say(node ? "{who} ({time})" : "travel ({time})",
+        shares.push_back(say(node ? "{who} ({time})" : "network ({time})",
                              {{"who", m_about.nameOf(node)}, {"time", time(length)}}));
     }
-    return say(m_episode.count == 1 ? "Its time went to {list}."
-                                    : "In all, their time went to {list}.",
+    return say(m_episode.count == 1 ? "Time spent: {list}." : "Total time spent: {list}.",
                {{"list", listed(shares)}});
 }
 

@@ -2,6 +2,7 @@
 
 #include "engine/explain/episodes/card_rows.h"
 #include "engine/explain/episodes/wording/narrator.h"
+#include "engine/language/plural.h"
 #include "engine/trace/capabilities.h"
 
 namespace lightcone::explain::episodes {
@@ -15,10 +16,12 @@ Wording Narrator::start() const
         return {say("{node} is elected"), {}, Tone::Strong};
     }
     if (!m_episode.nodes.empty()) {
-        return {say(isOne() ? "{node} leads at first" : "{node} lead at first"), {}, Tone::Strong};
+        return {say(isOne() ? "{node} is the initial leader" : "{node} are the initial leaders"),
+                {},
+                Tone::Strong};
     }
-    return {say(source.readsLines           ? "The record begins"
-                    : !source.seesStart     ? "The watch begins"
+    return {say(source.readsLines           ? "The trace begins"
+                    : !source.seesStart     ? "Monitoring begins"
                     : m_episode.amount == 1 ? "The node starts"
                                             : "{amount} nodes start")};
 }
@@ -31,7 +34,7 @@ std::string Narrator::because() const
     const auto* why = cause.kind == Why::Down ? "{who} had gone down"
         : cause.kind == Why::Paused           ? "{who} was paused"
         : cause.kind == Why::Cut              ? "the link was cut"
-        : cause.kind == Why::Late             ? "its messages were late"
+        : cause.kind == Why::Late             ? "its messages were delayed"
         : cause.kind == Why::Lost             ? "messages were lost"
                                               : nullptr;
     Places places{{"who", m_about.nameOf(cause.node)}};
@@ -41,7 +44,7 @@ std::string Narrator::because() const
                   {"sender", m_about.nameOf(cause.sender)},
                   {"time", time(cause.to - cause.from)}};
         const auto line =
-            say("{receiver} heard nothing from {sender} for {time}, because {why}.", places);
+            say("{receiver} received nothing from {sender} for {time}, because {why}.", places);
         return m_episode.count > 1 && m_episode.kind == Kind::Election && !is(Type::Unwon)
             ? say("The first time: {sentence}", {{"sentence", line}})
             : line;
@@ -50,11 +53,11 @@ std::string Narrator::because() const
     case Why::SteppedDown:
         return say("{who} had stepped down.", places);
     case Why::HandOver:
-        return say("{who} handed over.", places);
+        return say("{who} transferred leadership.", places);
     case Why::Request:
         return say("A client asked {who} to campaign.", places);
     case Why::Timer:
-        return say("The timer of {who} was fired by hand.", places);
+        return say("The timer of {who} was fired manually.", places);
     default:
         return {};
     }
@@ -64,8 +67,8 @@ std::string Narrator::winTitle(bool isNested) const
 {
     const bool hasEpoch = m_episode.epoch != 0;
     if (m_episode.count > 1) {
-        return say(hasDuration() ? "{count} changes of the leader in {duration}"
-                                 : "{count} changes of the leader");
+        return say(hasDuration() ? "{count} leader changes in {duration}"
+                                 : "{count} leader changes");
     }
     if (!isNested) {
         return say(is(Type::Failover) ? "{node} takes over" : "{node} is elected");
@@ -92,7 +95,7 @@ Wording Narrator::election(bool isNested) const
         // Only a source that sees timers sees a repeated pre-vote.
         const auto source = trace::capabilitiesOf(m_about);
         const bool isCounted = episode.amount > 1 && source.seesEachState && source.seesCauses;
-        wording.title = say(isCounted && episode.isBound ? "{node} lost {amount} campaigns"
+        wording.title = say(isCounted && episode.isBound ? "{node} lost {amount} elections"
                                 : isCounted && hasDuration()
                                 ? "{node} campaigned {amount} times in {duration}, and never won"
                                 : episode.open && hasDuration()
@@ -103,11 +106,11 @@ Wording Narrator::election(bool isNested) const
         if (episode.count > 1) {
             wording.lines.push_back(say("The winners: {node}."));
         } else if (!isNested && episode.former && episode.nodes != std::vector{episode.former}) {
-            wording.lines.push_back(say(episode.epoch != 0
-                                            ? "It leads in {epoch}. {former} led before."
-                                            : "{former} led before."));
+            wording.lines.push_back(say(
+                episode.epoch != 0 ? "{node} leads in {epoch}. The previous leader was {former}."
+                                   : "The previous leader was {former}."));
         } else if (!isNested && episode.epoch != 0) {
-            wording.lines.push_back(say("It leads in {epoch}."));
+            wording.lines.push_back(say("{node} leads in {epoch}."));
         }
     }
     return wording;
@@ -118,17 +121,14 @@ Wording Narrator::outage() const
     using Why = Trigger::Kind;
     const auto& episode = m_episode;
     const bool hasAnswers = episode.amount > 0; // refusals
-    const auto* pattern = episode.count > 1
-        ? (hasAnswers ? "No request succeeded for a total of {time}, in {count} stretches"
-                      : "No answers for a total of {time}, in {count} stretches")
-        : episode.open
-        ? (hasAnswers ? "No request has succeeded for {time}" : "No answers for {time} so far")
-        : (hasAnswers ? "No request succeeded for {time}" : "No answers for {time}");
+    const auto* pattern = episode.count > 1 ? "Outage of {time} in total, in {count} intervals"
+        : episode.open                      ? "Outage of {time} so far"
+                                            : "Outage of {time}";
     if (!hasAnswers && !trace::capabilitiesOf(m_about).seesStart) {
         pattern = episode.count > 1
-            ? "No answers were seen for a total of {time}, in {count} stretches"
-            : episode.open ? "No answers were seen for {time} so far"
-                           : "No answers were seen for {time}";
+            ? "No responses were seen for a total of {time}, in {count} intervals"
+            : episode.open ? "No responses were seen for {time} so far"
+                           : "No responses were seen for {time}";
     }
     Wording wording{say(pattern, {{"time", time(episode.cost.unserved)}}), {}, Tone::Bad};
     const auto why = episode.trigger.kind;
@@ -138,7 +138,7 @@ Wording Narrator::outage() const
                 {{"what", wording.title},
                  {"why",
                   say(why == Why::NoQuorum ? "too few nodes were up and connected for a quorum"
-                                           : "nobody led")}});
+                                           : "there was no leader")}});
     }
     return wording;
 }
@@ -150,26 +150,25 @@ Wording Narrator::requests() const
     const Places times{{"time", time(episode.cost.latency)},
                        {"failure", m_words.said(episode.label)}};
     const auto* pattern = is(Type::Stale)
-        ? (isSingle ? "A client read an old value from {node}"
-                    : "{count} reads from {node} returned an old value")
+        ? (isSingle ? "A client read a stale value from {node}"
+                    : "{count} reads from {node} returned a stale value")
         : is(Type::Failed)
         ? (isSingle ? "A request was {failure}" : "{count} requests were {failure}")
         : is(Type::Slow)
         ? (isSingle ? "A request took {time}" : "{count} requests were slow, up to {time}")
         : is(Type::Refused) ? (isSingle ? "A request was refused" : "{count} requests were refused")
-        : is(Type::Unanswered)
-        ? (isSingle ? "A request got no answer" : "{count} requests got no answer")
+        : is(Type::Unanswered) ? (isSingle ? "A request timed out" : "{count} requests timed out")
         : is(Type::Hanging)
         ? (episode.amount == 1 ? "A request has waited for {duration}"
-                               : "{amount} requests still wait, one for {duration}")
-        : is(Type::Overload)  ? "Requests come faster than answers"
-        : episode.amount == 1 ? "A request waited in line for {time}"
-                              : "Up to {amount} requests waited in line, one for {time}";
+                               : "{amount} requests are pending, the oldest for {duration}")
+        : is(Type::Overload)  ? "Requests arrive faster than they are served"
+        : episode.amount == 1 ? "A request was queued for {time}"
+                              : "Up to {amount} requests were queued, for up to {time}";
     Wording wording{say(pattern, times), {}, Tone::Bad};
     if (is(Type::Overload)) {
         wording.lines.push_back(say(episode.amount == 1
-                                        ? "A request waited in line for {time}"
-                                        : "Up to {amount} requests waited in line, one for {time}",
+                                        ? "A request was queued for {time}"
+                                        : "Up to {amount} requests were queued, for up to {time}",
                                     times));
         wording.lines.back() = sentence(wording.lines.back());
     } else if (is(Type::Refused) && !episode.text.empty()) {
@@ -183,13 +182,12 @@ Wording Narrator::replica(bool isNested) const
 {
     const auto& episode = m_episode;
     const auto amount = episode.amount;
-    const auto entries = say(amount == 1 ? "1 entry" : "{amount} entries");
+    const auto entries = say(language::plural(amount, "1 entry", "{amount} entries"));
     // Of several nodes, the number is that of the one that lacked most.
     const Places places{
-        {"entries",
-         episode.isBound ? say("as many as {entries}", {{"entries", entries}}) : entries}};
+        {"entries", episode.isBound ? say("up to {entries}", {{"entries", entries}}) : entries}};
     if (is(Type::Divergence)) {
-        const auto* pattern = episode.open ? "The new leader lacks {entries} of {node}"
+        const auto* pattern = episode.open ? "The new leader is missing {entries} from {node}"
                                            : "The new leader replaced {entries} on {node}";
         return {say(pattern, places), {}, Tone::Busy};
     }
@@ -224,12 +222,12 @@ Wording Narrator::lostWrite() const
     Wording wording{say(m_episode.text.empty() ? "Acknowledged writes are lost"
                             : m_episode.amount == 1
                             ? "An acknowledged write is lost: {text}"
-                            : "{amount} acknowledged writes are lost, the first is {text}",
+                            : "{amount} acknowledged writes are lost, starting with {text}",
                         first),
                     {},
                     Tone::Bad};
     if ((m_episode.text.empty() || m_episode.reasons.empty()) && !valueOf("remark").empty()) {
-        wording.lines.push_back(sentence(say("The check says: {remark}")));
+        wording.lines.push_back(sentence(say("The check reports: {remark}")));
     }
     return wording;
 }
@@ -239,26 +237,26 @@ Wording Narrator::ofProtocol() const
     const auto& episode = m_episode;
     const auto* row = rowNamed(m_about, episode.name());
     if (row == nullptr && is(Type::SilentAddress)) {
-        return {say("No member answers at {address}"),
+        return {say("No member responds at {address}"),
                 {sentence(say("The reason: {text}"))},
                 Tone::Bad};
     }
     if (is(Type::MissedWrite)) {
         return {say(episode.count == 1 ? "A read from {node} missed an acknowledged write"
                                        : "{count} reads from {node} missed an acknowledged write"),
-                {say("That is a stale read, unless the key was written again while a node was not "
-                     "seen.")},
+                {say("This is a stale read, unless the key was overwritten while a node was not "
+                     "observed.")},
                 Tone::Busy};
     }
     if (is(Type::Silence)) {
-        return {say("The explorer loses contact with {node}"), {sentence(say("{text}"))}};
+        return {say("Lightcone loses contact with {node}"), {sentence(say("{text}"))}};
     }
     if (is(Type::HeardLate)) {
-        return {say("The explorer had no contact with {node} for {duration}"),
-                {say("Contact is back, and that time is filled in.")}};
+        return {say("Lightcone had no contact with {node} for {duration}"),
+                {say("Contact is restored, and the gap in the trace is filled in.")}};
     }
     if (row == nullptr && is(Type::Unasked)) {
-        return {say(isOne() ? "{node} is not asked" : "{node} are not asked")};
+        return {say(isOne() ? "{node} is not polled" : "{node} are not polled")};
     }
     if (row == nullptr) {
         return {m_words.named(episode.name())};
@@ -276,7 +274,8 @@ Wording Narrator::ofProtocol() const
             say(isMany ? "The first reason: {text}" : "The reason: {text}", {{"text", line}})));
     }
     if (!episode.keys.empty() && !meaningOf(*row, "locks").empty()) {
-        wording.lines.push_back(say("That kept {keys} locked.", {{"keys", listed(episode.keys)}}));
+        wording.lines.push_back(
+            say("Meanwhile, {keys} stayed locked.", {{"keys", listed(episode.keys)}}));
     }
     return wording;
 }

@@ -3,6 +3,7 @@
 #include "engine/explain/episodes/findings.h"
 #include "engine/explain/episodes/wording/narrator.h"
 #include "engine/faults/actions/verbs.h"
+#include "engine/language/plural.h"
 #include "engine/render/drawing/sentence.h"
 #include "engine/trace/capabilities.h"
 #include "engine/trace/silence.h"
@@ -26,7 +27,7 @@ Wording Narrator::fault() const
         return {say(is(Type::Crash)       ? "{actor} crashed the region {region}: {node}"
                         : is(Type::Pause) ? "{actor} paused the region {region}: {node}"
                         : valueOf("other").empty()
-                        ? "{actor} cut off the region {region}"
+                        ? "{actor} isolated the region {region}"
                         : "{actor} cut links between {region} and {other}"),
                 {},
                 describe::Tone::Bad};
@@ -40,18 +41,18 @@ Wording Narrator::fault() const
         wording.lines.push_back(is(Type::Silence) ? sentence(render::noteOf(
                                     m_about, isOne() ? m_episode.nodes.front() : NodeId{},
                                     m_episode.text, say("{text}")))
-                                                  : say("Its log says: {text}"));
+                                                  : say("From its log: {text}"));
     }
     if (!valueOf("within").empty()) {
-        wording.lines.push_back(say("That was at this time or up to {within} later."));
+        wording.lines.push_back(say("The actual time may be up to {within} later."));
     }
     if (is(Type::Stop) && !m_episode.text.empty() && !trace::capabilitiesOf(m_about).readsLines) {
         wording.lines.push_back(sentence(say("The reason: {text}")));
     }
     if (const auto& healed = m_episode.healed; !healed.empty()) {
         wording.lines.push_back(
-            say(healed.size() == 1 ? "That healed the link between {who}."
-                                   : "That healed {number} links that were cut.",
+            say(healed.size() == 1 ? "This also healed the link between {who}."
+                                   : "This also healed {number} cut links.",
                 {{"who", names(std::array{healed.front().first, healed.front().second})},
                  {"number", render::grouped(healed.size())}}));
     }
@@ -62,22 +63,22 @@ Wording Narrator::fault() const
 std::string Narrator::lifeTitle() const
 {
     if (is(Type::Silence) && valueOf("answered") == "never") {
-        return say(isOne() ? "{node} does not answer" : "{node} do not answer");
+        return say(isOne() ? "{node} does not respond" : "{node} do not respond");
     }
     if (is(Type::Silence) && !valueOf("measured").empty()) {
         return say(m_episode.count > 1
-                       ? "No message of the other nodes reached {node}"
-                       : "No message of the other nodes reached {node} for {duration}");
+                       ? "No message from the other nodes reached {node}"
+                       : "No message from the other nodes reached {node} for {duration}");
     }
     if (is(Type::Silence)) {
-        return say(isOne() ? "{node} stops answering" : "{node} stop answering");
+        return say(isOne() ? "{node} stops responding" : "{node} stop responding");
     }
     if (is(Type::DiskFull)) {
         return say("{node} stops: its disk is full");
     }
     if (is(Type::Pause) && !valueOf("measured").empty()) {
-        return say(m_episode.open || m_episode.count > 1 ? "{node} stood still"
-                                                         : "{node} stood still for {duration}");
+        return say(m_episode.open || m_episode.count > 1 ? "Process pause on {node}"
+                                                         : "Process pause of {duration} on {node}");
     }
     if (is(Type::Pause)) {
         return say(m_episode.isOfNemesis ? "The nemesis paused {node}"
@@ -97,7 +98,7 @@ Wording Narrator::cut() const
     const bool byHand = m_episode.act && !m_episode.isOfNemesis;
     if (is(Type::Partition)) {
         if (groups.size() == 2) {
-            return {say(byHand        ? "{actor} cut off {node}"
+            return {say(byHand        ? "{actor} isolated {node}"
                             : isOne() ? "{node} is cut off"
                                       : "{node} are cut off")};
         }
@@ -120,7 +121,7 @@ Wording Narrator::cut() const
             say(byHand ? "{actor} cut the link between {node}" : "The link between {node} is cut")};
     }
     return {say(byHand ? "{actor} cut {amount} links" : "{amount} links are cut"),
-            {say("They are between {node}.")}};
+            {say("The links are between {node}.")}};
 }
 
 std::string Narrator::ruleTitle() const
@@ -148,21 +149,21 @@ Wording Narrator::condition() const
     if (is(Type::Rule)) {
         Wording wording{ruleTitle()};
         if (valueOf("limit") != "0") {
-            wording.lines.push_back(say("It applies to at most {limit} of them."));
+            wording.lines.push_back(say("The rule applies to at most {limit} of these messages."));
         }
         if (valueOf("chance") != "1") {
-            wording.lines.push_back(say("It applies with a chance of {chance}."));
+            wording.lines.push_back(say("The rule applies with probability {chance}."));
         }
         return wording;
     }
     if (is(Type::Cpu)) {
-        return {say("{actor} slowed the processor of {node}: {text}", settings)};
+        return {say("{actor} slowed the CPU of {node}: {text}", settings)};
     }
     if (is(Type::Disk)) {
         return {say(valueOf("kind") == "full" ? "{actor} filled the disk of {node}"
                         : valueOf("kind") == "slow"
                         ? "{actor} slowed the disk of {node}: {text}"
-                        : "{actor} made the disk of {node} forget: {text}",
+                        : "{actor} made the disk of {node} lose writes in a crash: {text}",
                     settings)};
     }
     if (is(Type::Link) && m_episode.count > 1) {
@@ -192,30 +193,30 @@ Wording Narrator::recovery() const
                                     : "{node} were removed from the cluster")};
         if (valueOf("past") == "unknown") {
             wording.lines.push_back(
-                say("That may have been earlier: the removal itself was not seen."));
+                say("The removal itself was not observed, so it may have happened earlier."));
         }
         return wording;
     }
     const bool isWhole = m_episode.isWhole;
     const auto* pattern = is(Type::Restart) ? (isOne() ? "{node} is back" : "{node} are back")
-        : is(Type::Resume)                  ? (isOne() ? "{node} runs again" : "{node} run again")
-        : is(Type::Answer) ? (isOne() ? "{node} answers again" : "{node} answer again")
+        : is(Type::Resume)                  ? (isOne() ? "{node} resumes" : "{node} resume")
+        : is(Type::Answer) ? (isOne() ? "{node} responds again" : "{node} respond again")
         : is(Type::Join)   ? "{actor} started {node}"
         : is(Type::Heal) && isWhole
         ? (m_episode.act && !m_episode.isOfNemesis ? "{actor} healed all links"
-                                                   : "No link is cut any more")
+                                                   : "All links are healed")
         : is(Type::Heal) && m_episode.amount == 1 ? "The link between {node} is healed"
         : is(Type::Heal)                          ? "{amount} links are healed"
-        : is(Type::Link)                          ? "The link between {node} is as before"
-        : is(Type::Network)                       ? "The network is as before"
-        : is(Type::Clock)                         ? "The clock of {node} is right again"
-        : is(Type::Cpu)                           ? "The processor of {node} is as fast as before"
-        : is(Type::Disk)                          ? "The disk of {node} is well again"
+        : is(Type::Link)                          ? "The link between {node} is back to normal"
+        : is(Type::Network)                       ? "The network is back to normal"
+        : is(Type::Clock)                         ? "The clock of {node} is back to normal"
+        : is(Type::Cpu)                           ? "The CPU of {node} is back to normal"
+        : is(Type::Disk)                          ? "The disk of {node} is back to normal"
         : m_episode.amount == 1                   ? "A message rule ends"
                                                   : "{amount} message rules end";
     // A log can show a start without the end before it.
     const bool isBoot = is(Type::Restart) && trace::capabilitiesOf(m_about).readsLines;
-    Wording wording{say(isBoot ? "{node} started again" : pattern), {}, describe::Tone::Good};
+    Wording wording{say(isBoot ? "{node} restarted" : pattern), {}, describe::Tone::Good};
     if (valueOf("past") == "unknown") {
         wording.lines.push_back(say("What {node} did before is not recorded, so earlier outages "
                                     "and leaders may be missing."));
@@ -231,8 +232,11 @@ Wording Narrator::digest() const
         faults += each.kind == Kind::Fault ? each.count : 0;
         recoveries += each.kind == Kind::Recovery ? each.count : 0;
     }
-    Wording wording{say(hasDuration() ? "{count} earlier episodes, over {duration}"
-                                      : "{count} earlier episodes")};
+    Wording wording{say(
+        hasDuration()
+            ? language::plural(m_episode.count, "1 earlier episode, over {duration}",
+                               "{count} earlier episodes, over {duration}")
+            : language::plural(m_episode.count, "1 earlier episode", "{count} earlier episodes"))};
     if (faults + recoveries > 0) {
         wording.lines.push_back(say(
             "Faults: {faults}. Recoveries: {recoveries}.",

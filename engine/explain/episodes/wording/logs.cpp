@@ -23,7 +23,7 @@ std::string Narrator::loggedTitle() const
     case LoggedKind::Stop:
         return say("{node} was shut down");
     case LoggedKind::Crash:
-        return say("{node} died");
+        return say("{node} crashed");
     case LoggedKind::Added:
         return say("{node} was added to the cluster");
     case LoggedKind::Removed:
@@ -43,15 +43,15 @@ std::string Narrator::loggedReason() const
     const auto& logged = *m_episode.logged;
     // By LoggedReason.
     constexpr std::array<std::string_view, 17> patterns{
-        "No reason was found in the lines.",
-        "{witness} had just started, and knew no leader.",
+        "The logs show no reason.",
+        "{witness} had just started, and did not know of a leader.",
         "{who} was shut down.",
-        "{who} was shut down, and handed over.",
-        "{who} handed over.",
-        "Somebody asked for another leader.",
+        "{who} was shut down, and transferred leadership.",
+        "{who} transferred leadership.",
+        "A leader change was requested.",
         "{who} was removed from the cluster.",
-        "{who} died.",
-        "{who} started again, and no line says why it had ended.",
+        "{who} crashed.",
+        "{who} restarted, and the logs do not show why it had stopped.",
         "{who} lost its quorum, and stepped down.",
         "{who} could not keep its lock, and stepped down.",
         "{who} waited for a slow disk.",
@@ -59,17 +59,17 @@ std::string Narrator::loggedReason() const
         "{who} could not be reached by {witness}.",
         "The heartbeats of {who} stopped reaching {witness}.",
         "{who} was deposed by the higher term of {witness}, which had campaigned alone.",
-        "{who} gave up, and says why."};
+        "{who} stepped down, and logged the reason."};
     if (!logged.former && logged.reason == LoggedReason::HeartbeatsStopped) {
         return say(logged.unreached.empty() && logged.refusedConnections.empty()
-                       ? "{witness} heard no leader in time, and no line says why."
-                       : "{witness} heard no leader in time.",
+                       ? "{witness} timed out waiting for a leader, and the logs do not show why."
+                       : "{witness} timed out waiting for a leader.",
                    {{"witness", m_about.nameOf(logged.witness)}});
     }
     const auto term = epochText(logged.formerTerm.value_or(0));
-    const auto who = say(!logged.former          ? "The leader before"
+    const auto who = say(!logged.former          ? "The previous leader"
                              : logged.formerTerm ? "{former}, the leader of {term},"
-                                                 : "{former}, the leader before,",
+                                                 : "{former}, the previous leader,",
                          {{"term", term}});
     return say(patterns.at(static_cast<std::size_t>(logged.reason)),
                {{"who", who}, {"witness", m_about.nameOf(logged.witness)}});
@@ -96,7 +96,8 @@ void Narrator::addLoggedFigures(std::vector<std::string>& lines) const
                                       {"why", m_words.said(refusal.why)}})));
     }
     if (logged.leaderless) {
-        lines.push_back(say("Nobody led for {time}.", {{"time", time(*logged.leaderless)}}));
+        lines.push_back(
+            say("There was no leader for {time}.", {{"time", time(*logged.leaderless)}}));
     } else if (logged.campaigned) {
         lines.push_back(say("{node} campaigned for {time}.", {{"time", time(*logged.campaigned)}}));
     }
@@ -125,16 +126,17 @@ Wording Narrator::ofLog() const
             say("{node} failed to reach {names}.", {{"names", names(logged.unreached)}}));
     }
     if (logged.gap != LogGap::None) {
-        lines.push_back(say(logged.gap == LogGap::Missing ? "The log of {who} would tell why."
+        lines.push_back(say(logged.gap == LogGap::Missing
+                                ? "The log of {who} is needed to find the cause."
                                 : logged.gap == LogGap::Silent || logged.gapTime.empty()
-                                ? "The log of {who} does not say why."
+                                ? "The log of {who} does not show the cause."
                                 : logged.gap == LogGap::Ends
-                                ? "The log of {who} ends at {time}, and does not say why."
-                                : "The log of {who} goes on with a start at {time}.",
+                                ? "The log of {who} ends at {time}, and does not show the cause."
+                                : "The log of {who} continues with a restart at {time}.",
                             {{"who", m_about.nameOf(logged.gapOf)}, {"time", logged.gapTime}}));
     }
     if (logged.skipsTerms) {
-        lines.push_back(say("The lines do not show who led in between."));
+        lines.push_back(say("The logs do not show which node led in between."));
     }
     for (const auto& quote : logged.quotes) {
         lines.push_back((quote.time.empty() ? "" : quote.time + " ") + m_about.nameOf(quote.node)

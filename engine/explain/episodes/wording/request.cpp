@@ -66,7 +66,7 @@ public:
         }
         if (m_story.alike > 0) {
             wording.alike =
-                say(m_story.sequel           ? "{number} more got no answer after the same waits."
+                say(m_story.sequel           ? "{number} more timed out after the same waits."
                         : m_story.alike == 1 ? "1 more request ended like this."
                                              : "{number} more requests ended like this.",
                     {{"number", render::grouped(m_story.alike)}});
@@ -122,8 +122,7 @@ private:
 
     [[nodiscard]] std::string outcome() const
     {
-        constexpr std::array names{"Succeeded", "", "Refused", "Outcome unknown",
-                                   "Still under way"};
+        constexpr std::array names{"Succeeded", "", "Refused", "Outcome unknown", "Still pending"};
         auto what = m_request.outcome == analysis::requests::Outcome::Failed
             ? capitalised(m_words.said(m_about.card.pictures.failures[m_request.failure].words))
             : say(m_story.isStale ? "Read a stale value"
@@ -137,27 +136,28 @@ private:
     {
         std::string text;
         if (m_request.outcome == analysis::requests::Outcome::Unknown) {
-            append(text,
-                   say(render::gotNoAnswer(m_trace, m_request.end)
-                           ? "Its client gave up, and does not know whether it took effect."
-                           : "Its client does not know whether it took effect."));
+            append(
+                text,
+                say(render::gotNoAnswer(m_trace, m_request.end)
+                        ? "The client timed out, and does not know whether the request took effect."
+                        : "The client does not know whether the request took effect."));
         }
         if (m_request.end && m_trace[m_request.end].payload
             && !render::gotNoAnswer(m_trace, m_request.end)) {
             append(text,
-                   say("The answer was “{text}”.",
+                   say("The response was “{text}”.",
                        {{"text", render::labelOf(m_trace, m_request.end, m_words).text}}));
         }
         if (m_request.tries > 1) {
             append(text,
-                   say("Its client tried {number} times.",
+                   say("The client tried {number} times.",
                        {{"number", render::grouped(m_request.tries)}}));
         }
         if (m_story.usual > Duration::zero() && trace::capabilitiesOf(m_about).seesTimes) {
-            append(text, say("A request usually takes {time}.", {{"time", time(m_story.usual)}}));
+            append(text, say("The baseline latency is {time}.", {{"time", time(m_story.usual)}}));
         }
         if (!m_story.isWhole) {
-            append(text, say("Only its first and last messages are shown."));
+            append(text, say("Only the first and last messages are shown."));
         }
         return text;
     }
@@ -177,18 +177,19 @@ private:
         const auto event = sequel.effect ? sequel.effect->step : sequel.answer;
         if (!event) {
             append(part.text,
-                   say(sequel.hasArrived ? "So far, nothing shows that it took effect."
-                                         : "It never reached a node, so it had no effect."));
+                   say(sequel.hasArrived
+                           ? "So far, nothing shows that the request took effect."
+                           : "The request never reached a node, so it had no effect."));
             return;
         }
         const auto what = sequel.effect
             ? m_narrator.clause(analysis::requests::Cause{{*sequel.effect}})
-            : say("{who} answered “{text}”",
+            : say("{who} responded “{text}”",
                   {{"who", m_about.nameOf(m_trace[event].node)},
                    {"text", render::labelOf(m_trace, event, m_words).text}});
         append(part.text,
-               say(event > m_request.end ? "After its client had given up, {text}."
-                                         : "Its client did not hear in time that {text}.",
+               say(event > m_request.end ? "After the client had timed out, {text}."
+                                         : "The client did not learn in time that {text}.",
                    {{"text", what}}));
         part.links.push_back({dated(what, event), event});
     }
@@ -224,7 +225,7 @@ private:
                 auto text = dated(titleOf(episode), fault);
                 if (const auto past = m_story.pastFaults.find(fault);
                     past != m_story.pastFaults.end()) {
-                    text = say("{what} (over since {time})",
+                    text = say("{what} (ended at {time})",
                                {{"what", text}, {"time", instantText(past->second, m_about)}});
                 }
                 links.push_back({text, episode.event});
@@ -242,19 +243,19 @@ private:
             route += (route.empty() ? "" : " → ") + m_about.nameOf(node);
             addNode(nodes, node);
         }
-        return say(nodes.size() < 2                     ? "it was at {who}"
-                       : passage.route.size() > longest ? "its messages passed between {who}"
-                                                        : "it went {route}",
+        return say(nodes.size() < 2                     ? "the request was at {who}"
+                       : passage.route.size() > longest ? "messages passed between {who}"
+                                                        : "the request went {route}",
                    {{"route", route}, {"who", m_narrator.names(nodes)}});
     }
 
     [[nodiscard]] std::string queueClause(const QueueStay& stay) const
     {
         return say(stay.resource == trace::Resource::Cpu
-                       ? "it stood in the queue for the processor of {from}"
+                       ? "the request was queued for the CPU of {from}"
                        : stay.resource == trace::Resource::Uplink
-                       ? "it stood in the send queue of {from}"
-                       : "it stood in the queue of the link from {from} to {to}",
+                       ? "the request was in the send queue of {from}"
+                       : "the request was queued on the link from {from} to {to}",
                    {{"from", m_about.nameOf(stay.node)}, {"to", m_about.nameOf(stay.peer)}});
     }
 
@@ -275,7 +276,7 @@ private:
             groups.push_back(say("{number} more", {{"number", render::grouped(others)}}));
         }
         if (!groups.empty()) {
-            append(text, say("Served ahead of it: {list}.", {{"list", m_narrator.listed(groups)}}));
+            append(text, say("Ahead in the queue: {list}.", {{"list", m_narrator.listed(groups)}}));
         }
     }
 
@@ -285,23 +286,24 @@ private:
         const auto asked = isClient(leg.node) ? m_trace[m_request.begin].peer : leg.node;
         switch (leg.kind) {
         case Is::Travel:
-            return say("a message from {from} to {to} took long to arrive",
+            return say("a message from {from} to {to} was slow to arrive",
                        {{"from", m_about.nameOf(leg.node)}, {"to", m_about.nameOf(leg.peer)}});
         case Is::Disk:
             return sayOf(leg.node, "{who} waited for its disk");
         case Is::Work:
-            return sayOf(leg.node, "{who} worked on it");
+            return sayOf(leg.node, "{who} processed the request");
         case Is::Queue:
         case Is::Lock:
-            return sayOf(leg.node, "it waited for its turn at {who}");
+            return sayOf(leg.node, "the request was queued at {who}");
         case Is::Retry:
-            return sayOf(leg.node, "{who} waited for its next try");
+            return sayOf(leg.node, "{who} waited to retry");
         default:
             return leg.peer
                 ? say("{node} waited for {peers}",
                       {{"node", m_about.nameOf(leg.node)}, {"peers", m_about.nameOf(leg.peer)}})
-                : asked ? sayOf(asked, "it was at {who}; the run does not show what it waited for")
-                        : say("the run does not show where this time went");
+                : asked ? sayOf(
+                      asked, "the request was at {who}; the trace does not show what it waited for")
+                        : say("the trace does not show where this time went");
         }
     }
 
@@ -321,9 +323,10 @@ private:
         const auto waiter = leg.kind == Is::Retry ? leg.node : passage.triedAgain;
         const bool wasLost = leg.kind == Is::Silence && first.kind != Obstacle::Kind::Paused
             && cause.waits.size() == 1 && cause.waits.front().kind == node::MarkKind::Waits;
-        const auto rest = waiter ? sayOf(waiter, "{who} waited for its next try")
-            : wasLost ? sayOf(leg.node, "{who} still waited for an answer to its last try")
-                      : m_narrator.clause(cause);
+        const auto rest = waiter ? sayOf(waiter, "{who} waited to retry")
+            : wasLost
+            ? sayOf(leg.node, "{who} was still waiting for a response to its last attempt")
+            : m_narrator.clause(cause);
         return rest.empty() ? over : say("{what}, but {why}", {{"what", over}, {"why", rest}});
     }
 
@@ -337,8 +340,8 @@ private:
                        {{"who", who}, {"number", render::grouped(passage.asks)}}));
         };
         if (passage.asks > 2) {
-            add(passage.main.cause->waits.back().node, "It asked {number} times.",
-                "{who} asked {number} times.");
+            add(passage.main.cause->waits.back().node, "It made {number} attempts.",
+                "{who} made {number} attempts.");
         }
         if (passage.gaveUp) {
             add(passage.gaveUp, "Then it gave up.", "Then {who} gave up.");
@@ -371,9 +374,9 @@ private:
         const bool isOver = passage.kind == Passage::Kind::Aftermath;
         auto text = isRoutine ? routine(passage) : isOver ? aftermath(passage) : newPartOf(passage);
         if (!isRoutine && leg.kind == Is::Line) {
-            return say(text.empty() ? "It waited for a free client."
-                                    : "It waited for a free client. Since the line began, others "
-                                      "had been held up. For example, {text}.",
+            return say(text.empty() ? "The request waited for a free client."
+                                    : "The request waited for a free client, because earlier "
+                                      "requests were delayed. For example, {text}.",
                        {{"text", text}});
         }
         const bool pauses = !isRoutine && !isOver && !text.empty() && leg.kind == Is::Retry;
@@ -385,7 +388,7 @@ private:
         text = text.empty() ? plain(leg) : text;
         text = passage.told < passage.length() / 4 * 3
             ? say(passage.told < passage.length() / 2 ? "Among other things, {text}."
-                                                      : "Above all, {text}.",
+                                                      : "Mainly, {text}.",
                   {{"text", text}})
             : m_narrator.sentence(m_words.phrases ? text : capitalised(text));
         appendAhead(text, passage.queue);
@@ -394,8 +397,8 @@ private:
         }
         if (pauses && isClient(leg.node) && passage.route.size() > 1) {
             append(text,
-                   say(passage.route.size() > 4 ? "Its client tried {number} nodes."
-                                                : "Its client tried {who}.",
+                   say(passage.route.size() > 4 ? "The client tried {number} nodes."
+                                                : "The client tried {who}.",
                        {{"number", render::grouped(passage.route.size())},
                         {"who", m_narrator.names(passage.route)}}));
         } else if (pauses && isClient(leg.node) && leg.length() > passage.length() / 2) {

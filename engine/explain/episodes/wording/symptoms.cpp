@@ -15,7 +15,7 @@ const char* patternOfLevel(Symptom::Level level)
 {
     return level == Symptom::Level::Alarm  ? "Alarm: {text}"
         : level == Symptom::Level::Warning ? "Warning: {text}"
-                                           : "Not watched: {text}";
+                                           : "Not monitored: {text}";
 }
 
 } // namespace
@@ -45,7 +45,7 @@ std::vector<std::string> Narrator::textsOf(std::vector<Symptom> all, std::size_t
         });
     }
     if (!all.empty()) {
-        texts.back() = say("{text} (and {number} more like it)",
+        texts.back() = say("{text} (and {number} similar)",
                            {{"text", texts.back()}, {"number", render::grouped(all.size())}});
     }
     return texts;
@@ -61,8 +61,8 @@ Wording Narrator::ofSymptoms() const
     const bool isOver = m_episode.kind == Kind::Recovery;
     const bool isUnseen = m_episode.label == "unseen";
     const auto level = all.front().level;
-    const auto* pattern = isOver ? "Over: {text}"
-        : isUnseen               ? "No longer known: {text}"
+    const auto* pattern = isOver ? "Resolved: {text}"
+        : isUnseen               ? "No longer observed: {text}"
                                  : patternOfLevel(level);
     Wording wording{{},
                     {},
@@ -118,9 +118,9 @@ const char* patternOfUnwatchedClients(const Present& present, const trace::About
     }
     const bool seesAll = present.down.empty() && present.silent.empty() && present.paused.empty()
         && std::ranges::count(present.symptoms, Symptom::Level::Alarm, &Symptom::level) == 0;
-    return present.service == Service::Idle              ? "No requests are seen."
-        : present.service == Service::NoneSeen           ? "No answers were seen for {time}."
-        : present.service == Service::Served && !seesAll ? "Answers are seen."
+    return present.service == Service::Idle              ? "No requests are being observed."
+        : present.service == Service::NoneSeen           ? "No responses were seen for {time}."
+        : present.service == Service::Served && !seesAll ? "Responses are being observed."
                                                          : nullptr;
 }
 

@@ -170,11 +170,12 @@ Wording Narrator::told(bool isNested) const
     case Kind::BrokenCheck:
         break;
     }
-    Wording wording{say("The check “{check}” fails", {{"check", m_words.said(m_episode.label)}}),
-                    {sentence(say("{text}"))},
-                    describe::Tone::Bad};
+    Wording wording{
+        say("The invariant “{check}” is violated", {{"check", m_words.said(m_episode.label)}}),
+        {sentence(say("{text}"))},
+        describe::Tone::Bad};
     if (m_episode.count > 1) {
-        wording.lines.push_back(say("It broke {count} times."));
+        wording.lines.push_back(say("The invariant was violated {count} times."));
     }
     return wording;
 }
@@ -221,8 +222,8 @@ std::vector<std::string> Narrator::under(const Episode& parent) const
     }
     lines.insert(lines.begin(), sentence(wording.title));
     if (hasFailed && m_episode.cost.latency > Duration::zero()) {
-        lines.front() = say(m_episode.count == 1 ? "{sentence} It took {time}."
-                                                 : "{sentence} They took up to {time}.",
+        lines.front() = say(m_episode.count == 1 ? "{sentence} The request took {time}."
+                                                 : "{sentence} The requests took up to {time}.",
                             {{"sentence", lines.front()}, {"time", time(m_episode.cost.latency)}});
     }
     // The title of its fault is cause enough for what the cluster did about it.
@@ -266,7 +267,7 @@ std::vector<std::string> presentOf(const Story& story, const trace::About& about
         const auto source = trace::capabilitiesOf(about);
         const bool isSure = source.seesCrashes && !source.readsLines && present.silent.empty()
             && present.unseen.empty();
-        lines.push_back(narrator.say(isSure ? "Nobody leads." : "Nobody is known to lead."));
+        lines.push_back(narrator.say(isSure ? "There is no leader." : "No leader is known."));
     }
     tell(present.leaders, "{node} leads.", "{node} lead.");
     if (!trace::capabilitiesOf(about).readsLines) { // a log may just have ended
@@ -278,7 +279,7 @@ std::vector<std::string> presentOf(const Story& story, const trace::About& about
             narrator.say(seen, {{"time", durationText(present.unserved, about, words)}}));
     } else if (present.service != Service::Unknown) {
         lines.push_back(narrator.say(
-            present.service == Service::Idle         ? "No client asks."
+            present.service == Service::Idle         ? "No client is sending requests."
                 : present.service == Service::Served ? "Clients are served."
                 : present.service == Service::Partly ? "Some requests fail or hang."
                                                      : "No request has succeeded for {time}.",
@@ -286,16 +287,16 @@ std::vector<std::string> presentOf(const Story& story, const trace::About& about
     }
     if (present.service == Service::Unserved && !story.outages.empty()
         && story.outages.back().answers > 0) {
-        lines.push_back(narrator.say("Requests were answered in that time, but with a failure."));
+        lines.push_back(narrator.say("Requests in that time got responses, but failed."));
     }
     tell(present.down, "{node} is down.", "{node} are down.");
     tell(present.paused, "{node} is paused.", "{node} are paused.");
-    tell(present.silent, "{node} does not answer.", "{node} do not answer.");
-    tell(present.unseen, "{node} is not seen.", "{node} are not seen.");
+    tell(present.silent, "{node} does not respond.", "{node} do not respond.");
+    tell(present.unseen, "{node} is not observed.", "{node} are not observed.");
     tell(present.removed, "{node} was removed.", "{node} were removed.");
     tell(present.cutOff, "{node} is cut off.", "{node} are cut off.");
     count(present.cutLinks, "A link is cut.", "{count} links are cut.");
-    count(present.disturbances, "A fault still acts.", "{count} faults still act.");
+    count(present.disturbances, "A fault is still active.", "{count} faults are still active.");
     std::ranges::move(narrator.lasting(present), std::back_inserter(lines));
     for (const auto& episode : present.stuck) {
         if (const auto* row = rowNamed(about, episode.label)) {

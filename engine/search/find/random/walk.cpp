@@ -86,10 +86,10 @@ Result<SearchContext> contextOf(const scenario::parser::PlanPtr& plan, const Sea
         return requests.error();
     }
     if (goal.question.empty() && goal.within != Duration::zero()) {
-        return fail("expected a query that is to hold after the repairs");
+        return fail("expected a query that must hold after the repairs");
     }
     if (goal.anyNetwork && goal.strategy != Strategy::All) {
-        return fail("a network without bounds needs the search of all states");
+        return fail("an unbounded network requires the exhaustive search");
     }
     if (goal.anomaly != Anomaly::None && !goal.question.empty()) {
         return fail("expected either a query or an anomaly to search for");

@@ -134,16 +134,16 @@ std::string needOfChance(const sim::World& world)
     const auto ends = world.everyone();
     for (sim::Slot link = 0; link < places * places; ++link) {
         if (world.network().model(ends[link / places], ends[link % places]).duplicate > 0) {
-            return "a network that doubles messages by chance";
+            return "a network that duplicates messages at random";
         }
         if (world.network().isNarrow(ends[link / places], ends[link % places])) {
-            return "a link with a bandwidth";
+            return "a link with a bandwidth limit";
         }
     }
     for (const auto& member : world.setup()->members) {
         if (world.settings().hasLimits()
             || world.cpuOf(member.id) != faults::network::CpuCondition{}) {
-            return "a node with limits";
+            return "a node with resource limits";
         }
         if (world.isRejoining(member.id)) {
             return "a replaced node that has not caught up";
@@ -168,13 +168,13 @@ Error onlyRandom(const std::string& what)
 Result<Space> spaceOf(const SearchContext& context, const Search& goal)
 {
     if (context.within != Duration::zero()) {
-        return onlyRandom("a question about recovery");
+        return onlyRandom("a query about recovery");
     }
     if (context.question && context.question->asksEvents()) {
-        return onlyRandom("a question about events: expected one about the nodes' states");
+        return onlyRandom("a query about events: expected one about the nodes' states");
     }
     if (context.budget.narrow > 0 || context.budget.closed > 0) {
-        return onlyRandom("narrow links and closed connections");
+        return onlyRandom("bandwidth limits and closed connections");
     }
     if (context.budget.replaced > 0) {
         return onlyRandom("replaced disks");
@@ -183,7 +183,7 @@ Result<Space> spaceOf(const SearchContext& context, const Search& goal)
         return onlyRandom("restored disks");
     }
     if (context.anomaly != Anomaly::None) {
-        return onlyRandom("a question about what clients were told");
+        return onlyRandom("a query about responses to clients");
     }
     const std::unordered_set<std::uint64_t> none;
     Walk walk(context,
